@@ -1,4 +1,4 @@
-import type { StorageErrorCode } from '@raftd/storage';
+import type { StorageError, StorageErrorCode } from '@raftd/storage';
 import { EXIT } from './exit-codes.js';
 
 /** What a data directory that cannot be used ends a command with. */
@@ -11,3 +11,8 @@ export const STORAGE_EXITS: Readonly<Record<StorageErrorCode, number>> = {
   DISK_FULL: EXIT.diskFailed,
   DISK_FAILED: EXIT.diskFailed,
 };
+
+/** Checks the name, because importing the class would load LevelDB in every raftctl command. */
+export function isStorageError(error: unknown): error is StorageError {
+  return error instanceof Error && error.name === 'StorageError';
+}

@@ -1,12 +1,11 @@
 import { constants } from 'node:os';
 
 import { RaftdError } from '@raftd/client';
-import { StorageError } from '@raftd/storage';
 import { InvalidArgumentError } from 'commander';
 
 import { parseDurationMs } from '../duration.js';
 import { EXIT } from '../exit-codes.js';
-import { STORAGE_EXITS } from '../storage-exits.js';
+import { isStorageError, STORAGE_EXITS } from '../storage-exits.js';
 import { UsageError } from '../usage-error.js';
 
 /** Ends the command with a documented exit code and one line on stderr. */
@@ -25,7 +24,7 @@ export function exitCodeOf(error: unknown): number {
   if (error instanceof ExitError) return error.exitCode;
   if (error instanceof Interrupted) return codeOfSignal(error.signal);
   if (error instanceof UsageError) return EXIT.usage;
-  if (error instanceof StorageError) return STORAGE_EXITS[error.code];
+  if (isStorageError(error)) return STORAGE_EXITS[error.code];
   if (!(error instanceof RaftdError)) return EXIT.internal;
   if (error.class === 'indeterminate') return EXIT.outcomeUnknown;
   // It did not happen, and may succeed later: no room, no leader, too much at once.

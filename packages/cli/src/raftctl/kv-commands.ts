@@ -5,7 +5,6 @@ import { guardOption, readValue } from './kv-arguments.js';
 import { addRangeCommand, consistencyOf, type ReadOptions, staleOption } from './range-command.js';
 import { jsonRecord } from './records.js';
 import { type GlobalOptions, withSession } from './session.js';
-import { readTxn } from './txn-document.js';
 import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 
@@ -115,6 +114,7 @@ async function removeAll(client: Client, prefix: string, options: WriteGuarded):
 }
 
 async function txn(file: string, globals: GlobalOptions): Promise<void> {
+  const { readTxn } = await import('./txn-document.js');
   const { txn: asked, guards } = await readTxn(file);
   await withSession(globals, async ({ client, output }) => {
     const outcome = await client.txn(asked, { guard: guards });

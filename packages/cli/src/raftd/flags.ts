@@ -49,6 +49,7 @@ function makeCommand(version: string): Command {
     .option('--heartbeat <duration>', 'time between heartbeats (default: 50ms)')
     .option('--election-timeout <duration>', 'base election time-out (default: 300ms)')
     .option('--snapshot-log <size>', 'log worth a snapshot of a small state (default: 64MiB)')
+    .option('--state-quota <size>', 'largest state (default: derived from heap and cgroup limits)')
     .option('--config <file>', 'JSON object with these names as keys')
     .option('--log-level <level>', 'trace, debug, info (default), warn, error, fatal, silent')
     .addHelpText('after', '\nFlags win over RAFTD_* environment over the --config file.')

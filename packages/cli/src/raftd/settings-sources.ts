@@ -15,6 +15,7 @@ export const KEYS = [
   'heartbeat',
   'election-timeout',
   'snapshot-log',
+  'state-quota',
   'log-level',
 ] as const;
 

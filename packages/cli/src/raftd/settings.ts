@@ -37,6 +37,8 @@ export interface RaftdSettings {
   readonly electionTimeoutMs: number;
   /** A small state is written down once the log has grown by so much. */
   readonly snapshotLogBytes: number;
+  /** Undefined: derived from the heap and cgroup limits. */
+  readonly stateQuotaBytes?: number | undefined;
   readonly logLevel: LogLevel;
 }
 
@@ -94,6 +96,7 @@ const schema = z.object({
   'snapshot-log': size
     .refine((bytes) => bytes >= SNAPSHOT_LOG_MIN, { error: 'is below 1MiB' })
     .default(64 * 1024 * 1024),
+  'state-quota': size.optional(),
   'log-level': z
     .enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
       error: 'is not one of trace, debug, info, warn, error, fatal, silent',
@@ -135,6 +138,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     heartbeatMs: data.heartbeat,
     electionTimeoutMs: data['election-timeout'],
     snapshotLogBytes: data['snapshot-log'],
+    stateQuotaBytes: data['state-quota'],
     logLevel: data['log-level'],
   };
   checkTimes(settings);

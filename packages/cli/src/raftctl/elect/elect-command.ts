@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 
 import type { GlobalOptions } from '../session.js';
 import { ttlOption } from '../lease-options.js';
-import { hold } from './hold.js';
 import { addHoldOptions, type HoldOptions } from './hold-options.js';
 
 export function addElectCommand(program: Command, globals: () => GlobalOptions): void {
@@ -14,6 +13,7 @@ export function addElectCommand(program: Command, globals: () => GlobalOptions):
     .option('--id <ID>', 'name of the candidate; host, process and chance otherwise')
     .addHelpText('after', HELP)
     .action(async (name: string, command: string[], options: HoldOptions) => {
+      const { hold } = await import('./hold.js');
       process.exitCode = await hold(name, command, options, globals());
     });
   addHoldOptions(elect);

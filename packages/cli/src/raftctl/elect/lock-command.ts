@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { wholeNumber } from '../exit.js';
 import type { GlobalOptions } from '../session.js';
 import { ttlOption } from '../lease-options.js';
-import { hold } from './hold.js';
 import { addHoldOptions, type HoldOptions } from './hold-options.js';
 
 export function addLockCommand(program: Command, globals: () => GlobalOptions): void {
@@ -16,6 +15,7 @@ export function addLockCommand(program: Command, globals: () => GlobalOptions): 
     .option('--permits <N>', 'so many jobs at once, whoever starts them', wholeNumber)
     .addHelpText('after', HELP)
     .action(async (name: string, command: string[], options: HoldOptions) => {
+      const { hold } = await import('./hold.js');
       process.exitCode = await hold(name, command, options, globals());
     });
   addHoldOptions(lock);
