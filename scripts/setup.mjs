@@ -58,7 +58,7 @@ function installPackages() {
   return stamp;
 }
 
-/** `tsc -b`, skipped when no source has another time or size than at the last good build. */
+/** Runs `tsc -b` and src/build, unless no source has changed since the last good build. */
 function compileSources(installStamp) {
   const projects = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8')).references.map(
     (reference) => join(root, reference.path),
@@ -78,8 +78,14 @@ function compileSources(installStamp) {
   const tsc = join(modules, 'typescript', 'lib', 'tsc.js');
   const stdio = ['ignore', typesLater ? 'ignore' : 2, 2];
   const run = spawnSync(process.execPath, [tsc, '-b'], { cwd: root, stdio });
-  if (run.status === 0) writeStamp('built', stamp);
-  else if (!typesLater) fail('the sources do not compile; the errors are above.');
+  if (run.status !== 0) {
+    if (typesLater) return;
+    fail('the sources do not compile; the errors are above.');
+  }
+  const build = join(root, 'scripts/dist/build/main.js');
+  const built = spawnSync(process.execPath, [build], { cwd: root, stdio: ['ignore', 2, 2] });
+  if (built.status !== 0) fail('the build failed; the errors are above.');
+  writeStamp('built', stamp);
 }
 
 function workspaces() {

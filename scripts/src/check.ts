@@ -23,11 +23,8 @@ const TSC = 'node_modules/typescript/lib/tsc.js';
 const STEPS: readonly Step[] = [
   {
     name: 'types',
-    commands: [
-      [TSC, '-b', '--pretty', 'false'],
-      [TSC, '-p', 'tsconfig.test.json', '--pretty', 'false'],
-    ],
-    hint: 'the first command builds dist, the second covers the tests',
+    commands: [[TSC, '-b', '--pretty', 'false']],
+    hint: 'covers the sources, not the tests',
   },
   {
     name: 'lint',

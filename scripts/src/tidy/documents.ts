@@ -33,9 +33,9 @@ export function checkSourceNames(tree: Tree): readonly Finding[] {
 const ERROR_PAGE = 'packages/protocol/README.md';
 const CODE = /^[A-Z][A-Z0-9]*(_[A-Z0-9]+)*$/;
 
-/** What a caller can get stands in the error table of the protocol's page, by its code. */
+/** Every error code is documented in the protocol's README or in docs/. */
 export function checkErrorCodes(tree: Tree): readonly Finding[] {
-  const page = tree.files.find((file) => file.path === ERROR_PAGE)?.text ?? '';
+  const page = textWithDocs(tree, [ERROR_PAGE]);
   const codes = new Set(tree.sources.filter(isErrorSource).flatMap(codesOf));
   const missing = [...codes].filter((code) => !page.includes(`\`${code}\``));
   if (missing.length === 0) return [];
@@ -46,9 +46,9 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
 const SCENARIO_PAGE = 'test/README.md';
 const SCENARIO = /\b[RK]-\d{3}\b/g;
 
-/** A fault that a source cites by its id stands in the table of the tests' page. */
+/** Every fault id cited in a source has a table row in test/README.md or in docs/. */
 export function checkScenarios(tree: Tree): readonly Finding[] {
-  const page = tree.files.find((file) => file.path === SCENARIO_PAGE)?.text ?? '';
+  const page = textWithDocs(tree, [SCENARIO_PAGE]);
   return tree.sources.flatMap((file) =>
     file.lines.flatMap((line, index) =>
       [...line.matchAll(SCENARIO)].flatMap(([id]) => {
@@ -62,10 +62,9 @@ export function checkScenarios(tree: Tree): readonly Finding[] {
 
 const OPTION_PAGES = ['README.md', 'packages/cli/README.md'];
 
-/** Every flag of the two commands stands on the root page or the page of `cli`. */
+/** Every flag of the two commands is documented in the root or cli README, or in docs/. */
 export function checkOptions(tree: Tree): readonly Finding[] {
-  const pages = tree.files.filter((file) => OPTION_PAGES.includes(file.path));
-  const words = new Set(pages.flatMap((page) => page.text.match(/--[a-z][a-z-]*/g) ?? []));
+  const words = new Set(textWithDocs(tree, OPTION_PAGES).match(/--[a-z][a-z-]*/g));
   const options = new Set(
     tree.sources
       .filter((file) => file.inSource && file.workspace?.name === 'cli')
@@ -75,6 +74,14 @@ export function checkOptions(tree: Tree): readonly Finding[] {
   if (missing.length === 0) return [];
   const message = `no table has ${missing.join(', ')}: say what it does and its default`;
   return [{ path: 'packages/cli/README.md', line: 1, message }];
+}
+
+/** The text of the given pages and of all pages in docs/. */
+function textWithDocs(tree: Tree, pages: readonly string[]): string {
+  return tree.files
+    .filter(({ path }) => pages.includes(path) || /^docs\/.*\.md$/.test(path))
+    .map(({ text }) => text)
+    .join('\n');
 }
 
 function titleLines(file: TidyFile): readonly number[] {

@@ -7,7 +7,8 @@ import { findingAt } from './tree.js';
 /** What the sources of a package may import: the architecture as a table. */
 interface Row {
   readonly packages: Readonly<Record<string, 'values' | 'types'>>;
-  readonly libraries: Readonly<Record<string, 'values' | 'types'>>;
+  /** Listed for packages without IO. The others may import what their manifest declares. */
+  readonly libraries?: Readonly<Record<string, 'values' | 'types'>>;
 }
 
 const EVERY_PACKAGE: Row['packages'] = {
@@ -29,11 +30,11 @@ const TABLE: Readonly<Record<string, Row>> = {
     packages: { raft: 'types', coordinator: 'types' },
     libraries: { msgpackr: 'values' },
   },
-  storage: { packages: { raft: 'types' }, libraries: { level: 'values' } },
-  transport: { packages: { protocol: 'values' }, libraries: { ws: 'values' } },
+  storage: { packages: { raft: 'types' } },
+  transport: { packages: { protocol: 'values' } },
   server: { packages: { raft: 'values', protocol: 'values' }, libraries: {} },
-  client: { packages: { protocol: 'values', transport: 'values' }, libraries: {} },
-  fencing: { packages: {}, libraries: { level: 'types' } },
+  client: { packages: { protocol: 'values', transport: 'values' } },
+  fencing: { packages: {} },
   testing: {
     packages: {
       raft: 'types',
@@ -43,11 +44,9 @@ const TABLE: Readonly<Record<string, Row>> = {
       server: 'values',
       client: 'values',
     },
-    libraries: {},
   },
   cli: {
     packages: EVERY_PACKAGE,
-    libraries: { commander: 'values', pino: 'values', 'prom-client': 'values', zod: 'values' },
   },
 };
 
@@ -129,7 +128,16 @@ function judgeLibrary(
 ): string | undefined {
   const parts = reference.specifier.split('/');
   const name = parts.slice(0, parts[0]?.startsWith('@') === true ? 2 : 1).join('/');
-  if (row !== undefined) return judgeUse(workspace, name, row.libraries[name], reference.typeOnly);
+  if (row?.libraries !== undefined) {
+    return judgeUse(workspace, name, row.libraries[name], reference.typeOnly);
+  }
+  if (row !== undefined) {
+    const { dependencies, peerDependencies } = workspace.manifest;
+    const isInstalledForUsers = name in { ...dependencies, ...peerDependencies };
+    if (isInstalledForUsers) return undefined;
+    if (reference.typeOnly && isDeclared(workspace.manifest, name)) return undefined;
+    return `declare ${name} as a dependency or peer in ${workspace.directory}/package.json`;
+  }
   // Tools of the whole workspace (vitest, fast-check, typescript) stand in the root manifest.
   const declared = [workspace.manifest, tree.root.manifest].some((it) => isDeclared(it, name));
   return declared ? undefined : `declare ${name} in ${workspace.directory}/package.json`;

@@ -24,7 +24,9 @@ export function checkReachability(tree: Tree): readonly Finding[] {
 
 function doorsOf(tree: Tree): string[] {
   const scripts = Object.values(tree.root.manifest.scripts ?? {});
+  const setup = tree.files.find((file) => file.path === 'scripts/setup.mjs');
   return [
+    ...(setup?.text.match(/scripts\/dist\/[\w/-]+\.js/g) ?? []).map(sourceOfBuild),
     ...scripts.flatMap((script) => script.split(' ')).map(sourceOfBuild),
     ...tree.workspaces.flatMap((workspace) => [
       ...exportsOf(workspace),

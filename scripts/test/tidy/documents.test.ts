@@ -53,6 +53,7 @@ test('every option of the commands stands on a page', () => {
   expect(messages(checkOptions, files)).toEqual([
     'packages/cli/README.md:1 no table has --id: say what it does and its default',
   ]);
+  expect(messages(checkOptions, { ...files, 'docs/raftd.md': '`--id`' })).toEqual([]);
 });
 
 test('a fault that a comment cites stands in the table of the tests', () => {

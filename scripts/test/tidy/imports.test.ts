@@ -32,6 +32,22 @@ test('what the table allows must be declared in the manifest too', () => {
   ]);
 });
 
+test('a package with IO imports the libraries that are installed with it', () => {
+  const declaredIn = (list: string) =>
+    messages(checkImports, {
+      'packages/cli/package.json': JSON.stringify({
+        name: '@raftd/cli',
+        [list]: { yaml: '2.0.0' },
+      }),
+      'packages/cli/src/a.ts': `import { parse } from 'yaml';`,
+    });
+  expect(declaredIn('dependencies')).toEqual([]);
+  expect(declaredIn('peerDependencies')).toEqual([]);
+  expect(declaredIn('devDependencies')).toEqual([
+    'packages/cli/src/a.ts:1 declare yaml as a dependency or peer in packages/cli/package.json',
+  ]);
+});
+
 test('a package is entered by its door', () => {
   const path = 'packages/server/src/a.ts';
   expect(imports(path, `import { Raft } from '@raftd/raft/src/raft.js';`)).toEqual([
