@@ -6,8 +6,14 @@
  * - `INVALID_OPERATION`: an operation would touch the guard's own records.
  * - `OVERLOADED`: too many writes wait for their turn; nothing was written.
  * - `FENCE_DAMAGED`: the stored maximum cannot be read, so nothing can be admitted under this lock.
+ * - `REOPEN_REQUIRED`: an earlier write failed with an I/O error. Close and reopen the database.
  */
-export type FenceErrorCode = RefusalCode | 'INVALID_OPERATION' | 'OVERLOADED' | 'FENCE_DAMAGED';
+export type FenceErrorCode =
+  | RefusalCode
+  | 'INVALID_OPERATION'
+  | 'OVERLOADED'
+  | 'FENCE_DAMAGED'
+  | 'REOPEN_REQUIRED';
 
 /** The codes that mean: the guard refused what was presented. */
 export type RefusalCode = 'FENCED' | 'TOKEN_CONFLICT' | 'TOKEN_REQUIRED' | 'INVALID_GRANT';

@@ -62,7 +62,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'maximum remembered before it is written',
-    breaks: 'a failing disk fails that write only',
+    breaks: 'rejected before any I/O fails that write only',
     parts: () => {
       const memory = new Map<string, Maximum>();
       return {

@@ -156,16 +156,16 @@ export const INTERLEAVING_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'a failing disk fails that write only, and raises nothing',
+    name: 'a batch that is rejected before any I/O fails that write only, and raises nothing',
     async run(make) {
       const db = new MemoryLevel();
       const guard = make(db);
-      db.beforeBatch = () => Promise.reject(new Error('no space'));
+      db.beforeBatch = () => Promise.reject(new Error('cannot encode'));
       const failed = guard.write(B, put('of B'));
       const queued = failed.catch(() => {
         db.beforeBatch = async () => undefined;
       });
-      await expect(failed).rejects.toThrow('no space');
+      await expect(failed).rejects.toThrow('cannot encode');
       await queued;
       await guard.write(A, put('of A'));
       expect(await db.get('charge')).toBe('of A');

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Level } from 'level';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createFence } from '../src/level.js';
 import { FAILURE_CASES, INTERLEAVING_CASES } from './failure-cases.js';
 import type { Bench } from './guard.js';
@@ -138,4 +138,24 @@ test('a write too many is refused at once, and those that wait are not harmed', 
   await Promise.all(waiting);
   await fence.write(A, put('room again'));
   expect(fence.counts()).toMatchObject({ admitted: 10_001, raised: 1 });
+});
+
+test('after an I/O error every fence of the database refuses writes until it is reopened', async () => {
+  const db = await openLevel(await makeDirectory());
+  const fence = createFence(db);
+  const failure = Object.assign(new Error('IO error: disk full'), { code: 'LEVEL_IO_ERROR' });
+  vi.spyOn(db, 'batch').mockRejectedValueOnce(failure);
+  const outcomes = await Promise.allSettled([
+    fence.write(A, put('fails')),
+    fence.write(A, put('queued')),
+    createFence(db.sublevel('other')).raise(B),
+  ]);
+  const refused = { reason: { code: 'REOPEN_REQUIRED' } };
+  expect(outcomes).toMatchObject([{ reason: failure }, refused, refused]);
+  await db.open();
+  await expect(fence.raise(B)).rejects.toMatchObject(refused.reason);
+  await db.close();
+  await db.open();
+  await fence.write(B, put('of B'));
+  expect(await db.get('charge')).toBe('of B');
 });

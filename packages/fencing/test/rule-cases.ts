@@ -139,9 +139,13 @@ export const RULE_CASES: readonly Case[] = [
       const refusals: FenceError[] = [];
       const guard = make(bench.db, { onRefused: (refusal) => refusals.push(refusal) });
       await guard.write(B, put('of B'));
-      await expect(guard.write(A, put('of A'))).rejects.toThrow();
-      await expect(guard.write({ ...B, holder: 'C' }, put('of C'))).rejects.toThrow();
-      await expect(guard.write({ ...A, lock: 'other', token: 'x' }, put('x'))).rejects.toThrow();
+      await expect(guard.write(A, put('of A'))).rejects.toMatchObject({ code: 'FENCED' });
+      await expect(guard.write({ ...B, holder: 'C' }, put('of C'))).rejects.toMatchObject({
+        code: 'TOKEN_CONFLICT',
+      });
+      await expect(
+        guard.write({ ...A, lock: 'other', token: 'x' }, put('x')),
+      ).rejects.toMatchObject({ code: 'INVALID_GRANT' });
       expect(guard.counts('billing').refused).toMatchObject({ FENCED: 1, TOKEN_CONFLICT: 1 });
       expect(guard.counts('other').refused).toMatchObject({ FENCED: 0, INVALID_GRANT: 1 });
       expect(guard.counts()).toMatchObject({ admitted: 1, raised: 1 });

@@ -9,6 +9,7 @@ import { Tally } from '../tally.js';
 import type { FenceOperation, LevelLike } from './database.js';
 import { putMaximum, readMaximum, touchesRecords } from './records.js';
 import { inTurn } from './turns.js';
+import { assertWritable, writeBatch } from './write-batch.js';
 
 /** `observe` is for roll-out: a write without a token is counted and passes. */
 export type FenceMode = 'enforce' | 'observe';
@@ -50,7 +51,8 @@ export class Fence {
   /**
    * Checks the grant, stores a new maximum and does the operations, in one atomic batch on disk.
    * Throws a `FenceError` when nothing was written; an error of the database itself leaves the
-   * outcome unknown, like every failed write, and the same write may then be tried again.
+   * outcome unknown. After an I/O error, writes throw REOPEN_REQUIRED until the database is
+   * reopened.
    */
   async write(grant: PresentedGrant, operations: readonly FenceOperation[]): Promise<void> {
     const presented = this.#parse(grant);
@@ -61,9 +63,10 @@ export class Fence {
       throw new FenceError('INVALID_OPERATION', "the guard's records are its own", { lock });
     }
     await inTurn(this.#root, async () => {
+      assertWritable(this.#root, grant.lock);
       const raised = presented === undefined ? [] : await this.#admit(presented);
       if (raised.length + batch.length > 0) {
-        await this.#db.batch([...raised, ...batch], { sync: true });
+        await writeBatch(this.#db, this.#root, [...raised, ...batch]);
       }
       const mark = presented === undefined ? 'unfenced' : raised.length > 0 ? 'raised' : 'held';
       this.#tally.mark(grant.lock, mark);
@@ -121,6 +124,7 @@ function isRefusal(error: FenceError): error is FenceError & { readonly code: Re
     case 'INVALID_OPERATION':
     case 'OVERLOADED':
     case 'FENCE_DAMAGED':
+    case 'REOPEN_REQUIRED':
       return false;
   }
 }

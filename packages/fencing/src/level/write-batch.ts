@@ -1,0 +1,44 @@
+import { FenceError } from '../fence-error.js';
+import type { FenceOperation, LevelLike } from './database.js';
+
+/** The I/O error of each root database that has not been reopened since. */
+const failures = new WeakMap<object, Error>();
+
+/**
+ * LevelDB accepts writes after a failed append to its log, but cannot read them back when it is
+ * next opened. Reopening starts a new log.
+ */
+export function assertWritable(root: object, lock: string): void {
+  const failure = failures.get(root);
+  if (failure === undefined) return;
+  const message = `an earlier write failed (${failure.message}): close and reopen the database`;
+  throw new FenceError('REOPEN_REQUIRED', message, { lock });
+}
+
+/** Writes one synced batch, and records an I/O error for `assertWritable`. */
+export async function writeBatch(
+  db: LevelLike,
+  root: object,
+  operations: FenceOperation[],
+): Promise<void> {
+  try {
+    await db.batch(operations, { sync: true });
+  } catch (error) {
+    if (isDiskError(error)) {
+      failures.set(root, error);
+      (root as Reopenable).once?.('open', () => failures.delete(root));
+    }
+    throw error;
+  }
+}
+
+interface Reopenable {
+  once?(event: 'open', listener: () => void): unknown;
+}
+
+/** Other errors, such as a value that cannot be encoded, occur before the log is touched. */
+function isDiskError(error: unknown): error is Error {
+  if (typeof error !== 'object' || error === null) return false;
+  const { code, cause } = error as NodeJS.ErrnoException;
+  return code === 'LEVEL_IO_ERROR' || code === 'LEVEL_CORRUPTION' || isDiskError(cause);
+}
