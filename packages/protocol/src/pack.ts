@@ -22,16 +22,35 @@ export function pack(value: readonly unknown[]): Uint8Array {
 
 /** A value whose shape was found good. Throws `DecodeFault`. Bytes in it are views of `bytes`. */
 export function unpack(bytes: Uint8Array, field: string, bounds: ShapeBounds): unknown {
-  const fault = shapeFault(bytes, bounds);
+  let texts = undefined as Map<number, string> | undefined;
+  const fault = shapeFault(bytes, bounds, (index, text) => {
+    texts ??= new Map();
+    texts.set(index, Buffer.from(text).toString('utf8'));
+  });
   if (fault !== undefined) throw invalid(field, fault);
   window.start = bytes.byteOffset;
   window.end = bytes.byteOffset + bytes.byteLength;
   try {
-    return packr.unpack(sourceOf(bytes.buffer), window);
+    const value: unknown = packr.unpack(sourceOf(bytes.buffer), window);
+    return texts === undefined ? value : withTexts(value, texts);
   } catch (cause) {
     if (!(cause instanceof Error)) throw cause;
     throw invalid(field, `cannot be decoded: ${cause.message}`);
   }
+}
+
+/**
+ * Without its optional native addon, msgpackr drops a leading U+FEFF from strings over 64 bytes.
+ * Replicas must all read the same, so such strings are decoded separately and replaced here.
+ */
+function withTexts(root: unknown, texts: ReadonlyMap<number, string>): unknown {
+  let index = -1;
+  const visit = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(visit);
+    index += 1;
+    return texts.get(index) ?? value;
+  };
+  return visit(root);
 }
 
 /** What msgpackr reads: a part of a source. One object for all calls. */

@@ -1,5 +1,5 @@
 /**
- * The first look at bytes from outside: one pass that allocates nothing and decides whether
+ * The first look at bytes from outside: one pass that decodes nothing and decides whether
  * msgpackr may see them at all. What passes is a single msgpack value made only of what this
  * protocol uses (nil, booleans, integers, float64, text, bytes, arrays), complete, with every
  * declared length inside the bytes at hand, bounded in depth and in number of values.
@@ -13,8 +13,16 @@ export interface ShapeBounds {
   readonly valuesMax: number;
 }
 
-/** What is wrong with the shape of `bytes`; undefined: nothing. */
-export function shapeFault(bytes: Uint8Array, bounds: ShapeBounds): string | undefined {
+/**
+ * What is wrong with the shape of `bytes`; undefined: nothing. `onBom` gets the bytes of each
+ * string that starts with U+FEFF, and its index among all values that are not arrays.
+ */
+export function shapeFault(
+  bytes: Uint8Array,
+  bounds: ShapeBounds,
+  onBom?: (index: number, text: Uint8Array) => void,
+): string | undefined {
+  let scalars = 0;
   const open: number[] = [];
   let expected = 1;
   let values = 0;
@@ -32,6 +40,9 @@ export function shapeFault(bytes: Uint8Array, bounds: ShapeBounds): string | und
       position = scalarEnd(bytes, start);
       if (position < 0) return SCALAR_FAULTS[-position];
       if (position > bytes.length) return TRUNCATED;
+      const bom = position - start > 3 ? bomAt(bytes, start) : undefined;
+      if (bom !== undefined) onBom?.(scalars, bytes.subarray(bom, position));
+      scalars += 1;
       continue;
     }
     position = start + arrayHeaderBytes(bytes[start]);
@@ -65,6 +76,15 @@ export function arrayItems(bytes: Uint8Array, position: number): number {
   if (token === 0xdc) return beyond(bytes, position + 1, 2);
   if (token === 0xdd) return beyond(bytes, position + 1, 4);
   return NOT_ARRAY;
+}
+
+/** Where the content of the value at `position` begins, if it is a string with a leading U+FEFF. */
+function bomAt(bytes: Uint8Array, position: number): number | undefined {
+  const token = bytes[position] ?? 0;
+  const isShort = token >= 0xa0 && token < 0xc0;
+  if (!isShort && (token < 0xd9 || token > 0xdb)) return undefined;
+  const at = position + 1 + (isShort ? 0 : 1 << (token - 0xd9));
+  return bytes[at] === 0xef && bytes[at + 1] === 0xbb && bytes[at + 2] === 0xbf ? at : undefined;
 }
 
 function arrayHeaderBytes(token: number | undefined): number {
