@@ -4,6 +4,7 @@ import { appendFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { StorageError } from './storage-error.js';
+import { freeBytesOf } from './free-bytes.js';
 
 const STEP_BYTES = 1024 * 1024;
 const random = promisify(randomBytes);
@@ -46,8 +47,7 @@ export class Ballast {
   /** Less is free than it takes. */
   isNeeded(): boolean {
     try {
-      const { bavail, bsize } = statfsSync(dirname(this.#path));
-      return bavail * bsize < this.#bytes;
+      return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;
     } catch {
       // Not made yet, or not to be had: whoever needs it says what is wrong.
       return false;

@@ -1,18 +1,10 @@
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  symlinkSync,
-} from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { Ballast, withRoom } from './ballast.js';
-import { LevelDatabase } from './database.js';
 import { makeDirectory, syncDirectory } from './directory.js';
 import { diskError } from './disk-error.js';
 import { StorageError } from './storage-error.js';
+import { whileLocked } from './lock.js';
 
 /*
  * What a data directory consists of can be put away and replaced as a whole. A directory may be a
@@ -142,23 +134,15 @@ function move(name: string, from: string, to: string): void {
   syncDirectory(from);
 }
 
-/**
- * Throws if another process has the directory open. Asks a database of its own that shares the
- * lock: the one in question may be damaged, and opening it would change it.
- */
+/** Throws if another process has the directory open. */
 async function assertUnused(directory: string): Promise<void> {
-  const lock = join(directory, 'log', 'LOCK');
-  if (!existsSync(lock)) return;
-  const path = mkdtempSync(join(directory, 'probe-'));
+  if (!existsSync(join(directory, 'log', 'LOCK'))) return;
   try {
-    symlinkSync(resolve(lock), join(path, 'LOCK'));
-    const probe = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 16 });
-    await probe.close();
+    await whileLocked(directory, () => undefined);
   } catch (cause) {
     const error = diskError(cause, `locking data directory ${directory}`);
-    // Whatever else fails, a full disk for one, fails once the lock is held.
-    if (error.code === 'DATA_LOCKED') throw error;
-  } finally {
-    rmSync(path, { recursive: true });
+    // LevelDB's other errors, such as a full disk, occur once the lock is held.
+    const hadLock = (cause as NodeJS.ErrnoException).syscall !== 'mkdtemp';
+    if (error.code === 'DATA_LOCKED' || !hadLock) throw error;
   }
 }

@@ -1,3 +1,6 @@
+import { open } from 'node:fs/promises';
+import { platform } from 'node:os';
+import { resolve } from 'node:path';
 import { Level } from 'level';
 import { checkTables } from './table-check.js';
 
@@ -41,6 +44,14 @@ interface Compacting {
   compactRange(from: Uint8Array, to: Uint8Array): Promise<void>;
 }
 
+/** The databases that this process has open, or is opening. */
+const opened = new Set<Level<Uint8Array, Uint8Array>>();
+
+/** File locks do not exclude the process that holds them. */
+export function isOpenInThisProcess(path: string): boolean {
+  return [...opened].some(({ location }) => resolve(location) === resolve(path));
+}
+
 /** LevelDB with byte keys and byte values. */
 export class LevelDatabase implements Database {
   readonly #level: Level<Uint8Array, Uint8Array> & Compacting;
@@ -61,12 +72,19 @@ export class LevelDatabase implements Database {
       // Entries are compact already, and compression would cost a core of a busy node.
       compression: false,
     });
-    await level.open();
+    opened.add(level);
+    try {
+      await level.open();
+    } catch (error) {
+      opened.delete(level);
+      throw error;
+    }
     return new LevelDatabase(level);
   }
 
   async writeSynced(operations: Operation[]): Promise<void> {
     await this.#level.batch(operations, SYNCED);
+    if (platform() === 'darwin') await flushDriveCache(this.#level.location);
   }
 
   async write(operations: Operation[]): Promise<void> {
@@ -118,5 +136,16 @@ export class LevelDatabase implements Database {
 
   async close(): Promise<void> {
     await this.#level.close();
+    opened.delete(this.#level);
+  }
+}
+
+/** On macOS, LevelDB's `fsync` leaves data in the drive's cache. Node.js uses `F_FULLFSYNC`. */
+async function flushDriveCache(directory: string): Promise<void> {
+  const handle = await open(directory, 'r');
+  try {
+    await handle.sync();
+  } finally {
+    await handle.close();
   }
 }

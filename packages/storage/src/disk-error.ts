@@ -40,9 +40,17 @@ export function diskError(cause: unknown, doing: string): StorageError {
       { cause },
     );
   }
-  return new StorageError('DISK_FAILED', `${fact}. Check the disk before starting again`, {
-    cause,
-  });
+  return new StorageError('DISK_FAILED', `${fact}. ${remedyFor(text)}`, { cause });
+}
+
+function remedyFor(text: string): string {
+  if (/too many open files in system|file table overflow/i.test(text)) {
+    return "Raise the system's limit of open files (sysctl fs.file-max), then start again";
+  }
+  if (/too many open files|no file descriptors available/i.test(text)) {
+    return 'Raise the limit of open files (LimitNOFILE in systemd, or ulimit -n), then start again';
+  }
+  return 'Check the disk before starting again';
 }
 
 /** LevelDB's binding wraps: the error that says most is the innermost. */

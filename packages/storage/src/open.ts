@@ -1,14 +1,16 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { NodeId } from '@raftd/raft';
 import { Ballast, withRoom } from './ballast.js';
+import { Checkpoint, lacksLinks } from './checkpoint.js';
 import { LevelDatabase } from './database.js';
 import { makeDirectory, syncDirectory } from './directory.js';
 import { diskError } from './disk-error.js';
 import { settleContent } from './content.js';
 import { META_KEY, SEAL_KEY } from './keys.js';
 import { LevelStore } from './level-store.js';
+import { whileLocked } from './lock.js';
 import { MarkFile } from './mark.js';
 import type { Meta } from './meta.js';
 import { encodeDocument, FORMAT_VERSION } from './meta.js';
@@ -82,17 +84,17 @@ export async function openLevelStorage(options: LevelStorageOptions): Promise<Op
 }
 
 async function openPlace(place: Place): Promise<OpenStorage> {
-  const { directory, writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
+  const { directory } = place.options;
   try {
     settleContent(directory);
     makeDirectory(place.log);
-    // With a mark there was a log: LevelDB must not put an empty one where it is gone.
-    const create = !existsSync(place.mark);
-    const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
+    const checkpoint = new Checkpoint(place.log, place.mark);
+    if (readdirSync(place.log).length > 0) await takeCheckpoint(directory, checkpoint);
     try {
-      return await openLocked(database, place);
+      return await openDatabase(place, checkpoint);
     } catch (cause) {
-      await database.close();
+      // If this fails too, the checkpoint stays and the next start restores it.
+      await whileLocked(directory, () => checkpoint.restore()).catch(() => undefined);
       throw cause;
     }
   } catch (cause) {
@@ -100,9 +102,37 @@ async function openPlace(place: Place): Promise<OpenStorage> {
   }
 }
 
+async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promise<void> {
+  try {
+    await whileLocked(directory, () => checkpoint.take());
+  } catch (error) {
+    // The lock needs a symbolic link. Data on a file system without them must still open.
+    if ((error as NodeJS.ErrnoException).syscall !== 'symlink' || !lacksLinks(error)) throw error;
+    checkpoint.assertReadable();
+  }
+}
+
+async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
+  const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
+  // With a mark there was a log: LevelDB must not put an empty one where it is gone.
+  const create = !existsSync(place.mark);
+  const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
+  try {
+    return await openLocked(database, place, checkpoint);
+  } catch (cause) {
+    await database.close();
+    throw cause;
+  }
+}
+
 /** From here on no other process can be in the directory. */
-async function openLocked(database: LevelDatabase, place: Place): Promise<OpenStorage> {
+async function openLocked(
+  database: LevelDatabase,
+  place: Place,
+  checkpoint: Checkpoint,
+): Promise<OpenStorage> {
   const { directory, nodeId } = place.options;
+  checkpoint.assertRecovered();
   if (await isUnmade(database, place)) await make(database, place);
   const meta = readMeta(database, directory, nodeId);
   const content = readMark(place.mark);
@@ -113,6 +143,7 @@ async function openLocked(database: LevelDatabase, place: Place): Promise<OpenSt
   const origin = begun === undefined ? whole : found.origin;
   const { entries, runs, passed } = await scanLog(database, found, origin, begun?.start.base);
   const cluster = readIdentity(database, found);
+  checkpoint.discard();
   const snapshots = await SnapshotDirectory.open(place.snapshots, begun?.file);
   const seal = meta.format === FORMAT_VERSION ? found : await renew(database, meta, found);
   const mark = MarkFile.open(place.mark, content);

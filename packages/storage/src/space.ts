@@ -1,5 +1,6 @@
 import { statfs } from 'node:fs';
 import type { Ballast } from './ballast.js';
+import { freeBytesOf } from './free-bytes.js';
 
 /** With less than this free, room is short. */
 const PLENTY_BYTES = 1024 * 1024 * 1024;
@@ -20,7 +21,7 @@ export class Space {
    */
   freeBytes(giveBack: () => void, done: (bytes: number | undefined) => void): void {
     statfs(this.#directory, (error, stats) => {
-      const bytes = error === null ? stats.bavail * stats.bsize : undefined;
+      const bytes = error === null ? freeBytesOf(stats) : undefined;
       if (bytes !== undefined) this.#adapt(bytes, giveBack);
       done(bytes);
     });

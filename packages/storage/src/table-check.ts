@@ -6,8 +6,8 @@ import { TableFile } from './table-file.js';
 
 /*
  * LevelDB reads its tables without looking at their checksums, and what then makes no sense to it
- * ends the process (google/leveldb#966). So every block is checked before LevelDB opens them. Its
- * logs and its manifest it does check.
+ * ends the process (google/leveldb#966). So every block is checked before LevelDB opens them. It
+ * does check its manifest; for its write-ahead logs see `Checkpoint`.
  *
  * A table: blocks, each followed by a type u8 and a checksum; one of them is the index of the data
  * blocks, one that of the others. Where these two lie stands in the last 48 bytes.

@@ -1,8 +1,12 @@
+import { open } from 'node:fs/promises';
+import { platform } from 'node:os';
 import { join } from 'node:path';
 import { Level } from 'level';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LevelDatabase } from '../src/database.js';
 import { temporaryDirectory } from './temporary-directory.js';
+
+vi.mock('node:os', { spy: true });
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -18,4 +22,19 @@ it('tells LevelDB to sync what is to outlive a power cut, which it does not by i
   await database.close();
   const options = batch.mock.calls.map((call: readonly unknown[]) => call[1]);
   expect(options).toEqual([{ sync: true }, undefined]);
+});
+
+it("on macOS a synced write succeeds only once the drive's cache is flushed", async () => {
+  const path = join(temporaryDirectory(), 'log');
+  const database = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 20 });
+  const handle = await open(path);
+  vi.spyOn(Object.getPrototypeOf(handle), 'sync').mockRejectedValueOnce(new Error('not flushed'));
+  await handle.close();
+  const operations = [{ type: 'del', key: Uint8Array.of(1) } as const];
+  vi.mocked(platform).mockReturnValue('linux');
+  await database.writeSynced(operations);
+  vi.mocked(platform).mockReturnValue('darwin');
+  await expect(database.writeSynced(operations)).rejects.toThrow('not flushed');
+  await database.writeSynced(operations);
+  await database.close();
 });

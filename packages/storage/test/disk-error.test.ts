@@ -30,6 +30,15 @@ describe('the error for what a disk or LevelDB says', () => {
     expect(diskError(wrapped, 'opening').code).toBe(code);
   });
 
+  it.each([
+    [coded('LEVEL_IO_ERROR', 'IO error: /d/000007.log: Too many open files'), 'LimitNOFILE'],
+    [coded('EMFILE', 'EMFILE: too many open files, open'), 'LimitNOFILE'],
+    [coded('ENFILE', 'ENFILE: file table overflow, open'), 'fs.file-max'],
+  ])('%s: names %s', (cause, limit) => {
+    const message = expect.stringContaining(limit);
+    expect(diskError(cause, 'writing')).toMatchObject({ code: 'DISK_FAILED', message });
+  });
+
   it('is the error itself where it has been named already', () => {
     const named = new StorageError('DISK_FULL', 'full');
     expect(diskError(named, 'writing')).toBe(named);

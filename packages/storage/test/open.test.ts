@@ -19,6 +19,7 @@ import { encodeDocument } from '../src/meta.js';
 import { WHOLE_LOG } from '../src/seal.js';
 import { append, close, errorOf, load, NODE, open, suffix } from './stage.js';
 import { temporaryDirectory } from './temporary-directory.js';
+import { unprivileged } from './unprivileged.js';
 
 async function withDatabase(
   directory: string,
@@ -83,10 +84,11 @@ describe('a directory', () => {
     }
   });
 
-  it.skipIf(process.getuid?.() === 0)('without permission is unwritable', async () => {
+  it('without permission is unwritable', async () => {
     const directory = temporaryDirectory();
     chmodSync(directory, 0o500);
-    expect((await errorOf(open(directory))).code).toBe('DATA_UNWRITABLE');
+    const error = await unprivileged(directory, () => errorOf(open(directory)));
+    expect(error.code).toBe('DATA_UNWRITABLE');
     chmodSync(directory, 0o700);
   });
 

@@ -1,0 +1,40 @@
+import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { isOpenInThisProcess, LevelDatabase } from './database.js';
+
+/**
+ * Runs `work` under LevelDB's lock of a data directory without opening its log, which would change
+ * it. Node.js has no file locks, so an empty database that shares the lock file takes the lock.
+ */
+export async function whileLocked(directory: string, work: () => void): Promise<void> {
+  const log = resolve(directory, 'log');
+  assertNotOpen(log);
+  const path = mkdtempSync(join(directory, 'probe-'));
+  try {
+    symlinkSync(join(log, 'LOCK'), join(path, 'LOCK'));
+    const probe = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 16 });
+    try {
+      assertNotOpen(log);
+      removeOldProbes(directory, path);
+      work();
+    } finally {
+      await probe.close();
+    }
+  } finally {
+    rmSync(path, { recursive: true, force: true });
+  }
+}
+
+function assertNotOpen(log: string): void {
+  if (!isOpenInThisProcess(log)) return;
+  throw Object.assign(new Error(`${log} is already open`), { code: 'LEVEL_LOCKED' });
+}
+
+/** Left by crashes. One without `CURRENT` may belong to a process that is about to try the lock. */
+function removeOldProbes(directory: string, own: string): void {
+  for (const name of readdirSync(directory)) {
+    const path = join(directory, name);
+    if (path === own || !/^probe-\w{6}$/.test(name) || isOpenInThisProcess(path)) continue;
+    if (existsSync(join(path, 'CURRENT'))) rmSync(path, { recursive: true, force: true });
+  }
+}
