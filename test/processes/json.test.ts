@@ -53,6 +53,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'member list': () => [],
   'member promote': () => ['n1'],
   'leader transfer': () => [],
+  version: () => [],
   check: () => [],
   'snapshot save': () => [join(shared.cluster.directory, 'saved')],
   'snapshot restore': () => {

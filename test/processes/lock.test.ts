@@ -108,7 +108,7 @@ test('lock --permits 2 runs no third job, and lock --shared none beside one that
 
 test('a command that no -- sets apart is refused, as its options would be taken from it', async () => {
   const { code, stderr } = await shared.raftctl(['lock', 'apart', 'echo', '--timeout', '5s']);
-  expect([code, stderr]).toEqual([2, expect.stringMatching(/behind a --/)]);
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/put -- before the command/)]);
 });
 
 test('lock ends with 122 when the cluster cannot be reached', async () => {

@@ -14,16 +14,65 @@ export const NODE_ID_PATTERN: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 export const NODE_ID_RULE =
   'use 1 to 63 letters, digits, dots, dashes and underscores, a letter or digit first';
 
-/** `HOST:PORT`, `[IPv6]:PORT`; undefined when it is neither. */
-export function parseHostPort(text: string): HostPort | undefined {
-  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^\s:/[\]]+)):(\d{1,5})$/.exec(text.trim());
-  if (match === null) return undefined;
-  const host = match[1] ?? match[2];
-  const port = Number(match[3]);
-  return host === undefined || port < 1 || port > 65_535 ? undefined : { host, port };
+export const ADDRESS_RULE = 'use HOST:PORT or ws://HOST:PORT, with a port from 1 to 65535';
+
+const ADDRESS = /^(ws:\/\/)?(\[[0-9a-f:.]+\]|[^\s:/[\]=@?#,]+)(?::(\d{1,5}))?(\/[^\s?#]*)?$/i;
+
+interface Endpoint extends HostPort {
+  /** HOST:PORT, with an IPv6 address in brackets. */
+  readonly address: string;
+  readonly hasScheme: boolean;
+  /** Empty, or a URL path without the trailing slash. */
+  readonly path: string;
 }
 
-/** Where to listen, but not where anybody could reach a node. */
+/** The one address grammar: `[ws://]HOST:PORT[/PATH]`. After `ws://` the port defaults to 80. */
+function parseEndpoint(text: string): Endpoint | undefined {
+  const [, scheme, host, digits = scheme && '80', path = ''] = ADDRESS.exec(text.trim()) ?? [];
+  const port = Number(digits);
+  if (host === undefined || !(port >= 1 && port <= 65_535)) return undefined;
+  return {
+    host: host.replace(/^\[|\]$/g, ''),
+    port,
+    address: `${host}:${digits}`,
+    hasScheme: scheme !== undefined,
+    path: path.replace(/\/$/, ''),
+  };
+}
+
+/** A node's address as HOST:PORT; undefined if it is invalid or has a path. */
+export function parseAddress(text: string): string | undefined {
+  const endpoint = parseEndpoint(text);
+  return endpoint?.path === '' ? endpoint.address : undefined;
+}
+
+/** As `parseAddress`, in the form that `listen()` takes. */
+export function parseHostPort(text: string): HostPort | undefined {
+  const endpoint = parseEndpoint(text);
+  return endpoint?.path === '' ? { host: endpoint.host, port: endpoint.port } : undefined;
+}
+
+/** Commas or white space separate the items. */
+function splitList(text: string): readonly string[] {
+  return text.replace(/\s*=\s*/g, '=').match(/[^\s,]+/g) ?? [];
+}
+
+/** Converts a list for the client library. Drops ids, so that a `--peers` list works too. */
+export function normalizeEndpoints(text: string, source: string): string {
+  const endpoints = splitList(text).map((item) => {
+    const endpoint = parseEndpoint(item.replace(/^[\w.-]+=/, ''));
+    if (endpoint === undefined) {
+      const message = `${source}: "${item}" is not an address; ${ADDRESS_RULE}`;
+      throw new UsageError('INVALID_VALUE', message);
+    }
+    const { address, hasScheme, path } = endpoint;
+    return hasScheme || path !== '' ? `ws://${address}${path}` : address;
+  });
+  if (endpoints.length > 0) return endpoints.join(',');
+  throw new UsageError('INVALID_VALUE', `${source} is empty; ${ADDRESS_RULE}`);
+}
+
+/** True for 0.0.0.0 and [::], which a node can listen on but others cannot connect to. */
 export function isWildcard(address: string): boolean {
   if (!URL.canParse(`ws://${address}`)) return false;
   // As the resolver reads them: `0` and `[0::0]` are the same two.
@@ -31,39 +80,37 @@ export function isWildcard(address: string): boolean {
   return hostname === '0.0.0.0' || hostname === '[::]';
 }
 
+const PEERS_RULE = 'list every node of the cluster, as in n1=10.0.0.1:7400,n2=10.0.0.2:7400';
+
 /** `n1=10.0.0.1:7400,n2=…` → the members, in order; throws what is wrong with which part. */
-export function parsePeers(text: string): readonly MemberAddress[] {
+export function parsePeers(text: string, source = '--peers'): readonly MemberAddress[] {
   const members: MemberAddress[] = [];
-  for (const part of text.split(',')) {
-    const member = parsePeer(part.trim());
+  for (const part of splitList(text)) {
+    const member = parsePeer(part, source);
     if (members.some(({ id }) => id === member.id)) {
-      throw new UsageError('INVALID_PEERS', `--peers: ${member.id} is listed twice`);
+      throw new UsageError('INVALID_PEERS', `${source}: ${member.id} is listed twice`);
     }
     if (members.some(({ address }) => address === member.address)) {
-      throw new UsageError('INVALID_PEERS', `--peers: ${member.address} is listed twice`);
+      throw new UsageError('INVALID_PEERS', `${source}: ${member.address} is listed twice`);
     }
     members.push(member);
   }
-  return members;
+  if (members.length > 0) return members;
+  throw new UsageError('INVALID_PEERS', `${source} is empty; ${PEERS_RULE}`);
 }
 
-function parsePeer(part: string): MemberAddress {
-  const [id = '', address = '', ...more] = part.split('=');
-  const isWhole = more.length === 0 && parseHostPort(address) !== undefined;
-  if (isWhole && !NODE_ID_PATTERN.test(id)) {
-    throw new UsageError('INVALID_PEERS', `--peers: "${id}" is not a node id; ${NODE_ID_RULE}`);
-  }
-  if (!isWhole) {
-    const message =
-      `--peers: "${part}" is not ID=HOST:PORT; ` +
-      'write every node of the cluster, such as n1=10.0.0.1:7400,n2=10.0.0.2:7400';
-    throw new UsageError('INVALID_PEERS', message);
-  }
+function parsePeer(part: string, source: string): MemberAddress {
+  const invalid = (reason: string): Error =>
+    new UsageError('INVALID_PEERS', `${source}: ${reason}`);
+  const [id = '', ...rest] = part.split('=');
+  const address = parseAddress(rest.join('='));
+  if (address === undefined) throw invalid(`"${part}" is not ID=HOST:PORT; ${PEERS_RULE}`);
+  if (!NODE_ID_PATTERN.test(id)) throw invalid(`"${id}" is not a node id; ${NODE_ID_RULE}`);
   if (isWildcard(address)) {
-    const message =
-      `--peers: ${address} is where a node listens, not where others reach ${id}; name an ` +
-      `address of its machine, and listen on all of them with --listen ${address}`;
-    throw new UsageError('INVALID_PEERS', message);
+    throw invalid(
+      `${address} is a wildcard; give the address at which others reach ${id}, ` +
+        `and use --listen ${address} to listen on all interfaces`,
+    );
   }
   return { id: id as NodeId, address };
 }

@@ -1,4 +1,4 @@
-/** What `raftd` and `raftctl` end with; a contract that scripts rely on. */
+/** The exit codes of `raftd` and `raftctl`. They are part of the public API. */
 export const EXIT: ExitCodes = {
   ok: 0,
   internal: 1,
@@ -29,6 +29,7 @@ export interface ExitCodes {
   /** No leader, no quorum, time-out before effect. */
   readonly unavailable: number;
   readonly outcomeUnknown: number;
+  /** Reserved: no command exits with it. */
   readonly notPermitted: number;
   /** `raftd`: address or data directory in use. */
   readonly inUse: number;

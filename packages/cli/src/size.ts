@@ -1,13 +1,16 @@
 const UNITS: readonly string[] = ['KiB', 'MiB', 'GiB', 'TiB'];
 
+export const SIZE_RULE = 'use the units B, KiB, MiB, GiB, TiB, kB, MB, GB or TB, as in 64MiB';
+
 /**
- * `512KiB`, `64MiB`, `1.5GiB` → bytes. A bare number is refused, because nobody can see its unit.
- * Undefined: not a size.
+ * Parses `64MiB` or `64Mi` (powers of 1024) and `64MB` (powers of 1000); undefined if invalid.
+ * `64M` is invalid because Docker and Kubernetes give it different meanings.
  */
 export function parseSizeBytes(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)(KiB|MiB|GiB|TiB)$/.exec(text.trim());
-  const [, amount, unit = ''] = match ?? [];
-  const bytes = Number(amount) * 1024 ** (UNITS.indexOf(unit) + 1);
+  const match = /^(\d+(?:\.\d+)?|\.\d+)\s*(?:b|([kmgt])(ib?|b))$/.exec(text.trim().toLowerCase());
+  const [, amount, prefix, suffix] = match ?? [];
+  const power = prefix === undefined ? 0 : 'kmgt'.indexOf(prefix) + 1;
+  const bytes = Math.round(Number(amount) * (suffix === 'b' ? 1000 : 1024) ** power);
   return Number.isSafeInteger(bytes) && bytes > 0 ? bytes : undefined;
 }
 

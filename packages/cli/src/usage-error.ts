@@ -2,6 +2,7 @@
 export type UsageErrorCode =
   | 'UNKNOWN_FLAG'
   | 'UNKNOWN_KEY'
+  | 'SETTING_IGNORED'
   | 'CONFIG_UNREADABLE'
   | 'INVALID_VALUE'
   | 'INVALID_PEERS'

@@ -9,7 +9,7 @@ import { type GlobalOptions, withSession } from './session.js';
 export function addCheckCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('check')
-    .description('checksums of all nodes’ states at one entry; exit code 11 where they differ')
+    .description('compare the state checksums of all nodes; exit code 11 if they differ')
     .action(() => check(globals()));
 }
 
@@ -37,7 +37,7 @@ function jsonNode(node: CheckedNode): object {
 
 function assertAlike({ agree, nodes }: ClusterCheck): void {
   if (!agree) {
-    const fact = 'the states differ: what is read depends on the node that leads';
+    const fact = 'the states differ: reads depend on which node is the leader';
     throw new ExitError(EXIT.damaged, `${fact}; start those in the minority with --rejoin`);
   }
   const silent = nodes.filter(({ checksum }) => checksum === undefined);

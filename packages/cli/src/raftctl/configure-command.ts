@@ -1,11 +1,12 @@
 import type { Election } from '@raftd/client';
 import { DEFAULT_SETTINGS } from '@raftd/coordinator';
 import { bytesOf, type ElectionSettings, utf8ByteString } from '@raftd/protocol';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 
 import { EXIT } from '../exit-codes.js';
 import { shownBytes } from './bytes.js';
-import { ExitError, waitMs, wholeNumber } from './exit.js';
+import { ExitError } from './exit.js';
+import { durationWithin, wholeNumber } from './option-values.js';
 import type { Output } from './output.js';
 import { jsonSettings } from './records.js';
 import { type GlobalOptions, withSession } from './session.js';
@@ -19,40 +20,32 @@ interface ConfigureOptions {
 export function addConfigureCommand(election: Command, globals: () => GlobalOptions): void {
   election
     .command('set <NAME>')
-    .description('how many may share it, and how long nobody follows a holder that died')
-    .option('--permits <N>', 'so many shared grants at once, or `any` number', permitsOf)
-    .option(
-      '--lock-delay <DURATION>',
-      'wait after the end of a holder that said nothing',
-      lockDelayMs,
-    )
+    .description('set the permit limit or the lock delay of an election')
+    .option('--permits <N>', 'maximum number of shared grants, or `any`', permitsOf)
+    .option('--lock-delay <DURATION>', 'delay the next grant after a holder fails', lockDelayMs)
     .action((name: string, options: ConfigureOptions) => configure(name, options, globals()));
   election
     .command('bind <NAME> <PREFIX>')
-    .description('refuse writes under PREFIX that name no grant of this election')
+    .description('require a guard from this election for writes under PREFIX')
     .action((name: string, prefix: string) => bind(name, prefix, globals()));
   election
     .command('unbind <NAME> <PREFIX>')
-    .description('let everybody write under PREFIX again; exit code 3 when it was not bound')
+    .description('allow unguarded writes under PREFIX; exit code 3 if it was not bound')
     .action((name: string, prefix: string) => unbind(name, prefix, globals()));
 }
 
-/** What the cluster would refuse is refused here, in the units that people write. */
 function lockDelayMs(text: string): number {
-  const value = waitMs(text);
-  const { leaseTtlMaxMs } = DEFAULT_SETTINGS;
-  if (value <= leaseTtlMaxMs) return value;
-  throw new InvalidArgumentError(`It takes from 0 to ${leaseTtlMaxMs / 3_600_000}h.`);
+  return durationWithin(text, 0, DEFAULT_SETTINGS.leaseTtlMaxMs);
 }
 
 function permitsOf(text: string): number {
-  return text === 'any' ? 0 : wholeNumber(text);
+  return text.toLowerCase() === 'any' ? 0 : wholeNumber(text);
 }
 
 function configure(name: string, options: ConfigureOptions, globals: GlobalOptions): Promise<void> {
   const { permits, lockDelay: lockDelayMs } = options;
   if (permits === undefined && lockDelayMs === undefined) {
-    throw new ExitError(EXIT.usage, 'nothing to set: name --permits, --lock-delay or both');
+    throw new ExitError(EXIT.usage, 'nothing to set: give --permits, --lock-delay or both');
   }
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
@@ -77,7 +70,7 @@ function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<v
     const found = await election.show();
     if (found?.settings.prefixes.includes(utf8ByteString(prefix)) !== true) {
       const fact = `nothing was unbound: '${prefix}' is not bound to election '${name}'`;
-      throw new ExitError(EXIT.notFound, `${fact}; \`election ls -o json\` lists what is`);
+      throw new ExitError(EXIT.notFound, `${fact}; \`election ls -o json\` lists the prefixes`);
     }
     await election.unbind(prefix);
     await show(election, output);

@@ -1,12 +1,20 @@
 import { type Client, type ConnectOptions, connect, RaftdError } from '@raftd/client';
 
+import { printable } from './printable.js';
 import type { GlobalOptions } from './session.js';
 
-type Where = Pick<GlobalOptions, 'endpoints' | 'endpointsGiven' | 'timeoutMs'>;
+type Where = Pick<GlobalOptions, 'endpoints' | 'endpointsGiven' | 'timeoutMs' | 'explainsWait'>;
 
-/** Where every command connects: a cluster that does not answer is told the same way by all. */
+/** The wait before the probe in `explainWait`, and its time limit. */
+const PROBE_MS = 500;
+
+/** Every command connects here, so all report an unreachable cluster in the same way. */
 export async function connectTo(globals: Where, options: ConnectOptions): Promise<Client> {
   const { endpoints, timeoutMs } = globals;
+  const settled = new AbortController();
+  const probe = setTimeout(() => {
+    if (globals.explainsWait ?? process.stderr.isTTY) void explainWait(endpoints, settled.signal);
+  }, PROBE_MS);
   try {
     return await connect(endpoints, { timeoutMs, callTimeoutMs: timeoutMs, ...options });
   } catch (error) {
@@ -14,14 +22,34 @@ export async function connectTo(globals: Where, options: ConnectOptions): Promis
       throw unreachable(error, globals);
     }
     throw error;
+  } finally {
+    clearTimeout(probe);
+    settled.abort();
   }
+}
+
+/** Prints why connecting takes long. Uses a second client, so the first is not cut short. */
+async function explainWait(endpoints: string, signal: AbortSignal): Promise<void> {
+  try {
+    await (await connect(endpoints, { timeoutMs: PROBE_MS, signal })).close();
+  } catch (error) {
+    if (signal.aborted || !(error instanceof RaftdError)) return;
+    const reasons = reasonsOf(error) || `no reply from ${endpoints}`;
+    process.stderr.write(`raftctl: still trying to connect: ${printable(reasons)}\n`);
+  }
+}
+
+/** The latest failure at each address. */
+function reasonsOf({ attempts }: RaftdError): string {
+  const latest = new Map(attempts.map(({ address, message }) => [address, message]));
+  return [...latest]
+    .map(([address, text]) => (text.includes(address) ? text : `${address}: ${text}`))
+    .join('; ');
 }
 
 function unreachable(error: RaftdError, { endpointsGiven }: Where): RaftdError {
   const { attempts, cause, details } = error;
-  const last = attempts.at(-1);
-  const why = last === undefined ? '' : `; last: ${last.message}`;
-  // In a new terminal the variable is missing, and nobody thinks of it.
+  const why = attempts.length === 0 ? '' : `; ${reasonsOf(error)}`;
   const where = endpointsGiven
     ? ''
     : '; this is the default address, as neither --endpoints nor RAFTD_ENDPOINTS is given';

@@ -6,6 +6,7 @@ import { candidateName } from './elect/candidate.js';
 import { addConfigureCommand } from './configure-command.js';
 import { holdersTable, queueTable } from './election-tables.js';
 import { addInterventionCommands } from './intervention-commands.js';
+import { keyOrPrefix, type PrefixFlag } from './kv-arguments.js';
 import { LIST_MAX, tellMore } from './more.js';
 import type { Output } from './output.js';
 import { jsonElection, jsonLeader } from './records.js';
@@ -15,34 +16,36 @@ import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 
 export function addElectionCommands(program: Command, globals: () => GlobalOptions): void {
-  const election = program.command('election').description('who may act, and who waits');
+  const election = program.command('election').description('inspect and manage elections');
   election
     .command('ls [PREFIX]')
-    .description('all elections, or those whose name begins with PREFIX')
+    .alias('list')
+    .description('list all elections, or those whose name begins with PREFIX')
     .action((prefix: string | undefined) => list(prefix ?? '', globals()));
   election
     .command('show <NAME>')
-    .description('who holds it and who waits; exit code 3 when nobody ever campaigned')
+    .description('show the holders and the queue; exit code 3 if the election does not exist')
     .action((name: string) => show(name, globals()));
   election
     .command('observe [NAME]')
     .description('print the leader now and at every change, until interrupted')
-    .option('--prefix <PREFIX>', 'of all elections whose name begins with it')
-    .action((name: string | undefined, { prefix }: { prefix?: string }) =>
-      observe(name, prefix, globals()),
-    );
+    .option('--prefix [PREFIX]', 'all elections that start with PREFIX (default: NAME)')
+    .action((name: string | undefined, options: { prefix?: PrefixFlag }) => {
+      const { key, prefix } = keyOrPrefix(name, options.prefix);
+      return observe(key, prefix, globals());
+    });
   election
     .command('campaign <NAME>')
     .description('campaign, hold the leadership until interrupted, then resign')
-    .option('--id <ID>', 'name of the candidate; host, process and chance otherwise')
-    .addOption(ttlOption('lease of the candidate'))
+    .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
+    .addOption(ttlOption('time to live of the lease'))
     .addOption(graceOption())
-    .option('--metadata <TEXT>', 'kept in the leader record', '')
+    .option('--metadata <TEXT>', 'text to store in the leader record', '')
     .action((name: string, options: CampaignOptions) => campaign(name, options, globals()));
   election
     .command('resign <NAME>')
-    .description('end the grant shown now, or exactly the one named by --holder')
-    .option('--holder <ID>', 'holder as shown by `election show`')
+    .description('end the current grant')
+    .option('--holder <ID>', 'only if this is its holder, as shown by `election show`')
     .action((name: string, options: { holder?: string }) => resign(name, options, globals()));
   addConfigureCommand(election, globals);
   addInterventionCommands(election, globals);
@@ -80,7 +83,7 @@ function observe(
   globals: GlobalOptions,
 ): Promise<void> {
   if ((name === undefined) === (prefix === undefined)) {
-    throw new ExitError(EXIT.usage, 'give one NAME, or --prefix for all that begin with it');
+    throw new ExitError(EXIT.usage, 'give either NAME or --prefix');
   }
   return withStream(globals, async ({ client, output, signal }) => {
     const views =
@@ -150,7 +153,7 @@ function resign(
     const named = options.holder ?? record?.holders[0]?.holder;
     const leader = record?.holders.find(({ holder }) => holder === named);
     if (leader === undefined) {
-      throw new ExitError(EXIT.notFound, `no such grant of election '${name}' is current`);
+      throw new ExitError(EXIT.notFound, `election '${name}' has no matching grant`);
     }
     const { outcome, waitMs } = await client.election(name).withdraw(leader.lease, leader.holder);
     const wait = `refused from now on; the successor waits at most ${waitMs} ms`;

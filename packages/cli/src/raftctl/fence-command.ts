@@ -6,7 +6,7 @@ import { type GlobalOptions, withSession } from './session.js';
 export function addFenceCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('fence')
-    .description('maxima of tokens for resources that cannot keep their own')
+    .description('store the highest token of a resource')
     .command('advance <RESOURCE> <ELECTION> <TOKEN>')
     .description('raise the token of RESOURCE; exit code 4 unless TOKEN is the current grant')
     .action((resource: string, election: string, token: string) => {

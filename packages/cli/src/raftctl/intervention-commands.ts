@@ -23,49 +23,46 @@ interface TransferOptions extends Said {
   readonly now: boolean;
 }
 
-const REASON = ['--reason <TEXT>', 'kept in the history of the election'] as const;
-const NOW = [
-  '--now',
-  'do not wait until the holder must have stopped: overlap is possible',
-] as const;
+const REASON = ['--reason <TEXT>', 'text to record in the election history'] as const;
+const NOW = ['--now', 'do not wait for the holder to stop; two holders may overlap'] as const;
 
 /** What operators do to somebody else's leadership, and where they see why it changed. */
 export function addInterventionCommands(election: Command, globals: () => GlobalOptions): void {
   election
     .command('evict <NAME>')
-    .description('end exactly the grant shown by `election show`; exit code 4 when it is another')
+    .description('end the grant with the given token; exit code 4 if it is not current')
     .requiredOption('--expect-token <TOKEN>', 'token of the grant to end', tokenArgument)
     .option(...REASON, '')
     .option(...NOW, false)
     .action((name: string, options: EvictOptions) => evict(name, options, globals()));
   election
     .command('transfer <NAME>')
-    .description('end the grant and let a waiting candidate lead next; exit code 3: nobody waits')
-    .requiredOption('--to <CANDIDATE>', 'candidate, or its holder id where several have that name')
+    .description('transfer leadership to a candidate; exit code 3 if it is not waiting')
+    .requiredOption('--to <CANDIDATE>', 'candidate name, or holder id if the name is not unique')
     .option('--expect-token <TOKEN>', 'only if this grant is current', tokenArgument)
     .option(...REASON, '')
     .option(...NOW, false)
     .action((name: string, options: TransferOptions) => transfer(name, options, globals()));
   election
     .command('pause <NAME>')
-    .description('nobody leads until `election resume`; candidates go on waiting')
+    .description('end the current grant and issue no more until `election resume`')
     .option(...REASON, '')
     .action((name: string, options: Said) => pause(name, options, globals()));
   election
     .command('resume <NAME>')
-    .description('let the next candidate lead; exit code 3 when it is not paused')
+    .description('resume a paused election; exit code 3 if it is not paused')
     .option(...REASON, '')
     .action((name: string, options: Said) => resume(name, options, globals()));
   election
     .command('history <NAME>')
-    .description('who led, and why it changed; exit code 3 when there is no such election')
-    .option('--limit <COUNT>', 'only the last so many hand-overs', countOf, 1000)
+    .description('list leadership changes; exit code 3 if the election does not exist')
+    .option('--limit <COUNT>', 'show only the last COUNT changes', countOf, 1000)
     .action((name: string, { limit }: { limit: number }) => history(name, limit, globals()));
 }
 
 function countOf(text: string): number {
   if (!/^[1-9][0-9]{0,3}$/.test(text)) {
-    throw new InvalidArgumentError('a number from 1 to 9999');
+    throw new InvalidArgumentError('Expected a whole number from 1 to 9999.');
   }
   return Number(text);
 }

@@ -1,15 +1,19 @@
-import { isUtf8 } from 'node:buffer';
-import { readFile } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
-
 import type { KeyRange, WriteGuard } from '@raftd/client';
+import { Option } from 'commander';
 import { EXIT } from '../exit-codes.js';
 import { parseToken, TOKEN_MAX } from '../token.js';
 import { ExitError } from './exit.js';
 
-/** `ELECTION:TOKEN`; the token is what stands behind the last colon. */
-export function guardOption(text: string | undefined): WriteGuard | undefined {
-  if (text === undefined) return undefined;
+/** `--guard`, which collects all of its values. */
+export function guardOption(): Option {
+  const description = 'write only while this grant is current; repeat to require several';
+  return new Option('--guard <ELECTION:TOKEN>', description).argParser<readonly WriteGuard[]>(
+    (text, earlier = []) => [...earlier, parseGuard(text)],
+  );
+}
+
+/** `ELECTION:TOKEN`; the token follows the last colon. */
+export function parseGuard(text: string): WriteGuard {
   const colon = text.lastIndexOf(':');
   if (colon < 1) throw new ExitError(EXIT.usage, `--guard must be ELECTION:TOKEN, not '${text}'`);
   return { election: text.slice(0, colon), token: tokenArgument(text.slice(colon + 1)) };
@@ -31,21 +35,23 @@ export function keyRange(options: {
   const { start, end, prefix } = options;
   if (prefix === undefined) return { start: start ?? '', ...(end === undefined ? {} : { end }) };
   if (start === undefined && end === undefined) return { prefix };
-  throw new ExitError(EXIT.usage, '--prefix stands alone: drop START and --end');
+  throw new ExitError(EXIT.usage, '--prefix cannot be combined with START or --end');
 }
 
-export function readValue(text: string): Promise<Uint8Array> {
-  return text === '-' ? buffer(process.stdin) : Promise.resolve(Buffer.from(text));
+/** The value of `--prefix [PREFIX]`: true if the flag has no value. */
+export type PrefixFlag = string | true | undefined;
+
+/** Reads `KEY --prefix` as `--prefix KEY`. */
+export function keyOrPrefix(
+  key: string | undefined,
+  prefix: PrefixFlag,
+): { readonly key: string | undefined; readonly prefix: string | undefined } {
+  if (prefix !== true) return { key, prefix };
+  if (key !== undefined) return { key: undefined, prefix: key };
+  throw new ExitError(EXIT.usage, '--prefix needs a value, as in --prefix app/');
 }
 
-/** Bytes that are no text would be replaced without a word. */
-export async function readText(file: string): Promise<string> {
-  const bytes = await (file === '-' ? buffer(process.stdin) : readFile(file)).catch(
-    (error: unknown) => {
-      throw new ExitError(EXIT.usage, `cannot read ${file}: ${(error as Error).message}`);
-    },
-  );
-  if (isUtf8(bytes)) return bytes.toString();
-  const source = file === '-' ? 'standard input' : file;
-  throw new ExitError(EXIT.usage, `${source} is not UTF-8: write such bytes as { "base64": "…" }`);
+/** `-` is standard input. */
+export async function readValue(text: string): Promise<Buffer> {
+  return text === '-' ? Buffer.concat(await process.stdin.toArray()) : Buffer.from(text);
 }

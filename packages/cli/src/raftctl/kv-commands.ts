@@ -1,7 +1,7 @@
-import type { Client, WriteOptions as WriteGuarded } from '@raftd/client';
+import type { Client, WriteGuard, WriteOptions as WriteGuarded } from '@raftd/client';
 import type { Command } from 'commander';
 
-import { guardOption, readValue } from './kv-arguments.js';
+import { guardOption, keyOrPrefix, type PrefixFlag, readValue } from './kv-arguments.js';
 import { addRangeCommand, consistencyOf, type ReadOptions, staleOption } from './range-command.js';
 import { jsonRecord } from './records.js';
 import { type GlobalOptions, withSession } from './session.js';
@@ -10,47 +10,54 @@ import { ExitError } from './exit.js';
 
 interface WriteOptions {
   readonly lease?: string;
-  readonly guard?: string;
+  readonly guard?: readonly WriteGuard[];
 }
 
 export function addKvCommands(program: Command, globals: () => GlobalOptions): void {
   program
     .command('get <KEY>')
-    .description('print the value of KEY; exit code 3 when there is none')
+    .description('print the value of KEY; exit code 3 if it does not exist')
     .addOption(staleOption())
     .action((key: string, options: ReadOptions) => get(key, options, globals()));
   addRangeCommand(program, globals);
   addWrites(program, globals);
   program
     .command('txn [FILE]')
-    .description('run the transaction in FILE (JSON; - or nothing: standard input)')
+    .description('run the JSON transaction in FILE (default: standard input)')
+    .addOption(guardOption())
     .addHelpText('after', TXN_HELP)
-    .action((file: string | undefined) => txn(file ?? '-', globals()));
+    .action((file: string | undefined, options: WriteOptions) =>
+      txn(file ?? '-', options, globals()),
+    );
 }
 
 const TXN_HELP = `
+Document format:
 { "compare": [{ "key": "k", "target": "version", "operator": "=", "operand": 0 }],
   "then": [{ "type": "put", "key": "k", "value": "v" }], "else": [{ "type": "get", "key": "k" }],
   "guards": [{ "election": "billing", "token": "123" }] }
 targets: value, version, create-revision, mod-revision; operators: = != < >
-operations: put, get, delete, delete-range (start, end). Exit code 4: the comparison failed.`;
+operations: put, get, delete, delete-range (start, end).
+Exits with code 4 if a comparison or a guard fails.`;
 
 function addWrites(program: Command, globals: () => GlobalOptions): void {
   program
     .command('put <KEY> <VALUE>')
-    .description('set KEY to VALUE (-: standard input)')
+    .description('set KEY to VALUE (- reads standard input)')
     .option('--lease <ID>', 'delete the key when this lease ends')
-    .option('--guard <ELECTION:TOKEN>', 'only while this grant is current')
+    .addOption(guardOption())
     .action((key: string, value: string, options: WriteOptions) => {
       return put(key, value, options, globals());
     });
   program
     .command('delete [KEY]')
-    .description('delete KEY, or every key with --prefix; exit code 3 when there was none')
-    .option('--prefix <PREFIX>', 'every key that begins with PREFIX')
-    .option('--guard <ELECTION:TOKEN>', 'only while this grant is current')
-    .action((key: string | undefined, options: WriteOptions & { prefix?: string }) => {
-      return remove(key, options, globals());
+    .alias('del')
+    .description('delete KEY, or every key with --prefix; exit code 3 if none exists')
+    .option('--prefix [PREFIX]', 'all keys that start with PREFIX (default: KEY)')
+    .addOption(guardOption())
+    .action((key: string | undefined, options: WriteOptions & { prefix?: PrefixFlag }) => {
+      const target = keyOrPrefix(key, options.prefix);
+      return remove(target.key, { ...options, prefix: target.prefix }, globals());
     });
 }
 
@@ -69,7 +76,7 @@ async function put(
   globals: GlobalOptions,
 ): Promise<void> {
   const value = await readValue(text);
-  const guard = guardOption(options.guard);
+  const { guard } = options;
   await withSession(globals, async ({ client, output }) => {
     const { lease } = options;
     const { revision, version } = await client.put(key, value, {
@@ -82,16 +89,16 @@ async function put(
 
 function remove(
   key: string | undefined,
-  options: WriteOptions & { readonly prefix?: string },
+  options: WriteOptions & { readonly prefix: string | undefined },
   globals: GlobalOptions,
 ): Promise<void> {
   if ((key === undefined) === (options.prefix === undefined)) {
-    throw new ExitError(EXIT.usage, 'name either KEY or --prefix');
+    throw new ExitError(EXIT.usage, 'give either KEY or --prefix');
   }
   if (options.prefix === '') {
     throw new ExitError(EXIT.usage, "--prefix '' would delete every key: name a prefix");
   }
-  const guard = guardOption(options.guard);
+  const { guard } = options;
   const guarded = guard === undefined ? {} : { guard };
   return withSession(globals, async ({ client, output }) => {
     const deleted =
@@ -99,7 +106,7 @@ function remove(
         ? await removeAll(client, options.prefix ?? '', guarded)
         : (await client.delete(key, guarded)).deleted;
     await output.value({ deleted }, `${deleted} deleted`);
-    if (deleted === 0) throw new ExitError(EXIT.notFound, 'there was no such key');
+    if (deleted === 0) throw new ExitError(EXIT.notFound, 'no matching key exists');
   });
 }
 
@@ -113,11 +120,11 @@ async function removeAll(client: Client, prefix: string, options: WriteGuarded):
   }
 }
 
-async function txn(file: string, globals: GlobalOptions): Promise<void> {
+async function txn(file: string, options: WriteOptions, globals: GlobalOptions): Promise<void> {
   const { readTxn } = await import('./txn-document.js');
   const { txn: asked, guards } = await readTxn(file);
   await withSession(globals, async ({ client, output }) => {
-    const outcome = await client.txn(asked, { guard: guards });
+    const outcome = await client.txn(asked, { guard: [...guards, ...(options.guard ?? [])] });
     const results = outcome.results.map((result) => {
       if (result.type !== 'get') return result;
       return {

@@ -5,10 +5,10 @@ import { type GlobalOptions, withSession } from './session.js';
 export function addLeaderCommands(program: Command, globals: () => GlobalOptions): void {
   program
     .command('leader')
-    .description('the node that leads')
+    .description('manage the Raft leader')
     .command('transfer')
-    .description('hand the leadership over, before work on its machine for example')
-    .option('--to <ID>', 'to this voter; otherwise to whoever is best placed')
+    .description('make another node the Raft leader, for example before maintenance')
+    .option('--to <ID>', 'the new leader (default: the current leader chooses a voter)')
     .action((options: { to?: string }) => transfer(options.to, globals()));
 }
 

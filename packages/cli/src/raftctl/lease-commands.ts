@@ -11,12 +11,12 @@ import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 
 export function addLeaseCommands(program: Command, globals: () => GlobalOptions): void {
-  const lease = program.command('lease').description('leases: what grants and keys live on');
+  const lease = program.command('lease').description('manage leases');
   lease
     .command('grant')
-    .description('grant a lease and print its id; renew it or it ends')
-    .addOption(ttlOption('how long it lives without a renewal'))
-    .option('--id <ID>', 'its id; random otherwise')
+    .description('create a lease and print its id')
+    .addOption(ttlOption('the lease expires after this long without a renewal'))
+    .option('--id <ID>', 'lease id (default: random)')
     .action((options: { ttl: number; id?: string }) => grant(options, globals()));
   lease
     .command('renew <ID>')
@@ -24,15 +24,16 @@ export function addLeaseCommands(program: Command, globals: () => GlobalOptions)
     .action((id: string) => renew(id, globals()));
   lease
     .command('revoke <ID>')
-    .description('end a lease with its keys and grants')
+    .description('revoke a lease, delete its keys and end its grants')
     .action((id: string) => revoke(id, globals()));
   lease
     .command('list')
-    .description('all leases')
+    .alias('ls')
+    .description('list all leases')
     .action(() => list(globals()));
   lease
     .command('show <ID>')
-    .description('one lease; exit code 3 when there is none')
+    .description('show a lease; exit code 3 if it does not exist')
     .action((id: string) => show(id, globals()));
 }
 

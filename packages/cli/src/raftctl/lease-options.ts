@@ -1,7 +1,7 @@
 import { DEFAULT_SETTINGS, GRACE_MIN_MS } from '@raftd/coordinator';
-import { InvalidArgumentError, Option } from 'commander';
+import { Option } from 'commander';
 
-import { durationMs } from './exit.js';
+import { durationWithin } from './option-values.js';
 
 const { leaseTtlMinMs, leaseTtlMaxMs } = DEFAULT_SETTINGS;
 
@@ -10,23 +10,17 @@ export function ttlOption(description: string): Option {
   return new Option('--ttl <DURATION>', description).argParser(ttlMs).default(10_000, '10s');
 }
 
-/** What the cluster would refuse is refused here, in the units that people write. */
 export function ttlMs(text: string): number {
-  const value = durationMs(text);
-  if (value >= leaseTtlMinMs && value <= leaseTtlMaxMs) return value;
-  const longest = `${leaseTtlMaxMs / 3_600_000}h`;
-  throw new InvalidArgumentError(`It takes from ${leaseTtlMinMs}ms to ${longest}.`);
+  return durationWithin(text, leaseTtlMinMs, leaseTtlMaxMs);
 }
 
-/** `--grace`, for all whose connection lives as long as their lease. */
+/** `--grace`, for commands that stay connected while they hold a lease. */
 export function graceOption(): Option {
-  const description = 'pass on so soon after its connection closed, not after the --ttl';
+  const description = 'fail over this long after a disconnect; must be less than --ttl';
   return new Option('--grace <DURATION>', description).argParser(graceMs);
 }
 
-/** That it is shorter than the `--ttl` is for the client to check, which knows both. */
+/** The client library checks that it is less than the TTL. */
 export function graceMs(text: string): number {
-  const value = durationMs(text);
-  if (value >= GRACE_MIN_MS) return value;
-  throw new InvalidArgumentError(`It takes from ${GRACE_MIN_MS}ms to less than the --ttl.`);
+  return durationWithin(text, GRACE_MIN_MS, leaseTtlMaxMs);
 }

@@ -17,7 +17,7 @@ export class LongList {
   }
 
   async add(records: readonly object[], rows: readonly (readonly Cell[])[]): Promise<void> {
-    if (this.#format === 'table') return this.#sink.write(this.#table.draw(rows));
+    if (this.#format === 'table') return this.#sink.write(await this.#table.draw(rows));
     if (records.length === 0) return;
     await this.#sink.write(this.#before + records.map((one) => JSON.stringify(one)).join(','));
     this.#before = ',';

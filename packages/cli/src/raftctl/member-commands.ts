@@ -1,20 +1,27 @@
 import type { Client, ConfigurationMember, MemberList, NewMember } from '@raftd/client';
 import type { Command } from 'commander';
 
-import { isWildcard, NODE_ID_PATTERN, NODE_ID_RULE } from '../addresses.js';
+import {
+  ADDRESS_RULE,
+  isWildcard,
+  NODE_ID_PATTERN,
+  NODE_ID_RULE,
+  parseAddress,
+} from '../addresses.js';
 import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 import { type GlobalOptions, withSession } from './session.js';
 
 export function addMemberCommands(program: Command, globals: () => GlobalOptions): void {
-  const member = program.command('member').description('who is in the cluster');
+  const member = program.command('member').description('manage cluster members');
   member
     .command('list')
-    .description('all members: voters, and learners on their way to being one')
+    .alias('ls')
+    .description('list voters and learners')
     .action(() => change(globals(), (client) => client.members.list()));
   member
     .command('add <ID> <HOST:PORT>')
-    .description('announce a node; start it with --join, and it votes once it has caught up')
+    .description('add a node; start it with --join, and it votes once it has caught up')
     .action(async (id: string, address: string) => {
       const member = { id: nodeId(id), address: reachable(address) };
       await change(globals(), (client) => client.members.add(member));
@@ -22,7 +29,7 @@ export function addMemberCommands(program: Command, globals: () => GlobalOptions
     });
   member
     .command('replace <OLD> <ID> <HOST:PORT>')
-    .description('as add; OLD is removed in the moment in which the new node begins to vote')
+    .description('add a node, and remove OLD when the new node becomes a voter')
     .action(async (old: string, id: string, address: string) => {
       const member = { id: nodeId(id), address: reachable(address) };
       await change(globals(), (client) => client.members.replace(old, member));
@@ -30,14 +37,14 @@ export function addMemberCommands(program: Command, globals: () => GlobalOptions
     });
   member
     .command('remove <ID>')
-    .description('take a node out; it ends by itself')
-    .option('--force', 'also where too few of the others answer to go on without it')
+    .description('remove a node; its process exits with code 13')
+    .option('--force', 'remove it even if the remaining live nodes are not a quorum')
     .action((id: string, options: { force?: boolean }) =>
       change(globals(), (client) => client.members.remove(id, { force: options.force === true })),
     );
   member
     .command('promote <ID>')
-    .description('is a learner ready to vote? then it does from now on, as it would soon by itself')
+    .description('make a learner that has caught up a voter (this also happens automatically)')
     .action((id: string) => change(globals(), (client) => client.members.promote(id)));
 }
 
@@ -80,8 +87,12 @@ function nodeId(id: string): string {
   throw new ExitError(EXIT.usage, `'${id}' is not a node id: ${NODE_ID_RULE}`);
 }
 
-function reachable(address: string): string {
+function reachable(text: string): string {
+  const address = parseAddress(text);
+  if (address === undefined) {
+    throw new ExitError(EXIT.usage, `'${text}' is not a node address: ${ADDRESS_RULE} and no path`);
+  }
   if (!isWildcard(address)) return address;
-  const fact = `${address} is where a node listens, not where others reach it`;
-  throw new ExitError(EXIT.usage, `HOST:PORT: ${fact}; name an address of its machine`);
+  const advice = 'give the HOST:PORT at which others reach the node';
+  throw new ExitError(EXIT.usage, `${address} is a wildcard; ${advice}`);
 }

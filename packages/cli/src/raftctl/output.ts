@@ -40,15 +40,15 @@ export function outputTo(sink: Sink, format: OutputFormat): Output {
   if (format === 'json') {
     return { value: json, rows: json, tables: json, text: json, bytes: json, list };
   }
-  const drawn = ({ headings, rows }: Table): string => table(headings, rows);
+  const drawn = ({ headings, rows }: Table): Promise<string> => table(headings, rows);
   const isRead = sink.isTTY === true;
   const text = (shown: string): Promise<void> => {
     return sink.write(`${isRead ? printableLines(shown) : shown}\n`);
   };
   return {
     value: (_, line) => sink.write(`${printable(line)}\n`),
-    rows: (_, headings, rows) => sink.write(table(headings, rows)),
-    tables: (_, tables) => sink.write(tables.map(drawn).join('\n')),
+    rows: async (_, headings, rows) => sink.write(await table(headings, rows)),
+    tables: async (_, tables) => sink.write((await Promise.all(tables.map(drawn))).join('\n')),
     text: (_, lines) => text(lines),
     bytes: (_, bytes) => (isRead ? text(shownBytes(bytes)) : sink.write(bytes)),
     list,

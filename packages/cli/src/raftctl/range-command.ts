@@ -2,8 +2,8 @@ import type { Client, KeyRange, KeyValue } from '@raftd/client';
 import { type Command, Option } from 'commander';
 
 import { shownBytes } from './bytes.js';
-import { wholeNumber } from './exit.js';
-import { keyRange } from './kv-arguments.js';
+import { wholeNumber } from './option-values.js';
+import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
 import type { LongList } from './long-list.js';
 import { tellMore } from './more.js';
 import { jsonRecord } from './records.js';
@@ -15,7 +15,7 @@ export interface ReadOptions {
 }
 
 interface RangeOptions extends ReadOptions {
-  readonly prefix?: string;
+  readonly prefix?: PrefixFlag;
   readonly end?: string;
   readonly limit?: number;
 }
@@ -24,9 +24,9 @@ export function addRangeCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('range [START]')
     .description('list all keys from START to --end, or with --prefix, in byte order')
-    .option('--prefix <PREFIX>', 'only keys that begin with PREFIX')
+    .option('--prefix [PREFIX]', 'only keys that start with PREFIX (default: START)')
     .option('--end <KEY>', 'stop before KEY')
-    .option('--limit <N>', 'at most N keys; it is said where there are more', wholeNumber)
+    .option('--limit <N>', 'list at most N keys', wholeNumber)
     .addOption(staleOption())
     .action((start: string | undefined, options: RangeOptions) => {
       return range(start, options, globals());
@@ -34,7 +34,7 @@ export function addRangeCommand(program: Command, globals: () => GlobalOptions):
 }
 
 export function staleOption(): Option {
-  return new Option('--stale', 'any node may answer, perhaps with what was there before');
+  return new Option('--stale', 'read from any node; the result may be out of date');
 }
 
 export function consistencyOf({ stale }: ReadOptions): 'stale' | 'linearizable' {
@@ -46,7 +46,8 @@ function range(
   options: RangeOptions,
   globals: GlobalOptions,
 ): Promise<void> {
-  const keys = keyRange({ start, prefix: options.prefix, end: options.end });
+  const { key, prefix } = keyOrPrefix(start, options.prefix);
+  const keys = keyRange({ start: key, prefix, end: options.end });
   const { limit = Number.POSITIVE_INFINITY } = options;
   const { readerLeft } = globals.stdout;
   return withSession(globals, async ({ client, output }) => {

@@ -1,5 +1,6 @@
 import type { Client } from '@raftd/client';
 
+import { codeOfSignal, onSignals, STOP_SIGNALS } from '../signals.js';
 import { aborted } from './aborted.js';
 import { connectTo } from './connect.js';
 import { Interrupted } from './exit.js';
@@ -15,6 +16,8 @@ export interface GlobalOptions {
   readonly stdout: StandardOutput;
   /** For one call, not for a stream or a wait in a queue. */
   readonly timeoutMs: number;
+  /** Print early why connecting takes long. Default: only if stderr is a terminal. */
+  readonly explainsWait?: boolean;
 }
 
 export interface Session {
@@ -23,7 +26,7 @@ export interface Session {
 }
 
 export interface StreamSession extends Session {
-  /** Aborts on SIGINT and SIGTERM, and when nobody reads any more: how a stream ends. */
+  /** Aborts on a stop signal, and when the reader closes stdout. */
   readonly signal: AbortSignal;
 }
 
@@ -39,7 +42,7 @@ export function withSession(
   });
 }
 
-/** As `withSession` for what goes on until interrupted: that is its good end. */
+/** As `withSession`, for commands that run until interrupted: SIGINT and SIGTERM mean success. */
 export function withStream(
   options: GlobalOptions,
   use: (session: StreamSession) => Promise<void>,
@@ -51,6 +54,8 @@ export function withStream(
     } catch (error) {
       if (!signal.aborted || error !== signal.reason) throw error;
     }
+    const name = signal.reason instanceof Interrupted ? signal.reason.signal : undefined;
+    if (name === 'SIGHUP' || name === 'SIGQUIT') process.exitCode = codeOfSignal(name);
   });
 }
 
@@ -61,8 +66,11 @@ async function connected(
   const { stdout } = options;
   const interrupt = new AbortController();
   const { signal } = interrupt;
-  const abort = (name: NodeJS.Signals): void => interrupt.abort(new Interrupted(name));
-  process.once('SIGINT', abort).once('SIGTERM', abort);
+  const unlisten = onSignals(STOP_SIGNALS, (name) => {
+    // A second signal exits at once, but a closing terminal may send SIGHUP twice.
+    if (name !== 'SIGHUP') unlisten();
+    interrupt.abort(new Interrupted(name));
+  });
   try {
     await using client = await connectTo(options, { signal });
     const sink = {
@@ -71,6 +79,6 @@ async function connected(
     };
     await use({ client, output: outputTo(sink, options.output), signal });
   } finally {
-    process.off('SIGINT', abort).off('SIGTERM', abort);
+    unlisten();
   }
 }

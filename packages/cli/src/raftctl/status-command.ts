@@ -10,8 +10,8 @@ import { ExitError } from './exit.js';
 export function addStatusCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('status')
-    .description('every node: role, term, commit, applied, lag; exit code 5 without a leader')
-    .action(() => status(globals()));
+    .description('show the state of every node; exit code 5 if there is no leader')
+    .action(() => status({ ...globals(), explainsWait: true }));
 }
 
 const HEADINGS = [

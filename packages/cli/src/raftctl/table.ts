@@ -11,7 +11,10 @@ export interface Table {
 const WIDTH_MAX = 80;
 
 /** Columns as wide as their widest cell, two spaces apart; numbers to the right. */
-export function table(headings: readonly string[], rows: readonly (readonly Cell[])[]): string {
+export function table(
+  headings: readonly string[],
+  rows: readonly (readonly Cell[])[],
+): Promise<string> {
   return new GrowingTable(headings).draw(rows);
 }
 
@@ -27,25 +30,27 @@ export class GrowingTable {
   }
 
   /** These rows, the first time below the headings. Control characters are shown, not sent. */
-  draw(rows: readonly (readonly Cell[])[]): string {
+  async draw(rows: readonly (readonly Cell[])[]): Promise<string> {
     const texts = rows.map((row) => this.#headings.map((_, column) => shownCell(row[column])));
     if (!this.#isBegun) texts.unshift([...this.#headings]);
     this.#isBegun = true;
+    const widthOf = await widthFunction(texts);
     for (const row of texts) {
-      for (const [column, { length }] of row.entries()) {
+      for (const [column, text] of row.entries()) {
+        const length = widthOf(text);
         if (length <= WIDTH_MAX) this.#widths[column] = Math.max(this.#widths[column] ?? 0, length);
       }
     }
     const isNumber = this.#headings.map((_, column) => {
       return rows.some((row) => typeof row[column] === 'number');
     });
-    return texts.map((row) => `${this.#line(row, isNumber)}\n`).join('');
+    return texts.map((row) => `${this.#line(row, isNumber, widthOf)}\n`).join('');
   }
 
-  #line(row: readonly string[], isNumber: readonly boolean[]): string {
+  #line(row: readonly string[], isNumber: readonly boolean[], widthOf: WidthOf): string {
     const cells = row.map((text, column) => {
-      const width = this.#widths[column] ?? 0;
-      return isNumber[column] === true ? text.padStart(width) : text.padEnd(width);
+      const padding = ' '.repeat(Math.max(0, (this.#widths[column] ?? 0) - widthOf(text)));
+      return isNumber[column] === true ? padding + text : text + padding;
     });
     return cells.join('  ').trimEnd();
   }
@@ -53,4 +58,14 @@ export class GrowingTable {
 
 function shownCell(cell: Cell): string {
   return cell === undefined ? '-' : printable(String(cell));
+}
+
+type WidthOf = (text: string) => number;
+
+/** Measures in terminal columns. Loads the Unicode tables only for text that is not ASCII. */
+async function widthFunction(rows: readonly (readonly string[])[]): Promise<WidthOf> {
+  if (!rows.some((row) => row.some((text) => /[^ -~]/.test(text)))) return (text) => text.length;
+  const { default: stringWidth } = await import('string-width');
+  // Measuring is slow, and a very long cell is never padded.
+  return (text) => (text.length > 4 * WIDTH_MAX ? text.length : stringWidth(text));
 }

@@ -1,8 +1,11 @@
+import { readFile } from 'node:fs/promises';
+
 import type { Txn, WriteGuard } from '@raftd/client';
 import { z } from 'zod';
 
-import { readText } from './kv-arguments.js';
+import { readValue } from './kv-arguments.js';
 import { EXIT } from '../exit-codes.js';
+import { decodeText, type ParsedDocument, parseJson } from '../json-text.js';
 import { parseToken, TOKEN_MAX } from '../token.js';
 import { ExitError } from './exit.js';
 
@@ -14,31 +17,39 @@ const bytes = z.union(
   { error: 'write text in quotes, or other bytes as { "base64": "…" }' },
 );
 
-const operator = z.enum(['=', '!=', '<', '>']);
+const operator = z.enum(['=', '!=', '<', '>'], { error: 'operator must be one of =, !=, <, >' });
 
-const compare = z.discriminatedUnion('target', [
-  z.strictObject({ target: z.literal('value'), key: bytes, operator, operand: bytes }),
-  ...(['version', 'create-revision', 'mod-revision'] as const).map((target) =>
+const compare = z.discriminatedUnion(
+  'target',
+  [
+    z.strictObject({ target: z.literal('value'), key: bytes, operator, operand: bytes }),
+    ...(['version', 'create-revision', 'mod-revision'] as const).map((target) =>
+      z.strictObject({
+        target: z.literal(target),
+        key: bytes,
+        operator,
+        operand: z.int().nonnegative(),
+      }),
+    ),
+  ],
+  { error: 'target must be one of value, version, create-revision, mod-revision' },
+);
+
+const operation = z.discriminatedUnion(
+  'type',
+  [
     z.strictObject({
-      target: z.literal(target),
+      type: z.literal('put'),
       key: bytes,
-      operator,
-      operand: z.int().nonnegative(),
+      value: bytes,
+      lease: z.string().exactOptional(),
     }),
-  ),
-]);
-
-const operation = z.discriminatedUnion('type', [
-  z.strictObject({
-    type: z.literal('put'),
-    key: bytes,
-    value: bytes,
-    lease: z.string().exactOptional(),
-  }),
-  z.strictObject({ type: z.literal('get'), key: bytes }),
-  z.strictObject({ type: z.literal('delete'), key: bytes }),
-  z.strictObject({ type: z.literal('delete-range'), start: bytes, end: bytes.exactOptional() }),
-]);
+    z.strictObject({ type: z.literal('get'), key: bytes }),
+    z.strictObject({ type: z.literal('delete'), key: bytes }),
+    z.strictObject({ type: z.literal('delete-range'), start: bytes, end: bytes.exactOptional() }),
+  ],
+  { error: 'type must be one of put, get, delete, delete-range' },
+);
 
 const TOKEN_RULE = `write a whole number from 1 to ${TOKEN_MAX} in quotes`;
 
@@ -62,20 +73,44 @@ export interface TxnDocument {
   readonly guards: readonly WriteGuard[];
 }
 
-/** Reads and checks a transaction document; a fault names the field. */
+/** Rejects unknown and repeated keys, because either could hide a guard or a comparison. */
 export async function readTxn(file: string): Promise<TxnDocument> {
-  let json: unknown;
-  try {
-    json = JSON.parse(await readText(file));
-  } catch (error) {
-    if (error instanceof ExitError) throw error;
-    throw new ExitError(EXIT.usage, `not a JSON document: ${(error as Error).message}`);
-  }
-  const parsed = document.safeParse(json);
-  if (parsed.success) {
+  const { value, repeated } = parseText(await readText(file));
+  const parsed = document.safeParse(value);
+  if (parsed.success && repeated.length === 0) {
     const { guards, ...txn } = parsed.data;
     return { txn, guards };
   }
-  const faults = z.prettifyError(parsed.error).replace(/\n\s*/g, ' ');
-  throw new ExitError(EXIT.usage, `not a transaction: ${faults}`);
+  const faults = [
+    ...repeated.map(({ name, line }) => `line ${line}: "${name}" appears twice in one object`),
+    ...(parsed.error?.issues ?? []).map(describeIssue),
+  ];
+  throw new ExitError(EXIT.usage, `invalid transaction: ${faults.join('; ')}`);
+}
+
+function describeIssue({ message, path }: z.core.$ZodIssue): string {
+  if (path.length > 0) return `${message} (at ${z.core.toDotPath(path)})`;
+  return `${message} (a transaction has the keys compare, then, else and guards)`;
+}
+
+function parseText(text: string): ParsedDocument {
+  try {
+    return parseJson(text);
+  } catch (error) {
+    const etcd = /^\s*(\w+\(|put |get |del )/.test(text)
+      ? "etcdctl's format is not supported; "
+      : '';
+    const advice = `${etcd}see raftctl txn --help`;
+    throw new ExitError(EXIT.usage, `not a JSON document: ${(error as Error).message}; ${advice}`);
+  }
+}
+
+async function readText(file: string): Promise<string> {
+  const source = file === '-' ? 'standard input' : file;
+  const content = await (file === '-' ? readValue(file) : readFile(file)).catch((error: Error) => {
+    throw new ExitError(EXIT.usage, `cannot read ${source}: ${error.message}`);
+  });
+  const text = decodeText(content);
+  if (text !== undefined) return text;
+  throw new ExitError(EXIT.usage, `${source} is not UTF-8: write binary data as { "base64": "…" }`);
 }

@@ -1,16 +1,17 @@
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 
 import type { WatchEvent, WatchProgress } from '@raftd/client';
 
 import { jsonBytes, shownBytes } from './bytes.js';
-import { keyRange } from './kv-arguments.js';
+import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
 import { jsonRecord } from './records.js';
 import { type GlobalOptions, withStream } from './session.js';
 import { EXIT } from '../exit-codes.js';
-import { ExitError, wholeNumber } from './exit.js';
+import { ExitError } from './exit.js';
+import { choiceOption, wholeNumber } from './option-values.js';
 
 interface WatchOptions {
-  readonly prefix?: string;
+  readonly prefix?: PrefixFlag;
   readonly from?: number;
   readonly only?: 'put' | 'delete';
   readonly previous: boolean;
@@ -21,22 +22,22 @@ export function addWatchCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('watch [KEY]')
     .description('print every change of KEY, or of all keys with --prefix, until interrupted')
-    .option('--prefix <PREFIX>', 'every key that begins with PREFIX')
-    .option('--from <REVISION>', 'begin with this revision, not with the next', wholeNumber)
-    .addOption(new Option('--only <CHANGE>', 'only these changes').choices(['put', 'delete']))
-    .option('--previous', 'with what each key held before', false)
-    .option('--progress', 'also how far the watch is, while other keys are written', false)
+    .option('--prefix [PREFIX]', 'all keys that start with PREFIX (default: KEY)')
+    .option('--from <REVISION>', 'start at this revision (default: the next)', wholeNumber)
+    .addOption(choiceOption('--only <CHANGE>', 'only these changes', ['put', 'delete']))
+    .option('--previous', 'include the previous value in JSON output', false)
+    .option('--progress', 'also print the current revision when other keys change', false)
     .action((key: string | undefined, options: WatchOptions) => watch(key, options, globals()));
 }
 
 function watch(
-  key: string | undefined,
+  argument: string | undefined,
   options: WatchOptions,
   globals: GlobalOptions,
 ): Promise<void> {
-  const { prefix } = options;
+  const { key, prefix } = keyOrPrefix(argument, options.prefix);
   if (key !== undefined && prefix !== undefined) {
-    throw new ExitError(EXIT.usage, 'name either KEY or --prefix, not both');
+    throw new ExitError(EXIT.usage, 'give either KEY or --prefix, not both');
   }
   const target =
     key === undefined ? keyRange({ start: undefined, end: undefined, prefix }) : { key };

@@ -1,18 +1,18 @@
-import { Command, CommanderError, Option } from 'commander';
+import { Command, CommanderError } from 'commander';
 import { KEYS, type RawSettings } from './settings-sources.js';
 import { parseFenceAbove } from '../fence-above.js';
+import { watchRepeatedFlags } from '../repeated-flags.js';
 import { UsageError } from '../usage-error.js';
 
 export interface Flags {
   readonly values: RawSettings;
   readonly config: string | undefined;
   readonly repair: Repair;
+  /** Names of the flags that were given with different values. */
+  readonly repeated: readonly string[];
 }
 
-/**
- * What one start does to a data directory. Only flags say it: in a file or in the environment it
- * would outlive its occasion.
- */
+/** Recovery actions. They are flags only, so that no file or variable repeats them by accident. */
 export interface Repair {
   /** Comes back as a new member if its data directory is damaged, or of a member no more. */
   readonly rejoin: boolean;
@@ -31,28 +31,40 @@ export const NO_REPAIR: Repair = {
 /** What a `--help` or `--version` asked for was printed; there is nothing to run. */
 export class HelpShown extends Error {}
 
+const HELP = `
+Flags override RAFTD_* environment variables, which override the --config file.
+Config keys are the flag names without the leading --.
+
+Examples:
+  $ raftd --id n1 --peers n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400
+  $ raftd --id n4 --advertise 10.0.0.4:7400 --join 10.0.0.1:7400
+  $ raftd --config /etc/raftd.yaml`;
+
 function makeCommand(version: string): Command {
   return new Command('raftd')
-    .description('one node of a raftd cluster')
+    .description('run one node of a raftd cluster')
     .version(version)
     .option('--id <id>', 'name of this node; one of --peers')
-    .option('--peers <list>', 'every node of the cluster, n1=HOST:PORT,n2=…; none: a single node')
+    .option('--peers <list>', 'all initial nodes, n1=HOST:PORT,n2=… (default: a single node)')
     .option('--listen <host:port>', 'address to bind (default: own entry in --peers)')
-    .option('--advertise <host:port>', 'address told to clients (default: own entry in --peers)')
-    .option('--data-dir <dir>', 'where this node keeps its log (default: ./ID.raftd)')
-    .option('--cluster <name>', 'cluster name, a guard against crossed configurations')
-    .option('--join <url>', 'nodes of a running cluster: ask to be let in, instead of --peers')
-    .option('--rejoin', 'put a damaged data directory away and come back as a new member')
-    .option('--force-new-cluster', 'most nodes are lost for good: begin anew with what is here')
-    .option('--fence-above <token>', 'with --force-new-cluster: tokens go on above this one')
-    .addOption(new Option('--reads <how>', 'quorum (default) or lease'))
+    .option('--advertise <host:port>', 'address for clients (default: own entry in --peers)')
+    .option('--data-dir <dir>', 'data directory (default: ./ID.raftd)')
+    .option('--cluster <name>', 'cluster name; must match on all nodes (default: raftd)')
+    .option('--join <list>', 'join the running cluster at these endpoints, instead of --peers')
+    .option('--rejoin', 'move unusable data aside and join again as a new member')
+    .option(
+      '--force-new-cluster',
+      "after losing the majority, start a cluster from this node's data",
+    )
+    .option('--fence-above <token>', 'with --force-new-cluster: issue tokens above this one')
+    .option('--reads <mode>', 'how the leader confirms reads: quorum (default) or lease')
     .option('--heartbeat <duration>', 'time between heartbeats (default: 50ms)')
-    .option('--election-timeout <duration>', 'base election time-out (default: 300ms)')
-    .option('--snapshot-log <size>', 'log worth a snapshot of a small state (default: 64MiB)')
-    .option('--state-quota <size>', 'largest state (default: derived from heap and cgroup limits)')
-    .option('--config <file>', 'JSON object with these names as keys')
+    .option('--election-timeout <duration>', 'minimum election timeout (default: 300ms)')
+    .option('--snapshot-log <size>', 'take a snapshot after this much log (default: 64MiB)')
+    .option('--state-quota <size>', 'state size limit (default: from heap and cgroup limits)')
+    .option('--config <file>', 'read settings from a YAML or JSON file')
     .option('--log-level <level>', 'trace, debug, info (default), warn, error, fatal, silent')
-    .addHelpText('after', '\nFlags win over RAFTD_* environment over the --config file.')
+    .addHelpText('after', HELP)
     .allowExcessArguments(false)
     .exitOverride()
     .configureOutput({ writeErr: () => undefined });
@@ -61,6 +73,8 @@ function makeCommand(version: string): Command {
 /** @throws {UsageError} unknown flag, missing value, stray argument; {HelpShown} after --help. */
 export function parseFlags(args: readonly string[], version: string): Flags {
   const command = makeCommand(version);
+  const repeated = new Set<string>();
+  watchRepeatedFlags(command, (name) => repeated.add(name));
   try {
     command.parse([...args], { from: 'user' });
   } catch (error) {
@@ -79,9 +93,14 @@ export function parseFlags(args: readonly string[], version: string): Flags {
   const { rejoin = false, forceNewCluster = false } = switches;
   const fenceAbove = parseFenceAbove(options['fenceAbove']);
   if (fenceAbove !== undefined && !forceNewCluster) {
-    throw new UsageError('INVALID_VALUE', '--fence-above: goes with --force-new-cluster only');
+    throw new UsageError('INVALID_VALUE', '--fence-above requires --force-new-cluster');
   }
-  return { values, config: options['config'], repair: { rejoin, forceNewCluster, fenceAbove } };
+  return {
+    values,
+    config: options['config'],
+    repair: { rejoin, forceNewCluster, fenceAbove },
+    repeated: [...repeated],
+  };
 }
 
 function camelCase(key: string): string {

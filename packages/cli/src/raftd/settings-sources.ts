@@ -1,7 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { suggestion } from './suggestion.js';
-import { UsageError } from '../usage-error.js';
-
 /** The names of settings: flags with `--`, environment as RAFTD_NAME, keys of the file as here. */
 export const KEYS = [
   'id',
@@ -32,18 +28,28 @@ export interface SourcedValue {
 
 export type SourcedSettings = ReadonlyMap<Key, SourcedValue>;
 
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** An empty variable counts as unset, except these: their defaults would start a new cluster. */
+const NEVER_EMPTY: readonly Key[] = ['peers', 'data-dir'];
+
+export function variableOf(name: string): string {
+  return `RAFTD_${name.toUpperCase().replaceAll('-', '_')}`;
+}
+
 /** Flags over environment over file. */
 export function collectSettings(
   flags: RawSettings,
-  environment: Readonly<Record<string, string | undefined>>,
+  environment: Environment,
   file: { readonly path: string; readonly values: RawSettings } | undefined,
 ): SourcedSettings {
   const settings = new Map<Key, SourcedValue>();
   for (const key of KEYS) {
-    const variable = `RAFTD_${key.toUpperCase().replace(/-/g, '_')}`;
+    const variable = variableOf(key);
+    const isUnset = environment[variable]?.trim() === '' && !NEVER_EMPTY.includes(key);
     const candidates = [
       { value: flags[key], source: `--${key}` },
-      { value: environment[variable], source: variable },
+      { value: isUnset ? undefined : environment[variable], source: variable },
       { value: file?.values[key], source: `${key} in ${file?.path}` },
     ];
     for (const { value, source } of candidates) {
@@ -53,35 +59,4 @@ export function collectSettings(
     }
   }
   return settings;
-}
-
-/** @throws {UsageError} unreadable, not a JSON object of strings, or a key nobody knows. */
-export function readConfigFile(path: string): RawSettings {
-  const parsed = parseFile(path);
-  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
-    throw new UsageError('CONFIG_UNREADABLE', `--config: ${path} is not a JSON object`);
-  }
-  const values: Partial<Record<Key, string>> = {};
-  for (const [name, value] of Object.entries(parsed)) {
-    const key = KEYS.find((known) => known === name);
-    if (key === undefined) {
-      const hint = suggestion(name, KEYS);
-      throw new UsageError('UNKNOWN_KEY', `${name} in ${path}: unknown key${hint}`);
-    }
-    if (typeof value !== 'string') {
-      const message = `${name} in ${path}: ${JSON.stringify(value)} is not a string`;
-      throw new UsageError('INVALID_VALUE', `${message}; write it as the flag is written`);
-    }
-    values[key] = value;
-  }
-  return values;
-}
-
-function parseFile(path: string): unknown {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new UsageError('CONFIG_UNREADABLE', `--config: ${path}: ${reason.replace(/\n/g, ' ')}`);
-  }
 }

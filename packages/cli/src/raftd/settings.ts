@@ -1,19 +1,22 @@
 import { resolve } from 'node:path';
-import { parseEndpoints } from '@raftd/client';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { z } from 'zod';
 import {
+  ADDRESS_RULE,
   type HostPort,
   isWildcard,
   NODE_ID_PATTERN,
   NODE_ID_RULE,
+  normalizeEndpoints,
+  parseAddress,
   parseHostPort,
   parsePeers,
 } from '../addresses.js';
-import { parseDurationMs } from '../duration.js';
-import { parseSizeBytes } from '../size.js';
+import { DURATION_RULE, parseDurationMs } from '../duration.js';
+import { parseSizeBytes, SIZE_RULE } from '../size.js';
 import type { Repair } from './flags.js';
+import { expandHome } from './home-path.js';
 import { KEYS, type SourcedSettings } from './settings-sources.js';
 import { UsageError } from '../usage-error.js';
 
@@ -35,7 +38,7 @@ export interface RaftdSettings {
   readonly reads: 'quorum' | 'lease';
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
-  /** A small state is written down once the log has grown by so much. */
+  /** Minimum log growth between snapshots. */
   readonly snapshotLogBytes: number;
   /** Undefined: derived from the heap and cgroup limits. */
   readonly stateQuotaBytes?: number | undefined;
@@ -45,62 +48,70 @@ export interface RaftdSettings {
 const DEFAULT_ADDRESS = '127.0.0.1:7400';
 const DEFAULT_ID = 'n1';
 
+/** Timers run for multiples of these settings, and Node.js fires at once above 2^31 ms. */
+const TIMING_MAX_MS = 3_600_000;
+
 const duration = z
   .string()
-  .refine((text) => parseDurationMs(text) !== undefined, {
+  .refine((text) => (parseDurationMs(text) ?? Number.NaN) <= TIMING_MAX_MS, {
     error: ({ input }) =>
       /^\d+$/.test(String(input))
         ? `has no unit; write ${String(input)}ms for milliseconds, or s, m, h`
-        : 'is not a duration; write a number with its unit, such as 500ms or 2s',
+        : `is not a duration from 1ms to 1h; ${DURATION_RULE}`,
   })
   .transform((text) => parseDurationMs(text) ?? 0);
 
 const size = z
   .string()
   .refine((text) => parseSizeBytes(text) !== undefined, {
-    error: 'is not a size; write a number with its unit, such as 512KiB or 64MiB',
+    error: `is not a size above 0; ${SIZE_RULE}`,
   })
   .transform((text) => parseSizeBytes(text) ?? 0);
 
 /** The log is closed at twice this size: the largest transaction must fit. */
 const SNAPSHOT_LOG_MIN = 1024 * 1024;
 
-const hostPort = z.string().refine((text) => parseHostPort(text) !== undefined, {
-  error: 'is not HOST:PORT',
-});
+const hostPort = z
+  .string()
+  .transform(parseAddress)
+  .pipe(z.string({ error: `is not a node address; ${ADDRESS_RULE} and no path` }));
+
+const keyword = z.string().trim().toLowerCase();
 
 const schema = z.object({
-  id: z.string().regex(NODE_ID_PATTERN, `is not a node id; ${NODE_ID_RULE}`).optional(),
+  id: z.string().trim().regex(NODE_ID_PATTERN, `is not a node id; ${NODE_ID_RULE}`).optional(),
   peers: z.string().optional(),
   listen: hostPort.optional(),
   advertise: hostPort
     .refine((text) => !isWildcard(text), {
-      error: 'is where a node listens, not where others reach it; name an address of this machine',
+      error: 'is a wildcard; give an address of this machine that clients can reach',
     })
     .optional(),
   'data-dir': z.string().min(1, 'is empty; name a directory').optional(),
   cluster: z
     .string()
+    .trim()
     .regex(
       /^[\w.-]{1,63}$/,
       'is not a name; use 1 to 63 letters, digits, dots, dashes, underscores',
     )
     .default('raftd'),
-  join: z
-    .string()
-    .refine(isEndpoints, { error: 'names no nodes; write ws://HOST:PORT, more after commas' })
-    .optional(),
-  reads: z.enum(['quorum', 'lease'], { error: 'is neither quorum nor lease' }).default('quorum'),
+  join: z.string().optional(),
+  reads: keyword
+    .pipe(z.enum(['quorum', 'lease'], { error: 'is neither quorum nor lease' }))
+    .default('quorum'),
   heartbeat: duration.default(50),
   'election-timeout': duration.default(300),
   'snapshot-log': size
     .refine((bytes) => bytes >= SNAPSHOT_LOG_MIN, { error: 'is below 1MiB' })
     .default(64 * 1024 * 1024),
   'state-quota': size.optional(),
-  'log-level': z
-    .enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
-      error: 'is not one of trace, debug, info, warn, error, fatal, silent',
-    })
+  'log-level': keyword
+    .pipe(
+      z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
+        error: 'is not one of trace, debug, info, warn, error, fatal, silent',
+      }),
+    )
     .default('info'),
 });
 
@@ -110,14 +121,15 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
   const parsed = schema.safeParse(raw);
   if (!parsed.success) throw invalid(sourced, parsed.error.issues[0]);
   const { data } = parsed;
+  const joinList = sourced.get('join');
+  const join = joinList && normalizeEndpoints(joinList.value, joinList.source);
+  const listed =
+    data.peers === undefined ? undefined : parsePeers(data.peers, sourced.get('peers')?.source);
   const id = checkId(data.id, data.peers !== undefined || data.join !== undefined);
   const address = data.advertise ?? data.listen;
   if (data.join !== undefined) checkJoin(data.peers, address);
   else if (data.peers === undefined) checkReachable(address);
-  const peers: readonly MemberAddress[] =
-    data.peers === undefined
-      ? [{ id, address: address ?? DEFAULT_ADDRESS }]
-      : parsePeers(data.peers);
+  const peers = listed ?? [{ id, address: address ?? DEFAULT_ADDRESS }];
   const own = peers.find((peer) => peer.id === id);
   if (own === undefined) {
     const names = peers.map((peer) => peer.id).join(', ');
@@ -128,11 +140,11 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
   const settings: RaftdSettings = {
     id,
     peers,
-    join: data.join,
+    join,
     repair,
     listen,
     advertise: data.advertise ?? own.address,
-    dataDirectory: resolve(data['data-dir'] ?? `${id}.raftd`),
+    dataDirectory: resolve(expandHome(data['data-dir'] ?? `${id}.raftd`)),
     clusterName: data.cluster,
     reads: data.reads,
     heartbeatMs: data.heartbeat,
@@ -163,7 +175,7 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
   if (electionTimeoutMs < 5 * heartbeatMs) {
     warnings.push(
       `--election-timeout ${electionTimeoutMs}ms is below 5 × --heartbeat ${heartbeatMs}ms: ` +
-        'a few late heartbeats will depose a healthy leader',
+        'a few late heartbeats will trigger an election',
     );
   }
   if (peers.length % 2 === 0) {
@@ -175,12 +187,12 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
 /** The others dial a node that joins: it has to say where, and nobody else says it for it. */
 function checkJoin(peers: string | undefined, address: string | undefined): void {
   if (peers !== undefined) {
-    const message = '--join: is for a node that --peers does not name; leave one of them out';
+    const message = 'use either --join (to add a node) or --peers (to form a cluster), not both';
     throw new UsageError('INVALID_VALUE', message);
   }
   if (address !== undefined && !isWildcard(address)) return;
   const message =
-    '--advertise is missing: with --join, say at which HOST:PORT others reach this node';
+    '--advertise is missing: --join needs the HOST:PORT at which others reach this node';
   throw new UsageError('ADDRESS_MISSING', message);
 }
 
@@ -188,22 +200,14 @@ function checkJoin(peers: string | undefined, address: string | undefined): void
 function checkReachable(address: string | undefined): void {
   if (address === undefined || !isWildcard(address)) return;
   const message =
-    `--advertise is missing: --listen ${address} does not say where others reach this node; add ` +
+    `--advertise is missing: --listen ${address} is a wildcard address; add ` +
     '--advertise HOST:PORT with an address of this machine';
   throw new UsageError('ADDRESS_MISSING', message);
 }
 
-function isEndpoints(text: string): boolean {
-  try {
-    return parseEndpoints(text).length > 0;
-  } catch {
-    return false;
-  }
-}
-
 function checkId(id: string | undefined, isOneOfMany: boolean): NodeId {
   if (id === undefined && isOneOfMany) {
-    throw new UsageError('ID_MISSING', '--id is missing: say which node of the cluster this is');
+    throw new UsageError('ID_MISSING', '--id is missing: it is required with --peers and --join');
   }
   return (id ?? DEFAULT_ID) as NodeId;
 }
@@ -212,7 +216,7 @@ function checkTimes({ heartbeatMs, electionTimeoutMs }: RaftdSettings): void {
   if (electionTimeoutMs >= 2 * heartbeatMs) return;
   const message =
     `--election-timeout: ${electionTimeoutMs}ms is below twice --heartbeat ${heartbeatMs}ms; ` +
-    'one late heartbeat would depose the leader: use five times or more';
+    'one late heartbeat would trigger an election, so use at least five heartbeats';
   throw new UsageError('INVALID_VALUE', message);
 }
 

@@ -13,7 +13,7 @@ export function suggestion(word: string, known: readonly string[]): string {
 }
 
 /** Insertions, deletions and replacements that turn `source` into `target`. */
-function editDistance(source: string, target: string): number {
+export function editDistance(source: string, target: string): number {
   let previous = Array.from({ length: target.length + 1 }, (_, column) => column);
   for (let row = 1; row <= source.length; row += 1) {
     const current = [row];

@@ -2,20 +2,21 @@ import { RaftdError } from '@raftd/client';
 import { expect, test } from 'vitest';
 
 import { withFlagName } from '../../src/raftctl/flag-names.js';
-import { priority } from '../../src/raftctl/exit.js';
-import { guardOption, tokenArgument } from '../../src/raftctl/kv-arguments.js';
+import { priority } from '../../src/raftctl/option-values.js';
+import { parseGuard, tokenArgument } from '../../src/raftctl/kv-arguments.js';
 import { graceMs, ttlMs, ttlOption } from '../../src/raftctl/lease-options.js';
 import { assertNamed } from '../../src/raftctl/snapshot/file-name.js';
 
 test.each([
   ['a TTL that is too short', () => ttlMs('1ms'), /from 500ms to 24h/],
   ['a TTL that is too long', () => ttlMs('25h'), /from 500ms to 24h/],
-  ['a TTL without a unit', () => ttlMs('500'), /500ms/],
-  ['a grace that is too short', () => graceMs('100ms'), /from 200ms to less than the --ttl/],
+  ['a TTL without a unit', () => ttlMs('500'), /from 500ms to 24h/],
+  ['a TTL above any timer', () => ttlMs('600h'), /from 500ms to 24h/],
+  ['a grace that is too short', () => graceMs('100ms'), /from 200ms to 24h/],
   ['a negative priority', () => priority('-1'), /from 0\./],
   ['a token of 17 digits', () => tokenArgument('9'.repeat(17)), /from 1 to 9007199254740991/],
   ['the token 0', () => tokenArgument('0'), /from 1/],
-  ['a guard with such a token', () => guardOption(`a:${'9'.repeat(16)}`), /9007199254740991/],
+  ['a guard with such a token', () => parseGuard(`a:${'9'.repeat(16)}`), /9007199254740991/],
 ])('%s is refused with the limit', (_, parse, limit) => {
   expect(parse).toThrow(limit);
 });
@@ -23,7 +24,7 @@ test.each([
 test('what stands at the limits is taken', () => {
   expect([ttlMs('500ms'), ttlMs('24h'), priority('0')]).toEqual([500, 86_400_000, 0]);
   expect(tokenArgument('9007199254740991')).toBe(9_007_199_254_740_991n);
-  expect(guardOption('a:b:7')).toEqual({ election: 'a:b', token: 7n });
+  expect(parseGuard('a:b:7')).toEqual({ election: 'a:b', token: 7n });
 });
 
 test('the default of --ttl is shown as it would be written', () => {

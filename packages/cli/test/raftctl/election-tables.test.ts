@@ -4,24 +4,24 @@ import { expect, test } from 'vitest';
 import { queueTable } from '../../src/raftctl/election-tables.js';
 import { table } from '../../src/raftctl/table.js';
 
-function lines(waiting: number): readonly string[] {
+async function lines(waiting: number) {
   const queue = Array.from({ length: waiting }, (_, at) => {
     return { candidate: `w${at + 1}`, campaignId: `id${at + 1}`, position: at + 1 };
   });
   const { headings, rows } = queueTable({ queue } as unknown as ElectionRecord);
-  return table(headings, rows).trimEnd().split('\n');
+  return (await table(headings, rows)).trimEnd().split('\n');
 }
 
-test('who waits is listed in order, by the names that a transfer takes', () => {
-  expect(lines(2)).toEqual([
+test('who waits is listed in order, by the names that a transfer takes', async () => {
+  expect(await lines(2)).toEqual([
     'NEXT  CANDIDATE  HOLDER',
     '   1  w1         id1',
     '   2  w2         id2',
   ]);
 });
 
-test('of a long queue the first are listed, and how many more there are', () => {
-  const [last, beforeLast] = [...lines(23)].reverse();
+test('of a long queue the first are listed, and how many more there are', async () => {
+  const [last, beforeLast] = [...(await lines(23))].reverse();
   expect(last).toMatch(/^ +… +and 3 more$/);
   expect(beforeLast).toMatch(/^ +20 +w20 +id20$/);
 });

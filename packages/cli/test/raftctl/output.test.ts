@@ -87,3 +87,15 @@ test('a table that comes in two pages has one heading', async () => {
   };
   expect(await written(print, 'table')).toBe('KEY   N\nlong  1\na     2\n');
 });
+
+test('columns are padded by display width', async () => {
+  const cells = [
+    ['z日本語', 1],
+    ['e\u0301', 2],
+    ['👍', 3],
+  ];
+  const rows = await written((output) => output.rows([], ['KEY', 'N'], cells), 'table');
+  expect(Buffer.from(rows, 'latin1').toString()).toBe(
+    'KEY      N\nz日本語  1\ne\u0301        2\n👍       3\n',
+  );
+});

@@ -31,9 +31,28 @@ test.each([
   ['base64 that is none', put({ base64: '%' }), /base64.*then\[0\]\.value/],
   ['a number as token', guard(12), /from 1 to 9007199254740991 in quotes.*guards\[0\]\.token/],
   ['a token that is too large', guard('9'.repeat(16)), /from 1 to 9007199254740991/],
-  ['an unknown operation', '{"then":[{"type":"explode"}]}', /'put' \| 'get'.*then\[0\]\.type/],
+  ['an unknown operation', '{"then":[{"type":"explode"}]}', /one of put, get.*then\[0\]\.type/],
   ['bytes that are no UTF-8', Buffer.from('{"\u00ff"}', 'latin1'), /not UTF-8.*base64/],
-  ['no JSON', 'put k v', /not a JSON document/],
+  ['no JSON', 'put k v', /not a JSON document.*etcdctl.*txn --help/],
+  ['a trailing comma', '{\n"then": [],\n}', /line 2: remove the trailing comma/],
+  ['a trailing comma in a list', '{"then": [{},]}', /line 1: remove the trailing comma/],
+  ['an unknown target', '{"compare":[{"target":"mod"}]}', /target must be one of value, version/],
+  ['"guards" twice', `${guard('1').slice(0, -1)},\n"guards":[]}`, /line 2: "guards" appears twice/],
+  ['"compare" twice, once escaped', '{"compare":[],"\\u0063ompare":[]}', /"compare" appears twice/],
+  [
+    'two tokens in a guard',
+    '{"guards":[{"election":"e","token":"1","token":"2"}]}',
+    /"token" appears twice/,
+  ],
+  ['"guard"', '{"guard":{}}', /"guard".*compare, then, else and guards/],
+  ['"if"', '{"if":[]}', /"if".*compare/],
+  ['null as guards', '{"guards":null}', /at guards/],
+  [
+    'a guard in an operation',
+    '{"then":[{"type":"delete","key":"k","guards":[]}]}',
+    /"guards".*then\[0\]/,
+  ],
+  ['a second document', `${put('v')}\n${guard('1')}`, /line 2/],
 ])('%s is refused with its place and what to write', async (_, document, says) => {
   await expect(read(document)).rejects.toThrow(says);
 });
@@ -42,4 +61,9 @@ test('text, bytes and tokens arrive as they were written', async () => {
   const { txn } = await read(put({ base64: '/wA=' }));
   expect(txn.then).toEqual([{ type: 'put', key: 'k', value: Buffer.from([255, 0]) }]);
   expect((await read(guard('12'))).guards).toEqual([{ election: 'e', token: 12n }]);
+});
+
+test.each(['utf8', 'utf16le'] as const)('%s with a byte order mark is read', async (encoding) => {
+  const { txn } = await read(Buffer.from(`\ufeff${put('\ufeffé')}`, encoding));
+  expect(txn.then).toEqual([{ type: 'put', key: 'k', value: '\ufeffé' }]);
 });

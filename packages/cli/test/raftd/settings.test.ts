@@ -1,12 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { parseHostPort, parsePeers } from '../../src/addresses.js';
+import { normalizeEndpoints, parseHostPort, parsePeers } from '../../src/addresses.js';
 import { parseDurationMs } from '../../src/duration.js';
 import { parseFlags } from '../../src/raftd/flags.js';
-import { checkSettings, type RaftdSettings, settingsWarnings } from '../../src/raftd/settings.js';
-import { collectSettings, readConfigFile } from '../../src/raftd/settings-sources.js';
+import { type RaftdSettings, settingsWarnings } from '../../src/raftd/settings.js';
+import { loadSettings } from '../../src/raftd/load-settings.js';
 import { UsageError } from '../../src/usage-error.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-settings-'));
@@ -18,12 +18,7 @@ function settingsOf(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},
 ): RaftdSettings {
-  const flags = parseFlags(args, '0.0.0');
-  const file =
-    flags.config === undefined
-      ? undefined
-      : { path: flags.config, values: readConfigFile(flags.config) };
-  return checkSettings(collectSettings(flags.values, environment, file), flags.repair);
+  return loadSettings(parseFlags(args, '0.0.0'), environment).settings;
 }
 
 function errorOf(args: readonly string[], environment = {}): UsageError {
@@ -36,8 +31,8 @@ function errorOf(args: readonly string[], environment = {}): UsageError {
   throw new Error('it was accepted');
 }
 
-function configFile(content: unknown): string {
-  const path = join(scratch, 'raftd.json');
+function configFile(content: unknown, name = 'raftd.json'): string {
+  const path = join(scratch, name);
   writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
   return path;
 }
@@ -193,6 +188,15 @@ describe('refused, with the name of the field', () => {
     },
     { args: ['--snapshot-log', '64'], code: 'INVALID_VALUE', says: /--snapshot-log.*64MiB/ },
     { args: ['--snapshot-log', '64KiB'], code: 'INVALID_VALUE', says: /--snapshot-log.*1MiB/ },
+    { args: ['--election-timeout', '596h'], code: 'INVALID_VALUE', says: /1ms to 1h/ },
+    { args: ['--heartbeat', '2h'], code: 'INVALID_VALUE', says: /--heartbeat.*1ms to 1h/ },
+    { args: ['--state-quota', '64M'], code: 'INVALID_VALUE', says: /--state-quota.*MiB.*MB/ },
+    { args: ['--advertise', 'ws://a:1/path'], code: 'INVALID_VALUE', says: /no path/ },
+    {
+      args: ['--force-new-cluster', '--fence-above', '9', '--fence-above', '1'],
+      code: 'INVALID_VALUE',
+      says: /two different values/,
+    },
     { args: ['--log-level', 'loud'], code: 'INVALID_VALUE', says: /--log-level.*debug/ },
     {
       args: ['--heartbeat', '200ms'],
@@ -222,7 +226,14 @@ test.each([
   ['0ms', undefined],
   ['0.5ms', undefined],
   ['-1s', undefined],
-  ['1d', undefined],
+  ['1d', 86_400_000],
+  ['1m30s', 90_000],
+  ['1m 30 s', 90_000],
+  ['10S', 10_000],
+  ['1.1h', 3_960_000],
+  ['1m30', undefined],
+  ['1,5s', undefined],
+  ['25d', undefined],
   ['', undefined],
 ])('the duration %j is %j ms', (text, expected) => {
   expect(parseDurationMs(text)).toBe(expected);
@@ -234,4 +245,113 @@ test('addresses may be names, IPv4 or bracketed IPv6', () => {
   expect(parseHostPort('::1:7400')).toBeUndefined();
   expect(parseHostPort('host:0')).toBeUndefined();
   expect(parsePeers('a=x:1, b=y:2').map(({ id }) => id)).toEqual(['a', 'b']);
+});
+
+test.each([
+  ['n1=a:1, n2 = b:2,', 'a:1,b:2'],
+  ['WS://a:1/\n[::1]:2', 'ws://a:1,[::1]:2'],
+  ['ws://proxy:8080/Raftd/', 'ws://proxy:8080/Raftd'],
+  ['ws://proxy/a=b,ws://[::1]', 'ws://proxy:80/a=b,ws://[::1]:80'],
+])('the endpoints %j are %j', (text, expected) => {
+  expect(normalizeEndpoints(text, '--endpoints')).toBe(expected);
+  expect(settingsOf(['--id', 'n4', '--listen', 'd:1', '--join', text]).join).toBe(expected);
+});
+
+test.each(['', 'a', 'http://a:1', 'wss://a:1', 'ws://user@a:1', 'a:1;b:2', 'ws://a:0'])(
+  'the endpoints %j are refused',
+  (text) => {
+    expect(() => normalizeEndpoints(text, 'SOURCE')).toThrow(/^SOURCE.*HOST:PORT/);
+  },
+);
+
+test.each([
+  ['peers', 'n1=WS://a:1/,', { peers: [{ id: 'n1', address: 'a:1' }] }],
+  ['advertise', 'ws://a', { advertise: 'a:80' }],
+  ['election-timeout', '1m30S', { electionTimeoutMs: 90_000 }],
+  ['state-quota', '64Mi', { stateQuotaBytes: 67_108_864 }],
+  ['log-level', 'WARN', { logLevel: 'warn' }],
+  ['cluster', '007', { clusterName: '007' }],
+  ['data-dir', '~/raftd', { dataDirectory: join(homedir(), 'raftd') }],
+])('%s %j means the same in every source', (key, value, expected) => {
+  const variable = `RAFTD_${key.toUpperCase().replaceAll('-', '_')}`;
+  const json = configFile(`\ufeff${JSON.stringify({ [key]: value })}`);
+  const yaml = configFile(`# comment\r\n${key}: ${value}\r\n`, 'raftd.yaml');
+  expect(settingsOf(['--id', 'n1', `--${key}`, value])).toMatchObject(expected);
+  for (const environment of [
+    { [variable]: value },
+    { RAFTD_CONFIG: json },
+    { RAFTD_CONFIG: yaml },
+  ]) {
+    expect(settingsOf(['--id', 'n1'], environment)).toMatchObject(expected);
+  }
+});
+
+test.each(['\n- n1=a:1\n- n2=b:2', '\n  n1: a:1\n  n2: b:2'])('peers in YAML: %j', (peers) => {
+  const path = configFile(`id: n1\npeers:${peers}`, 'raftd.yml');
+  expect(settingsOf(['--config', path]).peers).toEqual(parsePeers('n1=a:1,n2=b:2'));
+});
+
+test.each([
+  ['{\n"id": "n1",\n}', /line 2: remove the trailing comma/],
+  ['datadir: x', /data-dir\?.*without the leading --/],
+  ['id: n1\nid: n2', /unique at line 2/],
+  ['id: n1\n---\npeers: n1=a:1', /more than one YAML document/],
+  ['data-dir: null', /data-dir in .* must be a string/],
+  ['peers: []', /peers in .* is empty/],
+  ['', /YAML mapping/],
+])('the config file %j is refused', (content, says) => {
+  expect(errorOf(['--config', configFile(content, 'config')]).message).toMatch(says);
+});
+
+test('an empty variable is unset, except for the peers and the data directory', () => {
+  expect(settingsOf([], { RAFTD_JOIN: '', RAFTD_CONFIG: '', RAFTD_LOG_LEVEL: '' })).toEqual(
+    settingsOf([]),
+  );
+  expect(errorOf([], { RAFTD_PEERS: '' }).message).toMatch(/^RAFTD_PEERS is empty/);
+  expect(errorOf([], { RAFTD_DATA_DIR: '' }).message).toMatch(/^RAFTD_DATA_DIR.* is empty/);
+  expect(errorOf([], { RAFTD_CONFIG: scratch }).message).toMatch(/^RAFTD_CONFIG: /);
+});
+
+describe('ignored input', () => {
+  const warningsOf = (args: string[], environment = {}) =>
+    loadSettings(parseFlags(args, '0.0.0'), environment).warnings;
+
+  test.each([
+    [[], { RAFTD_PEER: THREE }, /RAFTD_PEER .*RAFTD_PEERS\?/],
+    [[], { RAFTD_INITIAL_CLUSTER: THREE }, /RAFTD_PEERS\?/],
+    [[], { RAFTD_DATADIR: scratch }, /RAFTD_DATA_DIR\?/],
+    [[], { RAFTD_JION: 'a:1' }, /RAFTD_JOIN\?/],
+    [[], { RAFTD_CONFIG_FILE: 'x' }, /RAFTD_CONFIG\?/],
+    [['--peers', 'n1=a:1', '--peers', 'n2=b:1'], {}, /--peers is given more than once/],
+  ])('%j %j stops a new single node, and is a warning in a cluster', (args, environment, says) => {
+    const error = errorOf(['--id', 'n2', ...args], environment);
+    expect(error).toMatchObject({ code: 'SETTING_IGNORED', message: expect.stringMatching(says) });
+    expect(warningsOf(['--id', 'n2', ...args, '--peers', THREE], environment)).toEqual([
+      expect.stringMatching(says),
+    ]);
+  });
+
+  test('"peers" twice in a JSON file stops a new single node', () => {
+    const path = configFile('{"id":"n2","peers":"n1=a:1","peers":"n2=b:1"}');
+    expect(errorOf(['--config', path]).code).toBe('SETTING_IGNORED');
+  });
+
+  test('is a warning if the node has data, or if it is harmless', () => {
+    mkdirSync(join(scratch, 'used', 'log'), { recursive: true });
+    expect(warningsOf(['--data-dir', join(scratch, 'used')], { RAFTD_PEER: THREE })).toHaveLength(
+      1,
+    );
+    expect(warningsOf(['--reads', 'lease', '--reads', 'quorum'], { RAFTD_PID: '1' })).toHaveLength(
+      2,
+    );
+  });
+
+  test('excludes the variables of clients and of Kubernetes', () => {
+    const links = {
+      RAFTD_PEERS_SERVICE_HOST: 'a',
+      RAFTD_PEERS_PORT: 'tcp://a:1',
+      RAFTD_PORT_1_TCP_ADDR: 'a',
+    };
+    expect(warningsOf([], { ...links, RAFTD_ENDPOINTS: THREE })).toEqual([]);
+  });
 });

@@ -7,10 +7,10 @@ import { addHoldOptions, type HoldOptions } from './hold-options.js';
 export function addElectCommand(program: Command, globals: () => GlobalOptions): void {
   const elect = program
     .command('elect <NAME> <CMD...>')
-    .description('run a service while it leads NAME; the others stand by')
+    .description('run a service while this process is the leader of NAME')
     .usage('NAME [OPTIONS] -- CMD…')
-    .addOption(ttlOption('lease of the candidate'))
-    .option('--id <ID>', 'name of the candidate; host, process and chance otherwise')
+    .addOption(ttlOption('time to live of the lease'))
+    .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
     .addHelpText('after', HELP)
     .action(async (name: string, command: string[], options: HoldOptions) => {
       const { hold } = await import('./hold.js');
@@ -20,6 +20,5 @@ export function addElectCommand(program: Command, globals: () => GlobalOptions):
 }
 
 const HELP = `
-For a service that goes on until it is told to stop: one instance leads, the others wait for it to
-end or fail. CMD is ended before the leadership can pass on. For a job that ends by itself and must
-not run twice at once there is \`lock\`.`;
+One instance runs CMD and the others wait to take over. CMD is stopped before
+another instance can become the leader. For a job that finishes, use "lock".`;

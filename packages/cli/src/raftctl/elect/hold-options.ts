@@ -1,6 +1,6 @@
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 
-import { priority, waitMs } from '../exit.js';
+import { choiceOption, priority, waitMs } from '../option-values.js';
 import { graceOption } from '../lease-options.js';
 import type { AcquireOptions } from './acquire.js';
 import { RESTART_POLICIES, type RestartPolicy } from './restart.js';
@@ -17,25 +17,35 @@ export function addHoldOptions(command: Command): Command {
   return command
     .addOption(graceOption())
     .option('--wait <DURATION>', 'give up after waiting this long; 0: do not wait', waitMs)
-    .option('--priority <N>', 'the higher, the earlier its turn; ends nobody', priority)
+    .option('--priority <N>', 'higher goes first; never preempts a holder', priority)
     .addOption(
-      new Option('--restart <WHEN>', 'wait in line again, then start CMD anew')
-        .choices(RESTART_POLICIES)
-        .default('never'),
+      choiceOption(
+        '--restart <WHEN>',
+        'when to queue again and restart CMD',
+        RESTART_POLICIES,
+      ).default('never'),
     )
     .addOption(
-      new Option('--on-lost <HOW>', 'end CMD with SIGTERM first, or with SIGKILL at once')
-        .choices(['term', 'kill'])
-        .default('term'),
+      choiceOption('--on-lost <HOW>', 'first signal for CMD when the grant is lost', [
+        'term',
+        'kill',
+      ]).default('term'),
     )
     .addHelpText('after', HELP);
 }
 
 const HELP = `
---restart on-lost: CMD starts anew after the grant was lost, on-failure: also after CMD ended with
-another code than 0, always: also after 0. Every start has a grant and a token of its own; others
-have their turn in between.
-CMD finds RAFTD_TOKEN, RAFTD_ELECTION and RAFTD_HOLDER in its environment. Its exit code is
-passed on; 120: the grant was lost and CMD ended, 121: --wait passed, 122: cluster unreachable.
-CMD is ended with all that it started. Out of reach is what begins a session of its own (setsid)
-or is run by a daemon (systemd-run, docker): let it check its token.`;
+--restart on-lost restarts CMD after a lost grant, on-failure also after a
+non-zero exit, and always after any exit. Each run gets a new token.
+
+CMD gets RAFTD_TOKEN, RAFTD_ELECTION and RAFTD_HOLDER in its environment.
+SIGTERM, SIGINT, SIGHUP and SIGQUIT stop CMD and release the grant. SIGUSR1,
+SIGUSR2 and SIGWINCH are forwarded to CMD.
+
+CMD runs in its own session, so that all of its processes can be stopped. It can
+use stdin, stdout and stderr but cannot open /dev/tty, so password prompts from
+sudo or ssh fail. Processes that leave the session (setsid, docker run) are not
+stopped and must check their token.
+
+The exit code is that of CMD, or: 120 grant lost, 121 --wait expired,
+122 cluster unreachable, 128+N stopped by signal N while waiting.`;

@@ -3,8 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, RaftdError } from '@raftd/client';
 
 import { EXIT } from '../../exit-codes.js';
+import { codeOfSignal, onSignals, STOP_SIGNALS } from '../../signals.js';
 import { connectTo } from '../connect.js';
-import { codeOfSignal, ExitError } from '../exit.js';
+import { ExitError } from '../exit.js';
 import { printable } from '../printable.js';
 import type { GlobalOptions } from '../session.js';
 import { acquire, acquireAgain } from './acquire.js';
@@ -27,11 +28,7 @@ export async function hold(
 ): Promise<number> {
   assertSeparated(command);
   const stop = new AbortController();
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  // A job outlives whoever reads what is said of it.
-  process.stderr.on('error', () => undefined);
-  const onSignal = (signal: NodeJS.Signals): void => stop.abort(signal);
-  for (const signal of signals) process.on(signal, onSignal);
+  const unlisten = onSignals(STOP_SIGNALS, (signal) => stop.abort(signal));
   try {
     // Whoever waits for a grant for a second does not wait for a node for longer.
     const timeoutMs = Math.min(globals.timeoutMs, options.wait || globals.timeoutMs);
@@ -44,7 +41,7 @@ export async function hold(
     }
     throw error;
   } finally {
-    for (const signal of signals) process.off(signal, onSignal);
+    unlisten();
   }
 }
 
@@ -52,8 +49,7 @@ export async function hold(
 function assertSeparated(command: readonly string[]): void {
   const at = process.argv.indexOf('--');
   if (at !== -1 && process.argv.length - at - 1 === command.length) return;
-  const fact = 'CMD and its own options stand behind a --';
-  throw new ExitError(EXIT.usage, `${fact}: NAME [OPTIONS] -- CMD…`);
+  throw new ExitError(EXIT.usage, 'put -- before the command: NAME [OPTIONS] -- CMD…');
 }
 
 /** What a campaign ends with when the cluster is out of reach for longer than its lease. */
@@ -84,8 +80,8 @@ async function untilLastRun(
     const isLast = !startsAgain(restart, end);
     if (isLast && !end.lost) return end.code;
     const told = end.lost
-      ? `${await describeLoss(client, leadership, stop)}; CMD ended`
-      : `CMD ended with ${end.code}`;
+      ? `${await describeLoss(client, leadership, stop)}; CMD was stopped`
+      : `CMD exited with code ${end.code}`;
     if (isLast) {
       tell(told);
       return EXIT.grantLost;

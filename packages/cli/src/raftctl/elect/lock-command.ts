@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 
-import { wholeNumber } from '../exit.js';
+import { wholeNumber } from '../option-values.js';
 import type { GlobalOptions } from '../session.js';
 import { ttlOption } from '../lease-options.js';
 import { addHoldOptions, type HoldOptions } from './hold-options.js';
@@ -8,11 +8,11 @@ import { addHoldOptions, type HoldOptions } from './hold-options.js';
 export function addLockCommand(program: Command, globals: () => GlobalOptions): void {
   const lock = program
     .command('lock <NAME> <CMD...>')
-    .description('run a job under the lock NAME; one at a time, whoever starts it')
+    .description('run a job while holding the lock NAME')
     .usage('NAME [OPTIONS] -- CMD…')
-    .addOption(ttlOption('how long the lock outlives a host that dies'))
-    .option('--shared', 'beside other jobs that share it, never beside one that does not')
-    .option('--permits <N>', 'so many jobs at once, whoever starts them', wholeNumber)
+    .addOption(ttlOption('release the lock this long after its holder fails'))
+    .option('--shared', 'take a shared (read) lock')
+    .option('--permits <N>', 'use the lock as a semaphore for N jobs', wholeNumber)
     .addHelpText('after', HELP)
     .action(async (name: string, command: string[], options: HoldOptions) => {
       const { hold } = await import('./hold.js');
@@ -22,12 +22,6 @@ export function addLockCommand(program: Command, globals: () => GlobalOptions): 
 }
 
 const HELP = `
-For a job that ends by itself: whoever comes while it runs waits, then runs its own; with --wait 0
-it gives up at once, with 121. The lock does not remember jobs: one that has ended can run again.
-CMD is ended before the lock can pass on. For a service that goes on, with others standing by,
-there is \`elect\`.
-Jobs that only read what others write take it with --shared; nobody overtakes the first in line, so
-that a writer gets its turn. --permits makes it a semaphore, and tells the cluster how many there
-are.
-The lock NAME is the election NAME: \`raftctl election show NAME\` tells who holds it, and who
-waits.`;
+Waits for the lock, runs CMD and releases the lock. If the lock is lost, CMD is
+stopped before another job can take it. "raftctl election show NAME" lists the
+holders and the queue. For a long-running service, use "elect".`;

@@ -3,7 +3,8 @@ import type { Leadership } from '@raftd/client';
 import type { ChildEnd, Watchdog } from './watchdog.js';
 import { type ChildDeadline, monotonicMs } from './watchdog-protocol.js';
 import { EXIT } from '../../exit-codes.js';
-import { codeOfSignal, ExitError } from '../exit.js';
+import { codeOfSignal, onSignals, USER_SIGNALS } from '../../signals.js';
+import { ExitError } from '../exit.js';
 
 /** After an interrupt the command has this long before SIGKILL (and never past its lease). */
 const STOP_GRACE_MS = 10_000;
@@ -48,6 +49,7 @@ export async function runWhileHeld(
   const killAfterMs = policy === 'kill' ? 0 : leadership.stopBudgetMs / 2;
   const deadline = (): ChildDeadline => deadlineOf(leadership, killAfterMs);
   await startOrResign(watchdog, leadership);
+  const stopForwarding = forwardSignals(watchdog);
   const ended = watchdog.run({ command, args, environment }, deadline());
   // The watchdog holds the last deadline it was told: if this process stands still, that stays.
   const tell = (): void => {
@@ -73,6 +75,7 @@ export async function runWhileHeld(
     await leadership.resign().catch(() => undefined);
     throw new ExitError(EXIT.usage, `cannot run '${command}': ${(error as Error).message}`);
   } finally {
+    stopForwarding();
     unwatch();
     clearInterval(telling);
     leadership.signal.removeEventListener('abort', onLost);
@@ -83,6 +86,14 @@ export async function runWhileHeld(
   // Only now, with the whole session gone, may the grant pass on.
   await leadership.resign().catch(() => undefined);
   return { code: end.code ?? codeOfSignal(end.signal ?? 'SIGKILL'), lost };
+}
+
+/** Ignores Ctrl-Z: CMD would keep running without renewals until the watchdog killed it. */
+function forwardSignals(watchdog: Watchdog): () => void {
+  return onSignals([...USER_SIGNALS, 'SIGWINCH', 'SIGTSTP'], (signal) => {
+    if (signal !== 'SIGTSTP') watchdog.forward(signal);
+    else process.stderr.write('raftctl: SIGTSTP ignored: suspending would lose the grant\n');
+  });
 }
 
 /** It has been there since before the wait for the grant, unless somebody killed it. */

@@ -1,3 +1,4 @@
+import { onSignals, STOP_SIGNALS, USER_SIGNALS } from '../../signals.js';
 import { whyNotRunnable } from './runnable.js';
 import { lateBy, WatchedCommand } from './watched-command.js';
 import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './watchdog-protocol.js';
@@ -8,6 +9,9 @@ import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './wa
 
 // All of its command line: `pkill -9 -f raftctl` is to leave somebody who ends the child.
 process.title = 'lease-watchdog';
+
+// raftctl handles signals. The watchdog must keep running for as long as the child does.
+onSignals([...STOP_SIGNALS, ...USER_SIGNALS, 'SIGTSTP'], () => undefined);
 
 let child: WatchedCommand | undefined;
 
@@ -54,6 +58,9 @@ process.on('message', (message: ToWatchdog) => {
     case 'deadline':
       child?.moveDeadline(message.deadline);
       break;
+    case 'signal':
+      child?.forward(message.signal);
+      break;
     case 'end':
       child?.end(message.graceMs);
       break;
@@ -65,10 +72,5 @@ process.on('disconnect', () => {
   if (child === undefined) process.exit();
   child.endEarly();
 });
-
-// The terminal's signals are raftctl's to handle; the watchdog outlives them.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const) {
-  process.on(signal, () => undefined);
-}
 
 tell({ type: 'ready' });

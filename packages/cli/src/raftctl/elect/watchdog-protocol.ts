@@ -21,6 +21,7 @@ export type ToWatchdog =
   /** Only when none runs. */
   | { readonly type: 'run'; readonly command: ChildCommand; readonly deadline: ChildDeadline }
   | { readonly type: 'deadline'; readonly deadline: ChildDeadline }
+  | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
   /** End the child now: `graceMs` as `killAfterMs`, or less where the deadline comes before. */
   | { readonly type: 'end'; readonly graceMs: number };
 

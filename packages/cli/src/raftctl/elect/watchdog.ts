@@ -41,7 +41,7 @@ export class Watchdog {
     } catch (error) {
       this.#process = undefined;
       const fact = `cannot start the watchdog of CMD: ${(error as Error).message}`;
-      throw new ExitError(EXIT.internal, `${fact}; after an upgrade, start raftctl anew`);
+      throw new ExitError(EXIT.internal, `${fact}; after an upgrade, restart raftctl`);
     }
   }
 
@@ -58,7 +58,7 @@ export class Watchdog {
       started.on('error', reject);
       // Not `exit`: a command that it was about to start has begun by the time of this one.
       started.once('close', (code, signal) => {
-        reject(new Error(`it ended with ${signal ?? code}`));
+        reject(new Error(`it exited with ${signal ?? code}`));
         if (this.#process === started) void this.#ended();
       });
     });
@@ -77,6 +77,10 @@ export class Watchdog {
 
   moveDeadline(deadline: ChildDeadline): void {
     this.#send({ type: 'deadline', deadline });
+  }
+
+  forward(signal: NodeJS.Signals): void {
+    this.#send({ type: 'signal', signal });
   }
 
   /** SIGTERM now, SIGKILL after `graceMs` or at the deadline. */
@@ -148,6 +152,6 @@ export class Watchdog {
 function sayRefused(processGroup: number): void {
   process.stderr.write(
     `raftctl: not permitted to end process group ${processGroup}: ` +
-      'end it by hand, and let it check its token\n',
+      'stop it manually, and make it check its token\n',
   );
 }

@@ -43,7 +43,7 @@ export class WatchedCommand {
       env: { ...process.env, ...command.environment },
       detached: true,
     });
-    this.#child.once('error', (error) => {
+    this.#child.on('error', (error) => {
       if (this.session === undefined) listener.onFailed(error.message);
     });
     this.#child.once('exit', (code, signal) => {
@@ -62,6 +62,13 @@ export class WatchedCommand {
 
   moveDeadline(deadline: ChildDeadline): void {
     this.#deadline = deadline;
+  }
+
+  /** SIGWINCH goes to every process, as from a terminal. Other signals would kill subprocesses. */
+  forward(signal: NodeJS.Signals): void {
+    if (this.session === undefined) return;
+    if (signal === 'SIGWINCH') signalSession(this.session, signal);
+    else this.#child.kill(signal);
   }
 
   /** As when the deadline passes, but from now on. */

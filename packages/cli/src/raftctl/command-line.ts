@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs';
+
+import type { Command } from 'commander';
+
+import { EXIT } from '../exit-codes.js';
+import { ExitError } from './exit.js';
+
+/**
+ * Node.js replaces invalid UTF-8 in arguments with U+FFFD, so two different keys could become one.
+ * A real U+FFFD is accepted only if /proc confirms it.
+ */
+export function assertUtf8Arguments(args: readonly string[]): void {
+  for (const [index, text] of args.entries()) {
+    if (!text.includes('\ufffd')) continue;
+    if (rawArguments().at(index - args.length) === Buffer.from(text).toString('latin1')) continue;
+    const advice = 'use "put KEY -" for a binary value, or base64 in a txn for a binary key';
+    throw new ExitError(EXIT.usage, `argument ${index + 1} is not valid UTF-8; ${advice}`);
+  }
+}
+
+function rawArguments(): readonly string[] {
+  try {
+    return readFileSync('/proc/self/cmdline', 'latin1').split('\0').slice(0, -1);
+  } catch {
+    return [];
+  }
+}
+
+/** Rewrites two forms that commander cannot express. */
+export function normalizeArguments(
+  args: readonly string[],
+  commands: readonly Command[],
+): string[] {
+  const words = [...args];
+  // As a global option it would also match in `lock NAME node --version`, and report success.
+  if (words[0] === '--version' || words[0] === '-V') words[0] = 'version';
+  // The value of --prefix is optional, and commander takes no optional value with a leading dash.
+  const flags = commands.flatMap(({ options }) => options.map(({ long }) => long));
+  for (let at = 0; at < words.length && words[at] !== '--'; at += 1) {
+    const next = words[at + 1] ?? '';
+    if (words[at] !== '--prefix' || !next.startsWith('-')) continue;
+    const isFlag = /^(-o.*|--help|--)$/.test(next) || flags.includes(next.split('=')[0]);
+    if (!isFlag) words.splice(at, 2, `--prefix=${next}`);
+  }
+  return words;
+}

@@ -1,0 +1,56 @@
+import type { Command } from 'commander';
+
+/** One for each command. */
+export const EXAMPLES: readonly string[] = [
+  'raftctl status --endpoints 10.0.0.1:7400,10.0.0.2:7400',
+  'raftctl get app/mode',
+  'raftctl put app/cursor 42 --guard billing:1234',
+  'raftctl elect billing --restart on-lost -- node worker.js',
+  'raftctl lock backup --wait 0 -- ./backup.sh',
+  'raftctl range --prefix app/ --limit 100',
+  'raftctl delete --prefix app/cache/',
+  'raftctl txn transfer.json --guard billing:1234',
+  'raftctl watch --prefix app/',
+  'raftctl lease grant --ttl 1m --id job-7',
+  'raftctl lease renew job-7',
+  'raftctl lease revoke job-7',
+  'raftctl lease list',
+  'raftctl lease show job-7',
+  'raftctl election ls tenant/',
+  'raftctl election show billing',
+  'raftctl election observe billing',
+  'raftctl election campaign billing --id worker-1',
+  'raftctl election resign billing',
+  'raftctl election set billing --lock-delay 5s',
+  'raftctl election bind billing invoices/',
+  'raftctl election unbind billing invoices/',
+  'raftctl election evict billing --expect-token 1234 --reason stuck',
+  'raftctl election transfer billing --to worker-2',
+  'raftctl election pause billing --reason maintenance',
+  'raftctl election resume billing',
+  'raftctl election history billing --limit 10',
+  'raftctl fence advance ledger billing 1234',
+  'raftctl member list',
+  'raftctl member add n4 10.0.0.4:7400',
+  'raftctl member replace n3 n4 10.0.0.4:7400',
+  'raftctl member remove n3',
+  'raftctl member promote n4',
+  'raftctl leader transfer --to n2',
+  'raftctl snapshot save raftd.backup',
+  'raftctl snapshot restore raftd.backup --id n1 --peers n1=a:7400,n2=b:7400,n3=c:7400',
+  'raftctl check',
+  'raftctl version',
+];
+
+/** A group of commands shows only its first few. */
+const SHOWN_MAX = 4;
+
+export function examplesHelp(command: Command): string {
+  const lines = EXAMPLES.filter((line) => `${line} `.startsWith(`${pathOf(command)} `));
+  const heading = lines.length === 1 ? 'Example' : 'Examples';
+  return [`\n${heading}:`, ...lines.slice(0, SHOWN_MAX)].join('\n  $ ');
+}
+
+function pathOf(command: Command): string {
+  return command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
+}

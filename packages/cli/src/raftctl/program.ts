@@ -1,0 +1,91 @@
+import { Command, Option } from 'commander';
+
+import { normalizeEndpoints } from '../addresses.js';
+import { repeatedWarning, watchRepeatedFlags } from '../repeated-flags.js';
+import { addCheckCommand } from './check-command.js';
+import { addElectCommand } from './elect/elect-command.js';
+import { addLockCommand } from './elect/lock-command.js';
+import { addElectionCommands } from './election-commands.js';
+import { addFenceCommand } from './fence-command.js';
+import { addKvCommands } from './kv-commands.js';
+import { addLeaderCommands } from './leader-commands.js';
+import { addLeaseCommands } from './lease-commands.js';
+import { addMemberCommands } from './member-commands.js';
+import { addSnapshotCommands } from './snapshot/snapshot-commands.js';
+import { addStatusCommand } from './status-command.js';
+import { addWatchCommand } from './watch-command.js';
+import { examplesHelp } from './examples.js';
+import { choiceOption, durationMs } from './option-values.js';
+import { type OutputFormat, outputTo } from './output.js';
+import type { GlobalOptions } from './session.js';
+import type { StandardOutput } from './standard-output.js';
+
+const DEFAULT_ENDPOINTS = 'ws://127.0.0.1:7400';
+
+/** All commands of raftctl. Parsing throws instead of exiting. */
+export function makeProgram(stdout: StandardOutput, version: () => string): Command {
+  const command = new Command('raftctl')
+    .description('command-line client for a raftd cluster')
+    .addOption(
+      new Option('--endpoints <LIST>', 'nodes or proxies to connect to: HOST:PORT,HOST:PORT…')
+        .env('RAFTD_ENDPOINTS')
+        .default(DEFAULT_ENDPOINTS),
+    )
+    .addOption(
+      choiceOption('-o, --output <FORMAT>', 'output format', ['table', 'json']).default('table'),
+    )
+    .addOption(
+      new Option('--timeout <DURATION>', 'time limit for connecting and for each request')
+        .argParser(durationMs)
+        .default(10_000, '10s'),
+    )
+    .configureHelp({ showGlobalOptions: true })
+    .exitOverride();
+  const globals = (): GlobalOptions => globalsOf(command, stdout);
+  addStatusCommand(command, globals);
+  addKvCommands(command, globals);
+  addWatchCommand(command, globals);
+  addLeaseCommands(command, globals);
+  addElectionCommands(command, globals);
+  addElectCommand(command, globals);
+  addLockCommand(command, globals);
+  addFenceCommand(command, globals);
+  addMemberCommands(command, globals);
+  addLeaderCommands(command, globals);
+  addSnapshotCommands(command, globals);
+  addCheckCommand(command, globals);
+  command
+    .command('version')
+    .description('print the version of raftctl (also -V, --version)')
+    .action(() => outputTo(stdout, globals().output).value({ version: version() }, version()));
+  for (const each of allCommands(command)) {
+    each.addHelpText('after', () => examplesHelp(each));
+    watchRepeatedFlags(each, (name) => {
+      process.stderr.write(`raftctl: warning: ${repeatedWarning(name)}\n`);
+    });
+  }
+  return command;
+}
+
+function globalsOf(command: Command, stdout: StandardOutput): GlobalOptions {
+  const options = command.opts<{ endpoints: string; output: OutputFormat; timeout: number }>();
+  const source = command.getOptionValueSource('endpoints');
+  return {
+    // Checked on use, so that offline commands work with any RAFTD_ENDPOINTS.
+    get endpoints(): string {
+      return normalizeEndpoints(
+        options.endpoints,
+        source === 'env' ? 'RAFTD_ENDPOINTS' : '--endpoints',
+      );
+    },
+    endpointsGiven: source !== 'default',
+    output: options.output,
+    stdout,
+    timeoutMs: options.timeout,
+  };
+}
+
+/** The command and its subcommands at every level. */
+export function allCommands(command: Command): Command[] {
+  return [command, ...command.commands.flatMap(allCommands)];
+}

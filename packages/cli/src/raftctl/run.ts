@@ -1,0 +1,51 @@
+import { CommanderError } from 'commander';
+
+import { EXIT } from '../exit-codes.js';
+import { assertUtf8Arguments, normalizeArguments } from './command-line.js';
+import { ExitError, exitCodeOf, Interrupted } from './exit.js';
+import { withFlagName } from './flag-names.js';
+import { printable, printableLines } from './printable.js';
+import { allCommands, makeProgram } from './program.js';
+import { StandardOutput } from './standard-output.js';
+import { withHint } from './usage-hints.js';
+
+/** Runs `process.argv`. A failure prints to stderr and sets a documented exit code. */
+export async function runRaftctl(version: () => string): Promise<void> {
+  const stdout = new StandardOutput();
+  try {
+    await run(stdout, version);
+  } catch (error) {
+    process.stderr.write(`raftctl: ${describe(error)}\n`);
+    process.exitCode = exitCodeOf(error);
+  }
+  if (stdout.isStuck) process.exit();
+}
+
+async function run(stdout: StandardOutput, version: () => string): Promise<void> {
+  const args = process.argv.slice(2);
+  assertUtf8Arguments(args);
+  const program = makeProgram(stdout, version);
+  const commands = allCommands(program);
+  // Help goes through `stdout` too, so that a failed write is reported.
+  const help: string[] = [];
+  for (const command of commands) {
+    command.configureOutput({
+      writeOut: (text) => help.push(text),
+      outputError: (text, write) => write(printableLines(withHint(command.name(), text))),
+    });
+  }
+  try {
+    await program.parseAsync(normalizeArguments(args, commands), { from: 'user' });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    process.exitCode = error.exitCode === 0 ? EXIT.ok : EXIT.usage;
+    await stdout.write(help.join(''));
+  }
+}
+
+function describe(error: unknown): string {
+  if (error instanceof ExitError || error instanceof Interrupted) return printable(error.message);
+  if (!(error instanceof Error)) return printable(String(error));
+  if ('code' in error) return printable(`${withFlagName(error)} (${String(error.code)})`);
+  return printableLines(String(error.stack));
+}

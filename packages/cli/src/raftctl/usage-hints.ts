@@ -1,0 +1,25 @@
+/** Matched against `COMMAND error: …`. Most of these are etcdctl's syntax. */
+const HINTS: readonly (readonly [RegExp, string])[] = [
+  [/unknown option '(-w|--write-out)/, 'use -o json or -o table'],
+  [/unknown option '--keys-only/, "use raftctl range -o json | jq -r '.records[].key'"],
+  [/unknown option '--print-value-only/, 'raftctl get KEY prints only the value'],
+  [/unknown option '--(dial|command)-timeout/, 'use --timeout'],
+  [/unknown option '--consistency/, 'reads are linearizable unless you add --stale'],
+  [/^(elect|lock) .*(unknown option|missing required)/, 'put -- before the command: NAME -- CMD…'],
+  [/unknown option '(-V|--version)/, 'use raftctl version'],
+  [/^watch .*unknown option '--rev/, 'use --from REVISION'],
+  [/^get .*unknown option '--prefix/, 'use raftctl range --prefix PREFIX'],
+  [/^get .*(too many arguments|'--from-key)/, 'use raftctl range START --end KEY'],
+  [/^put .*missing required argument 'VALUE'/, 'use raftctl put KEY - to read standard input'],
+  [/^grant .*too many arguments/, 'use --ttl, as in raftctl lease grant --ttl 60s'],
+  [/unknown command '(endpoint|health)'/, 'use raftctl status'],
+  [/unknown command 'move-leader'/, 'use raftctl leader transfer --to ID'],
+  [/unknown command 'keep-?alive'/, 'use raftctl lease renew ID, which renews once'],
+  [/unknown command 'timetolive'/, 'use raftctl lease show ID'],
+];
+
+/** Adds the raftctl equivalent to a usage error from commander. */
+export function withHint(command: string, error: string): string {
+  const [, hint] = HINTS.find(([pattern]) => pattern.test(`${command} ${error}`)) ?? [];
+  return hint === undefined ? error : `${error}hint: ${hint}\n`;
+}

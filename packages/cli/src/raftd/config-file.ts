@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { parseDocument } from 'yaml';
+import { decodeText, type ParsedDocument, parseJson, type RepeatedKey } from '../json-text.js';
+import { UsageError } from '../usage-error.js';
+import { expandHome } from './home-path.js';
+import { type Key, KEYS, type RawSettings } from './settings-sources.js';
+import { suggestion } from './suggestion.js';
+
+export interface ConfigFile {
+  readonly path: string;
+  readonly values: RawSettings;
+  readonly repeated: readonly RepeatedKey[];
+}
+
+/** Reads JSON or YAML. `source` is the flag or variable that named it. @throws {UsageError} */
+export function readConfigFile(path: string, source: string): ConfigFile {
+  if (path === '') throw new UsageError('CONFIG_UNREADABLE', `${source} is empty; name a file`);
+  const { value: document, repeated } = parseFile(path, source);
+  if (!isMap(document)) {
+    const message = `${source}: ${path} must be a JSON object or YAML mapping, as in "id: n1"`;
+    throw new UsageError('CONFIG_UNREADABLE', message);
+  }
+  const values: Partial<Record<Key, string>> = {};
+  for (const [name, value] of Object.entries(document)) {
+    const key = KEYS.find((known) => known === name);
+    if (key === undefined) {
+      const hint = `${suggestion(name, KEYS)}; keys are flag names without the leading --`;
+      throw new UsageError('UNKNOWN_KEY', `${name} in ${path}: unknown key${hint}`);
+    }
+    const text = textOf(key, value);
+    if (text === undefined) {
+      const message = `${name} in ${path}: the value must be a string, as for --${key}`;
+      throw new UsageError('INVALID_VALUE', message);
+    }
+    values[key] = text;
+  }
+  return { path, values, repeated };
+}
+
+/** `peers` and `join` may also be a list, or a map from id to address. */
+function textOf(key: Key, value: unknown): string | undefined {
+  if (typeof value === 'string') return value;
+  if ((key !== 'peers' && key !== 'join') || typeof value !== 'object' || !value) return undefined;
+  const entries = Object.entries(value);
+  if (entries.some(([, item]) => typeof item !== 'string')) return undefined;
+  return (Array.isArray(value) ? value : entries.map((entry) => entry.join('='))).join(',');
+}
+
+function isMap(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function parseFile(path: string, source: string): ParsedDocument {
+  try {
+    const text = decodeText(readFileSync(expandHome(path)));
+    if (text === undefined) throw new Error('the file is not UTF-8');
+    const isJson = /\.json$/i.test(path) || text.trimStart().startsWith('{');
+    return isJson ? parseJson(text) : parseYaml(text);
+  } catch (error) {
+    const reason = (error as Error).message.replace(/:?\n.*/s, '');
+    throw new UsageError('CONFIG_UNREADABLE', `${source}: ${path}: ${reason}`);
+  }
+}
+
+function parseYaml(text: string): ParsedDocument {
+  // Scalars stay strings, so that `id: 01` is not 1. Only null is recognized, to be refused.
+  const document = parseDocument(text, { schema: 'failsafe', customTags: ['null'] });
+  const [error] = [...document.errors, ...document.warnings];
+  if (error?.code === 'MULTIPLE_DOCS') throw new Error('the file has more than one YAML document');
+  if (error !== undefined) throw error;
+  return { value: document.toJS(), repeated: [] };
+}

@@ -1,0 +1,74 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { repeatedWarning } from '../repeated-flags.js';
+import { UsageError } from '../usage-error.js';
+import { type ConfigFile, readConfigFile } from './config-file.js';
+import type { Flags } from './flags.js';
+import { checkSettings, type RaftdSettings, settingsWarnings } from './settings.js';
+import { collectSettings, type Environment, KEYS, variableOf } from './settings-sources.js';
+import { unknownVariables } from './unknown-variables.js';
+
+export interface LoadedSettings {
+  readonly settings: RaftdSettings;
+  readonly warnings: readonly string[];
+}
+
+/** Input that has no effect. */
+interface Ignored {
+  readonly message: string;
+  /** It suggests that the user did not mean to start this node alone and empty. */
+  readonly isSuspect: boolean;
+}
+
+/**
+ * Combines flags, environment and config file. Ignored input is a warning, unless it looks like the
+ * reason why this node would start its own cluster, which would grant the same locks a second time.
+ *
+ * @throws {UsageError}
+ */
+export function loadSettings(flags: Flags, environment: Environment): LoadedSettings {
+  const path = flags.config ?? (environment['RAFTD_CONFIG'] || undefined);
+  const source = flags.config === undefined ? 'RAFTD_CONFIG' : '--config';
+  const file = path === undefined ? undefined : readConfigFile(path, source);
+  const sourced = collectSettings(flags.values, environment, file);
+  const given = [...sourced.keys(), ...(file === undefined ? [] : ['config'])];
+  const ignored = [...ignoredVariables(environment, given), ...ignoredValues(flags, file)];
+  const suspects = ignored.filter(({ isSuspect }) => isSuspect).map(({ message }) => message);
+  try {
+    const settings = checkSettings(sourced, flags.repair);
+    if (suspects.length > 0 && startsSingleNodeCluster(settings)) {
+      throw new UsageError('SETTING_IGNORED', 'refusing to start a new single node cluster');
+    }
+    const warnings = [...ignored.map(({ message }) => message), ...settingsWarnings(settings)];
+    return { settings, warnings };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageError(error.code, [error.message, ...suspects].join('; '));
+  }
+}
+
+/** True if the node has no data and no other node to contact. */
+export function startsSingleNodeCluster(settings: RaftdSettings): boolean {
+  if (settings.peers.length > 1 || settings.join !== undefined) return false;
+  return !['log', 'join.json'].some((name) => existsSync(join(settings.dataDirectory, name)));
+}
+
+function ignoredVariables(environment: Environment, given: readonly string[]): readonly Ignored[] {
+  return unknownVariables(environment).map(({ variable, meant }) => {
+    const hint = meant === undefined ? '' : ` (did you mean ${variableOf(meant)}?)`;
+    const isSuspect = meant !== undefined && !given.includes(meant);
+    return { message: `unknown environment variable ${variable}${hint}`, isSuspect };
+  });
+}
+
+function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ignored[] {
+  const repeated = [
+    ...flags.repeated.map((name) => ({ name, source: `--${name}` })),
+    ...(file?.repeated ?? []).map(({ name }) => ({ name, source: `${name} in ${file?.path}` })),
+  ];
+  return repeated.map(({ name, source }) => ({
+    message: repeatedWarning(name, source),
+    // A name that is not a key is --config, or a node id in the map of peers.
+    isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
+  }));
+}

@@ -1,0 +1,89 @@
+import { relative } from 'node:path';
+import type { Logger } from 'pino';
+import { EXIT } from '../exit-codes.js';
+import { describeExit, exitReason } from './exit-reason.js';
+import { HelpShown, parseFlags } from './flags.js';
+import { LogOutput, makeLogger, openStderr } from './log-output.js';
+import { type RunningNode, startNode } from './node.js';
+import { loadSettings, startsSingleNodeCluster } from './load-settings.js';
+import type { RaftdSettings } from './settings.js';
+import type { SignalHandlers } from './signal-handlers.js';
+
+/** A stop that takes longer than this is a fault; below the ten seconds supervisors wait. */
+const STOP_MAX_MS = 8_000;
+
+const output = new LogOutput(openStderr());
+
+export async function runRaftd(version: string, signals: SignalHandlers): Promise<void> {
+  try {
+    await run(version, signals);
+  } catch (error) {
+    if (!(error instanceof HelpShown)) end(error);
+  }
+}
+
+async function run(version: string, signals: SignalHandlers): Promise<void> {
+  // A closed stdout must not stop a node, or crash --help.
+  process.stdout.on('error', () => undefined);
+  const flags = parseFlags(process.argv.slice(2), version);
+  const { settings, warnings } = loadSettings(flags, process.env);
+  const log = makeLogger(settings, output);
+  process.on('uncaughtException', (error) => endLogged(log, error));
+  process.on('unhandledRejection', (error) => endLogged(log, error));
+  signals.onIgnored = (signal) => log.info({ signal }, 'signal ignored');
+  signals.onStop = (signal) => {
+    log.info({ signal }, 'stopping during start-up');
+    exit(EXIT.ok);
+  };
+  for (const warning of warnings) log.warn({}, warning);
+  if (startsSingleNodeCluster(settings)) {
+    log.info({}, 'starting a new single node cluster; use --peers or --join for fault tolerance');
+  }
+  const fatal = (error: Error): void => endLogged(log, error);
+  const node = await startNode(settings, { log, version, fatal });
+  signals.onStop = gracefulStop(node, log);
+  process.stdout.on('error', (error) => log.warn({ error }, 'cannot write to stdout'));
+  process.stdout.write(readyLine(settings));
+}
+
+function readyLine({ id, listen, advertise, dataDirectory }: RaftdSettings): string {
+  const bound = `${listen.host}:${listen.port}`;
+  const address = advertise === bound ? bound : `${bound} (as ${advertise})`;
+  const path = relative(process.cwd(), dataDirectory);
+  const directory = path.startsWith('..') ? dataDirectory : `./${path}`;
+  return `raftd ${id} ready on ${address}, data in ${directory}\n`;
+}
+
+/** A second signal, or a stop that hangs, exits at once with code 1. */
+function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] {
+  let stopping = false;
+  return (signal) => {
+    // When a terminal closes, both the shell and the kernel may send SIGHUP.
+    if (stopping && signal === 'SIGHUP') return;
+    if (stopping) process.exit(EXIT.internal);
+    stopping = true;
+    log.info({ signal }, 'stopping');
+    setTimeout(() => process.exit(EXIT.internal), STOP_MAX_MS).unref();
+    node.stop().then(
+      () => exit(EXIT.ok),
+      (error: unknown) => endLogged(log, error),
+    );
+  };
+}
+
+function endLogged(log: Logger, error: unknown): never {
+  const { exitCode } = exitReason(error);
+  if (exitCode === EXIT.internal) log.fatal({ err: error }, 'internal fault');
+  return end(error);
+}
+
+function end(error: unknown): never {
+  const reason = exitReason(error);
+  output.write(describeExit(reason));
+  return exit(reason.exitCode);
+}
+
+function exit(code: number): never {
+  output.flush();
+  process.exit(code);
+}

@@ -1,0 +1,28 @@
+import { isatty } from 'node:tty';
+import { EXIT } from '../exit-codes.js';
+import { onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
+
+/** The caller replaces these as start-up proceeds. */
+export interface SignalHandlers {
+  onStop: (signal: NodeJS.Signals) => void;
+  onIgnored: (signal: NodeJS.Signals) => void;
+}
+
+/**
+ * Until the node listens, a stop exits at once: every step of start-up is crash-safe. SIGPIPE,
+ * SIGWINCH, SIGTSTP and SIGCONT keep Node's defaults (ignore, ignore, suspend, resume).
+ */
+export function handleSignals(): SignalHandlers {
+  const handlers: SignalHandlers = {
+    onStop: () => process.exit(EXIT.ok),
+    onIgnored: () => undefined,
+  };
+  // Without a terminal, SIGHUP comes from log rotation, a reload or a logout under nohup.
+  const hasTerminal = isatty(1) || isatty(2);
+  onSignals(STOP_SIGNALS, (signal) => {
+    if (signal === 'SIGHUP' && !hasTerminal) handlers.onIgnored(signal);
+    else handlers.onStop(signal);
+  });
+  onSignals(USER_SIGNALS, (signal) => handlers.onIgnored(signal));
+  return handlers;
+}

@@ -1,0 +1,41 @@
+import { type Environment, KEYS, variableOf } from './settings-sources.js';
+import { editDistance } from './suggestion.js';
+
+const SETTINGS: readonly string[] = [...KEYS, 'config'];
+
+/** Used by raftctl and the client library. */
+const CLIENT_VARIABLE = /^RAFTD_(ENDPOINTS|TOKEN|ELECTION|HOLDER)$/;
+
+/** Kubernetes sets these in every pod for a Service whose name starts with "raftd". */
+const SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_|_PORT=(tcp|udp):/;
+
+export interface UnknownVariable {
+  readonly variable: string;
+  /** The setting that was probably meant. */
+  readonly meant: string | undefined;
+}
+
+/** The `RAFTD_*` variables that have a value but no effect. */
+export function unknownVariables(environment: Environment): readonly UnknownVariable[] {
+  return Object.entries(environment).flatMap(([variable, value]) => {
+    if (!/^RAFTD_/i.test(variable) || !value) return [];
+    if (SETTINGS.map(variableOf).includes(variable)) return [];
+    if (CLIENT_VARIABLE.test(variable) || SERVICE_LINK.test(`${variable}=${value}`)) return [];
+    const name = letters(variable.slice('RAFTD_'.length));
+    const isPeerList = /^[\w.-]+=\S+:\d+/.test(value);
+    const meant = isPeerList ? 'peers' : SETTINGS.find((key) => resembles(name, letters(key)));
+    return [{ variable, meant }];
+  });
+}
+
+function letters(name: string): string {
+  return name.toLowerCase().replace(/[-_]/g, '');
+}
+
+/** One wrong letter, swapped letters, or a longer form such as CONFIG_FILE. */
+function resembles(name: string, key: string): boolean {
+  // PID and UID are one letter from ID.
+  if (key === 'id') return name === 'id' || name === 'nodeid';
+  const sorted = (word: string): string => [...word].sort().join('');
+  return editDistance(name, key) <= 1 || sorted(name) === sorted(key) || name.startsWith(key);
+}

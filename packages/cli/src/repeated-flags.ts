@@ -1,0 +1,35 @@
+import type { Command } from 'commander';
+import { UsageError } from './usage-error.js';
+
+/** Dropping one value of these would weaken a safety check. */
+const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
+
+/**
+ * Commander keeps the last value of a repeated flag. This reports every value dropped that way,
+ * and makes parsing throw a `UsageError` if it is a condition.
+ */
+export function watchRepeatedFlags(command: Command, onRepeated: (name: string) => void): void {
+  for (const option of command.options) {
+    const name = option.name();
+    const values = new Set<string | null | undefined>();
+    command.on(`option:${name}`, (value?: string | null) => {
+      // With `--reason $EMPTY --expect-token=7`, the condition would become the reason.
+      if (CONDITIONS.some((condition) => value?.split('=')[0] === `--${condition}`)) {
+        throw new UsageError('INVALID_VALUE', `--${name} needs a value before ${value}`);
+      }
+      // --guard collects all of its values.
+      if (values.add(value).size === 1 || name === 'guard') return;
+      if (CONDITIONS.includes(name)) {
+        throw new UsageError('INVALID_VALUE', `--${name} has two different values; give only one`);
+      }
+      onRepeated(name);
+    });
+  }
+}
+
+/** `source` is the setting as the user wrote it, such as `--peers`. */
+export function repeatedWarning(name: string, source: string = `--${name}`): string {
+  const isList = ['peers', 'join', 'endpoints'].includes(name);
+  const advice = isList ? '; write one list, separated by commas' : '';
+  return `${source} is given more than once, and only the last value is used${advice}`;
+}
