@@ -55,7 +55,7 @@ function parseFile(path: string, source: string): ParsedDocument {
     const text = decodeText(readFileSync(expandHome(path)));
     if (text === undefined) throw new Error('the file is not UTF-8');
     const isJson = /\.json$/i.test(path) || text.trimStart().startsWith('{');
-    return isJson ? parseJson(text) : parseYaml(text);
+    return isJson ? parseJson(text) : parseYaml(text.replace(/\r\n?/g, '\n'));
   } catch (error) {
     const reason = (error as Error).message.replace(/:?\n.*/s, '');
     throw new UsageError('CONFIG_UNREADABLE', `${source}: ${path}: ${reason}`);

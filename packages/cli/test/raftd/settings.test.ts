@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { normalizeEndpoints, parseHostPort, parsePeers } from '../../src/addresses.js';
 import { parseDurationMs } from '../../src/duration.js';
 import { parseFlags } from '../../src/raftd/flags.js';
@@ -275,7 +275,7 @@ test.each([
 ])('%s %j means the same in every source', (key, value, expected) => {
   const variable = `RAFTD_${key.toUpperCase().replaceAll('-', '_')}`;
   const json = configFile(`\ufeff${JSON.stringify({ [key]: value })}`);
-  const yaml = configFile(`# comment\r\n${key}: ${value}\r\n`, 'raftd.yaml');
+  const yaml = configFile(`# comment\r${key}: ${value}\r\n`, 'raftd.yaml');
   expect(settingsOf(['--id', 'n1', `--${key}`, value])).toMatchObject(expected);
   for (const environment of [
     { [variable]: value },
@@ -354,4 +354,12 @@ describe('ignored input', () => {
     };
     expect(warningsOf([], { ...links, RAFTD_ENDPOINTS: THREE })).toEqual([]);
   });
+});
+
+test('existing data under a directory named ~ is still found', () => {
+  const before = process.cwd();
+  onTestFinished(() => process.chdir(before));
+  process.chdir(scratch);
+  mkdirSync('~/raftd', { recursive: true });
+  expect(settingsOf(['--data-dir', '~/raftd']).dataDirectory).toBe(join(process.cwd(), '~/raftd'));
 });

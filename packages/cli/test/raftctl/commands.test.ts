@@ -1,0 +1,154 @@
+import { readFileSync } from 'node:fs';
+
+import { RaftdError } from '@raftd/client';
+import { ERRORS } from '@raftd/protocol';
+import { StorageError } from '@raftd/storage';
+import { expect, test, vi } from 'vitest';
+
+import { EXAMPLES } from '../../src/raftctl/examples.js';
+import { allCommands, makeProgram } from '../../src/raftctl/program.js';
+import { runRaftctl } from '../../src/raftctl/run.js';
+import { StandardOutput } from '../../src/raftctl/standard-output.js';
+import { STORAGE_EXITS } from '../../src/storage-exits.js';
+
+// Whole command lines run against a client whose every method records its call and throws.
+const fake = vi.hoisted(() => {
+  const state = { error: new Error(), calls: [] as unknown[] };
+  const method =
+    (name) =>
+    (...args) => {
+      state.calls.push([name, ...args]);
+      throw state.error;
+    };
+  const fixed = { then: undefined, [Symbol.asyncDispose]: async () => undefined };
+  const client = new Proxy(fixed, {
+    get: (_, name) => {
+      if (name in fixed) return fixed[name];
+      return name === 'members' ? client : method(name);
+    },
+  });
+  return Object.assign(state, { client, method });
+});
+vi.mock('../../src/raftctl/connect.js', () => ({ connectTo: async () => fake.client }));
+vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
+vi.mock('../../src/raftctl/txn-document.js', () => ({
+  readTxn: () => ({ txn: {}, guards: [{ election: 'file', token: 1n }] }),
+}));
+vi.mock('../../src/raftctl/elect/watchdog.js', () => ({
+  Watchdog: class {
+    start() {}
+    [Symbol.dispose]() {}
+  },
+}));
+
+async function raftctl(line: string, error: Error = new RaftdError('FENCED', 'planted')) {
+  Object.assign(fake, { error, calls: [] });
+  const { argv } = process;
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const stdout = vi.spyOn(StandardOutput.prototype, 'write').mockResolvedValue();
+  const text = (spy) => spy.mock.calls.map(([chunk]) => chunk).join('');
+  process.argv = ['node', 'raftctl', ...line.split(' ')];
+  try {
+    await runRaftctl(() => '1.2.3');
+    return {
+      code: process.exitCode ?? 0,
+      stdout: text(stdout),
+      stderr: text(stderr),
+      calls: fake.calls,
+    };
+  } finally {
+    process.argv = argv;
+    process.exitCode = undefined;
+    vi.restoreAllMocks();
+  }
+}
+
+const PAGE = readFileSync(new URL('../../../../docs/raftctl.md', import.meta.url), 'utf8');
+const ROWS = [...PAGE.matchAll(/^\| (\d+) \|[^|]+\|(.*)\|$/gm)];
+
+function documentedExit(line: string, code: string) {
+  const exits = ROWS.filter((row) => row[2].includes(`\`${code}\``)).map((row) => Number(row[1]));
+  return /^(elect|lock) /.test(line) ? exits.at(-1) : exits[0];
+}
+
+const LINES = EXAMPLES.map((line) => line.replace('raftctl ', ''));
+
+test.each(LINES.filter((line) => line !== 'version'))(
+  '%s exits as documented for every error code',
+  async (line) => {
+    const errors = line.startsWith('snapshot restore')
+      ? Object.keys(STORAGE_EXITS).map((code) => new StorageError(code, 'planted'))
+      : Object.keys(ERRORS).map((code) => new RaftdError(code, 'planted'));
+    for (const error of errors) {
+      const { code, stderr } = await raftctl(line, error);
+      expect(stderr).toContain('planted');
+      expect(code, error.code).toBe(documentedExit(line, error.code));
+    }
+  },
+);
+
+test('a nearly full disk exits with 5', async () => {
+  const error = new RaftdError('QUOTA_EXCEEDED', 'disk', { details: { id: 'n1' } });
+  expect((await raftctl('put k v', error)).code).toBe(5);
+});
+
+test('the help of every command has an example and the global options', async () => {
+  const words = (command) => (command.parent ? `${words(command.parent)}${command.name()} ` : '');
+  for (const command of allCommands(makeProgram(new StandardOutput(), () => ''))) {
+    const { stdout } = await raftctl(`${words(command)}--help`);
+    expect(stdout).toContain(`$ raftctl ${words(command)}`.trim());
+    expect(stdout).toMatch(/--endpoints.*--output/s);
+  }
+});
+
+test.each(['version', '--version', '-V'])('%s prints the version', async (line) => {
+  expect(await raftctl(line)).toMatchObject({ code: 0, stdout: '1.2.3\n' });
+});
+
+const A = { election: 'a', token: 1n };
+const B = { election: 'b', token: 2n };
+const ANY = expect.anything();
+
+test.each([
+  ['del k', ['delete', 'k', {}]],
+  ['range app/ --prefix -o JSON', ['range', { prefix: 'app/' }, ANY]],
+  ['range --prefix -x', ['range', { prefix: '-x' }, ANY]],
+  ['watch app/ --prefix --only PUT', ['watch', { prefix: 'app/' }, { only: 'put' }]],
+  ['election list', ['listElections', ANY]],
+  ['lease ls', ['listLeases', ANY]],
+  ['member ls', ['list']],
+  ['member add n4 WS://d:1/', ['add', { address: 'd:1' }]],
+  ['lease grant --ttl 1m30s', ['grantLease', { ttlMs: 90_000 }]],
+  ['put k v --guard a:1 --guard b:2', ['put', 'k', ANY, { guard: [A, B] }]],
+  ['delete k --guard a:1 --guard b:2', ['delete', 'k', { guard: [A, B] }]],
+  ['delete app/ --prefix --guard=a:1', ['deleteRange', { prefix: 'app/' }, { guard: [A] }]],
+  ['txn --guard a:1', ['txn', {}, { guard: [{ election: 'file' }, A] }]],
+])('%s is accepted', async (line, call) => {
+  expect(await raftctl(line)).toMatchObject({
+    calls: [call],
+    stderr: 'raftctl: planted (FENCED)\n',
+  });
+});
+
+test.each([
+  ['get app/ --prefix', 'range --prefix'],
+  ['put k', 'put KEY -'],
+  ['get k -w json', '-o json'],
+  ['-w json get k', '-o json'],
+  ['range --keys-only', '.records[].key'],
+  ['endpoint health', 'raftctl status'],
+  ['lease grant 60', '--ttl 60s'],
+  ['lease keep-alive x', 'lease renew'],
+  ['lock x node --version', 'put -- before the command'],
+  ['delete --prefix', '--prefix needs a value'],
+  ['delete  --prefix', 'would delete every key'],
+  ['election evict e --expect-token 1 --expect-token 2', 'two different values'],
+  ['election resign e --holder a --holder b', 'two different values'],
+  ['election transfer e --to b --reason --expect-token=1', '--reason needs a value'],
+])('%s is refused with "%s"', async (line, advice) => {
+  expect(await raftctl(line)).toMatchObject({
+    code: 2,
+    calls: [],
+    stderr: expect.stringContaining(advice),
+  });
+});
