@@ -24,6 +24,7 @@ function storyOf(bug: PlantedBug, hunt: HuntResult, paint: Paint): readonly stri
 }
 
 function repeatOf(bug: PlantedBug, seed: number): string {
+  if (bug.directed !== undefined) return `npm run sim -- planted --bug ${bug.id}`;
   const flags = planFlags(worldOf(bug)).join(' ');
   return `npm run sim -- storm --bug ${bug.id} --seeds 1 --seed ${showSeed(seed)} ${flags}`;
 }

@@ -1,3 +1,5 @@
+import type { DirectedSchedule } from '../directed/schedules.js';
+import type { DirectedStorm } from '../directed/storms.js';
 import type { PlanOptions } from '../replay/engine.js';
 import type { FaultKind } from '../storm/fault-kind.js';
 
@@ -34,6 +36,8 @@ export interface PlantedBug {
   readonly caughtBy: readonly string[];
   /** Each of these must find it. */
   readonly by: readonly Hunt[];
+  /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
+  readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };
   /** The only kinds of fault in its storms (swarm); absent: whatever the seed draws. */
   readonly faults?: readonly FaultKind[];
   /** What else is fixed of its storms, where not just any will do. */

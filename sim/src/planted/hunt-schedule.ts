@@ -1,9 +1,11 @@
 import { InvariantViolation } from '@raftd/raft';
+import { DIRECTED_SCHEDULES } from '../directed/schedules.js';
 import { InvariantBroken } from '../invariants/invariant.js';
 import { converge, Stalled } from '../schedule/converge.js';
 import { drawBreakage } from '../schedule/draw-breakage.js';
 import { drawSchedule } from '../schedule/draw-schedule.js';
 import { retell, runSchedule } from '../schedule/run.js';
+import type { Schedule } from '../schedule/schedule.js';
 import type { HuntOrders, HuntResult, OtherCatch, SeedRange } from './orders.js';
 import { isCatch } from './orders.js';
 
@@ -71,13 +73,14 @@ function lookCloser(
   for (let time = 0; time < MORE_TIMES; time += 1) {
     isRepeatable &&= noticedIn(seed, orders)?.sentence === sentence;
   }
-  const { lines } = retell(drawSchedule(seed));
+  const { lines } = retell(scheduleOf(seed, orders));
   return { isRepeatable, trace: [`seed ${seed}, its end:`, ...lines.slice(-STORY_LINES)] };
 }
 
 /** Progress is demanded only of a bug that stops it: it takes as long as all the rest. */
-function noticedIn(seed: number, { caughtBy, except }: HuntOrders): Noticed | undefined {
-  const schedule = drawSchedule(seed);
+function noticedIn(seed: number, orders: HuntOrders): Noticed | undefined {
+  const { caughtBy, except } = orders;
+  const schedule = scheduleOf(seed, orders);
   try {
     const world = runSchedule(schedule, except === undefined ? {} : { except });
     if (isCatch(caughtBy, LIVENESS)) {
@@ -88,6 +91,11 @@ function noticedIn(seed: number, { caughtBy, except }: HuntOrders): Noticed | un
     const sentence = thrown instanceof Error ? thrown.message : String(thrown);
     return { checker: checkerOf(thrown), sentence };
   }
+}
+
+function scheduleOf(seed: number, { directed }: HuntOrders): Schedule {
+  const name = directed?.schedule;
+  return name === undefined ? drawSchedule(seed) : DIRECTED_SCHEDULES[name](seed);
 }
 
 const LIVENESS = 'liveness';

@@ -1,3 +1,4 @@
+import { DIRECTED_STORMS } from '../directed/storms.js';
 import type { StormEngine } from '../replay/engine.js';
 import type { StormFailure } from '../storm/failure.js';
 import type { StormPlan } from '../storm/plan.js';
@@ -71,7 +72,8 @@ async function lookCloser(
 }
 
 function planOf(engine: StormEngine, orders: HuntOrders, seed: number): StormPlan {
-  const { world, faults, without, except } = orders;
+  const { world, faults, without, except, directed } = orders;
+  if (directed?.storm !== undefined) return DIRECTED_STORMS[directed.storm](seed);
   const plan = engine.plan(seed, {
     ...world,
     ...(faults === undefined ? {} : { faults }),

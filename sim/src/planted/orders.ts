@@ -17,6 +17,7 @@ export interface HuntOrders {
   /** For storms and schedules; the search of a scope has no seeds. */
   readonly ranges: readonly SeedRange[];
   readonly world: BugWorld;
+  readonly directed?: PlantedBug['directed'];
   readonly faults?: readonly FaultKind[] | undefined;
   /** For the ablations: a kind of fault, or a checker, that is switched off. */
   readonly without?: readonly FaultKind[] | undefined;

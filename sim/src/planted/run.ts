@@ -128,6 +128,7 @@ export function ordersFor(bug: PlantedBug, options: PlantedOptions): Hunted {
       (_, at): SeedRange => ({ first: firstSeed + at * RANGE_STRIDE, count }),
     ),
     world,
+    directed: bug.directed,
     faults,
     shrink: options.shrink,
   };

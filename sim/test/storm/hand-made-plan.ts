@@ -2,7 +2,7 @@ import type { StormCommand, TimedCommand } from '../../src/storm/command.js';
 import type { StormEvent, StormObserver } from '../../src/storm/events.js';
 import type { LivenessPlan, StormPlan } from '../../src/storm/plan.js';
 import type { StormProfile } from '../../src/storm/profile.js';
-import { calmProfile } from '../support/calm-profile.js';
+import { calmProfile } from '../../src/directed/calm-profile.js';
 
 export const ALL_HEALTHY: LivenessPlan = { core: [0, 1, 2], broken: [] };
 

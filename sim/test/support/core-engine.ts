@@ -7,7 +7,7 @@ import type { StormResult } from '../../src/storm/result.js';
 import type { StormCommand } from '../../src/storm/command.js';
 import { CALM_PROFILE } from '../../src/world/profile.js';
 import { World } from '../../src/world/world.js';
-import { calmProfile } from './calm-profile.js';
+import { calmProfile } from '../../src/directed/calm-profile.js';
 
 /**
  * Storms of bare cores, without servers and clients: enough to try what shows, repeats and shrinks

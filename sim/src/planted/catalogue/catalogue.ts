@@ -2,6 +2,7 @@ import type { PlantedBug } from '../bug.js';
 import { ANSWER_BUGS } from './answers.js';
 import { CLIENT_BUGS } from './client.js';
 import { COORDINATOR_BUGS } from './coordinator.js';
+import { DIRECTED_BUGS } from './directed.js';
 import { LOOK_BUGS } from './keys-and-looks.js';
 import { LOCK_BUGS } from './locks-and-operators.js';
 import { ONE_CHECKER_BUGS } from './one-checker.js';
@@ -32,4 +33,5 @@ export const CATALOGUE: readonly PlantedBug[] = [
   ...SERVER_MEMBER_BUGS,
   ...CLIENT_BUGS,
   ...ONE_CHECKER_BUGS,
+  ...DIRECTED_BUGS,
 ];

@@ -24,7 +24,7 @@ import { InvariantBroken } from '../../../src/invariants/invariant.js';
 import type { Answer, Call, MachineApplied, StormEvent } from '../../../src/storm/events.js';
 import { leasesGone } from '../../../src/storm/node/observed-machine.js';
 import type { StormProfile } from '../../../src/storm/profile.js';
-import { calmProfile } from '../../support/calm-profile.js';
+import { calmProfile } from '../../../src/directed/calm-profile.js';
 
 /** Nothing here takes any time. */
 export const PROFILE: StormProfile = calmProfile({

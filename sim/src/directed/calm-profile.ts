@@ -1,6 +1,6 @@
-import type { StormProfile } from '../../src/storm/profile.js';
+import type { StormProfile } from '../storm/profile.js';
 
-/** Three nodes and two clients on a calm network, but for what a test changes. */
+/** Three nodes and two clients on a network without faults, with `change` applied. */
 export function calmProfile(change: Partial<StormProfile> = {}): StormProfile {
   return {
     nodeCount: 3,

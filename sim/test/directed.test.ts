@@ -1,0 +1,23 @@
+// Without a planted bug, every directed scenario passes. `planted` runs them with their bugs.
+
+import { expect, test } from 'vitest';
+import { DIRECTED_SCHEDULES } from '../src/directed/schedules.js';
+import { DIRECTED_STORMS } from '../src/directed/storms.js';
+import { converge } from '../src/schedule/converge.js';
+import { drawBreakage } from '../src/schedule/draw-breakage.js';
+import { runSchedule } from '../src/schedule/run.js';
+import { runStorm } from '../src/storm/index.js';
+
+const SEEDS = [1, 2, 3, 4, 5, 6];
+
+test.each(Object.entries(DIRECTED_SCHEDULES))('the schedule %s passes', (_, scheduleOf) => {
+  for (const schedule of SEEDS.map(scheduleOf)) {
+    const world = runSchedule(schedule);
+    converge(world, { broken: drawBreakage(schedule), timeoutsMax: 40 });
+    expect(world.leader()).toBeDefined();
+  }
+});
+
+test.each(Object.entries(DIRECTED_STORMS))('the storm %s passes', async (_, planOf) => {
+  for (const seed of SEEDS) expect((await runStorm(planOf(seed))).failure).toBeUndefined();
+});
