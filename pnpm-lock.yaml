@@ -8,12 +8,36 @@ importers:
 
   .:
     dependencies:
-      '@raftd/cli':
-        specifier: workspace:*
-        version: link:packages/cli
-      '@raftd/client':
-        specifier: workspace:*
-        version: link:packages/client
+      '@humanwhocodes/momoa':
+        specifier: 3.3.15
+        version: 3.3.15
+      commander:
+        specifier: 14.0.3
+        version: 14.0.3
+      level:
+        specifier: 10.0.0
+        version: 10.0.0
+      msgpackr:
+        specifier: 2.1.4
+        version: 2.1.4
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+      sorted-btree:
+        specifier: 2.1.0
+        version: 2.1.0
+      string-width:
+        specifier: 8.3.0
+        version: 8.3.0
+      ws:
+        specifier: 8.23.0
+        version: 8.23.0
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5

@@ -9,3 +9,7 @@ ignoredBuiltDependencies:
   - msgpackr-extract
   - esbuild
   - protobufjs
+# Lets programs in the checkout import @raftd/*. The root manifest cannot list these packages,
+# because npm reads it when it installs raftd and does not know the workspace: protocol.
+publicHoistPattern:
+  - "@raftd/*"

@@ -19,15 +19,23 @@ const stamps = join(modules, '.raftd');
 const typesLater = process.argv.includes('--types-later');
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-requireNode(manifest.engines.node.replace('>=', ''));
+// `npx raftctl` in a checkout runs `prepare`. It must not rebuild: after one failure there, npx
+// keeps a broken cache entry.
+const { npm_command: npmCommand, npm_lifecycle_event: npmScript } = process.env;
+if (npmCommand === 'exec' && npmScript === 'prepare' && readStamp('built')) process.exit(0);
+
+requireNode(manifest.engines.node);
 const installed = installPackages();
 compileSources(installed);
 
-function requireNode(wanted) {
+/** `range` has alternatives of the forms ^MAJOR.MINOR and >=MAJOR.MINOR. */
+function requireNode(range) {
   const [major, minor] = process.versions.node.split('.').map(Number);
-  const [wantedMajor, wantedMinor] = wanted.split('.').map(Number);
-  if (major > wantedMajor || (major === wantedMajor && minor >= wantedMinor)) return;
-  fail(`Node ${wanted} or newer is needed; this is Node ${process.versions.node}.`);
+  const isSupported = [...range.matchAll(/(\^|>=)(\d+)\.(\d+)/g)].some(([, operator, ...from]) => {
+    const [fromMajor, fromMinor] = from.map(Number);
+    return major === fromMajor ? minor >= fromMinor : major > fromMajor && operator === '>=';
+  });
+  if (!isSupported) fail(`Node.js ${range} is required; this is ${process.versions.node}.`);
 }
 
 /** Installs what the lockfile says, unless that was done. Returns the stamp of the install. */
@@ -42,9 +50,14 @@ function installPackages() {
   if (readStamp('installed') === stamp) return stamp;
 
   say(`installing packages with ${manifest.packageManager} …`);
-  const pnpm = ['-y', manifest.packageManager, 'install', '--frozen-lockfile'];
-  const run = spawnSync('npx', [...pnpm, '--config.confirmModulesPurge=false'], {
+  // Without --ignore-scripts, the root's `prepare` script would run this file again.
+  const pnpm = ['-y', manifest.packageManager, 'install', '--frozen-lockfile', '--ignore-scripts'];
+  // npm passes its flags on to scripts. These must not apply to the tools of the build.
+  const outerFlag = /^npm_config_(dry_run|global|json|location|omit|prefix|production)$/i;
+  const variables = Object.entries(process.env).filter(([name]) => !outerFlag.test(name));
+  const run = spawnSync('npx', [...pnpm, '--prod=false', '--config.confirmModulesPurge=false'], {
     cwd: root,
+    env: Object.fromEntries(variables),
     stdio: ['ignore', 2, 2],
   });
   if (run.status !== 0) {
@@ -72,7 +85,7 @@ function compileSources(installStamp) {
   }
   const stamp = hash.digest('hex');
   const complete = projects.every((project) => existsSync(join(project, 'dist', '.tsbuildinfo')));
-  if (complete && readStamp('built') === stamp) return;
+  if (complete && existsSync(join(root, 'dist')) && readStamp('built') === stamp) return;
 
   say('compiling …');
   const tsc = join(modules, 'typescript', 'lib', 'tsc.js');

@@ -11,6 +11,7 @@ import {
   ratiosOf,
   type SyncCount,
 } from './report.js';
+import { measureStartup, type StartupSummary } from './startup.js';
 import { countSyncs, syncCounterMissing } from './syncs.js';
 import { etcdMissing, startEtcd } from './systems/etcd.js';
 import { startFloor } from './systems/floor.js';
@@ -24,10 +25,11 @@ const HELP = `npm run bench -- [options]
   --seconds N       measured time of each row (default 5)
   --rounds N        rounds; rows are the median round of each (default 3)
   --failover N      also kill -9 the leader N times under load (default 0)
-  --only LIST       throughput, syncs, failover (default: these), growth, queue
+  --only LIST       throughput, syncs, failover (default: these), growth, queue, startup
   --puts N          growth: so many writes to one cluster of raftd (default 5000000)
   --keys N          growth: to so many keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
+  --raftctl FILE    startup: an installed raftctl to measure (default: this checkout's)
   --json            one JSON document as the last line of stdout`;
 
 const { values: flags } = parseArgs({
@@ -41,6 +43,7 @@ const { values: flags } = parseArgs({
     puts: { type: 'string', default: '5000000' },
     keys: { type: 'string', default: '1000000' },
     waiting: { type: 'string', default: '1,10000' },
+    raftctl: { type: 'string' },
     json: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
@@ -140,6 +143,15 @@ function handOvers(): Promise<readonly HandOverRow[]> {
   return measureHandOvers(flags.waiting.split(',').map(Number), HAND_OVERS, say);
 }
 
+async function startup(): Promise<StartupSummary> {
+  const summary = await measureStartup(Number(flags.rounds), flags.raftctl);
+  say(
+    `CPU time: raftctl get ${summary.raftctlMs.toFixed(0)} ms, ` +
+      `node -e 0 ${summary.nodeMs.toFixed(0)} ms, ratio ${summary.ratio.toFixed(2)}`,
+  );
+  return summary;
+}
+
 async function main(): Promise<void> {
   if (flags.help) {
     process.stdout.write(`${HELP}\n`);
@@ -155,6 +167,7 @@ async function main(): Promise<void> {
     failovers: wanted.has('failover') ? await failovers(clusters) : [],
     growth: wanted.has('growth') ? await growth() : undefined,
     handOvers: wanted.has('queue') ? await handOvers() : [],
+    startup: wanted.has('startup') ? await startup() : undefined,
   };
   if (rows.length > 0) say('\nmedian of the rounds');
   for (const row of rows) say(describeRow(row));

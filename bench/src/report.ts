@@ -1,5 +1,6 @@
 import type { GrowthSummary } from './growth/growth.js';
 import type { HandOverRow } from './handover/handover.js';
+import type { StartupSummary } from './startup.js';
 
 export type SystemName = 'raftd' | 'etcd' | 'floor';
 
@@ -39,6 +40,7 @@ export interface Report {
   readonly failovers: readonly FailoverSummary[];
   readonly growth: GrowthSummary | undefined;
   readonly handOvers: readonly HandOverRow[];
+  readonly startup: StartupSummary | undefined;
 }
 
 /**

@@ -1,5 +1,5 @@
-// npm run check: types, lint, format, tidy. All of them run, whatever fails; `npm run check --
-// tidy` runs the steps named. Two run at a time, their reports come in order.
+// npm run check: types, lint, format, tidy, package. All steps run even if one fails, two at a
+// time, and report in order. `npm run check -- tidy` runs only the named steps.
 
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -19,6 +19,7 @@ interface Outcome {
 }
 
 const TSC = 'node_modules/typescript/lib/tsc.js';
+const ATTW = 'node_modules/@arethetypeswrong/cli/dist/index.js';
 
 const STEPS: readonly Step[] = [
   {
@@ -39,7 +40,17 @@ const STEPS: readonly Step[] = [
   {
     name: 'tidy',
     commands: [['scripts/dist/tidy/main.js']],
-    hint: 'the rules of the house; see scripts/README.md',
+    hint: 'project rules; see scripts/README.md',
+  },
+  {
+    name: 'package',
+    commands: [
+      ['scripts/dist/build/sync-manifest.js', '--check'],
+      ['node_modules/publint/src/cli.js', '--strict', '--pack', 'npm'],
+      // raftd has only ES modules, which require() loads on Node.js 20.19 and from 22.12 on.
+      [ATTW, '--pack', '.', '--no-definitely-typed', '--ignore-rules', 'cjs-resolves-to-esm'],
+    ],
+    hint: 'the root manifest, publint and attw',
   },
 ];
 

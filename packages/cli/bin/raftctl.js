@@ -1,2 +1,2 @@
 #!/usr/bin/env node
-import('../dist/raftctl/main.js');
+require('./run-cached.js')(require.resolve('../dist/raftctl/main.cjs'));

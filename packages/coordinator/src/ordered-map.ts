@@ -1,16 +1,17 @@
 import sortedBtree from 'sorted-btree';
 
-/** A map in code-unit order of its keys: byte order for byte strings. `clone()` is O(1). */
-export type OrderedMap<K extends string, V> = InstanceType<typeof sortedBtree.default<K, V>>;
-
 /**
- * sorted-btree is CommonJS with `exports.default`: native ESM hands over the exports object, a
- * loader that honours `__esModule` (the test runner's) the class itself.
+ * sorted-btree is CommonJS with `exports.default`. Its default import is the exports object in
+ * Node.js, and the class itself in bundlers that honor `__esModule`. TypeScript follows either,
+ * depending on the user's `moduleResolution`.
  */
+type DefaultOf<Module> = Module extends { default: infer Default } ? Default : Module;
 const loaded: unknown = sortedBtree;
-const BTree = (
-  typeof loaded === 'function' ? loaded : sortedBtree.default
-) as typeof sortedBtree.default;
+const BTree: DefaultOf<typeof sortedBtree> =
+  typeof loaded === 'function' ? (loaded as typeof sortedBtree.default) : sortedBtree.default;
+
+/** A map in code-unit order of its keys: byte order for byte strings. `clone()` is O(1). */
+export type OrderedMap<K extends string, V> = InstanceType<typeof BTree<K, V>>;
 
 /** Explicit, because the library's default comparator asks for types on every call. */
 export function byCodeUnits(a: string, b: string): number {

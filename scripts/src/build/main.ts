@@ -1,9 +1,15 @@
 // The build steps that follow `tsc -b`, in order. scripts/setup.mjs runs this file.
 
 import { fileURLToPath } from 'node:url';
+import { assemblePackage } from './assemble-package.js';
+import { bundleRaftctl } from './bundle-raftctl.js';
 import { inlineKeeper } from './inline-keeper.js';
 
-const STEPS: readonly ((root: string) => Promise<void>)[] = [inlineKeeper];
+const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
+  inlineKeeper,
+  bundleRaftctl,
+  assemblePackage,
+];
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 for (const step of STEPS) await step(root);

@@ -18,6 +18,8 @@ export interface ClusterOptions {
   readonly ports?: readonly number[];
   /** Put before each node's command line. */
   readonly wrapper?: (id: string) => readonly string[];
+  /** The `raftd` script of a node, asked at each start. Default: this checkout's. */
+  readonly bin?: (id: string) => string;
 }
 
 /** Starts `n1` … `nN` and resolves when every one of them has printed its ready line. */
@@ -127,6 +129,7 @@ export class LocalCluster {
       directory: this.dataDirectory(id),
       flags: [...this.flags(id), ...flags],
       wrapper: this.#options.wrapper?.(id) ?? [],
+      bin: this.#options.bin?.(id),
     });
     this.#nodes.set(id, node);
     await node.ready();

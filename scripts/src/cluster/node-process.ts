@@ -20,6 +20,8 @@ export interface NodeOptions {
   readonly flags: readonly string[];
   /** Command and arguments put before `node raftd.js`, e.g. a system-call counter. */
   readonly wrapper: readonly string[];
+  /** The `raftd` script. Default: this checkout's. */
+  readonly bin?: string | undefined;
 }
 
 /** One real `raftd` process; `kill -9`, SIGSTOP and restart are the operating system's own. */
@@ -34,8 +36,8 @@ export class NodeProcess {
 
   constructor(options: NodeOptions) {
     this.options = options;
-    const { id, directory, flags, wrapper } = options;
-    const args = [RAFTD_BIN, '--id', id, '--data-dir', directory, ...flags];
+    const { id, directory, flags, wrapper, bin = RAFTD_BIN } = options;
+    const args = [bin, '--id', id, '--data-dir', directory, ...flags];
     const [command, ...before] = [...wrapper, process.execPath];
     if (command === undefined) throw new Error('no command to run');
     this.#wrapped = wrapper.length > 0;

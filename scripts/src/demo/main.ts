@@ -44,6 +44,8 @@ function tellLedger(half: Half): void {
 
 async function main(): Promise<DemoReport> {
   await using cluster = await startCluster({ nodes: 3 });
+  // The nodes have no terminal, so they would outlive a closed one.
+  process.once('SIGHUP', () => void cluster.stop().then(() => process.exit(129)));
   const finished = new AbortController();
   const recording = recordTokens(cluster.endpoints, finished.signal);
   say('Three raftd processes run, three billing workers campaign, one ledger keeps the charges.');

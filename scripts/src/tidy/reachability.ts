@@ -54,14 +54,14 @@ function binsOf(tree: Tree, { directory, manifest }: Workspace): readonly string
   return Object.values(manifest.bin ?? {}).flatMap((bin) => {
     const path = bin.replace('./', `${directory}/`);
     const shim = tree.files.find((file) => file.path === path);
-    const builds = shim?.text.match(/\.\.\/dist\/[\w/-]+\.js/g) ?? [];
+    const builds = shim?.text.match(/\.\.\/dist\/[\w/-]+\.c?js/g) ?? [];
     return builds.map((build) => sourceOfBuild(build.replace('..', directory)));
   });
 }
 
 /** `scripts/dist/check.js` is built from `scripts/src/check.ts`. */
 function sourceOfBuild(path: string): string {
-  return path.replace('/dist/', '/src/').replace(/\.js$/, '.ts');
+  return path.replace('/dist/', '/src/').replace(/\.c?js$/, '.ts');
 }
 
 /** Any text that names a module counts: imports, and programs started by their path. */

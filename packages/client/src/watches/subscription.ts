@@ -20,7 +20,7 @@ export interface Sink<T> {
 const BUFFER_ITEMS = 1_000;
 
 /** An async iterable that is fed: ends on `return()`, disposal, abort, or with its client. */
-export class Subscription<T> implements AsyncIterableIterator<T, undefined, undefined> {
+export class Subscription<T> implements AsyncIterableIterator<T> {
   readonly #queue: ItemQueue<T>;
   readonly #source: Source;
   readonly #release: () => void;

@@ -1,0 +1,63 @@
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { type Packages, readPackages } from './manifests.js';
+
+const MODULE = /\.(js|d\.ts)$/;
+const BUNDLE = /\.(cjs|LICENSES\.txt)$/;
+const WORKSPACE_IMPORT = /(?<=\b(?:from |import |import\()['"])@raftd\/([\w-]+)([\w/-]*)/g;
+const COMMENT = /^\s*(\/\/|\/\*|\* )/;
+
+/**
+ * Fills dist/, the contents of the `raftd` package: one copy of each compiled package, with imports
+ * of `@raftd/*` turned into relative paths. Each module exists once, so all subpaths share the same
+ * classes, and each package keeps its layout, so paths relative to `import.meta.url` stay valid.
+ */
+export function assemblePackage(root: string): void {
+  const packages = readPackages(root);
+  rmSync(join(root, 'dist'), { recursive: true, force: true });
+  for (const [name, { version, sideEffects, bin }] of packages) {
+    const from = join(root, 'packages', name);
+    const to = join(root, 'dist', name);
+    write(join(to, 'package.json'), JSON.stringify({ version, type: 'module', sideEffects }));
+    if (bin !== undefined) cpSync(join(from, 'bin'), join(to, 'bin'), { recursive: true });
+    for (const file of readdirSync(join(from, 'dist'), { recursive: true, encoding: 'utf8' })) {
+      if (BUNDLE.test(file)) cpSync(join(from, 'dist', file), join(to, 'dist', file));
+      if (!MODULE.test(file) || isStale(from, file)) continue;
+      const text = readFileSync(join(from, 'dist', file), 'utf8');
+      write(join(to, 'dist', file), relocate(text, join(name, 'dist', file), packages));
+    }
+  }
+}
+
+/** Rewrites a compiled module for its place `path` in dist/. Source maps are not shipped. */
+export function relocate(text: string, path: string, packages: Packages): string {
+  const toRelative = (specifier: string, name: string, subpath: string): string => {
+    const target = packages.get(name)?.exports[`.${subpath}`];
+    if (typeof target !== 'object') throw new Error(`${path}: cannot resolve ${specifier}`);
+    return relative(dirname(path), join(name, target.default));
+  };
+  return text
+    .split('\n')
+    .filter((line) => !line.startsWith('//# sourceMappingURL='))
+    .map((line) => (COMMENT.test(line) ? line : line.replace(WORKSPACE_IMPORT, toRelative)))
+    .join('\n');
+}
+
+/** tsc does not remove the output of a deleted source. */
+function isStale(directory: string, file: string): boolean {
+  const isCompiled = existsSync(join(directory, 'dist', `${file}.map`));
+  return isCompiled && !existsSync(join(directory, 'src', file.replace(MODULE, '.ts')));
+}
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, `${text}\n`);
+}

@@ -1,0 +1,19 @@
+import type { BuildOptions } from 'esbuild';
+
+export const OPTIONAL_ADDONS: string[] = ['msgpackr-extract', 'bufferutil', 'utf-8-validate'];
+
+/** Options for a CommonJS bundle in which ws and msgpackr do not load their optional addons. */
+export const BUNDLE_OPTIONS: BuildOptions = {
+  bundle: true,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node20.19',
+  external: OPTIONAL_ADDONS,
+  // For a few messages, loading the addons costs more than they save. An evaluated worker would
+  // also look for them in the working directory.
+  define: {
+    'process.env.MSGPACKR_NATIVE_ACCELERATION_DISABLED': '"true"',
+    'process.env.WS_NO_BUFFER_UTIL': '"true"',
+    'process.env.WS_NO_UTF_8_VALIDATE': '"true"',
+  },
+};

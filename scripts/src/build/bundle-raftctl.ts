@@ -1,0 +1,86 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { build, type Plugin } from 'esbuild';
+import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
+import { licensesOf } from './licenses.js';
+
+/** Native or large libraries that only a few commands load. */
+const EXTERNAL = ['@humanwhocodes/momoa', 'level', 'pino', 'yaml', 'zod'];
+
+/** Built-in modules that take time to load and that most commands import but never use. */
+const RARELY_USED = /^(node:)?(child_process|fs\/promises|https|readline|tls|worker_threads|zlib)$/;
+
+/**
+ * Bundles raftctl into one CommonJS file, which bin/raftctl.js loads through V8's code cache.
+ * Loading it as several hundred ES modules would cost far more CPU than a typical command.
+ */
+export async function bundleRaftctl(root: string): Promise<void> {
+  const directory = join(root, 'packages/cli/dist/raftctl');
+  const { outputFiles, metafile } = await build({
+    ...BUNDLE_OPTIONS,
+    absWorkingDir: root,
+    entryPoints: [join(directory, 'main.js')],
+    write: false,
+    // Code that vm.Script runs cannot use import(); this turns it into require().
+    supported: { 'dynamic-import': false },
+    external: [...EXTERNAL, ...OPTIONAL_ADDONS],
+    // Reading the source is a large part of the start-up time. Names stay, for stack traces.
+    minifyWhitespace: true,
+    minifySyntax: true,
+    lineLimit: 200,
+    banner: { js: '"use strict"; // Licenses of the bundled libraries: main.LICENSES.txt' },
+    logOverride: { 'empty-import-meta': 'error' },
+    plugins: [keepModuleUrls(directory), lazyBuiltins()],
+    metafile: true,
+  });
+  const source = outputFiles.map(({ text }) => text).join('');
+  writeFileSync(join(directory, 'main.cjs'), toAscii(source));
+  const licenses = licensesOf(root, Object.keys(metafile.inputs));
+  writeFileSync(join(directory, 'main.LICENSES.txt'), licenses);
+}
+
+/** ASCII loads faster. esbuild escapes other characters, except in regular expressions. */
+function toAscii(source: string): string {
+  const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return source.replace(/[\u0080-\uffff]/g, escape);
+}
+
+/** Makes `import.meta.url` the URL of the unbundled module, so that files beside it are found. */
+function keepModuleUrls(directory: string): Plugin {
+  return {
+    name: 'keep-module-urls',
+    setup(plugin) {
+      plugin.onLoad({ filter: /\.js$/ }, ({ path }) => {
+        const file = `__dirname + ${JSON.stringify(`/${relative(directory, path)}`)}`;
+        const url = `require("node:url").pathToFileURL(${file}).href`;
+        const text = readFileSync(path, 'utf8');
+        const define = { 'import.meta.url': '__moduleUrl' };
+        if (!text.includes('import.meta.url')) return undefined;
+        const { code } = plugin.esbuild.transformSync(text, { define });
+        return { contents: code.replaceAll('__moduleUrl', () => url) };
+      });
+    },
+  };
+}
+
+/** Replaces each rarely used built-in module by getters that load it on first use. */
+function lazyBuiltins(): Plugin {
+  const namespace = 'lazy-builtin';
+  return {
+    name: namespace,
+    setup(plugin) {
+      plugin.onResolve({ filter: RARELY_USED }, (request) => {
+        const path = `node:${request.path.replace('node:', '')}`;
+        return request.namespace === namespace ? { path, external: true } : { path, namespace };
+      });
+      plugin.onLoad({ filter: /./, namespace }, async ({ path }) => {
+        const names = Object.keys((await import(path)) as object).filter((it) => it !== 'default');
+        const contents = `for (const name of ${JSON.stringify(names)}) {
+          const get = () => require(${JSON.stringify(path)})[name];
+          Object.defineProperty(exports, name, { enumerable: true, get });
+        }`;
+        return { contents };
+      });
+    },
+  };
+}
