@@ -42,6 +42,7 @@ const profile = record({
   nodeCount: whole(1, NODES_MAX),
   spareCount: optional(whole(0, SPARES_MAX)),
   clientCount: whole(1, CLIENTS_MAX),
+  balancedCount: optional(whole(0, CLIENTS_MAX)),
   stormMs: moment,
   faults: listOf(word(...FAULT_KINDS), FAULT_KINDS.length),
   heartbeatMs: whole(1, 60_000),
