@@ -1,6 +1,10 @@
+import { join } from 'node:path';
+import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 
 import { Blocked, isRunning, SharedCluster } from '../src/index.js';
+import { BLOCKED_SCRIPT, type BlockedTask } from '../src/blocked.js';
+import { requireProgram } from '../src/require-program.js';
 
 /** What the margins of it leave has to be enough for a thread to get its turn on a busy machine. */
 const TTL_MS = 6_000;
@@ -59,4 +63,39 @@ test.concurrent('with onStuck exit it is gone before the next grant, though its 
   expect(isRunning(hung.pid)).toBe(false);
   expect(await hung.end).toBe('SIGKILL');
   await successor.resign();
+});
+
+const STUCK = { ttlMs: TTL_MS, keepAlive: 'worker', blockedMaxMs: 1_000, onStuck: 'exit' } as const;
+
+test.concurrent.for([['loop'], ['read'], ['write to stderr', 'SIGTRAP']] as const)(
+  'as PID 1, blocked in a %s, it is gone before the next grant',
+  async ([blockIn, signal], context) => {
+    const listensFor = process.arch === 'x64' ? signal : undefined;
+    const flags = [process.getuid?.() === 0 ? '-pf' : '-rpf', '--kill-child'];
+    const unshare = requireProgram(context, 'unshare', [...flags, 'true']);
+    const noCore = [requireProgram(context, 'prlimit'), '--core=0'] as const;
+    const command = [...noCore, unshare, ...flags, process.execPath, BLOCKED_SCRIPT] as const;
+    const task = { ...STUCK, election: blockIn, blockIn, listensFor };
+    using hung = await Blocked.start(shared.cluster.endpoints, task, command);
+    const successor = await next(blockIn);
+    expect(isRunning(hung.pid)).toBe(false);
+    expect(await hung.end).toMatch(/^SIG(TRAP|ILL|SEGV)$/);
+    await successor.resign();
+  },
+);
+
+test.concurrent.for(['esm', 'cjs'] as const)('the thread runs in a %s bundle', async (format) => {
+  const outfile = join(shared.cluster.directory, format === 'esm' ? 'app.mjs' : 'app.cjs');
+  const require =
+    "const require = process.getBuiltinModule('module').createRequire(import.meta.url);";
+  const banner = { js: format === 'esm' ? require : '' };
+  const options = { bundle: true, minify: true, platform: 'node' } as const;
+  await build({ ...options, entryPoints: [BLOCKED_SCRIPT], format, banner, outfile });
+  const start = (task: BlockedTask) =>
+    Blocked.start(shared.cluster.endpoints, task, [process.execPath, outfile]);
+  using hung = await start({ ...STUCK, election: `hung ${format}` });
+  const long = { blockedMaxMs: BLOCK_MS, blockMs: 1.5 * TTL_MS };
+  using kept = await start({ ...STUCK, ...long, election: `kept ${format}` });
+  expect(await kept.finding()).toEqual({ held: true, state: 'leading' });
+  expect(await hung.end).toBe('SIGKILL');
 });

@@ -1,8 +1,10 @@
-import { type ChildProcess, fork } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
-const SCRIPT: string = fileURLToPath(new URL('../dist/blocked-main.js', import.meta.url));
+export const BLOCKED_SCRIPT: string = fileURLToPath(
+  new URL('../dist/blocked-main.js', import.meta.url),
+);
 
 export interface BlockedTask {
   readonly election: string;
@@ -13,6 +15,10 @@ export interface BlockedTask {
   /** How long its main thread stands still, ms; for good without it. */
   readonly blockMs?: number;
   readonly onStuck?: 'exit';
+  /** Blocks for good in this way, instead of in `Atomics.wait`. */
+  readonly blockIn?: 'loop' | 'read' | 'write to stderr';
+  /** Listens for this signal, as some clean-up libraries do. */
+  readonly listensFor?: NodeJS.Signals | undefined;
 }
 
 /** A process that leads while its main thread stands still. */
@@ -29,8 +35,14 @@ export class Blocked {
   }
 
   /** Resolves once it leads, and blocks. */
-  static async start(endpoints: string, task: BlockedTask): Promise<Blocked> {
-    const child = fork(SCRIPT, [endpoints, JSON.stringify(task)], { execArgv: [] });
+  static async start(
+    endpoints: string,
+    task: BlockedTask,
+    [program, ...args]: readonly [string, ...string[]] = [process.execPath, BLOCKED_SCRIPT],
+  ): Promise<Blocked> {
+    const child = spawn(program, [...args, endpoints, JSON.stringify(task)], {
+      stdio: ['pipe', 'inherit', task.blockIn === 'write to stderr' ? 'pipe' : 'inherit', 'ipc'],
+    });
     const [{ token }] = (await once(child, 'message')) as [{ token: string }];
     return new Blocked(child, BigInt(token));
   }

@@ -63,6 +63,8 @@ export class ClientCore implements WatchHost {
   readonly router: Router;
   readonly requests: Requests;
   readonly keepAlive: Renewals;
+  /** Set with `keepAlive: 'worker'`. */
+  readonly keeper: RemoteKeepAlive | undefined;
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
   readonly idle = { ref: true };
@@ -116,10 +118,10 @@ export class ClientCore implements WatchHost {
     });
     const { startKeeper: start } = ports;
     const task = { addresses: endpoints.addresses, options, blockedMaxMs: options.blockedMaxMs };
-    this.keepAlive =
-      start === undefined
-        ? keepAlive
-        : new RemoteKeepAlive(ports, keepAlive, { start, task, metrics: this.metrics });
+    const onStartFailed = (error: RaftdError): void => this.#failConnect(error);
+    const remote = { task, metrics: this.metrics, onStartFailed };
+    this.keeper = start && new RemoteKeepAlive(ports, keepAlive, { start, ...remote });
+    this.keepAlive = this.keeper ?? keepAlive;
   }
 
   /** Aborts when the client begins to close: from then on nothing new is created (K-050). */
@@ -278,16 +280,20 @@ export class ClientCore implements WatchHost {
     this.keepAlive.trouble(connection);
     for (const listener of [...this.#onTroubled]) listener();
     const final = error.code === 'WRONG_CLUSTER' || error.code === 'UNSUPPORTED_VERSION';
-    if (!final) return;
-    for (const refused of [...this.#onHandshakeRefused]) {
-      refused(fromBody(error, { attempts: this.requests.troubles }));
-    }
+    if (final) this.#failConnect(fromBody(error, { attempts: this.requests.troubles }));
+  }
+
+  #failConnect(error: RaftdError): void {
+    for (const refused of [...this.#onHandshakeRefused]) refused(error);
   }
 
   #unreachable(timeoutMs: number): RaftdError {
     const { troubles } = this.requests;
     const addresses = this.endpoints.addresses.join(', ');
-    const message = `none of ${addresses} answered within ${timeoutMs} ms`;
+    const waitsForThread = this.keeper !== undefined && this.router.any() !== undefined;
+    const message = waitsForThread
+      ? `the keep-alive thread did not connect to ${addresses} within ${timeoutMs} ms`
+      : `none of ${addresses} answered within ${timeoutMs} ms`;
     return new RaftdError('UNAVAILABLE', message, {
       details: { timeoutMs },
       attempts: troubles,

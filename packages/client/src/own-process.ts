@@ -17,7 +17,7 @@ export function uptimeMs(): number {
   return Number(process.hrtime.bigint()) / 1_000_000;
 }
 
-/** From any thread, also while the main one stands still: nothing of the process runs on. */
+/** Works from any thread, also while the main thread is blocked. Has no effect as PID 1. */
 export function killProcess(): void {
   process.kill(process.pid, 'SIGKILL');
 }
@@ -25,4 +25,14 @@ export function killProcess(): void {
 /** From the main thread; `exit` listeners still run. */
 export function endProcess(): void {
   process.exit(EXIT_GRANT_LOST);
+}
+
+/** Whether this is PID 1, as in a container without an init process. */
+export function isInitProcess(): boolean {
+  return process.pid === 1;
+}
+
+/** Node.js prints it to stderr, so it is visible without a logger. */
+export function warnProcess(code: string, message: string): void {
+  process.emitWarning(message, { type: 'RaftdWarning', code });
 }

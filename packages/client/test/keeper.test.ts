@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { connectWith } from '../src/connect.js';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
 import type { StartKeeper } from '../src/ports.js';
@@ -148,25 +148,39 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(main.killedAtMs[0]).toBeLessThan(lastSentAtMs + TTL);
   });
 
-  it.each(['is connected', 'has ended'])(
-    'connect() resolves once it %s: the main thread may stand still from then on',
-    async (outcome) => {
-      let thread: Parameters<StartKeeper>[1] | undefined;
-      const startKeeper: StartKeeper = (_task, handlers) => {
-        thread = handlers;
-        return { post: () => undefined, stop: () => undefined };
-      };
-      const ports = { ...world.ports((options) => cluster.dial(options)), startKeeper };
-      const { address } = cluster.node(1);
-      const connecting = watchOutcome(connectWith(ports, address, { keepAlive: 'worker' }));
-      await world.advance(1_000);
-      expect(connecting.now.state).toBe('pending');
-      if (outcome === 'is connected') thread?.onReport({ type: 'ready' });
-      else thread?.onEnd(new Error('out of memory'));
-      await world.settle();
-      expect(connecting.now.state).toBe('resolved');
-    },
-  );
+  it.each(['is connected', 'has ended'])('connect() settles once it %s', async (outcome) => {
+    let thread: Parameters<StartKeeper>[1] | undefined;
+    const startKeeper: StartKeeper = (_task, handlers) => {
+      thread = handlers;
+      return { post: () => undefined, stop: () => undefined };
+    };
+    const ports = { ...world.ports((options) => cluster.dial(options)), startKeeper };
+    const { address } = cluster.node(1);
+    const connecting = watchOutcome(connectWith(ports, address, { keepAlive: 'worker' }));
+    await world.advance(1_000);
+    expect(connecting.now.state).toBe('pending');
+    if (outcome === 'is connected') thread?.onReport({ type: 'ready' });
+    else thread?.onEnd(new Error('out of memory'));
+    await world.settle();
+    if (outcome === 'is connected') expect(connecting.now.state).toBe('resolved');
+    else expect(errorOf(connecting).message).toMatch(/could not start: .*out of memory/);
+  });
+
+  it('emits a process warning if it ends later', async () => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    await main.connect();
+    main.crashKeeper?.();
+    expect(warn.mock.calls).toMatchObject([
+      [expect.stringContaining('out of memory'), { code: 'RAFTD_KEEP_ALIVE_ENDED' }],
+    ]);
+  });
+
+  it('refuses onStuck exit if it cannot end the process', async () => {
+    main.canKill = false;
+    const client = await main.connect();
+    const running = client.lock('l').run({ onStuck: 'exit' }, () => expect.unreachable());
+    await expect(running).rejects.toThrow('--init');
+  });
 
   it('is refused where there is no thread to start', async () => {
     const ports = world.ports((options) => cluster.dial(options));

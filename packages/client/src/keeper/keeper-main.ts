@@ -1,7 +1,8 @@
 import { parentPort, workerData } from 'node:worker_threads';
+import { prepareAbort } from './abort.js';
 import { Keeper, type KeeperOrder } from './keeper.js';
 import type { KeeperStart } from './keeper-thread.js';
-import { killProcess, uptimeMs } from '../own-process.js';
+import { isInitProcess, killProcess, uptimeMs } from '../own-process.js';
 import { SILENT } from '../ports.js';
 import { realPorts } from '../real-ports.js';
 
@@ -13,7 +14,7 @@ const keeper = new Keeper(
     ...ports,
     clock: { ...ports.clock, monotonicMs: () => uptimeMs() - originMs },
     report: (report) => parentPort?.postMessage(report),
-    killProcess,
+    killProcess: isInitProcess() ? prepareAbort() : killProcess,
   },
   task,
 );

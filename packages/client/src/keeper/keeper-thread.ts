@@ -12,27 +12,39 @@ export interface KeeperStart {
 
 /** Starts `keeper-main` as a worker thread of this process. */
 export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
-  // In this order: what lies between the two only makes a send seem earlier.
-  const nowMs = performance.now();
-  const workerData: KeeperStart = { task, originMs: uptimeMs() - nowMs };
-  // Flags of the main program, as --input-type, are not for this one.
-  const options = { workerData, execArgv: [], name: 'raftd keep-alive' };
-  const worker = new Worker(new URL('./keeper-main.js', import.meta.url), options);
+  let worker: Worker | undefined;
   let ended = false;
   const end = (error: unknown): void => {
     if (!ended) onEnd(error);
     ended = true;
   };
-  worker.on('message', (report: KeeperReport) => onReport(report));
-  worker.on('error', end);
-  worker.on('exit', (code) => end(new Error(`the thread ended with code ${code}`)));
-  // What is held keeps the process alive, not who renews it.
-  worker.unref();
+  const start = async (): Promise<void> => {
+    // Loaded on demand: it is large, and most programs do not use it.
+    const { KEEPER_SOURCE } = await import('./keeper-source.js');
+    if (ended) return;
+    worker = createWorker(KEEPER_SOURCE, task);
+    worker.on('message', (report: KeeperReport) => onReport(report));
+    worker.on('error', end);
+    worker.on('exit', (code) => end(new Error(`the thread exited with code ${code}`)));
+    // A held lease keeps the process alive; the thread that renews it does not.
+    worker.unref();
+  };
+  start().catch(end);
   return {
-    post: (order: KeeperOrder) => worker.postMessage(order),
+    // There are no orders before the thread is ready, because `connect()` waits for it.
+    post: (order: KeeperOrder) => worker?.postMessage(order),
     stop: () => {
       ended = true;
-      void worker.terminate();
+      void worker?.terminate();
     },
   };
 };
+
+function createWorker(source: string, task: KeeperTask): Worker {
+  if (source === '') throw new Error('its program is not built: run node scripts/setup.mjs');
+  // In this order: what lies between the two only makes a send seem earlier.
+  const nowMs = performance.now();
+  const workerData: KeeperStart = { task, originMs: uptimeMs() - nowMs };
+  // Flags of the main program, such as --input-type, do not apply to this one.
+  return new Worker(source, { eval: true, workerData, execArgv: [], name: 'raftd keep-alive' });
+}

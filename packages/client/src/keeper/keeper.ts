@@ -36,7 +36,7 @@ export type KeeperOrder =
 /** From the keeper to the main thread. */
 export type KeeperReport =
   /** It is connected, for the first time. */
-  | { readonly type: 'ready' }
+  | { readonly type: 'ready'; readonly canKill?: boolean }
   | {
       readonly type: 'renewed';
       readonly result: RenewalResult;
@@ -48,8 +48,8 @@ export type KeeperReport =
 
 export interface KeeperPorts extends ClientPorts {
   report(report: KeeperReport): void;
-  /** Ends the whole process, whatever its main thread is at. */
-  killProcess(): void;
+  /** Ends the whole process, also if its main thread is blocked. Undefined if impossible. */
+  readonly killProcess: (() => void) | undefined;
 }
 
 /** Later than the main thread's own kill switch, whose end is cleaner; within the margin. */
@@ -75,7 +75,7 @@ export class Keeper {
     this.#core = new ClientCore(outside, new Endpoints(task.addresses, ports.random), task.options);
     const cancelWait = this.#core.whenReady(() => {
       cancelWait();
-      ports.report({ type: 'ready' });
+      ports.report({ type: 'ready', canKill: ports.killProcess !== undefined });
     });
   }
 
@@ -128,7 +128,7 @@ export class Keeper {
     if (working === undefined) return;
     const passesAtMs = working.sentAtMs + holdMs(lease.ttlMs) + working.exitAfterMs;
     const untilKillMs = passesAtMs + KILL_DELAY_MS - this.#ports.clock.monotonicMs();
-    if (untilKillMs <= 0) this.#ports.killProcess();
+    if (untilKillMs <= 0) this.#ports.killProcess?.();
     const again = (): void => this.#guard(lease);
     this.#ports.timers.after(timerDelayMs(untilKillMs), again, { ref: true });
   }

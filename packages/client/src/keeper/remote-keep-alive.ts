@@ -1,11 +1,12 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { Connection } from '../calls/connection.js';
-import type { RaftdError } from '../errors.js';
+import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Granted, Renewals } from '../leases/keep-alive.js';
 import type { KeeperReport, KeeperTask } from './keeper.js';
 import { LeaseMemory } from './lease-memory.js';
 import type { Metrics } from '../metrics.js';
+import { warnProcess } from '../own-process.js';
 import type { Cancel, KeeperThread, StartKeeper } from '../ports.js';
 import { Pulse } from './pulse.js';
 import type { CorePorts } from '../timekeeper.js';
@@ -17,6 +18,8 @@ export interface RemoteOptions {
   readonly start: StartKeeper;
   readonly task: Omit<KeeperTask, 'pulse'>;
   readonly metrics: Metrics;
+  /** The thread ended before it was connected. */
+  readonly onStartFailed: (error: RaftdError) => void;
 }
 
 /**
@@ -34,16 +37,27 @@ export class RemoteKeepAlive implements Renewals {
   #cancelBeat: Cancel | undefined;
   /** Undefined: nothing is waited for any more. */
   #onceReady: (() => void)[] | undefined = [];
+  #canKill = true;
 
-  constructor(ports: CorePorts, own: Renewals, { start, task, metrics }: RemoteOptions) {
+  constructor(ports: CorePorts, own: Renewals, options: RemoteOptions) {
+    const { start, task, metrics, onStartFailed } = options;
     this.#metrics = metrics;
     this.#ports = ports;
     this.#own = own;
     this.#beatMs = task.blockedMaxMs / BEATS;
+    const onEnd = (error: unknown): void => {
+      if (this.#onceReady === undefined) this.#onEnd(error);
+      else ports.timers.defer(() => onStartFailed(startFailure(error)));
+    };
     this.#keeper = start(
       { ...task, pulse: this.#pulse.buffer },
-      { onReport: (report) => this.#onReport(report), onEnd: (error) => this.#onEnd(error) },
+      { onReport: (report) => this.#onReport(report), onEnd },
     );
+  }
+
+  /** False if the thread has no way to end the process. */
+  get canKill(): boolean {
+    return this.#canKill;
   }
 
   add(lease: HeldLease, granted: Granted): void {
@@ -82,7 +96,7 @@ export class RemoteKeepAlive implements Renewals {
     return () => memory.settle();
   }
 
-  /** The keeper is connected, or gone: a block right after the first grant has to be survived. */
+  /** The keeper is connected: a block right after the first grant has to be survived. */
   whenReady(then: () => void): void {
     if (this.#onceReady === undefined) then();
     else this.#onceReady.push(then);
@@ -115,7 +129,10 @@ export class RemoteKeepAlive implements Renewals {
   }
 
   #onReport(report: KeeperReport): void {
-    if (report.type === 'ready') return this.#ready();
+    if (report.type === 'ready') {
+      this.#canKill = report.canKill ?? true;
+      return this.#ready();
+    }
     if (report.type === 'renewed') {
       this.#metrics.renewals = report.renewals;
       this.#leases.get(report.result.lease)?.renewed(report.result, report.sentAt);
@@ -131,12 +148,19 @@ export class RemoteKeepAlive implements Renewals {
     const leases = [...this.#leases.values()];
     const message = 'the keep-alive thread ended: the main thread renews from now on';
     this.#ports.log.error({ err: error, leases: leases.length }, message);
+    const effect = "While it is blocked, leases are not renewed and onStuck: 'exit' cannot act";
+    warnProcess('RAFTD_KEEP_ALIVE_ENDED', `${message}. ${effect}. Cause: ${String(error)}`);
     this.#leases.clear();
     this.#cancelBeat?.();
     this.#cancelBeat = undefined;
     for (const lease of leases) {
       this.#own.add(lease, { answeredBy: undefined, firstSentAt: undefined });
     }
-    this.#ready();
   }
+}
+
+function startFailure(cause: unknown): RaftdError {
+  const reason = `is 'worker', but the thread could not start: ${String(cause)}`;
+  const details = { field: 'keepAlive', reason };
+  return new RaftdError('INVALID_ARGUMENT', `keepAlive ${reason}`, { details, cause });
 }

@@ -11,6 +11,7 @@ export class MainThread {
   #still = false;
   /** Ends the keeper, as a crash of its thread does. */
   crashKeeper: (() => void) | undefined;
+  canKill = true;
   readonly killedAtMs: number[] = [];
 
   constructor(cluster: FakeCluster) {
@@ -80,7 +81,7 @@ export class MainThread {
           const copy = structuredClone(report);
           later(() => this.#enter(() => onReport(copy)));
         },
-        killProcess: () => this.killedAtMs.push(world.nowMs),
+        killProcess: this.canKill ? () => this.killedAtMs.push(world.nowMs) : undefined,
       },
       task,
     );
