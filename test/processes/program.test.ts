@@ -6,6 +6,8 @@ import { connect } from '@raftd/client';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
+import { leaderOf } from '../src/index.js';
+
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const PAGE = readFileSync(new URL('../../packages/client/README.md', import.meta.url), 'utf8');
 
@@ -21,9 +23,9 @@ afterAll(() => cluster.stop());
  * Resolves with what it printed once it has ended by itself. The programs below print on purpose:
  * it is how a test sees how far they came.
  */
-async function run(program: string): Promise<string> {
+async function run(program: string, flags: readonly string[] = []): Promise<string> {
   const env = { ...process.env, RAFTD_ENDPOINTS: cluster.endpoints };
-  const args = ['--input-type=module', '--eval', program];
+  const args = [...flags, '--input-type=module', '--eval', program];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: ROOT, env });
   return stdout;
 }
@@ -71,18 +73,43 @@ test('a program that computes for three seconds loses no leadership over what it
   expect(printed).toBe('leading\n');
 });
 
-test("the first example of the client's page runs word for word, without a compiler", async () => {
-  const [, program = ''] = /^```js\n(.*?)^```$/ms.exec(PAGE) ?? [];
-  const endpoints = "'ws://127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403'";
-  expect(program).toContain(endpoints);
-  const lines = (await run(program.replace(endpoints, ''))).trimEnd().split('\n');
-  expect(lines).toEqual([
-    'hello',
-    expect.stringMatching(/^row-1 charged with \d+n$/),
-    expect.stringMatching(/^row-2 charged with \d+n$/),
-    expect.stringMatching(/^closing the day with \d+n false$/),
-  ]);
+test('connect() rejects and says why if the keep-alive thread cannot start', async () => {
+  const isStable = process.allowedNodeEnvironmentFlags.has('--permission');
+  const withoutThreads = [
+    isStable ? '--permission' : '--experimental-permission',
+    '--allow-fs-read=*',
+  ];
+  const program = `
+    import { connect } from '@raftd/client';
+    await connect(undefined, { keepAlive: 'worker' }).catch((error) => {
+      console.log(error.message, error.cause.code); // what the test reads
+    });
+  `;
+  expect(await run(program, withoutThreads)).toMatch(/could not start: .* ERR_ACCESS_DENIED/);
 });
+
+test.each(['row-1', 'export'])(
+  "the first example of the client's page survives a kill of the Raft leader after %s",
+  async (step) => {
+    const [, program = ''] = /^```js\n(.*?)^```$/ms.exec(PAGE) ?? [];
+    const endpoints = 'ws://127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403';
+    expect(program).toContain(endpoints);
+    await using three = await startCluster({ nodes: 3 });
+    const leader = three.node(await leaderOf(three));
+    const killer = `
+      const print = console.log;
+      console.log = (...words) => {
+        print(...words);
+        if (words[0] === '${step}') process.kill(${leader.pid}, 'SIGKILL');
+      };
+    `;
+    const printed = await run(killer + program.replace(endpoints, three.endpoints));
+    // Each step runs once, and under the same token before and after the kill.
+    expect(printed).toMatch(
+      /^hello\nrow-1 (charged with \d+n\n)row-2 \1export (done with \d+n\n)archive \2$/,
+    );
+  },
+);
 
 test('its second one does the same where it is compiled', async () => {
   vi.stubEnv('RAFTD_ENDPOINTS', cluster.endpoints);
@@ -92,7 +119,7 @@ test('its second one does the same where it is compiled', async () => {
   {
     await using client = await connect();
     await using lock = await client.lock('nightly').acquire({ ttlMs: 10_000 });
-    lock.assertHeld();
+    await lock.untilHeld();
   }
   await using client = await connect();
   expect((await client.election('nightly').show())?.leader).toBeUndefined();

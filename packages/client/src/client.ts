@@ -40,6 +40,10 @@ import {
   type WatchScope,
   watch,
 } from './watches/watch.js';
+import { put } from './keys/put.js';
+import { checked, checkOptions } from './options/check-options.js';
+import * as shapes from './options/shapes.js';
+import { toToken } from './keys/guards.js';
 
 export interface ListOptions extends CallOptions {
   /** Default 1,000. */
@@ -75,36 +79,45 @@ export class Client {
 
   /** Writes one key. A retry inside is safe: the cluster applies each call at most once. */
   put(key: Bytes, value: Bytes, options: kv.PutOptions = {}): Promise<kv.PutResult> {
-    return kv.put(this.#core.requests, key, value, options);
+    return put(this.#core, key, value, options);
   }
 
   /** The key as of this call or later; undefined if there is none. */
-  get(key: Bytes, options: kv.ReadOptions = {}): Promise<KeyValue | undefined> {
-    return kv.get(this.#core.requests, key, options);
+  get(key: Bytes, options: kv.GetOptions = {}): Promise<KeyValue | undefined> {
+    return checked(this.#core, shapes.GET, options, () =>
+      kv.get(this.#core.requests, key, options),
+    );
   }
 
   delete(key: Bytes, options: kv.WriteOptions = {}): Promise<kv.DeleteResult> {
-    return kv.deleteKey(this.#core.requests, key, options);
+    return kv.deleteKey(this.#core, key, options);
   }
 
-  /** At most one entry's limit of keys (10,000); `more` says that some are left. */
+  /**
+   * Deletes up to 10,000 keys; `more` says that some are left. Warning: `{ prefix: '' }` and
+   * `{ start: '' }` match every key in the cluster.
+   */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
-    return kv.deleteRange(this.#core.requests, keys, options);
+    return kv.deleteRange(this.#core, keys, options);
   }
 
   /** Pages of one revision, in byte order. */
   range(keys: KeyRange, options: RangeOptions = {}): AsyncIterable<RangePage> {
+    checkOptions(this.#core, shapes.RANGE, options);
+    checkOptions(this.#core, shapes.BOUNDS, keys);
     return range(this.#core.requests, keys, options);
   }
 
   /** Every record of the range at one revision, in memory. */
   rangeAll(keys: KeyRange, options: RangeOptions = {}): Promise<RangePage> {
-    return rangeAll(this.#core.requests, keys, options);
+    return checked(this.#core, shapes.RANGE, options, () =>
+      checked(this.#core, shapes.BOUNDS, keys, () => rangeAll(this.#core.requests, keys, options)),
+    );
   }
 
   /** `then` if every comparison holds, else `else`; all or nothing, one revision. */
   txn(asked: Txn, options: kv.WriteOptions = {}): Promise<TxnResult> {
-    return txn(this.#core.requests, asked, options);
+    return txn(this.#core, asked, options);
   }
 
   /** Changes of keys: ordered, gapless, over reconnects. */
@@ -114,11 +127,14 @@ export class Client {
     scope: WatchScope,
     options: WatchOptions = {},
   ): Subscription<WatchEvent | WatchProgress> | Subscription<WatchEvent> {
+    checkOptions(this.#core, shapes.WATCH, options);
+    checkOptions(this.#core, shapes.SCOPE, scope);
     return watch(this.#core, scope, options);
   }
 
   /** A lease, renewed until it is revoked, lost, or the client closes. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
+    checkOptions(this.#core, shapes.LEASE, options);
     this.#core.assertOpen();
     return lease(this.#core, options);
   }
@@ -134,6 +150,7 @@ export class Client {
 
   /** For what a few may do at once: so many hold it as it has permits. */
   semaphore(name: string, options: SemaphoreOptions = {}): Semaphore {
+    checkOptions(this.#core, shapes.SEMAPHORE, options);
     return new Semaphore(this.#core, name, options);
   }
 
@@ -144,6 +161,7 @@ export class Client {
 
   /** Nobody begins before `parties` are there, nobody is done before all are. */
   barrier(name: string, options: { readonly parties: number }): Barrier {
+    checkOptions(this.#core, shapes.BARRIER, options);
     checkObject('options', options);
     return new Barrier(this.#core, name, options.parties);
   }
@@ -151,6 +169,7 @@ export class Client {
   async listElections(
     options: ListOptions & { readonly prefix?: string | undefined } = {},
   ): Promise<{ readonly elections: readonly ElectionRecord[]; readonly more: boolean }> {
+    checkOptions(this.#core, shapes.LIST_BY_PREFIX, options);
     checkCall(options);
     const { limit = 1_000, prefix = '' } = options;
     checkNamePrefix(prefix);
@@ -165,6 +184,7 @@ export class Client {
    * once, then every hand-over and every vacancy.
    */
   observeElections(options: ObserveManyOptions = {}): Subscription<ElectionView> {
+    checkOptions(this.#core, shapes.OBSERVE_MANY, options);
     return observeMany(this.#core, options);
   }
 
@@ -175,14 +195,15 @@ export class Client {
   async fenceAdvance(
     resource: string,
     election: string,
-    token: bigint,
+    token: bigint | string,
     options: CallOptions = {},
   ): Promise<{ readonly token: FencingToken }> {
+    checkOptions(this.#core, shapes.CALL, options);
     const asked = controlCommand({
       type: 'fence-advance',
       resource: checkName('resource', resource),
       election: checkName('election', election),
-      token: kv.toToken('token', token),
+      token: toToken('token', token),
     });
     const advanced = await command(this.#core.requests, 'fence-advance', asked, options);
     return { token: advanced.token };
@@ -190,15 +211,16 @@ export class Client {
 
   /** Grants a lease that nothing here renews. For tools; programs want `lease()`. */
   grantLease(options: leases.GrantOptions): Promise<leases.GrantedLease> {
-    return leases.grant(this.#core, options);
+    return checked(this.#core, shapes.GRANT, options, () => leases.grant(this.#core, options));
   }
 
   /** One renewal of any lease, by whoever granted it. */
   renewLease(id: string, options: CallOptions = {}): Promise<leases.RenewedLease> {
-    return leases.renew(this.#core, id, options);
+    return checked(this.#core, shapes.CALL, options, () => leases.renew(this.#core, id, options));
   }
 
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {
+    checkOptions(this.#core, shapes.CALL, options);
     const lease = kv.checkLeaseId('id', id);
     checkCall(options);
     this.#core.keepAlive.loseBefore(lease);
@@ -207,6 +229,7 @@ export class Client {
   }
 
   async showLease(id: string, options: kv.ReadOptions = {}): Promise<LeaseRecord | undefined> {
+    checkOptions(this.#core, shapes.READ, options);
     const asked = { type: 'lease-show', lease: kv.checkLeaseId('id', id) } as const;
     return (await query(this.#core.requests, 'lease-show', asked, options)).lease;
   }
@@ -214,6 +237,7 @@ export class Client {
   async listLeases(
     options: ListOptions = {},
   ): Promise<{ readonly leases: readonly LeaseRecord[]; readonly more: boolean }> {
+    checkOptions(this.#core, shapes.LIST, options);
     checkCall(options);
     const { limit = 1_000 } = options;
     checkLimit(limit);
@@ -237,27 +261,31 @@ export class Client {
    * done about it: calls wait, watches resume. For a health page or a log.
    */
   states(options: StatesOptions = {}): Subscription<ConnectionState> {
+    checkOptions(this.#core, shapes.SIGNAL, options);
     return connectionStates(this.#core, options);
   }
 
   /** Every node asked by itself, also those that do not answer. */
   status(options: CallOptions = {}): Promise<ClusterStatus> {
-    return clusterStatus(this.#core, options);
+    return checked(this.#core, shapes.CALL, options, () => clusterStatus(this.#core, options));
   }
 
   /** Hands the leadership over and resolves once another node leads: `to`, if it is named. */
   transferLeadership(options: TransferOptions = {}): Promise<{ readonly leader: NodeId }> {
-    return transferLeadership(this.#core, options);
+    return checked(this.#core, shapes.TRANSFER, options, () =>
+      transferLeadership(this.#core, options),
+    );
   }
 
   /** The whole state as it was at one moment after this call, part by part: a backup. */
   snapshot(options: CallOptions = {}): AsyncIterable<SnapshotPart> {
+    checkOptions(this.#core, shapes.CALL, options);
     return snapshot(this.#core, options);
   }
 
   /** Has all nodes work out the checksum of their state at one entry, and compares them. */
   checkState(options: CallOptions = {}): Promise<ClusterCheck> {
-    return checkState(this.#core, options);
+    return checked(this.#core, shapes.CALL, options, () => checkState(this.#core, options));
   }
 
   /**

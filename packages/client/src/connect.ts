@@ -10,6 +10,8 @@ import { type ClientPorts, type Logger, SILENT } from './ports.js';
 import { endpointsOfProcess } from './own-process.js';
 import { realPorts } from './real-ports.js';
 import { serverOf, traced, type TracedOperation } from './tracing.js';
+import { checkOptions, warnIgnored } from './options/check-options.js';
+import * as shapes from './options/shapes.js';
 
 export interface ConnectOptions {
   /** Gives up connecting. Once connected it has done its work: `close()` ends the client. */
@@ -84,10 +86,12 @@ export async function connectWith(
   target: ConnectTarget,
   options: ConnectOptions = {},
 ): Promise<Client> {
-  checkOptions(options);
+  checkOptions({ ports }, shapes.CONNECT, options);
+  checkValues(options);
   options.signal?.throwIfAborted();
   const isNamed = typeof target === 'object' && target !== null && 'endpoints' in target;
   const listed = isNamed ? target.endpoints : target;
+  if (isNamed) checkTarget(ports.log, target, options);
   const addresses = parseEndpoints(listed);
   const describe = (): TracedOperation => ({ operation: 'connect', ...serverOf(addresses[0]) });
   return traced('connect', describe, () => connected(ports, addresses, options));
@@ -110,8 +114,17 @@ async function connected(
   return client;
 }
 
+/** Options beside `endpoints` have no effect. */
+function checkTarget(log: Logger, target: object, options: ConnectOptions): void {
+  for (const [name, value] of Object.entries(target)) {
+    if (name === 'endpoints' || value === undefined || value === Reflect.get(options, name))
+      continue;
+    warnIgnored(log, name, 'options are the second argument of connect()');
+  }
+}
+
 /** Throws INVALID_ARGUMENT: what is wrong with them would show in the midst of things. */
-function checkOptions(options: ConnectOptions): void {
+function checkValues(options: ConnectOptions): void {
   checkCall(options);
   const { label, waitingMax, pendingBytesMax } = options;
   if (label !== undefined) checkName('label', label);

@@ -81,8 +81,8 @@ export class LeaseLostError extends RaftdError {
   override readonly name: string = 'LeaseLostError';
   readonly reason: LossReason;
 
-  constructor(lease: string, reason: LossReason, cause?: unknown) {
-    super('LEASE_LOST', `lease ${lease} is lost: ${reason}`, {
+  constructor(lease: string, reason: LossReason, cause?: unknown, message?: string) {
+    super('LEASE_LOST', message ?? `lease ${lease} is lost: ${reason}`, {
       details: { lease, reason },
       cause,
     });

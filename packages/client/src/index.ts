@@ -51,17 +51,19 @@ export type {
   MoveOptions,
 } from './elections/interventions.js';
 export type { HealthCheck, HealthOptions } from './leases/health.js';
+export type { KeyValueJson } from './keys/key-value.js';
 export { KeyValue } from './keys/key-value.js';
 export type { KillSwitchOptions, StuckPolicy } from './elections/kill-switch.js';
+export type { Guarded, GuardInput, WriteGuard } from './keys/guards.js';
 export type { Bytes, KeyRange } from './keys/keys.js';
 export type {
   DeleteRangeResult,
   DeleteResult,
+  GetOptions,
   LeaseRef,
   PutOptions,
   PutResult,
   ReadOptions,
-  WriteGuard,
   WriteOptions,
 } from './keys/kv.js';
 export type { LeadershipEvents, LeadershipGuard } from './elections/leadership.js';

@@ -38,7 +38,8 @@ export function serverOf(
   address: string | undefined,
 ): Pick<TracedOperation, 'serverAddress' | 'serverPort'> {
   if (address === undefined) return {};
-  const colon = address.lastIndexOf(':');
-  const serverAddress = address.slice(0, colon);
-  return { serverAddress, serverPort: Number(address.slice(colon + 1)) };
+  const [hostAndPort = ''] = address.split('/');
+  const colon = hostAndPort.lastIndexOf(':');
+  const serverAddress = hostAndPort.slice(0, colon);
+  return { serverAddress, serverPort: Number(hostAndPort.slice(colon + 1)) };
 }

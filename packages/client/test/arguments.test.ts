@@ -34,7 +34,7 @@ async function expectRefused(call: Promise<unknown>, field: string, reason = '')
 
 const LIMIT = `from 1 to ${2n ** 53n - 1n}`;
 
-it.each([-1n, 0n, 2n ** 53n, 2n ** 63n, 2n ** 64n, undefined, null, 7, '7'])(
+it.each([-1n, 0n, 2n ** 53n, 2n ** 63n, 2n ** 64n, undefined, null, 7, '', '0', '0x7', '7.0'])(
   'token %s is none: the call is refused by the name and the limit of its field',
   async (token) => {
     const guard = { election: 'A', token: untyped<bigint>(token) };
@@ -106,7 +106,7 @@ it.each([{}, 5, [5], { endpoints: {} }, { endpoints: null }, { endpoints: [null]
   'a client connects to no %j',
   async (target) => {
     const connecting = connect(untyped(target), {});
-    await expectRefused(connecting, 'endpoints', 'neither a text nor a list');
+    await expectRefused(connecting, 'endpoints');
   },
 );
 
@@ -160,7 +160,7 @@ it('what cannot do without its options says so', async () => {
   await expectRefused(client.deleteRange(nothing), 'range');
   await expectRefused(client.members.add(nothing), 'member');
   await expectRefused(client.members.join(nothing), 'member');
-  expect(() => client.barrier('b', nothing)).toThrow('options is not an object');
+  expect(() => client.barrier('b', nothing)).toThrow('options must be an object');
 });
 
 it('a transaction of what there is not is refused by the name of its part', async () => {
@@ -197,7 +197,7 @@ it('text with a lone surrogate is refused: two of them would become the same byt
   const lone = 'a\ud800';
   await expectRefused(client.put(lone, 'x'), 'key', 'surrogate');
   await expectRefused(client.put('k', lone), 'value', 'surrogate');
-  await expectRefused(client.rangeAll({ prefix: lone }), 'key', 'surrogate');
+  await expectRefused(client.rangeAll({ prefix: lone }), 'prefix', 'surrogate');
   await expectRefused(client.listElections({ prefix: lone }), 'prefix', 'surrogate');
   await expectRefused(client.fenceAdvance('r', lone, 1n), 'election', 'surrogate');
   await expectRefused(client.fenceAdvance(lone, 'e', 1n), 'resource', 'surrogate');
@@ -212,4 +212,58 @@ it('a pair of surrogates is one character like any other', async () => {
   const put = watchOutcome(client.put('a\u{1f600}', '\u{1f600}'));
   await world.advance(20);
   valueOf(put);
+});
+
+it('an error says what to pass', async () => {
+  expect(() => client.watch(untyped('k'))).toThrow('scope must be { key }, { prefix } or');
+  await expectRefused(client.rangeAll(untyped({ prefix: undefined })), 'prefix', 'a string');
+  await expectRefused(client.election('e').campaign(untyped({})), 'candidate', 'is required');
+  await expectRefused(client.lease({ ttlMs: 10 }), 'ttlMs', '500 by default');
+});
+
+it.each([
+  ['ttl', 'ttlMs'],
+  ['TTL_MS', 'ttlMs'],
+  ['ttlSeconds', 'ttlMs'],
+  ['wait', 'waitMs'],
+  ['singal', 'signal'],
+  ['share', 'shared'],
+  ['priorety', 'priority'],
+])('the option %s is refused: did you mean %s?', async (typed, meant) => {
+  await expectRefused(client.lock('l').acquire({ [typed]: 0 }), typed, `did you mean ${meant}?`);
+});
+
+it.each(['token', 'fencingToken', 'gaurd', 'if', 'when', 'ifVersion', 'NX', 'expectedRevision'])(
+  'a write with %s is refused wherever it is given',
+  async (name) => {
+    const extra = { [name]: 1 };
+    const range = { prefix: 'k', ...extra };
+    await expectRefused(client.put('k', 'v', extra), name, 'did you mean');
+    await expectRefused(client.delete('k', extra), name);
+    await expectRefused(client.deleteRange(range), name);
+    await expectRefused(client.txn(extra), name);
+    await expectRefused(client.txn({}, extra), name);
+    for (const operation of [
+      { type: 'put', key: 'k', value: 'v', ...extra },
+      { type: 'delete', key: 'k', ...extra },
+      { type: 'delete-range', ...range },
+    ] as const) {
+      await expectRefused(client.txn({ then: [operation] }), name);
+      await expectRefused(client.txn({ else: [operation] }), name);
+    }
+  },
+);
+
+it('a condition or a bound in the wrong place is refused', async () => {
+  const put = { type: 'put', key: 'k', value: 'v' };
+  await expectRefused(client.txn({}, untyped({ compare: [] })), 'compare');
+  await expectRefused(client.txn(untyped({ then: [{ ...put, ifAbsent: true }] })), 'ifAbsent');
+  await expectRefused(client.txn(untyped({ then: [{ ...put, ttlMs: 500 }] })), 'ttlMs');
+  await expectRefused(client.put('k', 'v', untyped([{ election: 'e', token: 1n }])), 'options');
+  await expectRefused(client.deleteRange(untyped({ start: 'a', to: 'b' })), 'to', 'end');
+  await expectRefused(client.deleteRange({ prefix: 'a', end: 'ab' }), 'prefix');
+  await expectRefused(client.deleteRange({ prefix: 'a' }, untyped({ limit: 1 })), 'limit');
+  const transfer = client.election('e').transfer(untyped({ to: 'b', token: 1n }));
+  await expectRefused(transfer, 'token', 'expectToken');
+  await expectRefused(connect('n1:7401', untyped({ keepalive: 'worker' })), 'keepalive');
 });

@@ -97,7 +97,7 @@ const OF_CLIENT: Wrongs = {
   ],
   delete: [...keys('key', (no) => client.delete(no)), ...options((no) => client.delete('k', no))],
   deleteRange: [
-    ...keys('key', (no) => client.deleteRange({ prefix: no })),
+    ...keys('prefix', (no) => client.deleteRange({ prefix: no })),
     ...options((no) => client.deleteRange({ prefix: 'k' }, no)),
   ],
   range: [
@@ -107,7 +107,7 @@ const OF_CLIENT: Wrongs = {
     ...levels((no) => client.range({ prefix: 'k' }, no)),
   ],
   rangeAll: [
-    ...keys('key', (no) => client.rangeAll({ start: no })),
+    ...keys('start', (no) => client.rangeAll({ start: no })),
     ...options((no) => client.rangeAll({ prefix: 'k' }, no)),
     ...limits((no) => client.rangeAll({ prefix: 'k' }, no)),
   ],
@@ -155,7 +155,7 @@ const OF_CLIENT: Wrongs = {
   fenceAdvance: [
     ...names('resource', (no) => client.fenceAdvance(no, 'e', 1n)),
     ...names('election', (no) => client.fenceAdvance('r', no, 1n)),
-    ...each('token', [{}, null, 1, '1'], (no) => client.fenceAdvance('r', 'e', no)),
+    ...each('token', [{}, null, 1, 'x'], (no) => client.fenceAdvance('r', 'e', no)),
     ...options((no) => client.fenceAdvance('r', 'e', 1n, no)),
   ],
   grantLease: [
@@ -221,9 +221,12 @@ const OF_ELECTION: Wrongs = {
     ...options((no) => election().configure(no)),
     ...each('permits', [{}, null, -1], (no) => election().configure({ permits: no })),
   ],
-  bind: [...keys('key', (no) => election().bind(no)), ...options((no) => election().bind('k', no))],
+  bind: [
+    ...keys('prefix', (no) => election().bind(no)),
+    ...options((no) => election().bind('k', no)),
+  ],
   unbind: [
-    ...keys('key', (no) => election().unbind(no)),
+    ...keys('prefix', (no) => election().unbind(no)),
     ...options((no) => election().unbind('k', no)),
   ],
   history: [

@@ -6,6 +6,8 @@ import { TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
+const BECAUSE = 'because it is held, paused or being handed over: the request was withdrawn';
+
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
@@ -142,7 +144,7 @@ describe('the wait for a lock', () => {
       code: 'TIMEOUT',
       class: 'rejected',
       retryable: true,
-      message: 'nightly was not acquired within 5000 ms: withdrawn',
+      message: `nightly was not acquired within 5000 ms ${BECAUSE}`,
     });
     expect(queue()).toEqual([]);
   });
@@ -158,7 +160,7 @@ describe('the wait for a lock', () => {
     const lock = await held();
     const trying = acquire({ waitMs: 0 });
     await world.advance(20);
-    const message = 'nightly was not acquired at once: withdrawn';
+    const message = `nightly was not acquired at once ${BECAUSE}`;
     expect(errorOf(trying)).toMatchObject({ code: 'TIMEOUT', class: 'rejected', message });
     expect(queue()).toEqual([]);
     await world.advance(20);

@@ -261,10 +261,12 @@ async function notGranted(core: ClientCore, line: Line, late: RaftdError): Promi
   await Promise.allSettled(withdrawals);
   const isWithdrawn = line.owed.size === 0;
   const end = isWithdrawn
-    ? 'withdrawn'
+    ? 'the request was withdrawn'
     : 'the withdrawal is not confirmed, it may yet be granted until its lease ends';
   const options = { class: isWithdrawn ? 'rejected' : 'indeterminate' } as const;
-  if (!line.isUnanswered) return new RaftdError('TIMEOUT', `${late.message}: ${end}`, options);
+  const why = line.stood ? ' because it is held, paused or being handed over' : '';
+  if (!line.isUnanswered)
+    return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
   const message = `${late.message}, and no leader told who has it: ${end}`;
   const { troubles } = core.requests;
   return new RaftdError('UNAVAILABLE', message, { ...options, attempts: troubles });

@@ -25,7 +25,12 @@ export async function bind(
   options: CallOptions,
 ): Promise<void> {
   const election = checkName('election', name);
-  const asked = { type: 'election-bind', election, prefix: toKey(prefix), bound } as const;
+  const asked = {
+    type: 'election-bind',
+    election,
+    prefix: toKey(prefix, 'prefix'),
+    bound,
+  } as const;
   await command(core.requests, 'done', controlCommand(asked), options);
 }
 

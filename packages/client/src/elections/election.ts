@@ -21,6 +21,8 @@ import { type WithdrawResult, withdraw } from '../leases/release.js';
 import { type RunBody, type RunOptions, run } from './run.js';
 import type { Subscription } from '../watches/subscription.js';
 import { win } from './win.js';
+import { checked, checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 /** One named election. The handle holds nothing: every campaign is its own. */
 export class Election {
@@ -37,21 +39,26 @@ export class Election {
    * end withdraw the candidacy. Whoever wins resigns in the end, or lets `await using` do it.
    */
   async campaign(options: CampaignOptions): Promise<Leadership> {
+    checkOptions(this.#core, shapes.CAMPAIGN, options);
     return new Leadership(this.#core, await win(this.#core, this.name, options));
   }
 
   /** Leads whenever it can, until the signal aborts. See `RunOptions` and the README. */
   run(options: RunOptions, body: RunBody): Promise<void> {
-    return run(this.#core, this.name, options, body);
+    return checked(this.#core, shapes.RUN, options, () =>
+      run(this.#core, this.name, options, body),
+    );
   }
 
   /** Who leads: now, and at every change. */
   observe(options: ObserveOptions = {}): Subscription<ElectionView> {
+    checkOptions(this.#core, shapes.SIGNAL, options);
     return observe(this.#core, this.name, options);
   }
 
   /** Who holds and who waits; undefined: nobody ever campaigned here, or long ago. */
   async show(options: ReadOptions = {}): Promise<ElectionRecord | undefined> {
+    checkOptions(this.#core, shapes.READ, options);
     const asked = { type: 'election-show', election: checkName('election', this.name) } as const;
     return (await query(this.#core.requests, 'election-show', asked, options)).election;
   }
@@ -61,12 +68,12 @@ export class Election {
    * candidate leads once the holder has said that it stopped, or after `waitMs`.
    */
   evict(options: EvictOptions): Promise<Intervened> {
-    return evict(this.#core, this.name, options);
+    return checked(this.#core, shapes.EVICT, options, () => evict(this.#core, this.name, options));
   }
 
   /** The same, and the candidate named is next, whatever the order. */
   transfer(options: MoveOptions): Promise<Intervened> {
-    return move(this.#core, this.name, options);
+    return checked(this.#core, shapes.MOVE, options, () => move(this.#core, this.name, options));
   }
 
   /**
@@ -74,17 +81,22 @@ export class Election {
    * for an election that does not exist yet.
    */
   pause(options: InterventionOptions = {}): Promise<Intervened> {
-    return setPaused(this.#core, this.name, 'election-pause', options);
+    return checked(this.#core, shapes.PAUSE, options, () =>
+      setPaused(this.#core, this.name, 'election-pause', options),
+    );
   }
 
   /** The next candidate leads at once, or when the last holder must have stopped. */
   async resume(options: InterventionOptions = {}): Promise<void> {
+    checkOptions(this.#core, shapes.PAUSE, options);
     await setPaused(this.#core, this.name, 'election-resume', options);
   }
 
   /** What holds for all its candidates from now on; what is left out stays as it is. */
   configure(options: ElectionOptions): Promise<void> {
-    return configure(this.#core, this.name, options);
+    return checked(this.#core, shapes.CONFIGURE, options, () =>
+      configure(this.#core, this.name, options),
+    );
   }
 
   /**
@@ -93,16 +105,20 @@ export class Election {
    * out at once. Keys still go with their leases.
    */
   bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
-    return bind(this.#core, this.name, { prefix, bound: true }, options);
+    return checked(this.#core, shapes.CALL, options, () =>
+      bind(this.#core, this.name, { prefix, bound: true }, options),
+    );
   }
 
   unbind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
-    return bind(this.#core, this.name, { prefix, bound: false }, options);
+    return checked(this.#core, shapes.CALL, options, () =>
+      bind(this.#core, this.name, { prefix, bound: false }, options),
+    );
   }
 
   /** Who led, until when, and why it changed. Undefined: there is no such election. */
   history(options: HistoryOptions = {}): Promise<ElectionHistory | undefined> {
-    return history(this.#core, this.name, options);
+    return checked(this.#core, shapes.LIST, options, () => history(this.#core, this.name, options));
   }
 
   /** Ends one candidacy or grant by its full name; for tools that hold no handle. */
@@ -111,6 +127,7 @@ export class Election {
     holder: string,
     options: CallOptions = {},
   ): Promise<WithdrawResult> {
+    checkOptions(this.#core, shapes.CALL, options);
     const election = checkName('election', this.name);
     const name = {
       lease: checkLeaseId('lease', lease),

@@ -5,7 +5,8 @@ import { command, controlCommand, query } from '../calls/caller.js';
 import type { ClientCore } from '../core.js';
 import { invalidArgument, limitExceeded } from '../errors.js';
 import { checkFlag, checkName, checkObject, checkText } from '../keys/keys.js';
-import { type ReadOptions, toToken } from '../keys/kv.js';
+import { toToken } from '../keys/guards.js';
+import type { ReadOptions } from '../keys/kv.js';
 
 /** What an operator does to somebody else's leadership is kept in the election's history. */
 export interface InterventionOptions extends CallOptions {

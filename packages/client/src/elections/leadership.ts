@@ -13,23 +13,26 @@ import {
   deleteRange,
   type PutOptions,
   type PutResult,
-  put,
-  type WriteGuard,
+  type WriteOptions,
 } from '../keys/kv.js';
 import { checkWait } from '../calls/patience.js';
 import { type Progress, resume } from './progress.js';
-import { type Txn, type TxnResult, txn } from '../keys/txn.js';
+import { guardPlaces, type Txn, type TxnResult, txn } from '../keys/txn.js';
 import { untilHeld } from './until-held.js';
+import { checkOptions, isHandle } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
+import { toGuards } from '../keys/guards.js';
+import { put } from '../keys/put.js';
 
 /**
  * Writes that commit only while this grant is current; FENCED otherwise, and it is lost. A body of
  * `run` that was told to stop may still write, until it has settled: a last checkpoint, say.
  */
 export interface LeadershipGuard {
-  put(key: Bytes, value: Bytes, options?: Omit<PutOptions, 'guard'>): Promise<PutResult>;
-  delete(key: Bytes, options?: CallOptions): Promise<DeleteResult>;
-  deleteRange(range: KeyRange, options?: CallOptions): Promise<DeleteRangeResult>;
-  txn(asked: Txn, options?: CallOptions): Promise<TxnResult>;
+  put(key: Bytes, value: Bytes, options?: PutOptions): Promise<PutResult>;
+  delete(key: Bytes, options?: WriteOptions): Promise<DeleteResult>;
+  deleteRange(range: KeyRange, options?: WriteOptions): Promise<DeleteRangeResult>;
+  txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
 }
 
 export interface LeadershipEvents {
@@ -53,13 +56,20 @@ export class Leadership {
     this.#grant = grant;
     this.guard = {
       put: (key, value, options = {}) =>
-        this.#guarded(options, (guard) => put(core.requests, key, value, { ...options, guard })),
-      delete: (key, options = {}) =>
-        this.#guarded(options, (guard) => deleteKey(core.requests, key, { ...options, guard })),
+        this.#guarded(options, (all) => put(core, key, value, all)),
+      delete: (key, options = {}) => this.#guarded(options, (all) => deleteKey(core, key, all)),
       deleteRange: (range, options = {}) =>
-        this.#guarded(options, (guard) => deleteRange(core.requests, range, { ...options, guard })),
+        this.#guarded(
+          options,
+          (all) => deleteRange(core, range, all),
+          () => [range],
+        ),
       txn: (asked, options = {}) =>
-        this.#guarded(options, (guard) => txn(core.requests, asked, { ...options, guard })),
+        this.#guarded(
+          options,
+          (all) => txn(core, asked, all),
+          () => guardPlaces(asked),
+        ),
     };
   }
 
@@ -150,6 +160,7 @@ export class Leadership {
    * the TTL, unless doubt comes and goes (`calmMs`); TIMEOUT after `timeoutMs`, if given.
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
+    checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);
     checkWait('timeoutMs', options.timeoutMs);
     return untilHeld(this.#core, this.#grant, options);
@@ -160,11 +171,16 @@ export class Leadership {
    * `T` is what they gave to `checkpoint()`. Ask first, then work.
    */
   async resume<T>(options: CallOptions = {}): Promise<Progress<T>> {
+    checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);
     this.#grant.assertAlive();
     const { election, guard } = this;
     const signal = this.#grant.writing;
-    return resume<T>(this.#core.requests, { election, guard, signal }, options);
+    return resume<T>(
+      this.#core.requests,
+      { election, guard, signal, log: this.#core.ports.log },
+      options,
+    );
   }
 
   /**
@@ -204,6 +220,7 @@ export class Leadership {
    * 'exit'` it resolves at once, and the cluster hears of it when the body has settled.
    */
   async resign(options: CallOptions = {}): Promise<void> {
+    checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);
     return this.#grant.resign(options);
   }
@@ -215,17 +232,28 @@ export class Leadership {
     });
   }
 
-  async #guarded<T>(options: CallOptions, write: (guard: WriteGuard) => Promise<T>): Promise<T> {
+  /** Adds this grant to the caller's guards. `places`: other arguments that may have guards. */
+  async #guarded<T>(
+    options: PutOptions,
+    write: (all: PutOptions) => Promise<T>,
+    places: () => readonly object[] = () => [],
+  ): Promise<T> {
     checkCall(options);
     const grant = this.#grant;
     grant.assertWritable();
     const { election, token } = grant.facts;
+    const given = isHandle(options) ? {} : options;
+    const guard = toGuards({ guard: { election, token } }, given);
     try {
-      return await write({ election, token });
+      return await write({ ...given, guard });
     } catch (error) {
       if (error instanceof RaftdError && error.code === 'FENCED') {
         this.#core.metrics.fencedWrites += 1;
-        grant.onFenced();
+        // Another guard that is stale says nothing about this grant.
+        const others = toGuards(given, ...places()).filter(
+          (it) => it.election !== election || it.token !== token,
+        );
+        if (!others.some((it) => it.election === error.details['election'])) grant.onFenced();
       }
       throw error;
     }

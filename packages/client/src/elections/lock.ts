@@ -7,6 +7,8 @@ import { Leadership } from './leadership.js';
 import { checkWait } from '../calls/patience.js';
 import { win } from './win.js';
 import { checkBody, checkWork, isEndedBy, type WorkOptions, work } from './work.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
   /**
@@ -55,6 +57,7 @@ export class Lock {
 
   /** Waits in line until the lock is ours. `await using` releases it at the end of the block. */
   async acquire(options: LockOptions = {}): Promise<HeldLock> {
+    checkOptions(this.#core, shapes.ACQUIRE, options);
     const core = this.#core;
     return new HeldLock(core, await win(core, this.name, toCampaign(core, this.name, options)));
   }
@@ -72,6 +75,7 @@ export class Lock {
   }
 
   async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
+    checkOptions(this.#core, shapes.LOCK_RUN, options);
     const core = this.#core;
     checkBody(body);
     checkWork(core, options);

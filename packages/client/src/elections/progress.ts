@@ -4,12 +4,17 @@ import { checkCall } from '../calls/check-call.js';
 import type { Caller } from '../calls/caller.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { get } from '../keys/kv.js';
+import { get, type WriteOptions } from '../keys/kv.js';
 import type { LeadershipGuard } from './leadership.js';
 import { toJson } from './metadata.js';
 import type { Txn, TxnOperation } from '../keys/txn.js';
+import { toGuards } from '../keys/guards.js';
+import { type Logger, SILENT } from '../ports.js';
+import { whenAborted } from '../when-aborted.js';
+import { checkOptions, isHandle } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
-export interface CheckpointOptions extends CallOptions {
+export interface CheckpointOptions extends WriteOptions {
   /**
    * What is done in the cluster's own store, at most 126 operations: committed together with the
    * checkpoint, or not at all. So it happens exactly once, whoever leads.
@@ -23,6 +28,7 @@ export interface ProgressPorts {
   readonly guard: LeadershipGuard;
   /** Nobody waits for an answer longer than the guard writes: the next leader reads the outcome. */
   readonly signal: AbortSignal;
+  readonly log?: Logger;
 }
 
 const NOT_WRITTEN = 0 as Revision;
@@ -59,8 +65,9 @@ export class Progress<T> {
    */
   async checkpoint(value: T, given: CheckpointOptions = {}): Promise<void> {
     checkCall(given);
-    const { then = [], ...options } = given;
-    const { election, guard, signal } = this.#ports;
+    const { election, guard, signal, log = SILENT } = this.#ports;
+    checkOptions({ ports: { log } }, shapes.CHECKPOINT, given);
+    const { then = [], ...options } = isHandle(given) ? {} : given;
     const key = checkpointKey(election);
     if (!Array.isArray(then)) throw invalidArgument('then', 'is not a list of operations');
     if (then.length > OPERATIONS_MAX) throw limitExceeded('then', OPERATIONS_MAX, 'operations');
@@ -70,9 +77,11 @@ export class Progress<T> {
     const asked: Txn = {
       compare: [{ key, target: 'mod-revision', operator: '=', operand }],
       then: [{ type: 'put', key, value: toJson('checkpoint', value) }, ...then],
+      guards: toGuards(options),
     };
     const wasOver = signal.aborted;
-    const committing = guard.txn(asked, whileHeld(signal, options)).catch((error: unknown) => {
+    const sent = whileHeld(signal, options, (call) => guard.txn(asked, call));
+    const committing = sent.catch((error: unknown) => {
       throw wasOver || error !== signal.reason ? error : lostUnderWay(election, error);
     });
     const { succeeded, revision } = await committing;
@@ -92,7 +101,10 @@ export async function resume<T>(
   options: CallOptions,
 ): Promise<Progress<T>> {
   const key = checkpointKey(ports.election);
-  return new Progress<T>(ports, await get(caller, key, whileHeld(ports.signal, options)));
+  return new Progress<T>(
+    ports,
+    await whileHeld(ports.signal, options, (call) => get(caller, key, call)),
+  );
 }
 
 /** Nobody waits for the answer any more, but the request may have left: it may still commit. */
@@ -105,8 +117,21 @@ function checkpointKey(election: string): string {
   return `checkpoint/${election}`;
 }
 
-function whileHeld(held: AbortSignal, { signal, timeoutMs }: CallOptions): CallOptions {
-  return { signal: signal === undefined ? held : AbortSignal.any([held, signal]), timeoutMs };
+/** Aborts the call on either signal. `AbortSignal.any` would leak on Node 20. */
+function whileHeld<T>(
+  held: AbortSignal,
+  { signal, timeoutMs }: CallOptions,
+  call: (options: CallOptions) => Promise<T>,
+): Promise<T> {
+  if (signal === undefined) return call({ signal: held, timeoutMs });
+  const either = new AbortController();
+  const unlinks = [held, signal].map((source) => {
+    if (source.aborted) either.abort(source.reason);
+    return whenAborted(source, () => either.abort(source.reason));
+  });
+  return call({ signal: either.signal, timeoutMs }).finally(() => {
+    for (const unlink of unlinks) unlink();
+  });
 }
 
 function parse<T>({ keyText, valueText }: KeyValue): T {

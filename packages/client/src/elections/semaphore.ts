@@ -6,6 +6,8 @@ import { checkLock, type HeldLock, Lock, type LockOptions, type LockRunOptions }
 import { checkObject } from '../keys/keys.js';
 import { patience } from '../calls/patience.js';
 import { checkBody } from './work.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 export interface SemaphoreOptions {
   /**
@@ -46,6 +48,7 @@ export class Semaphore {
 
   /** Waits in line until a permit is ours. `await using` gives it back at the end of the block. */
   async acquire(options: SemaphoreAcquireOptions = {}): Promise<HeldLock> {
+    checkOptions(this.#core, shapes.ACQUIRE, options);
     const waitMs = await this.#configure(options);
     return this.#lock.acquire({ ...options, waitMs, shared: true });
   }
@@ -61,6 +64,7 @@ export class Semaphore {
     options: SemaphoreRunOptions,
     body: (permit: HeldLock) => Promise<T> | T,
   ): Promise<T> {
+    checkOptions(this.#core, shapes.LOCK_RUN, options);
     checkBody(body);
     const waitMs = await this.#configure(options);
     return this.#lock.run({ ...options, waitMs, shared: true }, body);

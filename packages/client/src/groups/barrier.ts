@@ -7,6 +7,8 @@ import type { ObserveOptions } from '../elections/observe.js';
 import { checkWait, type Patience, patience } from '../calls/patience.js';
 import type { Subscription } from '../watches/subscription.js';
 import { txn } from '../keys/txn.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 export interface EnterOptions extends JoinOptions {
   /** Longest wait for the others, ms; default: as long as it takes. 0: only if all are there. */
@@ -47,6 +49,7 @@ export class Barrier {
    * long that the others may have begun and ended without it.
    */
   async enter(options: EnterOptions = {}): Promise<Entered> {
+    checkOptions(this.#core, shapes.JOIN, options);
     const core = this.#core;
     checkCall(options);
     const { timeoutMs, ...join } = options;
@@ -168,7 +171,7 @@ async function renounce(core: ClientCore, { key, value, lease }: KeyValue): Prom
   const isThere = { key, target: 'version', operator: '=', operand: 1 } as const;
   const leased = lease === undefined ? {} : { lease };
   const asked = { compare: [isThere], then: [{ type: 'put', key, value, ...leased }] } as const;
-  await txn(core.requests, asked, { timeoutMs: core.options.releaseTimeoutMs });
+  await txn(core, asked, { timeoutMs: core.options.releaseTimeoutMs });
 }
 
 /** Inside the barrier, all together. */
@@ -199,6 +202,7 @@ export class Entered {
    * called again.
    */
   async leave(options: ObserveOptions = {}): Promise<void> {
+    checkOptions(this.#core, shapes.SIGNAL, options);
     checkCall(options);
     const { signal } = options;
     if (this.#isOver) return;

@@ -2,7 +2,7 @@ import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import type { ClientCore } from '../core.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { isMemberKey, ObservedGroup } from './observed-group.js';
+import { isMember, ObservedGroup } from './observed-group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { checkName } from '../keys/keys.js';
 import { type Lease, lease, type LeaseOptions } from '../leases/lease.js';
@@ -13,6 +13,8 @@ import { rangeAll } from '../keys/range.js';
 import { StateStream } from '../watches/state-stream.js';
 import { Subscription } from '../watches/subscription.js';
 import { txn } from '../keys/txn.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 export interface JoinOptions extends Omit<LeaseOptions, 'id'> {
   /** Unique in the group, without a slash; default: random. */
@@ -43,6 +45,7 @@ export class Group {
 
   /** Rejects with MEMBER_EXISTS while the id is taken, also by a former life that is not over. */
   async join(options: JoinOptions = {}): Promise<Membership> {
+    checkOptions(this.#core, shapes.JOIN, options);
     checkCall(options);
     const { timeoutMs } = options;
     const stop = patience(this.#core, `group ${this.name}`, { signal: options.signal });
@@ -56,16 +59,18 @@ export class Group {
   }
 
   async members(options: CallOptions = {}): Promise<readonly GroupMember[]> {
+    checkOptions(this.#core, shapes.READ, options);
     const prefix = prefixOf(this.name);
     const { records } = await rangeAll(this.#core.requests, { prefix }, options);
     return toMembers(
       prefix,
-      records.filter(({ keyText }) => isMemberKey(prefix, keyText)),
+      records.filter((record) => isMember(prefix, record)),
     );
   }
 
   /** All members at once, then again after every change. */
   observe(options: ObserveOptions = {}): Subscription<readonly GroupMember[]> {
+    checkOptions(this.#core, shapes.SIGNAL, options);
     const prefix = prefixOf(this.name);
     const show = (records: Iterable<KeyValue>): readonly GroupMember[] => {
       return toMembers(prefix, records);
@@ -114,12 +119,12 @@ async function enlisted(
   const { id = core.ports.randomId(), metadata, ...leasing } = options;
   const key = `${prefixOf(group)}${checkId(id)}`;
   const value = encodeMetadata(metadata);
-  const held = await lease(core, leasing);
+  const held = await lease(core, leasing, `${id} left the group ${group}`);
   try {
     const isNew = { key, target: 'version', operator: '=', operand: 0 } as const;
     const put = { type: 'put', key, value, lease: held } as const;
     const asked = { compare: [isNew], then: [put] };
-    const { succeeded, revision } = await txn(core.requests, asked, beforeCounted());
+    const { succeeded, revision } = await txn(core, asked, beforeCounted());
     if (succeeded && core.closing.aborted) throw core.ended(false);
     if (succeeded) return new Membership(id, revision, held);
     throw taken(group, id);

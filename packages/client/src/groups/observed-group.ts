@@ -17,9 +17,9 @@ export interface GroupHandlers {
   readonly keepsAlive: boolean;
 }
 
-/** What has a further slash belongs to a group whose name only begins like this one's. */
-export function isMemberKey(prefix: string, keyText: string): boolean {
-  return !keyText.includes('/', prefix.length);
+/** A member's key has a lease. A key with a further slash belongs to another group. */
+export function isMember(prefix: string, { keyText, lease }: KeyValue): boolean {
+  return lease !== undefined && !keyText.includes('/', prefix.length);
 }
 
 /** The members' keys. */
@@ -67,9 +67,10 @@ export class ObservedGroup implements Observed<readonly KeyValue[]> {
     this.#handlers.onFailed(error);
   }
 
+  /** Returns whether the members changed. */
   #put(record: KeyValue): boolean {
-    const isMember = isMemberKey(this.#prefix, record.keyText);
-    if (isMember) this.#records.set(record.keyText, record);
-    return isMember;
+    if (!isMember(this.#prefix, record)) return this.#records.delete(record.keyText);
+    this.#records.set(record.keyText, record);
+    return true;
   }
 }

@@ -1,5 +1,19 @@
+import { isUtf8 } from 'node:buffer';
+import { inspect, type InspectOptions } from 'node:util';
 import type { ByteString, KeyRecord, LeaseId, Revision } from '@raftd/protocol';
 import { keyBytes, textOf } from './keys.js';
+
+/** A record as JSON. A key or value that is not UTF-8 is in base64, and marked as such. */
+export interface KeyValueJson {
+  readonly key: string;
+  readonly keyEncoding?: 'base64';
+  readonly value: string;
+  readonly valueEncoding?: 'base64';
+  readonly createRevision: Revision;
+  readonly modRevision: Revision;
+  readonly version: number;
+  readonly lease: LeaseId | undefined;
+}
 
 /** One key as it stood at some revision. */
 export class KeyValue {
@@ -34,4 +48,36 @@ export class KeyValue {
   get valueText(): string {
     return textOf(this.value);
   }
+
+  toJSON(): KeyValueJson {
+    const { key, value, createRevision, modRevision, version, lease } = this;
+    return {
+      ...(isUtf8(key) ? { key: textOf(key) } : { key: base64(key), keyEncoding: 'base64' }),
+      ...(isUtf8(value)
+        ? { value: textOf(value) }
+        : { value: base64(value), valueEncoding: 'base64' }),
+      createRevision,
+      modRevision,
+      version,
+      lease,
+    };
+  }
+
+  static {
+    Object.defineProperty(this.prototype, inspect.custom, { value: inspectRecord });
+  }
+}
+
+/** For `console.log`: shows the properties that give the key and value as text, if they are. */
+function inspectRecord(this: KeyValue, _depth: number, options: InspectOptions): string {
+  const { key, value, createRevision, modRevision, version, lease } = this;
+  const shown = {
+    ...(isUtf8(key) ? { keyText: this.keyText } : { key }),
+    ...(isUtf8(value) ? { valueText: this.valueText } : { value }),
+  };
+  return `KeyValue ${inspect({ ...shown, createRevision, modRevision, version, lease }, options)}`;
+}
+
+function base64(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString('base64');
 }

@@ -30,9 +30,9 @@ export function checkText(field: string, text: string): void {
 }
 
 /** Callers without types may leave out what has to be there. */
-export function checkObject(field: string, value: unknown): void {
+export function checkObject(field: string, value: unknown, expected = 'an object'): void {
   if (typeof value === 'object' && value !== null) return;
-  throw invalidArgument(field, 'is not an object');
+  throw invalidArgument(field, `must be ${expected}`);
 }
 
 /** A function, where one is given. */
@@ -49,8 +49,10 @@ export function checkFlag(field: string, value: unknown): void {
 
 /** A name as it travels: of an election or of a protected resource. */
 export function checkName(field: string, name: unknown): string {
-  if (typeof name !== 'string' || name === '')
-    throw invalidArgument(field, 'is not a text of one character or more');
+  if (name === undefined) throw invalidArgument(field, 'is required');
+  if (typeof name !== 'string' || name === '') {
+    throw invalidArgument(field, 'must be a non-empty string');
+  }
   const limit = DEFAULT_WIRE_LIMITS.nameCharsMax;
   if (name.length > limit) throw limitExceeded(field, limit);
   checkText(field, name);
@@ -61,16 +63,16 @@ export function checkName(field: string, name: unknown): string {
 function checkBytes(field: string, bytes: unknown): void {
   if (typeof bytes === 'string') checkText(field, bytes);
   else if (!(bytes instanceof Uint8Array)) {
-    throw invalidArgument(field, 'is neither a string nor a Uint8Array');
+    throw invalidArgument(field, 'must be a string or a Uint8Array');
   }
 }
 
 /** Throws INVALID_ARGUMENT or LIMIT_EXCEEDED before anything is sent. */
-export function toKey(key: Bytes): ByteString {
-  checkBytes('key', key);
+export function toKey(key: Bytes, field = 'key'): ByteString {
+  checkBytes(field, key);
   const bytes = toByteString(key);
   const limit = DEFAULT_WIRE_LIMITS.keyBytesMax;
-  if (bytes.length > limit) throw limitExceeded('key', limit, 'bytes');
+  if (bytes.length > limit) throw limitExceeded(field, limit, 'bytes');
   return bytes;
 }
 
@@ -89,12 +91,15 @@ export function toValue(value: Bytes): Uint8Array {
 }
 
 export function toRange(range: KeyRange): ByteRange {
-  checkObject('range', range);
+  checkObject('range', range, '{ prefix } or { start, end }');
   if ('prefix' in range) {
-    const start = toKey(range.prefix);
+    const start = toKey(range.prefix, 'prefix');
     return { start, end: prefixEnd(start) };
   }
-  return { start: toKey(range.start), end: range.end === undefined ? undefined : toKey(range.end) };
+  return {
+    start: toKey(range.start, 'start'),
+    end: range.end === undefined ? undefined : toKey(range.end, 'end'),
+  };
 }
 
 /** [key, key + the lowest byte): exactly one key. */

@@ -1,28 +1,35 @@
-import type { Consistency, FencingToken, Guard, LeaseId, Revision } from '@raftd/protocol';
+import type { ClientCommand, Consistency, LeaseId, Revision } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import { type Caller, command, dataCommand, query } from '../calls/caller.js';
 import { invalidArgument } from '../errors.js';
 import { KeyValue } from './key-value.js';
-import { type Bytes, checkName, type KeyRange, toKey, toRange, toValue } from './keys.js';
+import {
+  type ByteRange,
+  type Bytes,
+  checkName,
+  type KeyRange,
+  toKey,
+  toRange,
+  toValue,
+} from './keys.js';
+import type { ClientCore } from '../core.js';
+import { type Guarded, readGuard, toGuards } from './guards.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 /** A lease, or its id. */
 export type LeaseRef = string | { readonly id: string };
 
-/** The write commits only while the grant with this token is current, otherwise FENCED. */
-export interface WriteGuard {
-  readonly election: string;
-  readonly token: bigint;
-}
-
-export interface WriteOptions extends CallOptions {
-  /** Several: all of them must hold. */
-  readonly guard?: WriteGuard | readonly WriteGuard[] | undefined;
-}
+export interface WriteOptions extends CallOptions, Guarded {}
 
 export interface PutOptions extends WriteOptions {
   /** The key is deleted when this lease ends. */
   readonly lease?: LeaseRef | undefined;
+  /** Deletes the key after this many ms, by a lease of its own. `lease` takes precedence. */
+  readonly ttlMs?: number | undefined;
+  /** Writes only if the key does not exist. `succeeded` in the result says whether it did. */
+  readonly ifAbsent?: boolean | undefined;
 }
 
 export interface ReadOptions extends CallOptions {
@@ -30,9 +37,13 @@ export interface ReadOptions extends CallOptions {
   readonly consistency?: Consistency | undefined;
 }
 
+export interface GetOptions extends ReadOptions, Guarded {}
+
 export interface PutResult {
   readonly revision: Revision;
   readonly version: number;
+  /** Only with `ifAbsent`. False: nothing was written, and `version` is the existing key's. */
+  readonly succeeded?: boolean;
 }
 
 export interface DeleteResult {
@@ -44,32 +55,6 @@ export interface DeleteResult {
 export interface DeleteRangeResult extends DeleteResult {
   /** One entry's limit of keys was reached: call again for the rest. */
   readonly more: boolean;
-}
-
-const NO_GUARDS: readonly Guard[] = [];
-
-export function toGuards(guard: WriteOptions['guard']): readonly Guard[] {
-  if (guard === undefined) return NO_GUARDS;
-  const guards: readonly unknown[] = Array.isArray(guard) ? guard : [guard];
-  return guards.map(toGuard);
-}
-
-/** Callers without types, too, are told what is wrong: an unguarded write is no way out. */
-function toGuard(guard: unknown): Guard {
-  if (typeof guard !== 'object' || guard === null) {
-    throw invalidArgument('guard', 'is not an election and its token');
-  }
-  const { election, token } = guard as Partial<WriteGuard>;
-  return { election: checkName('guard.election', election), token: toToken('guard.token', token) };
-}
-
-const TOKEN_MAX = 2n ** 53n - 1n;
-
-export function toToken(field: string, token: unknown): FencingToken {
-  if (typeof token !== 'bigint' || token < 1n || token > TOKEN_MAX) {
-    throw invalidArgument(field, `is not a bigint from 1 to ${TOKEN_MAX}`);
-  }
-  return token as FencingToken;
 }
 
 /** The id of a lease, as it travels. */
@@ -85,52 +70,64 @@ export function toLeaseId(lease: LeaseRef | undefined): LeaseId | undefined {
   throw invalidArgument('lease', 'is neither a lease nor the id of one');
 }
 
-export async function put(
-  caller: Caller,
-  key: Bytes,
-  value: Bytes,
-  options: PutOptions,
-): Promise<PutResult> {
-  checkCall(options);
-  const asked = dataCommand({
+export type PutCommand = Extract<ClientCommand, { readonly type: 'put' }>;
+
+/** Validates the arguments of a put. */
+export function toPut(key: Bytes, value: Bytes, options: PutOptions): PutCommand {
+  return {
     type: 'put',
     key: toKey(key),
     value: toValue(value),
     lease: toLeaseId(options.lease),
-    guards: toGuards(options.guard),
-  });
-  const { revision, version } = await command(caller, 'put', asked, options);
-  return { revision, version };
+    guards: toGuards(options),
+  };
 }
 
 export async function get(
   caller: Caller,
   key: Bytes,
-  options: ReadOptions,
+  options: GetOptions,
 ): Promise<KeyValue | undefined> {
+  checkCall(options);
+  const confirm = readGuard(caller, options);
   const { record } = await query(caller, 'get', { type: 'get', key: toKey(key) }, options);
+  if (confirm !== undefined) await confirm();
   return record === undefined ? undefined : new KeyValue(record);
 }
 
 export async function deleteKey(
-  caller: Caller,
+  core: ClientCore,
   key: Bytes,
   options: WriteOptions,
 ): Promise<DeleteResult> {
   checkCall(options);
-  const asked = dataCommand({ type: 'delete', key: toKey(key), guards: toGuards(options.guard) });
-  const { revision, deleted } = await command(caller, 'delete', asked, options);
+  checkOptions(core, shapes.WRITE, options);
+  const asked = dataCommand({ type: 'delete', key: toKey(key), guards: toGuards(options) });
+  const { revision, deleted } = await command(core.requests, 'delete', asked, options);
   return { revision, deleted };
 }
 
 export async function deleteRange(
-  caller: Caller,
+  core: ClientCore,
   range: KeyRange,
   options: WriteOptions,
 ): Promise<DeleteRangeResult> {
   checkCall(options);
-  const guards = toGuards(options.guard);
-  const asked = dataCommand({ type: 'delete-range', ...toRange(range), guards });
-  const { revision, deleted, more } = await command(caller, 'delete-range', asked, options);
+  checkOptions(core, shapes.DELETE_RANGE, options);
+  const bounds = toDeletedRange(core, range);
+  const guards = toGuards(options, range);
+  const asked = dataCommand({ type: 'delete-range', ...bounds, guards });
+  const { revision, deleted, more } = await command(core.requests, 'delete-range', asked, options);
   return { revision, deleted, more };
+}
+
+/** Ignoring a bound would delete more keys than the caller named. */
+export function toDeletedRange(core: ClientCore, range: KeyRange): ByteRange {
+  checkOptions(core, shapes.DELETED_BOUNDS, range);
+  const bounds = toRange(range);
+  const { start, end } = range as { readonly start?: Bytes; readonly end?: Bytes };
+  if ('prefix' in range && (start !== undefined || end !== undefined)) {
+    throw invalidArgument('prefix', 'cannot be combined with start or end');
+  }
+  return bounds;
 }

@@ -6,9 +6,10 @@ import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
 import { KeyValue } from './key-value.js';
 import { type KeyRange, mismatch, toRange } from './keys.js';
-import type { ReadOptions } from './kv.js';
+import { readGuard } from './guards.js';
+import type { GetOptions } from './kv.js';
 
-export interface RangeOptions extends ReadOptions {
+export interface RangeOptions extends GetOptions {
   /** Records a page, 1 to 10,000; default 1,000. */
   readonly limit?: number | undefined;
 }
@@ -44,8 +45,10 @@ export async function* range(
   checkLimit(limit);
   checkConsistency(consistency);
   const asked = { type: 'range', ...toRange(keys), limit } as const;
+  const confirm = readGuard(caller, options);
   const first = await caller.submitTraced({ type: 'query', consistency, query: asked }, options);
   let page = expectPage(first.answer);
+  if (confirm !== undefined) await confirm();
   const via = first.from;
   for (;;) {
     yield { revision: page.revision, records: page.records.map(toKeyValue) };

@@ -7,11 +7,15 @@ import type {
 } from '@raftd/protocol';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { checkCall } from '../calls/check-call.js';
-import { type Caller, command, dataCommand } from '../calls/caller.js';
+import { command, dataCommand } from '../calls/caller.js';
 import { invalidArgument, limitExceeded } from '../errors.js';
 import { KeyValue } from './key-value.js';
-import { type Bytes, checkObject, type KeyRange, toKey, toRange, toValue } from './keys.js';
-import { type LeaseRef, toGuards, toLeaseId, type WriteOptions } from './kv.js';
+import { type Bytes, checkObject, type KeyRange, toKey, toValue } from './keys.js';
+import { type LeaseRef, toDeletedRange, toLeaseId, type WriteOptions } from './kv.js';
+import type { ClientCore } from '../core.js';
+import { type Guarded, toGuards } from './guards.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 /** A missing key has version and revisions 0; it equals no value and differs from every one. */
 export type TxnCompare =
@@ -35,7 +39,7 @@ export type TxnOperation =
   | ({ readonly type: 'delete-range' } & KeyRange);
 
 /** All of `then` if every comparison holds, else all of `else`: one revision either way. */
-export interface Txn {
+export interface Txn extends Guarded {
   readonly compare?: readonly TxnCompare[];
   readonly then?: readonly TxnOperation[];
   readonly else?: readonly TxnOperation[];
@@ -53,19 +57,26 @@ export interface TxnResult {
   readonly results: readonly TxnOperationResult[];
 }
 
-export async function txn(caller: Caller, asked: Txn, options: WriteOptions): Promise<TxnResult> {
+export async function txn(core: ClientCore, asked: Txn, options: WriteOptions): Promise<TxnResult> {
   checkObject('txn', asked);
   checkCall(options);
-  const compares = listOf('compare', asked.compare).map(toCompare);
-  const success = listOf('then', asked.then).map((one) => toOperation('then', one));
-  const failure = listOf('else', asked.else).map((one) => toOperation('else', one));
-  const guards = toGuards(options.guard);
+  checkOptions(core, shapes.TXN, asked);
+  checkOptions(core, shapes.WRITE, options);
+  const compares = listOf('compare', asked.compare).map((one) => toCompare(core, one));
+  const success = listOf('then', asked.then).map((one) => toOperation(core, 'then', one));
+  const failure = listOf('else', asked.else).map((one) => toOperation(core, 'else', one));
   const limit = DEFAULT_WIRE_LIMITS.txnOperationsMax;
   const count = compares.length + success.length + failure.length;
   if (count > limit) throw limitExceeded('txn', limit, 'comparisons and operations');
+  const guards = toGuards(options, ...guardPlaces(asked));
   const body = dataCommand({ type: 'txn', compares, success, failure, guards });
-  const { revision, succeeded, results } = await command(caller, 'txn', body, options);
+  const { revision, succeeded, results } = await command(core.requests, 'txn', body, options);
   return { revision, succeeded, results: results.map(toResult) };
+}
+
+/** A guard on an operation applies to the whole transaction, whichever branch runs. */
+export function guardPlaces(asked: Txn): readonly object[] {
+  return [asked, ...(asked.then ?? []), ...(asked.else ?? [])];
 }
 
 function listOf<T>(field: string, list: readonly T[] = []): readonly T[] {
@@ -82,14 +93,15 @@ const TARGETS: ReadonlySet<unknown> = new Set<TxnCompare['target']>([
   'mod-revision',
 ]);
 
-function toCompare(compare: TxnCompare): Compare {
+function toCompare(core: ClientCore, compare: TxnCompare): Compare {
+  checkOptions(core, shapes.COMPARISON, compare);
   const key = toKey(compare.key);
   const { operator, target } = compare;
   if (!OPERATORS.has(operator)) {
-    throw invalidArgument('compare', `has an unknown operator: ${String(operator)}`);
+    throw invalidArgument('compare', unknownChoice('operator', operator, OPERATORS));
   }
   if (!TARGETS.has(target)) {
-    throw invalidArgument('compare', `has an unknown target: ${String(target)}`);
+    throw invalidArgument('compare', unknownChoice('target', target, TARGETS));
   }
   if (compare.target === 'value') {
     return { target: 'value', key, operator, operand: toValue(compare.operand) };
@@ -100,17 +112,23 @@ function toCompare(compare: TxnCompare): Compare {
   return { target: compare.target, key, operator, operand: compare.operand };
 }
 
-function toOperation(field: string, operation: TxnOperation): Operation {
+function unknownChoice(field: string, value: unknown, choices: ReadonlySet<unknown>): string {
+  return `has an unknown ${field}: ${String(value)}; use one of ${[...choices].join(', ')}`;
+}
+
+function toOperation(core: ClientCore, field: string, operation: TxnOperation): Operation {
   switch (operation.type) {
     case 'put': {
+      checkOptions(core, shapes.PUT_OPERATION, operation);
       const { key, value, lease } = operation;
       return { type: 'put', key: toKey(key), value: toValue(value), lease: toLeaseId(lease) };
     }
     case 'get':
     case 'delete':
+      checkOptions(core, shapes.KEY_OPERATION, operation);
       return { type: operation.type, key: toKey(operation.key) };
     case 'delete-range':
-      return { type: 'delete-range', ...toRange(operation) };
+      return { type: 'delete-range', ...toDeletedRange(core, operation) };
     default: {
       const { type } = operation satisfies never as { readonly type: unknown };
       throw invalidArgument(field, `has an operation of an unknown type: ${String(type)}`);

@@ -26,7 +26,8 @@ export function workMs(ttlMs: number): number {
  */
 export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   if (Number.isSafeInteger(spanMs) && workMs(spanMs) > 0) return;
-  throw invalidArgument(field, `is not a whole number of ms that leaves time to work: ${spanMs}`);
+  const minimum = `the cluster's minimum (${field === 'ttlMs' ? 500 : 200} by default)`;
+  throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}: got ${spanMs}`);
 }
 
 /**

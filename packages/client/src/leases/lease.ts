@@ -10,6 +10,8 @@ import type { HeldLease } from './held-lease.js';
 import { checkLeaseId } from '../keys/kv.js';
 import { revoke } from './release.js';
 import { traced, type TracedOperation } from '../tracing.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 export interface LeaseOptions extends CallOptions, HealthOptions {
   /** Whole milliseconds, from 500 to a day unless the cluster is set otherwise; default 10,000. */
@@ -35,10 +37,13 @@ export class Lease {
   readonly #held: HeldLease;
   readonly #controller = new AbortController();
   readonly #untrack: () => void;
+  readonly #revokedMessage: string | undefined;
   #revoking: Promise<void> | undefined;
   #revoked = false;
 
-  constructor(core: ClientCore, held: HeldLease) {
+  /** `revokedMessage`: the message of `signal.reason` after `revoke()`. */
+  constructor(core: ClientCore, held: HeldLease, revokedMessage?: string) {
+    this.#revokedMessage = revokedMessage;
     this.id = held.id;
     this.ttlMs = held.ttlMs;
     this.#core = core;
@@ -72,6 +77,7 @@ export class Lease {
    * it can be called again, and otherwise the lease ends by itself.
    */
   async revoke(options: CallOptions = {}): Promise<void> {
+    checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);
     this.#held.lose('resigned');
     if (this.#revoked) return;
@@ -95,27 +101,39 @@ export class Lease {
 
   #onLost(reason: LossReason, cause: unknown): void {
     this.#untrack();
-    this.#controller.abort(new LeaseLostError(this.id, reason, cause));
+    const revoked = this.#revokedMessage ?? `lease ${this.id} was revoked by its holder`;
+    const message = reason === 'resigned' ? revoked : undefined;
+    this.#controller.abort(new LeaseLostError(this.id, reason, cause, message));
   }
 }
 
-export function lease(core: ClientCore, options: LeaseOptions): Promise<Lease> {
-  return core.untilClosed(leased(core, options));
+export function lease(
+  core: ClientCore,
+  options: LeaseOptions,
+  revokedMessage?: string,
+): Promise<Lease> {
+  return core.untilClosed(leased(core, options, revokedMessage));
 }
 
-async function leased(core: ClientCore, options: LeaseOptions): Promise<Lease> {
+async function leased(
+  core: ClientCore,
+  options: LeaseOptions,
+  revokedMessage?: string,
+): Promise<Lease> {
   checkCall(options);
   checkHealth(options);
   const { ttlMs = TTL_DEFAULT_MS, graceMs, health } = options;
   const id = options.id === undefined ? undefined : checkLeaseId('id', options.id);
   const asked = { ttlMs, graceMs, id };
-  if (health === undefined) return own(core, await grantLease(core, { ...options, ...asked }));
+  if (health === undefined) {
+    return own(core, await grantLease(core, { ...options, ...asked }), revokedMessage);
+  }
   const { signal, timeoutMs = core.options.timeoutMs } = options;
   const stop = patience(core, 'the lease', { signal, timeoutMs });
   try {
     await untilHealthy(core, options, { ttlMs, stop });
     const held = await grantLease(core, { ...asked, signal: stop.signal, timeoutMs });
-    const granted = own(core, held);
+    const granted = own(core, held, revokedMessage);
     void keepHealthy(core, options, {
       name: granted.id,
       ttlMs: granted.ttlMs,
@@ -129,8 +147,8 @@ async function leased(core: ClientCore, options: LeaseOptions): Promise<Lease> {
 }
 
 /** What was granted while the client began to close is nobody's any more. */
-function own(core: ClientCore, held: HeldLease): Lease {
-  if (!core.closing.aborted) return new Lease(core, held);
+function own(core: ClientCore, held: HeldLease, revokedMessage: string | undefined): Lease {
+  if (!core.closing.aborted) return new Lease(core, held, revokedMessage);
   held.lose('closed');
   core.background(revoke(core, held.id));
   throw core.ended(false);

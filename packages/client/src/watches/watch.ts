@@ -173,7 +173,7 @@ function toView({ only, previous = false }: WatchOptions): WatchView | undefined
 }
 
 function toScope(scope: WatchScope): ReturnType<typeof toRange> {
-  checkObject('scope', scope);
+  checkObject('scope', scope, '{ key }, { prefix } or { start, end }');
   if ('key' in scope) return toSingleRange(scope.key);
   return toRange('range' in scope ? scope.range : scope);
 }

@@ -1,0 +1,72 @@
+import type { FencingToken, Guard } from '@raftd/protocol';
+import type { CallOptions } from '../calls/call.js';
+import { type Caller, command, dataCommand } from '../calls/caller.js';
+import { invalidArgument } from '../errors.js';
+import { isHandle } from '../options/check-options.js';
+import { checkName } from './keys.js';
+
+/** The write commits only while the grant with this token is current, otherwise FENCED. */
+export interface WriteGuard {
+  readonly election: string;
+  readonly token: bigint;
+}
+
+/** A guard whose token may be a decimal string, as in `RAFTD_TOKEN`. */
+export interface GuardInput {
+  readonly election: string;
+  readonly token: bigint | string;
+}
+
+export interface Guarded {
+  /** All guards of a call must hold, wherever they are given. Otherwise it fails with FENCED. */
+  readonly guard?: GuardInput | readonly GuardInput[] | undefined;
+  /** The same as `guard`. */
+  readonly guards?: GuardInput | readonly GuardInput[] | undefined;
+}
+
+/** The guards in all of `places`, without duplicates. */
+export function toGuards(...places: readonly object[]): readonly Guard[] {
+  const found: Guard[] = [];
+  for (const { guard, guards } of places as readonly Guarded[]) {
+    if (guard === undefined && guards === undefined) continue;
+    const given = [guard, guards].filter((one) => one !== undefined).flat();
+    for (const next of given.map(toGuard)) {
+      const isKnown = found.some((it) => it.election === next.election && it.token === next.token);
+      if (!isKnown) found.push(next);
+    }
+  }
+  return found;
+}
+
+function toGuard(guard: unknown): Guard {
+  if (typeof guard !== 'object' || guard === null) {
+    throw invalidArgument('guard', 'must be { election, token }');
+  }
+  const { election, token } = guard as Partial<GuardInput>;
+  return { election: checkName('guard.election', election), token: toToken('guard.token', token) };
+}
+
+const TOKEN_MAX = 2n ** 53n - 1n;
+
+export function toToken(field: string, given: unknown): FencingToken {
+  const token =
+    typeof given === 'string' && /^\d{1,20}$/.test(given.trim()) ? BigInt(given) : given;
+  if (typeof token !== 'bigint' || token < 1n || token > TOKEN_MAX) {
+    throw invalidArgument(field, `must be a bigint or a decimal string from 1 to ${TOKEN_MAX}`);
+  }
+  return token as FencingToken;
+}
+
+/**
+ * Returns the check to run after a read, or undefined if it has no guards. A grant never becomes
+ * current again, so one that is current after the read was current during it.
+ */
+export function readGuard(
+  caller: Caller,
+  options: CallOptions & Guarded,
+): (() => Promise<unknown>) | undefined {
+  const guards = isHandle(options) ? [] : toGuards(options);
+  if (guards.length === 0) return undefined;
+  const body = dataCommand({ type: 'txn', compares: [], success: [], failure: [], guards });
+  return () => command(caller, 'txn', body, options);
+}

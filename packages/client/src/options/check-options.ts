@@ -1,0 +1,107 @@
+import { invalidArgument } from '../errors.js';
+import { warnProcess } from '../own-process.js';
+import type { Logger } from '../ports.js';
+
+/** The properties that an argument may have. */
+export interface Shape {
+  readonly known: readonly string[];
+  /** Names, normalized, that would be unsafe to ignore, each with advice. First match wins. */
+  readonly refused: readonly Advice[];
+  /** Advice for names that only cause a warning. */
+  readonly hints?: readonly Advice[];
+}
+
+export type Advice = readonly [names: RegExp, advice: string];
+
+interface Host {
+  readonly ports: { readonly log: Logger };
+}
+
+/**
+ * Throws INVALID_ARGUMENT for an unsupported guard or condition and for a misspelled option. Warns
+ * of other unknown properties. The values are checked where they are used.
+ */
+export function checkOptions({ ports }: Host, shape: Shape, options: unknown): void {
+  if (typeof options !== 'object' || options === null || isHandle(options)) return;
+  if (0 in options) {
+    throw invalidArgument('options', `must be { ${shape.known.join(', ')} }, not an array`);
+  }
+  const given = options as Readonly<Record<string, unknown>>;
+  for (const name in given) {
+    if (shape.known.includes(name) || given[name] === undefined) continue;
+    const typed = normalize(name);
+    const meant = shape.known.find((known) => isNearMiss(typed, normalize(known)));
+    const refusal =
+      meant !== undefined && (given[meant] === undefined || CONDITIONS.has(meant))
+        ? `did you mean ${meant}?`
+        : adviceFor(typed, shape.refused);
+    if (refusal !== undefined) throw invalidArgument(name, `is not supported here: ${refusal}`);
+    const hint = adviceFor(typed, shape.hints) ?? `supported here: ${shape.known.join(', ')}`;
+    warnIgnored(ports.log, name, hint);
+  }
+}
+
+/** Runs `call` after `checkOptions`. Rejects instead of throwing. */
+export function checked<T>(
+  host: Host,
+  shape: Shape,
+  options: unknown,
+  call: () => Promise<T>,
+): Promise<T> {
+  try {
+    checkOptions(host, shape, options);
+  } catch (error) {
+    return Promise.reject(error);
+  }
+  return call();
+}
+
+/** A lease or a leadership, which is a valid `{ signal }`. Its other properties are no options. */
+export function isHandle(options: object): boolean {
+  return 'held' in options && Symbol.asyncDispose in options;
+}
+
+/** A misspelling of these is refused even if the correct name is given as well. */
+const CONDITIONS: ReadonlySet<string> = new Set(['guard', 'guards', 'compare']);
+const UNIT = /(in)?(ms|millis|milliseconds|secs?|seconds)$/;
+
+function normalize(name: string): string {
+  return name.toLowerCase().replaceAll(/[-_]/g, '');
+}
+
+function adviceFor(typed: string, list: readonly Advice[] = []): string | undefined {
+  return list.find(([names]) => names.test(typed))?.[1];
+}
+
+/** Differs only in its unit, or by one added, missing, changed or swapped letter. */
+function isNearMiss(typed: string, known: string): boolean {
+  if (typed === known) return true;
+  if (known.endsWith('ms') && typed.replace(UNIT, '') === known.slice(0, -2)) return true;
+  if (known.length < 3) return false;
+  let at = 0;
+  while (typed[at] === known[at]) at += 1;
+  const [a, b] = [typed.slice(at), known.slice(at)];
+  if (a[0] === b[1] && a[1] === b[0] && a.slice(2) === b.slice(2)) return true;
+  // One changed letter turns a short name into an unrelated word: end, env.
+  return a.slice(1) === b || a === b.slice(1) || (known.length > 3 && a.slice(1) === b.slice(1));
+}
+
+/** Bounds memory and output if a program passes data as options. */
+const WARNINGS_MAX = 100;
+const printed = new Set<string>();
+const logged = new WeakMap<Logger, Set<string>>();
+
+/** Warns once for each name: as a process warning, and to each logger. */
+export function warnIgnored(log: Logger, option: string, hint: string): void {
+  const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
+  const names = logged.get(log) ?? new Set();
+  logged.set(log, names);
+  if (addNew(names, option)) log.warn({ option }, message);
+  if (addNew(printed, option)) warnProcess('RAFTD_IGNORED_OPTION', message);
+}
+
+function addNew(names: Set<string>, name: string): boolean {
+  if (names.has(name) || names.size >= WARNINGS_MAX) return false;
+  names.add(name);
+  return true;
+}
