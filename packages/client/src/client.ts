@@ -129,6 +129,7 @@ export class Client {
   ): Subscription<WatchEvent | WatchProgress> | Subscription<WatchEvent> {
     checkOptions(this.#core, shapes.WATCH, options);
     checkOptions(this.#core, shapes.SCOPE, scope);
+    checkOptions(this.#core, shapes.BOUNDS, (scope as { range?: unknown } | undefined)?.range);
     return watch(this.#core, scope, options);
   }
 

@@ -263,6 +263,7 @@ it('a condition or a bound in the wrong place is refused', async () => {
   await expectRefused(client.deleteRange(untyped({ start: 'a', to: 'b' })), 'to', 'end');
   await expectRefused(client.deleteRange({ prefix: 'a', end: 'ab' }), 'prefix');
   await expectRefused(client.deleteRange({ prefix: 'a' }, untyped({ limit: 1 })), 'limit');
+  expect(() => client.watch(untyped({ range: { start: 'a', to: 'b' } }))).toThrow('mean end');
   const transfer = client.election('e').transfer(untyped({ to: 'b', token: 1n }));
   await expectRefused(transfer, 'token', 'expectToken');
   await expectRefused(connect('n1:7401', untyped({ keepalive: 'worker' })), 'keepalive');

@@ -16,7 +16,7 @@ import { temporaryDirectory } from './temporary-directory.js';
 import { unprivileged } from './unprivileged.js';
 
 vi.mock('node:fs', async (original) => {
-  const fs = await original<typeof import('node:fs')>();
+  const fs = await original<{ linkSync: typeof linkSync; symlinkSync: typeof symlinkSync }>();
   return { ...fs, linkSync: vi.fn(fs.linkSync), symlinkSync: vi.fn(fs.symlinkSync) };
 });
 
