@@ -37,6 +37,10 @@ const keys = (field: string, call: (wrong: Untyped) => unknown) => each(field, N
 const options = (call: (wrong: Untyped) => unknown, rest = {}): readonly Wrong[] => [
   ...each('options', [null, 5, 'x', () => 1], call),
   ...each('signal', [null, 5, {}, 'x'], (signal) => call({ ...rest, signal } as Untyped)),
+  // No method ignores a guard, a condition or a misspelled option.
+  ...['guard', 'token', 'if', 'singal'].flatMap((name) =>
+    each(name, [5], (value) => call({ ...rest, [name]: value } as Untyped)),
+  ),
 ];
 
 const limits = (call: (wrong: Untyped) => unknown) =>

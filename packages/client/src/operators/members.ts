@@ -12,6 +12,8 @@ import type { ClientCore } from '../core.js';
 import { isAddress, type NodeId } from '../calls/endpoints.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { checkFlag, checkName, checkObject } from '../keys/keys.js';
+import { checked, checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
 
 /** Who is in the cluster, as its leader knows it. */
 export interface MemberList {
@@ -55,7 +57,9 @@ export class Members {
   }
 
   list(options: CallOptions = {}): Promise<MemberList> {
-    return this.#ask({ type: 'member-list' }, options);
+    return checked(this.#core, shapes.CALL, options, () =>
+      this.#ask({ type: 'member-list' }, options),
+    );
   }
 
   /**
@@ -63,13 +67,15 @@ export class Members {
    * has caught up.
    */
   async add(member: NewMember, options: CallOptions = {}): Promise<MemberList> {
-    return this.#change({ type: 'add', ...checked(member), replaces: undefined }, options);
+    checkOptions(this.#core, shapes.CALL, options);
+    return this.#change({ type: 'add', ...toMember(member), replaces: undefined }, options);
   }
 
   /** As `add`, and in the moment in which the new one begins to vote, the old one is removed. */
   async replace(old: string, member: NewMember, options: CallOptions = {}): Promise<MemberList> {
+    checkOptions(this.#core, shapes.CALL, options);
     const replaces = checkName('old', old) as NodeId;
-    return this.#change({ type: 'add', ...checked(member), replaces }, options);
+    return this.#change({ type: 'add', ...toMember(member), replaces }, options);
   }
 
   /** QUORUM_AT_RISK where too few of the others answer; `force` does it all the same. */
@@ -77,6 +83,7 @@ export class Members {
     id: string,
     options: CallOptions & { readonly force?: boolean | undefined } = {},
   ): Promise<MemberList> {
+    checkOptions(this.#core, shapes.REMOVE_MEMBER, options);
     checkCall(options);
     const { force = false } = options;
     checkFlag('force', force);
@@ -85,16 +92,18 @@ export class Members {
 
   /** Makes a learner a voter now. Those that have caught up become one by themselves. */
   async promote(id: string, options: CallOptions = {}): Promise<MemberList> {
+    checkOptions(this.#core, shapes.CALL, options);
     return this.#change({ type: 'promote', id: checkName('id', id) as NodeId }, options);
   }
 
   /** What a node that starts asks for itself: `raftd --join`. */
   async join(node: JoiningNode, options: CallOptions = {}): Promise<MemberList> {
+    checkOptions(this.#core, shapes.CALL, options);
     checkObject('member', node);
     const { rejoin = false } = node;
     checkFlag('rejoin', rejoin);
     const incarnation = checkName('incarnation', node.incarnation);
-    return this.#change({ type: 'join', ...checked(node), incarnation, rejoin }, options);
+    return this.#change({ type: 'join', ...toMember(node), incarnation, rejoin }, options);
   }
 
   async #change(change: MemberChange, options: CallOptions): Promise<MemberList> {
@@ -104,7 +113,7 @@ export class Members {
       // Perhaps it is refused only because an earlier copy of this very request has done it.
       const isRepeated = error instanceof RaftdError && error.attempts.length > 0;
       if (!isRepeated || !ECHOES.has(error.code)) throw error;
-      const list = await this.list(options);
+      const list = await this.#ask({ type: 'member-list' }, options);
       if (!isAsAsked(list, change)) throw error;
       return list;
     }
@@ -143,7 +152,7 @@ function isAsAsked({ members }: MemberList, change: MemberChange): boolean {
   }
 }
 
-function checked(member: NewMember): { readonly id: NodeId; readonly address: string } {
+function toMember(member: NewMember): { readonly id: NodeId; readonly address: string } {
   checkObject('member', member);
   const { id, address } = member;
   if (typeof address !== 'string' || !isAddress(address)) {

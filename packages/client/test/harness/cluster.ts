@@ -53,12 +53,13 @@ export class FakeCluster {
   async connect(
     options: ConnectOptions & { readonly to?: readonly number[]; readonly rate?: number } = {},
   ): Promise<Client> {
-    const numbers = options.to ?? this.nodes.map((_, index) => index + 1);
+    const { to, rate, ...connectOptions } = options;
+    const numbers = to ?? this.nodes.map((_, index) => index + 1);
     const addresses = numbers.map((number) => this.node(number).address);
     const connecting = connectWith(
-      this.world.ports((dialOptions) => this.dial(dialOptions), options.rate),
+      this.world.ports((dialOptions) => this.dial(dialOptions), rate),
       addresses,
-      options,
+      connectOptions,
     );
     connecting.catch(() => undefined);
     await this.world.advance(20);
