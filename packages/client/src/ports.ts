@@ -113,6 +113,8 @@ export interface Wire {
   close(): void;
   /** From now on it does not keep the process alive. Absent: it never did. */
   unref?(): void;
+  /** Why the connection is not up yet, if the transport knows. */
+  waitingFor?(): string | undefined;
 }
 
 /** Starts to connect and returns at once; a failure to connect is an `onClose`. */

@@ -25,13 +25,33 @@ describe('endpoints', () => {
     expect(parseEndpoints(['n1:1', 'ws://n2:2', '[::1]:3', 'n1:1'])).toEqual(three);
   });
 
-  it.each(['', 'n1', 'n1:0', 'n1:70000', 'wss://n1:1', 'http://n1:1', 'n1:1 n2:2', 'ws://n1:1/x'])(
-    'are refused by name when malformed: %j',
-    (text) => {
-      expect(() => parseEndpoints(text)).toThrow(RaftdError);
-      expect(() => parseEndpoints(text)).toThrow(/endpoints/);
-    },
-  );
+  it.each([
+    '',
+    'n1',
+    'n1:0',
+    'n1:70000',
+    'wss://n1:1',
+    'http://n1:1',
+    'n1:1 n2:2',
+    'ws://n1:1/x?y',
+  ])('are refused by name when malformed: %j', (text) => {
+    expect(() => parseEndpoints(text)).toThrow(RaftdError);
+    expect(() => parseEndpoints(text)).toThrow(/endpoints/);
+  });
+
+  it('may have a path, a default port, a node id and an upper-case scheme', () => {
+    const parsed = parseEndpoints('ws://proxy/a/b/,WS://p:8080/raftd,n1=h:1,ws://[::1]');
+    expect(parsed).toEqual(['proxy:80/a/b', 'p:8080/raftd', 'h:1', '[::1]:80']);
+    expect(parseEndpoints(parsed)).toEqual(parsed);
+  });
+
+  it('stop taking a load balancer for the leader once it has led to another node', () => {
+    const endpoints = new Endpoints(['balancer:80'], () => 0);
+    endpoints.welcomed('balancer:80', welcome('n1', hint(3, 'n1')));
+    endpoints.failed('balancer:80');
+    endpoints.welcomed('balancer:80', welcome('n2', hint(3, 'n1')));
+    expect(endpoints.leaderAddress()).toBe('n1:7400');
+  });
 
   it('K-077: a redirect to the leader of an older term is ignored', () => {
     const endpoints = new Endpoints(['n1:7400'], () => 0);

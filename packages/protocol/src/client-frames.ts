@@ -4,6 +4,7 @@ import { expectLength, list, optional, text, unknownTag } from './fields.js';
 import { checkVersion, unpackFrame } from './frame-bytes.js';
 import type { ClientHello, ClientToServerFrame } from './frames.js';
 import type { WireLimits } from './limits.js';
+import { nodeId } from './members.js';
 import { pack } from './pack.js';
 import { packRequest, type ReadRequests, readRequests } from './requests.js';
 import { CLIENT_FRAME } from './tags.js';
@@ -28,8 +29,10 @@ export function encodeClientFrame(
   version: ProtocolVersion = PROTOCOL_VERSION,
 ): Uint8Array {
   switch (frame.type) {
-    case 'client-hello':
-      return pack([CLIENT_FRAME['client-hello'], version, frame.clusterId]);
+    case 'client-hello': {
+      const fields = [CLIENT_FRAME['client-hello'], version, frame.clusterId];
+      return pack(version < 3 ? fields : [...fields, frame.target]);
+    }
     case 'requests':
       return pack([CLIENT_FRAME.requests, frame.requests.map(packRequest)]);
     default:
@@ -74,9 +77,10 @@ export function openClientFrame(
     switch (fields[0]) {
       case CLIENT_FRAME['client-hello']: {
         checkVersion(fields[1], version);
-        expectLength(fields, 'client-hello', 3);
+        expectLength(fields, 'client-hello', version < 3 ? 3 : 4);
         const clusterId = optional(fields[2], (id) => text(id, 'clusterId', limits.nameCharsMax));
-        return { type: 'client-hello', clusterId };
+        const target = optional(fields[3], (id) => nodeId(id, 'target'));
+        return { type: 'client-hello', clusterId, ...(target !== undefined && { target }) };
       }
       case CLIENT_FRAME.requests:
         expectLength(fields, 'requests', 2);

@@ -42,6 +42,11 @@ export interface ClientHello {
   readonly type: 'client-hello';
   /** The cluster this client has spoken to before; another one answers WRONG_CLUSTER. */
   readonly clusterId: string | undefined;
+  /**
+   * The member that the client wants to reach. Any other node relays the connection to it. Nodes
+   * before protocol version 3 answer themselves, so the client checks `nodeId` in the welcome.
+   */
+  readonly target?: NodeId | undefined;
 }
 
 export interface Welcome {
@@ -178,6 +183,10 @@ export interface NodeStatus {
   readonly stateBytes: number | undefined;
   /** Left on the disk of the data directory. */
   readonly freeBytes: number | undefined;
+  /** The estimated memory use of the state. Since protocol version 3. */
+  readonly quotaUsedBytes?: number | undefined;
+  /** The state quota of the smallest voter. Since protocol version 3. */
+  readonly quotaBytes?: number | undefined;
 }
 
 /** The checksum of a state as of one entry: equal on every member, else one has diverged. */

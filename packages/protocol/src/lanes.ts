@@ -30,6 +30,10 @@ export interface PeerHello {
    * get that. Empty from a node of protocol version 1.
    */
   readonly address: string;
+  /** The address that the sender advertises to clients. Since protocol version 3. */
+  readonly clientAddress?: string | undefined;
+  /** The largest state that the sender has memory for. Since protocol version 3. */
+  readonly stateQuotaBytes?: number | undefined;
 }
 
 export interface PeerMessagesFrame {

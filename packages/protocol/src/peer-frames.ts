@@ -33,6 +33,7 @@ import { PROTOCOL_VERSION, type ProtocolVersion } from './versions.js';
 
 const LANES: readonly PeerLane[] = ['control', 'bulk', 'snapshot'];
 const ANY = Number.MAX_SAFE_INTEGER;
+const HELLO_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 8, 2: 11, 3: 13 };
 
 export function encodePeerFrame(
   frame: PeerFrame,
@@ -130,14 +131,20 @@ function packHello(hello: PeerHello, version: ProtocolVersion): readonly unknown
     packIdentity(hello.cluster),
     LANES.indexOf(hello.lane),
     hello.featureLevel,
+    hello.configuredAt.index,
+    hello.configuredAt.term,
+    hello.address,
+    hello.clientAddress,
+    hello.stateQuotaBytes,
   ];
-  const { configuredAt, address } = hello;
-  return version === 1 ? fields : [...fields, configuredAt.index, configuredAt.term, address];
+  return fields.slice(0, HELLO_FIELDS[version]);
 }
 
 function readHello(fields: readonly unknown[], version: ProtocolVersion): PeerHello {
   checkVersion(fields[1], version);
-  expectLength(fields, 'peer-hello', version === 1 ? 8 : 11);
+  expectLength(fields, 'peer-hello', HELLO_FIELDS[version]);
+  const clientAddress = optional(fields[11], (one) => text(one, 'clientAddress', NAME_CHARS_MAX));
+  const stateQuotaBytes = optional(fields[12], (one) => natural(one, 'stateQuotaBytes'));
   return {
     type: 'peer-hello',
     clusterName: clusterName(fields[2], 'clusterName'),
@@ -151,5 +158,7 @@ function readHello(fields: readonly unknown[], version: ProtocolVersion): PeerHe
       term: termOf(version === 1 ? 0 : fields[9], 'term'),
     },
     address: text(version === 1 ? '' : fields[10], 'address', NAME_CHARS_MAX),
+    ...(clientAddress !== undefined && { clientAddress }),
+    ...(stateQuotaBytes !== undefined && { stateQuotaBytes }),
   };
 }

@@ -75,6 +75,7 @@ function readBody(fields: readonly unknown[], version: ProtocolVersion): ReplyBo
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const VERSION_CHARS_MAX = 64;
 const ADDRESS_CHARS_MAX = 512;
+const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 11, 2: 15, 3: 17 };
 
 function packStatus(status: NodeStatus, version: ProtocolVersion): readonly unknown[] {
   const fields = [
@@ -89,16 +90,22 @@ function packStatus(status: NodeStatus, version: ProtocolVersion): readonly unkn
     status.revision,
     status.version,
     packAddresses(status.members),
+    status.snapshotIndex,
+    status.logBytes,
+    status.stateBytes,
+    status.freeBytes,
+    status.quotaUsedBytes,
+    status.quotaBytes,
   ];
-  if (version === 1) return fields;
-  const { snapshotIndex, logBytes, stateBytes, freeBytes } = status;
-  return [...fields, snapshotIndex, logBytes, stateBytes, freeBytes];
+  return fields.slice(0, STATUS_FIELDS[version]);
 }
 
 function readStatus(value: unknown, version: ProtocolVersion): NodeStatus {
-  const fields = row(value, 'status', version === 1 ? 11 : 15);
+  const fields = row(value, 'status', STATUS_FIELDS[version]);
   const number = (position: number, field: string): number | undefined =>
     optional(fields[position], (present) => natural(present, field));
+  const quotaUsedBytes = number(15, 'quotaUsedBytes');
+  const quotaBytes = number(16, 'quotaBytes');
   return {
     clusterId: clusterName(fields[0], 'clusterId'),
     id: nodeId(fields[1], 'id'),
@@ -115,5 +122,7 @@ function readStatus(value: unknown, version: ProtocolVersion): NodeStatus {
     logBytes: number(12, 'logBytes'),
     stateBytes: number(13, 'stateBytes'),
     freeBytes: number(14, 'freeBytes'),
+    ...(quotaUsedBytes !== undefined && { quotaUsedBytes }),
+    ...(quotaBytes !== undefined && { quotaBytes }),
   };
 }

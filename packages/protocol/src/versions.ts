@@ -4,12 +4,12 @@
  * that it speaks, the other side picks the newest that it knows, and every frame of the connection
  * is of that version. A field that a later version appended is left out for an older one.
  */
-export type ProtocolVersion = 1 | 2;
+export type ProtocolVersion = 1 | 2 | 3;
 
-export const PROTOCOL_VERSION: ProtocolVersion = 2;
+export const PROTOCOL_VERSION: ProtocolVersion = 3;
 
 /** Newest first. */
-export const SUBPROTOCOLS: readonly string[] = ['raftd.v2', 'raftd.v1'];
+export const SUBPROTOCOLS: readonly string[] = ['raftd.v3', 'raftd.v2', 'raftd.v1'];
 
 /** The newest of those offered that this side speaks; undefined: none. */
 export function chooseSubprotocol(offered: readonly string[]): string | undefined {
@@ -18,5 +18,6 @@ export function chooseSubprotocol(offered: readonly string[]): string | undefine
 
 /** Of a connection whose handshake is done. */
 export function versionOf(subprotocol: string): ProtocolVersion {
-  return subprotocol === 'raftd.v1' ? 1 : PROTOCOL_VERSION;
+  if (subprotocol === 'raftd.v1') return 1;
+  return subprotocol === 'raftd.v2' ? 2 : PROTOCOL_VERSION;
 }

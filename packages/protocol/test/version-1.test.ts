@@ -231,9 +231,9 @@ test('version 1 is told codes that it knows, of the class of the error', () => {
 });
 
 test('two sides speak the newest version that both know', () => {
-  expect(chooseSubprotocol(SUBPROTOCOLS)).toBe('raftd.v2');
+  expect(chooseSubprotocol(SUBPROTOCOLS)).toBe('raftd.v3');
   expect(chooseSubprotocol(['raftd.v1'])).toBe('raftd.v1');
-  expect(chooseSubprotocol(['raftd.v3', 'raftd.v1', 'raftd.v2'])).toBe('raftd.v2');
-  expect(chooseSubprotocol(['raftd.v3', 'chat'])).toBeUndefined();
-  expect(SUBPROTOCOLS.map(versionOf)).toEqual([2, 1]);
+  expect(chooseSubprotocol(['raftd.v99', 'raftd.v1', 'raftd.v2'])).toBe('raftd.v2');
+  expect(chooseSubprotocol(['raftd.v99', 'chat'])).toBeUndefined();
+  expect(SUBPROTOCOLS.map(versionOf)).toEqual([3, 2, 1]);
 });

@@ -72,7 +72,10 @@ export class BootstrapPhase {
     }
     const peers = this.#rules.members.filter((id) => id !== this.#rules.id);
     if (peers.length > 0) {
-      this.#ports.log.info({ peers }, 'has no data yet: a new cluster forms once all peers are up');
+      this.#ports.log.info(
+        { peers },
+        `listening; waiting for ${peers.join(', ')} to form the cluster`,
+      );
     }
     this.#follow(this.#bootstrap.outcome);
   }
@@ -93,6 +96,7 @@ export class BootstrapPhase {
       featureLevel,
       configuredAt: this.#handlers.members()?.configuredAt ?? LOG_ORIGIN,
       address: members.find((member) => member.id === id)?.address ?? address,
+      clientAddress: address,
     };
   }
 

@@ -21,7 +21,7 @@ import { Leadership, type LeadershipListener } from './leadership.js';
 import { makeCore } from './make-core.js';
 import { Members } from './members.js';
 import type { ServerOptions } from './options.js';
-import type { PeerLevels } from './peer-levels.js';
+import type { PeerAnnouncements } from './peer-announcements.js';
 import { PeerReports } from './peer-reports.js';
 import type { Ports, SnapshotStream } from './ports.js';
 import { Proposals } from './proposals.js';
@@ -68,7 +68,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     ports: Ports,
     identity: ClusterIdentity,
     connections: Connections,
-    peerLevels: PeerLevels,
+    announcements: PeerAnnouncements,
   ) {
     const { id, incarnation, limits } = options;
     const { machine } = ports;
@@ -77,7 +77,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#ports = ports;
     this.#connections = connections;
     const clusterClock = new ClusterClock();
-    this.#leadership = new Leadership(ports, clusterClock, peerLevels, limits);
+    this.#leadership = new Leadership(ports, clusterClock, announcements, limits);
     const answers = new Answers(machine, limits);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
@@ -100,7 +100,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       address: options.address,
       listed: options.members,
       peers: ports.peers,
-      peerLevels,
+      announcements,
       onRemoved: (fault) => this.#onRemoved(fault),
     });
     this.#snapshots = new Snapshots(ports, limits, this.#replica, {
@@ -218,7 +218,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   leaderHint(): LeaderHint | undefined {
     const id = this.#replica.leader;
     if (id === undefined) return undefined;
-    const address = this.members.addressOf(id);
+    const address = this.members.clientAddressOf(id);
     return address === undefined ? undefined : { term: this.#replica.term, id, address };
   }
 

@@ -60,6 +60,10 @@ export class Connection implements WatchOwner {
     return this.#unreadBytes;
   }
 
+  setPaused(isPaused: boolean): void {
+    this.#client.setPaused?.(isPaused);
+  }
+
   /** Sent and not read, or kept in memory until it may be sent. */
   get owedBytes(): number {
     return this.bufferedBytes() + this.#heldBytes;
@@ -112,24 +116,24 @@ export class Connection implements WatchOwner {
     if (replies.length === 0) return;
     this.#replies = [];
     this.#replyBytes = 0;
-    this.#send({ type: 'replies', replies });
+    this.send({ type: 'replies', replies });
   }
 
   sendWelcome(welcome: Welcome): void {
     this.welcomed = true;
-    this.#send(welcome);
+    this.send(welcome);
   }
 
   sendEvents(watchId: number, changes: readonly WatchedChanges[]): void {
-    this.#send({ type: 'events', watchId, changes });
+    this.send({ type: 'events', watchId, changes });
   }
 
   sendWatchEnded(watchId: number, error: ErrorBody): void {
-    this.#send({ type: 'watch-ended', watchId, error });
+    this.send({ type: 'watch-ended', watchId, error });
   }
 
   /** All that a client is sent leaves here: whatever it is, what is not read has an end. */
-  #send(frame: ServerToClientFrame): void {
+  send(frame: ServerToClientFrame): void {
     if (!this.#open) return;
     this.#client.send(frame);
     const before = this.#unreadBytes;

@@ -3,7 +3,7 @@ import type { LogIndex, Term } from '@raftd/raft';
 import { TIME_ONLY } from './apply-entry.js';
 import type { ClusterClock } from './cluster-clock.js';
 import type { ServerLimits } from './options.js';
-import type { PeerLevels } from './peer-levels.js';
+import type { PeerAnnouncements } from './peer-announcements.js';
 import type { Clock, Logger, Ports, StateMachine } from './ports.js';
 import type { Replica } from './replica.js';
 
@@ -36,12 +36,13 @@ export class Leadership {
   readonly #clock: Clock;
   readonly #log: Logger;
   readonly #clusterClock: ClusterClock;
-  readonly #peerLevels: PeerLevels;
+  readonly #announcements: PeerAnnouncements;
   #phase: Phase = { type: 'none' };
   #serving = false;
   /** Highest term among the entries applied here. */
   #appliedTerm = 0;
   #appliedIndex = 0;
+  #followedTerm = 0;
   /** Index of the last command of the machine's own that is not applied yet; 0: none. */
   #dueIndex = 0;
   #stampedAtMs = 0;
@@ -52,7 +53,7 @@ export class Leadership {
   constructor(
     ports: Pick<Ports, 'machine' | 'clock' | 'log'>,
     clusterClock: ClusterClock,
-    peerLevels: PeerLevels,
+    announcements: PeerAnnouncements,
     { stateCheckEveryMs }: Pick<ServerLimits, 'stateCheckEveryMs'>,
   ) {
     this.#stateCheckEveryMs = stateCheckEveryMs;
@@ -60,7 +61,7 @@ export class Leadership {
     this.#clock = ports.clock;
     this.#log = ports.log;
     this.#clusterClock = clusterClock;
-    this.#peerLevels = peerLevels;
+    this.#announcements = announcements;
   }
 
   /** Commands of clients may be proposed. */
@@ -100,7 +101,7 @@ export class Leadership {
     if (this.#phase.type !== 'none' && !(leads && this.#phase.term === replica.term)) {
       this.#stop(listener);
     }
-    if (!leads) return;
+    if (!leads) return this.#logLeader(replica);
     if (this.#phase.type === 'none') this.#elected(replica, nowMs);
     if (this.#phase.type === 'elected' && this.#appliedTerm === this.#phase.term) {
       this.#phase = { type: 'serving', term: this.#phase.term };
@@ -112,6 +113,12 @@ export class Leadership {
       this.#serving = true;
       listener.onServing();
     }
+  }
+
+  #logLeader({ leader, term }: Replica): void {
+    if (leader === undefined || term === this.#followedTerm) return;
+    this.#followedTerm = term;
+    this.#log.info({ leader, term }, `following ${leader}`);
   }
 
   #elected(replica: Replica, nowMs: number): void {
@@ -158,11 +165,11 @@ export class Leadership {
    */
   #checkByItself(replica: Replica, nowMs: number): void {
     this.#checkedAtMs = nowMs;
-    if (this.#peerLevels.areAlike()) this.proposeCheck(replica);
+    if (this.#announcements.areAlike()) this.proposeCheck(replica);
   }
 
   #raise(): Uint8Array | undefined {
-    const level = this.#peerLevels.supportedByAll();
+    const level = this.#announcements.supportedByAll();
     if (level === undefined || level <= this.#machine.featureLevel) return undefined;
     return this.#machine.raiseFeatureLevel(level);
   }

@@ -12,7 +12,7 @@ import {
   type Term,
 } from '@raftd/raft';
 import { NodeFault } from './faults.js';
-import type { PeerLevels } from './peer-levels.js';
+import type { PeerAnnouncements } from './peer-announcements.js';
 import { PeersAhead } from './peers-ahead.js';
 import type { PeerTransport } from './ports.js';
 
@@ -33,7 +33,7 @@ export interface MembersParts {
   /** By `--peers`. */
   readonly listed: readonly MemberAddress[];
   readonly peers: PeerTransport;
-  readonly peerLevels: PeerLevels;
+  readonly announcements: PeerAnnouncements;
   readonly onRemoved: (fault: NodeFault) => void;
 }
 
@@ -75,9 +75,17 @@ export class Members {
     this.#settledAt = known.placeOf(known.settledMembership);
   }
 
-  /** As clients are told: this node at its own address, which may be another than the peers'. */
+  /** The members, with the addresses that clients should dial. */
   get addresses(): readonly MemberAddress[] {
-    return this.#inForce.configuration.members.flatMap(({ id }) => this.#named(id));
+    return this.#inForce.configuration.members.flatMap(({ id }) => {
+      const address = this.clientAddressOf(id);
+      return address === undefined ? [] : [{ id, address }];
+    });
+  }
+
+  /** The member's `--advertise` address, or its peer address until it has announced one. */
+  clientAddressOf(id: NodeId): string | undefined {
+    return this.#parts.announcements.of(id)?.clientAddress ?? this.addressOf(id);
   }
 
   /**
@@ -192,12 +200,12 @@ export class Members {
     this.#wasMember ||= this.#includes(this.#self);
     const members = this.#concerned;
     const strangers = this.#ahead.peers.filter((peer) => !members.some(({ id }) => id === peer.id));
-    const { peers, peerLevels } = this.#parts;
+    const { peers, announcements } = this.#parts;
     const named = members
       .flatMap(({ id }) => this.#named(id))
       .map((peer) => ({ ...peer, also: this.#elsewhere(peer) }));
     peers.setPeers([...named, ...strangers]);
-    peerLevels.setMembers(this.#inForce.configuration.members.map(({ id }) => id));
+    announcements.setMembers(this.#inForce.configuration.members.map(({ id }) => id));
   }
 
   /** All may have moved at once: then only the command lines know where to. */

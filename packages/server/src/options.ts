@@ -44,6 +44,8 @@ export interface ServerOptions {
 export interface ServerLimits {
   /** Client connections at once. TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
+  /** How many of them may be relayed, which takes a second socket. Default: all. */
+  readonly relaysMax?: number;
   /** Requests of one connection that wait for their reply. TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
   /** Commands held between election and the start of leadership, all connections. OVERLOADED. */

@@ -27,6 +27,10 @@ import type {
   Query,
   QueryResult,
   Refusal,
+  EventsFrame,
+  Reply,
+  WatchEndedFrame,
+  Welcome,
 } from '@raftd/protocol';
 import type { SnapshotStore, StateRestore, StateSnapshot } from './snapshot-ports.js';
 
@@ -85,6 +89,32 @@ export interface PeerTransport {
   setPeers(members: readonly PeerAddress[]): void;
   /** On a connection of its own; one at a time. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
+  /** Without it the node does not relay, and answers every client itself. */
+  readonly dialClient?: DialClient | undefined;
+}
+
+/** Opens a client connection to another member. Handlers are never called synchronously. */
+export type DialClient = (
+  to: MemberAddress,
+  hello: ClientHello,
+  handlers: UpstreamHandlers,
+) => Upstream;
+
+/** A relay's connection to its target. */
+export interface Upstream {
+  send(requests: readonly ClientRequest[]): void;
+  bufferedBytes(): number;
+  setPaused?(isPaused: boolean): void;
+  close(): void;
+}
+
+export interface UpstreamHandlers {
+  onWelcome(welcome: Welcome): void;
+  onReplies(replies: readonly Reply[]): void;
+  onEvents(frame: EventsFrame): void;
+  onWatchEnded(frame: WatchEndedFrame): void;
+  /** Called once, last, also if the connection never opened. */
+  onClose(error: ErrorBody): void;
 }
 
 export interface SnapshotFetchOptions {
@@ -133,6 +163,8 @@ export interface ClientConnection {
   send(frame: ServerToClientFrame): void;
   /** Bytes handed over and not yet taken by the network. */
   bufferedBytes(): number;
+  /** Stops or resumes reading from the socket. */
+  setPaused?(isPaused: boolean): void;
   close(error: ErrorBody): void;
 }
 

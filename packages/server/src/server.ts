@@ -1,12 +1,13 @@
 import { type ClientHello, type ErrorBody, errorBody, type NodeStatus } from '@raftd/protocol';
-import { type ClusterIdentity, NO_TERM } from '@raftd/raft';
+import { type ClusterIdentity, NO_TERM, type NodeId } from '@raftd/raft';
 import { BootstrapPhase } from './bootstrap-phase.js';
 import { ClusterNode } from './cluster-node.js';
 import { type Connection, Connections } from './connections.js';
 import { limitReached, SHUTTING_DOWN } from './error-bodies.js';
 import type { ServerOptions } from './options.js';
-import { PeerLevels } from './peer-levels.js';
-import type { ClientConnection, ClientHandlers, PeerHandlers, Ports } from './ports.js';
+import { PeerAnnouncements } from './peer-announcements.js';
+import type { ClientConnection, ClientHandlers, PeerHandlers, DialClient, Ports } from './ports.js';
+import { Relay } from './relay.js';
 
 /** One node: first the bootstrap (once in the life of its data directory), then the replica. */
 export class Server {
@@ -15,9 +16,10 @@ export class Server {
   readonly #options: ServerOptions;
   readonly #ports: Ports;
   readonly #bootstrap: BootstrapPhase;
-  readonly #peerLevels: PeerLevels;
+  readonly #announcements: PeerAnnouncements;
   readonly #connections: Connections;
   #node: ClusterNode | undefined;
+  readonly #relays = new Map<Connection, Relay>();
   #stopping = false;
 
   constructor(options: ServerOptions, ports: Ports) {
@@ -25,7 +27,10 @@ export class Server {
     this.#ports = ports;
     this.#connections = new Connections(options.limits, () => this.#node?.wake());
     const members = options.members.map((member) => member.id);
-    this.#peerLevels = new PeerLevels(members, options.id, options.featureLevel);
+    this.#announcements = new PeerAnnouncements(members, options.id, {
+      featureLevel: options.featureLevel,
+      clientAddress: options.address,
+    });
     this.#bootstrap = new BootstrapPhase(options, ports, {
       onMember: (identity) => this.#join(identity),
       members: () => this.#node?.members,
@@ -34,7 +39,7 @@ export class Server {
       hello: (to, lane) => this.#bootstrap.hello(to, lane),
       onHello: (hello) => {
         const refusal = this.#bootstrap.onHello(hello);
-        if (refusal === undefined) this.#peerLevels.heard(hello.from.id, hello.featureLevel);
+        if (refusal === undefined) this.#announcements.heard(hello.from.id, hello);
         return refusal;
       },
       onRefused: (_by, error) => {
@@ -77,16 +82,29 @@ export class Server {
     return {
       onHello: (hello) => this.#onClientHello(connection, hello),
       onRequests: (requests) => {
-        if (takesRequests(connection)) this.#node?.onRequests(connection, requests);
+        if (!takesRequests(connection)) return;
+        const relay = this.#relays.get(connection);
+        if (relay !== undefined) relay.forward(requests);
+        else this.#node?.onRequests(connection, requests);
       },
       onRefused: (refused) => {
         if (takesRequests(connection)) connection.refuse(refused);
       },
       onClose: () => {
         this.#connections.remove(connection);
+        this.#relays.get(connection)?.close();
+        this.#relays.delete(connection);
         this.#node?.forget(connection);
       },
     };
+  }
+
+  /** Why this node cannot serve clients now, or undefined if it can. */
+  notReady(): string | undefined {
+    if (this.#stopping) return SHUTTING_DOWN.message;
+    if (this.#node === undefined) return this.#notFormed().message;
+    if (this.#node.leaderHint() === undefined) return 'the node knows no leader';
+    return this.#node.clusterTimeMs() === undefined ? 'the node is catching up' : undefined;
   }
 
   status(): NodeStatus {
@@ -118,7 +136,7 @@ export class Server {
       this.#ports,
       identity,
       this.#connections,
-      this.#peerLevels,
+      this.#announcements,
     );
     this.#node = node;
     node.start();
@@ -127,9 +145,13 @@ export class Server {
   #onClientHello(connection: Connection, hello: ClientHello): void {
     const refusal = this.#refuseClient(hello);
     const node = this.#node;
+    const { target = this.#options.id } = hello;
+    const dial = this.#ports.peers.dialClient?.bind(this.#ports.peers);
     if (refusal !== undefined) connection.close(refusal);
-    else if (node === undefined) connection.close(errorBody('UNAVAILABLE', BOOTSTRAPPING));
-    else {
+    else if (node === undefined) connection.close(this.#notFormed());
+    else if (target !== this.#options.id && dial !== undefined) {
+      this.#relay(connection, node, target, dial);
+    } else {
       connection.sendWelcome({
         type: 'welcome',
         clusterId: node.identity.clusterId,
@@ -140,6 +162,28 @@ export class Server {
         featureLevel: this.#ports.machine.featureLevel,
       });
     }
+  }
+
+  /** A client names a member, never an address: a relay reaches nothing outside the cluster. */
+  #relay(connection: Connection, node: ClusterNode, id: NodeId, dial: DialClient): void {
+    const { connectionsMax, relaysMax = connectionsMax } = this.#options.limits;
+    const address = node.members.addressOf(id);
+    if (address === undefined) {
+      connection.close(errorBody('UNAVAILABLE', `cannot relay to ${id}: unknown member`, { id }));
+    } else if (this.#relays.size >= relaysMax) {
+      connection.close(limitReached('TOO_MANY_CONNECTIONS', 'relays', relaysMax));
+    } else {
+      const { clusterId } = node.identity;
+      const { timers } = this.#ports;
+      const target = { id, address };
+      this.#relays.set(connection, new Relay({ connection, target, clusterId, dial, timers }));
+    }
+  }
+
+  #notFormed(): ErrorBody {
+    const waitingFor = this.#announcements.unheard().join(', ');
+    if (waitingFor === '') return errorBody('UNAVAILABLE', BOOTSTRAPPING);
+    return errorBody('UNAVAILABLE', `${BOOTSTRAPPING}: waiting for ${waitingFor}`, { waitingFor });
   }
 
   #refuseClient(hello: ClientHello): ErrorBody | undefined {
@@ -163,7 +207,7 @@ function takesRequests(connection: Connection): boolean {
   return connection.open;
 }
 
-const BOOTSTRAPPING = 'this node waits for its peers to form the cluster';
+const BOOTSTRAPPING = 'the cluster has not formed yet';
 
 export function createServer(options: ServerOptions, ports: Ports): Server {
   return new Server(options, ports);

@@ -1,6 +1,6 @@
 import type { NodeId } from '@raftd/raft';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { PeerLevels } from '../src/peer-levels.js';
+import { PeerAnnouncements } from '../src/peer-announcements.js';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';
@@ -62,11 +62,11 @@ describe('a check of the state', () => {
   });
 
   test('comes by itself only where all members are known to be of one version', () => {
-    const levels = new PeerLevels(['a', 'b'] as NodeId[], 'a' as NodeId, 3);
+    const levels = new PeerAnnouncements(['a', 'b'] as NodeId[], 'a' as NodeId, { featureLevel: 3 });
     expect(levels.areAlike()).toBe(false);
-    levels.heard('b' as NodeId, 4);
+    levels.heard('b' as NodeId, { featureLevel: 4 });
     expect(levels.areAlike()).toBe(false);
-    levels.heard('b' as NodeId, 3);
+    levels.heard('b' as NodeId, { featureLevel: 3 });
     expect(levels.areAlike()).toBe(true);
   });
 

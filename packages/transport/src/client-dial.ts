@@ -18,6 +18,7 @@ import type { Socket } from 'node:net';
 import { endError, FrameSocket, type SocketEnd } from './frame-socket.js';
 import { KeepAlive } from './keep-alive.js';
 import type { Timers } from './ports.js';
+import { pendingLookup } from './resolver.js';
 import type { TransportSettings } from './settings.js';
 import { dial, type NamedCloseSocket, socketLimits } from './web-socket.js';
 
@@ -31,7 +32,7 @@ export interface ClientDialHandlers {
 }
 
 export interface ClientDialOptions {
-  /** HOST:PORT */
+  /** HOST:PORT, or HOST:PORT/PATH behind a reverse proxy. */
   readonly address: string;
   readonly hello: ClientHello;
   readonly handlers: ClientDialHandlers;
@@ -48,6 +49,10 @@ export interface ClientDial {
   close(): void;
   /** The connection, once it stands, is no reason for the process to stay. */
   unref(): void;
+  /** Stops or resumes reading from the socket. */
+  setPaused(isPaused: boolean): void;
+  /** Why the connection is not up yet, if the transport knows. */
+  waitingFor(): string | undefined;
 }
 
 /** Starts to connect and returns at once; a failure to connect is an `onClose`. */
@@ -59,8 +64,15 @@ export function dialClient(options: ClientDialOptions): ClientDial {
   if (socket !== undefined) return new Dialled(options, socket);
   const error = errorBody('INVALID_ARGUMENT', `${address} is not HOST:PORT`, { address });
   timers.defer(() => handlers.onClose(error));
-  const ignore = (): void => undefined;
-  return { send: ignore, bufferedBytes: () => 0, close: ignore, unref: ignore };
+  const ignore = (): undefined => undefined;
+  return {
+    send: ignore,
+    bufferedBytes: () => 0,
+    close: ignore,
+    unref: ignore,
+    setPaused: ignore,
+    waitingFor: ignore,
+  };
 }
 
 class Dialled implements ClientDial {
@@ -93,7 +105,8 @@ class Dialled implements ClientDial {
       onClosed: (end) => this.#onClosed(end),
     });
     this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
-      const message = `${address} did not answer within ${settings.handshakeTimeoutMs} ms`;
+      const message =
+        this.waitingFor() ?? `${address} did not answer within ${settings.handshakeTimeoutMs} ms`;
       this.#frames.terminate(errorBody('UNAVAILABLE', message, { address, reason: 'TIMEOUT' }));
     });
   }
@@ -113,6 +126,15 @@ class Dialled implements ClientDial {
   unref(): void {
     this.#isUnref = true;
     this.#stream?.unref();
+  }
+
+  setPaused(isPaused: boolean): void {
+    if (isPaused) this.#frames.pause();
+    else this.#frames.resume();
+  }
+
+  waitingFor(): string | undefined {
+    return pendingLookup(this.#options.address);
   }
 
   #send(frame: ClientToServerFrame): void {

@@ -81,6 +81,11 @@ export class ClientDoor implements ClientConnection {
     return this.#socket.bufferedBytes();
   }
 
+  setPaused(isPaused: boolean): void {
+    if (isPaused) this.#socket.pause('relay');
+    else this.#socket.resume('relay');
+  }
+
   close(error: ErrorBody): void {
     this.#socket.refuse(error);
   }

@@ -24,6 +24,8 @@ export interface DoorSocketOptions {
   readonly onClosed: () => void;
 }
 
+type PauseReason = 'inbox' | 'relay';
+
 /** A ping or pong with all that it may hold. */
 const CONTROL_FRAME_BYTES_MAX = 131;
 
@@ -36,6 +38,7 @@ export class DoorSocket {
   /** What came with the latest bytes. */
   #came: 'frame' | 'beat' | undefined;
   #unfinishedBytes = 0;
+  readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };
 
   constructor(options: DoorSocketOptions) {
     this.#options = options;
@@ -81,12 +84,15 @@ export class DoorSocket {
     return this.#frames.isEnding;
   }
 
-  pause(): void {
+  /** Reading resumes when every reason for a pause has been lifted. */
+  pause(reason: PauseReason = 'inbox'): void {
+    this.#pauses[reason] = true;
     this.#frames.pause();
   }
 
-  resume(): void {
-    this.#frames.resume();
+  resume(reason: PauseReason = 'inbox'): void {
+    this.#pauses[reason] = false;
+    if (!this.#pauses.inbox && !this.#pauses.relay) this.#frames.resume();
   }
 
   get version(): ProtocolVersion {

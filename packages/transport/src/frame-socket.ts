@@ -128,7 +128,9 @@ export function endError(end: SocketEnd, address: string): ErrorBody {
   if (end.refusal !== undefined) return end.refusal;
   if (end.failure !== undefined) {
     const code = 'code' in end.failure ? String(end.failure.code) : end.failure.name;
-    const message = `${address} cannot be reached: ${end.failure.message || code}`;
+    const isDns = 'syscall' in end.failure && end.failure.syscall === 'getaddrinfo';
+    const cause = isDns ? `the DNS lookup failed with ${code}` : end.failure.message || code;
+    const message = `${address} cannot be reached: ${cause}`;
     return errorBody('UNAVAILABLE', message, { address, reason: code });
   }
   const details = { address, closeCode: end.code, reason: end.reason };

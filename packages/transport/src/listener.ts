@@ -1,11 +1,10 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import {
   chooseSubprotocol,
   describeError,
   type ErrorBody,
   errorBody,
-  SUBPROTOCOLS,
   type WireLimits,
 } from '@raftd/protocol';
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
@@ -13,6 +12,7 @@ import { Admission } from './admission.js';
 import { ClientDoor } from './client-door.js';
 import { ClientTurns } from './client-turns.js';
 import { DoorLog } from './door-log.js';
+import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
 import { PeerDoor } from './peer-door.js';
 import type {
   ClientConnection,
@@ -36,6 +36,8 @@ export interface ListenerOptions {
   readonly peer: PeerHandlers;
   /** Called once a client has said hello, with its connection. */
   readonly client: (connection: ClientConnection) => ClientHandlers;
+  /** Why the node cannot serve clients, or undefined if it can. Enables the health probes. */
+  readonly notReady?: () => string | undefined;
   readonly timers: Timers;
   readonly clock: Clock;
   readonly log: Logger;
@@ -108,25 +110,29 @@ class NodeListener implements Listener {
       connectionsCheckingInterval: handshakeTimeoutMs,
     });
     // Sockets that never ask for an upgrade take places too, for as long as the headers may take.
-    this.#http.maxConnections = clientConnectionsMax + SPARE_SOCKETS;
-    this.#http.on('request', answerPlainly);
+    this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
+    this.#http.on('request', (request, response) =>
+      answerHttp(request, response, options.notReady),
+    );
     this.#http.on('upgrade', (request, socket, head) => this.#onUpgrade(request, socket, head));
     this.#http.on('clientError', (_error, socket) => endWith(socket, 400, 'not HTTP'));
   }
 
   listen(done: (error: ListenError | undefined) => void): void {
     const onError = (error: Error): void => {
+      this.#http.off('listening', onListening);
       done(listenError(error, this.#options));
     };
-    this.#http.once('error', onError);
-    const { host, port } = this.#options;
-    this.#http.listen({ port, ...(host === undefined ? {} : { host }) }, () => {
+    const onListening = (): void => {
       this.#http.off('error', onError);
       this.#http.on('error', (error) => {
         this.#options.log.error({ error: error.message }, 'the listener has a fault');
       });
       done(undefined);
-    });
+    };
+    this.#http.once('error', onError);
+    const { host, port } = this.#options;
+    this.#http.listen({ port, ...(host === undefined ? {} : { host }) }, onListening);
   }
 
   address(): BoundAddress | undefined {
@@ -233,68 +239,6 @@ class NodeListener implements Listener {
   }
 }
 
-function pathOf(request: IncomingMessage): string {
-  const url = request.url ?? '/';
-  const query = url.indexOf('?');
-  return query < 0 ? url : url.slice(0, query);
-}
-
-const SPOKEN = SUBPROTOCOLS.join(' or ');
-
-function isUpgradePath(path: string): boolean {
-  return path === '/peer' || path === '/client';
-}
-
-interface HttpRefusal {
-  readonly status: number;
-  readonly text: string;
-}
-
-function upgradeRefusal(request: IncomingMessage, path: string): HttpRefusal | undefined {
-  if (!isUpgradePath(path)) return { status: 404, text: 'not found: /peer and /client are served' };
-  // A web page must not reach a node on its reader's machine; nodes and clients send no Origin.
-  if (request.headers.origin !== undefined) {
-    return { status: 403, text: 'browsers are not served' };
-  }
-  const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
-  if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {
-    return { status: 426, text: `a subprotocol is required: ${SPOKEN}` };
-  }
-  return undefined;
-}
-
-/** A request without upgrade. */
-function answerPlainly(request: IncomingMessage, response: ServerResponse): void {
-  const [status, text] = isUpgradePath(pathOf(request))
-    ? [426, `upgrade to WebSocket, subprotocol ${SPOKEN}\n`]
-    : [404, 'not found\n'];
-  const headers = { 'content-type': 'text/plain; charset=utf-8', connection: 'close' };
-  response.writeHead(status, status === 426 ? { ...headers, upgrade: 'websocket' } : headers);
-  response.end(text);
-}
-
-const STATUS_TEXTS: Readonly<Record<number, string>> = {
-  400: 'Bad Request',
-  403: 'Forbidden',
-  404: 'Not Found',
-  426: 'Upgrade Required',
-  503: 'Service Unavailable',
-};
-
-function endWith(socket: Duplex, status: number, text: string): void {
-  if (!socket.writable) {
-    socket.destroy();
-    return;
-  }
-  const body = `${text}\n`;
-  socket.once('finish', () => socket.destroy());
-  socket.end(
-    `HTTP/1.1 ${status} ${STATUS_TEXTS[status] ?? ''}\r\nConnection: close\r\n` +
-      'Content-Type: text/plain; charset=utf-8\r\n' +
-      `Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,
-  );
-}
-
 function listenError(error: Error, options: ListenerOptions): ListenError {
   const where = `${options.host ?? '*'}:${options.port}`;
   const code = 'code' in error ? error.code : undefined;
@@ -303,7 +247,11 @@ function listenError(error: Error, options: ListenerOptions): ListenError {
       return { code: 'ADDRESS_IN_USE', message: `${where} is in use by another process` };
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
-      return { code: 'ADDRESS_NOT_AVAILABLE', message: `${where} is no address of this machine` };
+    case 'EAI_AGAIN':
+      return {
+        code: 'ADDRESS_NOT_AVAILABLE',
+        message: `${where} is not an address of this machine`,
+      };
     case 'EACCES':
       return { code: 'NOT_PERMITTED', message: `${where} may not be bound by this user` };
     default:

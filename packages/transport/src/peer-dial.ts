@@ -12,6 +12,7 @@ import {
 import { endError, FrameSocket, type SocketEnd } from './frame-socket.js';
 import { KeepAlive } from './keep-alive.js';
 import type { PeerContext } from './ports.js';
+import { pendingLookup } from './resolver.js';
 import { dial, type NamedCloseSocket, socketLimits, zeroMask } from './web-socket.js';
 
 export interface PeerDialOptions extends PeerContext {
@@ -30,7 +31,6 @@ export interface PeerDialOptions extends PeerContext {
 /** Starts to connect and returns at once. Undefined: the peer's address is none. */
 export function dialPeer(options: PeerDialOptions): PeerDial | undefined {
   const { peer, limits, settings } = options;
-  // Names are looked up anew each time: a peer may have moved.
   const socket = dial(peer.address, '/peer', {
     ...socketLimits(limits.frameBytesMax, settings.closeTimeoutMs),
     generateMask: zeroMask,
@@ -60,7 +60,9 @@ export class PeerDial {
       onClosed: (end) => this.#onClosed(end),
     });
     this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
-      const message = `${peer.id} did not answer within ${settings.handshakeTimeoutMs} ms`;
+      const message =
+        pendingLookup(peer.address) ??
+        `${peer.id} did not answer within ${settings.handshakeTimeoutMs} ms`;
       this.#frames.terminate(errorBody('UNAVAILABLE', message));
     });
   }

@@ -1,5 +1,4 @@
 import {
-  describeError,
   type ErrorBody,
   encodePeerFrame,
   errorBody,
@@ -33,7 +32,7 @@ export class PeerLink {
   readonly #queue: PeerQueue;
   readonly #bytesMax: number;
   #state: LinkState = { type: 'idle' };
-  #lastComplaint: string | undefined;
+  #warnedOf: string | undefined;
   #dropped = 0;
   /** Tried in turn with the address that it should have, until one leads to the peer. */
   #also: readonly string[];
@@ -160,7 +159,7 @@ export class PeerLink {
     const { peer, lane, log } = this.#options;
     this.#isReached = true;
     this.#backOff.reset();
-    this.#lastComplaint = undefined;
+    this.#warnedOf = undefined;
     log.info({ peer: peer.id, lane }, 'connected to a peer');
   }
 
@@ -175,11 +174,13 @@ export class PeerLink {
     const { peer, lane, timers, log } = this.#options;
     const cancel = timers.after(this.#backOff.nextMs(), () => this.#dial());
     this.#state = { type: 'waiting', cancel };
-    const complaint = describeError(error);
+    const complaint = `${error.code}: ${error.message}`;
     const details = { peer: peer.id, lane, error: complaint };
-    // A peer that stays away is told once, not at every dial.
-    if (complaint === this.#lastComplaint) log.debug(details, 'still no connection to a peer');
+    // One warning per outage and kind of error. The bulk lane fails with the control lane.
+    const kind = error.code === 'SHUTTING_DOWN' ? 'UNAVAILABLE' : error.code;
+    const isKnown = kind === this.#warnedOf || (lane === 'bulk' && kind === 'UNAVAILABLE');
+    if (isKnown) log.debug(details, 'still no connection to a peer');
     else log.warn(details, 'no connection to a peer');
-    this.#lastComplaint = complaint;
+    this.#warnedOf = kind;
   }
 }

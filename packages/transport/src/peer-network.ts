@@ -1,4 +1,11 @@
-import { errorBody, type PeerAddress, type PeerReport } from '@raftd/protocol';
+import {
+  type ClientHello,
+  errorBody,
+  type MemberAddress,
+  type PeerAddress,
+  type PeerReport,
+} from '@raftd/protocol';
+import { type ClientDial, type ClientDialHandlers, dialClient } from './client-dial.js';
 import { PeerLink } from './peer-link.js';
 import type { Message, NodeId, PeerContext } from './ports.js';
 import { SnapshotFetch, type SnapshotFetchOptions } from './snapshot-fetch.js';
@@ -21,6 +28,8 @@ export interface PeerNetwork {
   report(report: PeerReport): void;
   /** On a connection of its own; one at a time, as a peer serves only the latest. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
+  /** Opens a client connection to a peer, for a relay. The caller closes it. */
+  dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial;
   /** Peers with both lanes open. */
   connected(): readonly NodeId[];
   /** Messages dropped so far for want of room or connection. */
@@ -92,15 +101,26 @@ class LanedNetwork implements PeerNetwork {
 
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void } {
     this.#unclosed += 1;
-    const { id, address: named } = options.from;
-    const peer = this.#peers.get(id);
-    const address = peer?.address === named ? peer.control.address : named;
+    const { id } = options.from;
+    const address = this.#currentAddress(options.from);
     const fetch = new SnapshotFetch({ ...options, from: { id, address } }, this.#options, () => {
       this.#fetches.delete(fetch);
       this.#closedOne();
     });
     this.#fetches.add(fetch);
     return { cancel: () => fetch.cancel() };
+  }
+
+  dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial {
+    const { limits, settings, timers } = this.#options;
+    const address = this.#currentAddress(to);
+    return dialClient({ address, hello, handlers, limits, settings, timers });
+  }
+
+  /** The address that the control link uses. A peer may have moved from the one in the log. */
+  #currentAddress({ id, address }: MemberAddress): string {
+    const peer = this.#peers.get(id);
+    return peer?.address === address ? peer.control.address : address;
   }
 
   connected(): readonly NodeId[] {

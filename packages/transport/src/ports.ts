@@ -80,6 +80,8 @@ export interface ClientConnection {
   send(frame: ServerToClientFrame): void;
   /** Bytes handed over and not yet taken by the network. */
   bufferedBytes(): number;
+  /** Stops or resumes reading from the socket. */
+  setPaused?(isPaused: boolean): void;
   /** Says why in a goodbye frame, then closes. `onClose` still follows. */
   close(error: ErrorBody): void;
 }

@@ -6,6 +6,8 @@ export interface TransportSettings {
   readonly pendingHandshakesMax: number;
   /** Clients connected at once. */
   readonly clientConnectionsMax: number;
+  /** Further sockets, for peers, handshakes, probes and 503 responses. Default: 1,024. */
+  readonly spareSockets?: number;
   /**
    * Client handshakes begun per window: a reconnect storm may not starve the cluster. A window is
    * about a heartbeat.

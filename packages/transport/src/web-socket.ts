@@ -1,6 +1,7 @@
 import { type ErrorBody, errorBody, SUBPROTOCOLS } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
+import { lookup } from './resolver.js';
 
 /** Limits that both ends set. `ws` knows more of them than its published types do. */
 export interface SocketLimits {
@@ -72,7 +73,9 @@ export function dial(
 ): NamedCloseSocket | undefined {
   const url = `ws://${address}${path}`;
   if (!URL.canParse(url)) return undefined;
-  return new NamedCloseSocket(url, [...SUBPROTOCOLS], options);
+  // `ws` passes options that it does not know to `http.request`.
+  const withLookup = { ...options, lookup };
+  return new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
 }
 
 /** One message as bytes; text is not ours. */

@@ -72,6 +72,7 @@ async function assemble(
       listener.reviewPeers();
     },
     fetchSnapshot: (options) => network.fetchSnapshot(options),
+    dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
   });
   const network = makeNetwork(settings, context, server, entered);
   const listener = makeListener(settings, context, server);
@@ -188,6 +189,7 @@ function makeListener(settings: RaftdSettings, context: NodeContext, server: Ser
     settings: DEFAULT_TRANSPORT_SETTINGS,
     peer: server.peerHandlers,
     client: (connection) => server.acceptClient(connection),
+    notReady: () => server.notReady(),
     timers: systemTimers,
     clock: systemClock,
     log: context.log,

@@ -35,6 +35,8 @@ export interface ConnectionEvents {
 export interface ConnectionOptions {
   readonly address: string;
   readonly clusterId: string | undefined;
+  /** Asks the node at `address` to relay the connection to this member. */
+  readonly relayTo?: MemberAddress['id'] | undefined;
   readonly silenceMs: number;
   /** A connection that carries only watches is asked for a sign of life this often. */
   readonly probeMs: number;
@@ -80,6 +82,7 @@ export class Connection {
       hello: {
         type: 'client-hello',
         clusterId: options.clusterId,
+        ...(options.relayTo !== undefined && { target: options.relayTo }),
       },
       handlers: {
         onWelcome: (welcome) => this.#onWelcome(welcome),
@@ -93,6 +96,18 @@ export class Connection {
 
   get ready(): boolean {
     return this.#welcome !== undefined && !this.#closed;
+  }
+
+  get relayTo(): MemberAddress['id'] | undefined {
+    return this.#options.relayTo;
+  }
+
+  /** Closes the connection unless it has been welcomed. */
+  timeOut(timeoutMs: number): void {
+    if (this.ready || this.#closed) return;
+    const { address } = this;
+    const message = this.#wire.waitingFor?.() ?? `${address} did not answer within ${timeoutMs} ms`;
+    this.close(errorBody('UNAVAILABLE', message, { address }));
   }
 
   get closed(): boolean {
@@ -242,6 +257,10 @@ export class Connection {
 
   #onWelcome(welcome: Welcome): void {
     if (this.#closed || this.#welcome !== undefined) return;
+    if (this.relayTo !== undefined && this.relayTo !== welcome.nodeId) {
+      const message = `${welcome.nodeId} cannot relay to ${this.relayTo}; upgrade it`;
+      return this.close(errorBody('UNAVAILABLE', message, { address: this.address }));
+    }
     this.#welcomedAt = this.#ports.time.now();
     this.#heardAtMs = this.#welcomedAt.monotonicMs;
     this.#welcome = welcome;

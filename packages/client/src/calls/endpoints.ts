@@ -5,14 +5,18 @@ export type NodeId = MemberAddress['id'];
 export type Term = LeaderHint['term'];
 
 const ADDRESS = /^(\[[^\]]+\]|[^\s:/[\]]+):(\d{1,5})$/;
+/** A leading `ID=` is dropped, so that a `--peers` list also works as a list of endpoints. */
+const ENDPOINT = /^(?:[\w.-]+=)?(?:([a-z]+):\/\/)?([^/?#]+)(\/[^\s?#]*)?$/i;
 
 /**
- * `ws://n1:7401,n2:7402`, a list of such, or bare HOST:PORT. Throws INVALID_ARGUMENT naming the
- * part that is none.
+ * Parses comma-separated endpoints, each `HOST:PORT` or `ws://HOST[:PORT][/PATH]`, into
+ * `HOST:PORT[/PATH]`. Throws INVALID_ARGUMENT, naming the endpoint that is malformed.
  */
 export function parseEndpoints(endpoints: string | readonly string[]): readonly string[] {
   const texts: unknown = typeof endpoints === 'string' ? [endpoints] : endpoints;
-  if (!isTexts(texts)) throw invalidArgument('endpoints', 'is neither a text nor a list of texts');
+  if (!isTexts(texts)) {
+    throw invalidArgument('endpoints', 'must be a string, an array of strings or { endpoints }');
+  }
   const parts = texts
     .flatMap((text) => text.split(','))
     .map((text) => text.trim())
@@ -26,13 +30,13 @@ function isTexts(value: unknown): value is readonly string[] {
 }
 
 function parseAddress(text: string): string {
-  const scheme = /^([a-z]+):\/\//.exec(text);
-  if (scheme !== null && scheme[1] !== 'ws') {
-    throw invalidArgument('endpoints', `has the scheme ${scheme[1]}, not ws: '${text}'`);
+  const [, scheme, authority = '', path = ''] = ENDPOINT.exec(text) ?? [];
+  if (scheme !== undefined && scheme.toLowerCase() !== 'ws') {
+    throw invalidArgument('endpoints', `has the scheme ${scheme}, not ws: '${text}'`);
   }
-  const address = text.slice(scheme === null ? 0 : scheme[0].length).replace(/\/$/, '');
-  if (isAddress(address)) return address;
-  throw invalidArgument('endpoints', `is not HOST:PORT or ws://HOST:PORT: '${text}'`);
+  const address = scheme === undefined || /:\d*$/.test(authority) ? authority : `${authority}:80`;
+  if (isAddress(address)) return address + path.replace(/\/+$/, '');
+  throw invalidArgument('endpoints', `is not HOST:PORT or ws://HOST[:PORT][/PATH]: '${text}'`);
 }
 
 /** HOST:PORT, with an IPv6 address in brackets. */
@@ -56,6 +60,8 @@ export class Endpoints {
   #members: readonly MemberAddress[] = [];
   /** The address at which a node was really reached; it wins over what the node says of itself. */
   readonly #reached = new Map<NodeId, Reached>();
+  /** The addresses that the user gave, and those at which a node has answered. */
+  readonly #proven: Set<string>;
   #leader: LeaderHint | undefined;
   /** The known leader could not be reached, or no longer leads: only news may bring us back. */
   #leaderFailed = false;
@@ -64,6 +70,7 @@ export class Endpoints {
 
   constructor(seeds: readonly string[], random: () => number) {
     this.#seeds = seeds;
+    this.#proven = new Set(seeds);
     this.#position = Math.floor(random() * seeds.length);
   }
 
@@ -104,6 +111,16 @@ export class Endpoints {
     return this.#members.find((member) => this.#addressOf(member) === address)?.id;
   }
 
+  /** False for an address that only the cluster named: it may be unreachable from here. */
+  isProven(address: string): boolean {
+    return this.#proven.has(address);
+  }
+
+  /** False if the address may be a load balancer: it is not that of exactly one member. */
+  isOfOneMember(address: string): boolean {
+    return this.#members.filter((member) => member.address === address).length === 1;
+  }
+
   /** Who is in the cluster now: a client may outlive all the nodes that it first knew. */
   learned(members: readonly MemberAddress[]): void {
     // A node that is yet to join knows of nobody.
@@ -120,6 +137,13 @@ export class Endpoints {
 
   welcomed(address: string, welcome: Welcome): void {
     this.learned(welcome.members);
+    this.#proven.add(address);
+    for (const [id, reached] of this.#reached) {
+      if (reached.address !== address || id === welcome.nodeId) continue;
+      // The address leads to another node now, so a failure there says nothing about this one.
+      this.#reached.delete(id);
+      if (id === this.#leader?.id && reached.advertised !== address) this.#leaderFailed = false;
+    }
     const member = welcome.members.find(({ id }) => id === welcome.nodeId);
     if (member !== undefined) this.#reached.set(member.id, { address, advertised: member.address });
     if (welcome.leader !== undefined) this.noteLeader(welcome.leader, welcome.nodeId);
@@ -150,7 +174,7 @@ export class Endpoints {
     return this.#addressOf(this.#leader);
   }
 
-  /** Whatever was at `address` does not answer as leader: ask around. */
+  /** The node at `address` did not answer as leader, so other nodes are asked next. */
   failed(address: string): void {
     this.#lastFailed = address;
     if (this.leaderAddress() === address) this.#leaderFailed = true;

@@ -1,9 +1,9 @@
 import type { ErrorBody, LeaderHint, NodeStatus, ReplyBody, Welcome } from '@raftd/protocol';
 import { type BackOffOptions, backOffMs, DEFAULT_BACK_OFF } from './back-off.js';
 import { Connection, type ConnectionEvents } from './connection.js';
-import type { Endpoints } from './endpoints.js';
+import type { Endpoints, NodeId } from './endpoints.js';
 import { Replacement } from './replacement.js';
-import { afterReading, type Cancel } from '../ports.js';
+import { afterReading, type Cancel, timerDelayMs } from '../ports.js';
 import type { CorePorts, Instant } from '../timekeeper.js';
 
 export interface RouterOptions {
@@ -47,9 +47,24 @@ const REDIRECTS_MAX = 4;
 /** A client in use asks its leader for the members so often, ms. */
 const MEMBERS_EVERY_MS = 10_000;
 
+/**
+ * How long the search waits for an address that has never answered, which a firewall may drop. The
+ * dial continues meanwhile, and is used if it reaches the leader.
+ */
+const UNPROVEN_WAIT_MS = 100;
+
+/** The least time between two attempts to reach the leader of one term through a relay. */
+const RELAY_EVERY_MS = 250;
+
+/** While no leader is found, a load balancer is dialed again this often, to reach another node. */
+const REDIAL_EVERY_MS = 500;
+
 type Phase = 'idle' | 'seeking' | 'leader' | 'backing-off';
 
-/** Finds the node that leads and keeps one connection a node. */
+/**
+ * Finds the leader and keeps one connection per address. If a node names a leader that cannot be
+ * reached directly, that node is asked to relay while the search continues.
+ */
 export class Router {
   readonly #ports: CorePorts;
   readonly #endpoints: Endpoints;
@@ -58,6 +73,9 @@ export class Router {
   readonly #connections = new Map<string, Connection>();
   readonly #all = new Set<Connection>();
   #target: Connection | undefined;
+  /** The last follower that named the leader, until it has been asked to relay. */
+  #referral: { readonly address: string; readonly leader: LeaderHint } | undefined;
+  #lastRelay: { readonly term: number; readonly atMs: number } | undefined;
   #phase: Phase = 'idle';
   #failures = 0;
   #redirects = 0;
@@ -117,12 +135,20 @@ export class Router {
     return this.#connections.get(address) ?? this.#open(address);
   }
 
+  /** A connection to a member through any connected node. The caller retires it. */
+  relayTo(id: NodeId): Connection | undefined {
+    const via = this.any();
+    return via && this.#open(via.address, id);
+  }
+
   /** `from` says that it does not lead. */
   notLeader(from: Connection, hint: LeaderHint | undefined): void {
     const news = hint !== undefined && this.#endpoints.noteLeader(hint, from.welcome?.nodeId);
+    this.#noteReferral(from, hint);
     if (from !== this.#target) return;
     const address = news ? this.#endpoints.leaderAddress() : undefined;
-    if (address !== undefined && address !== from.address) return this.#redirect(address);
+    const isElsewhere = address !== from.address || from.relayTo !== undefined;
+    if (address !== undefined && isElsewhere) return this.#redirect(address);
     if (this.#phase !== 'leader') return;
     this.#endpoints.failed(from.address);
     this.#backOff();
@@ -145,8 +171,7 @@ export class Router {
 
   /** This node has nothing to tell for now: what asks next is led to another one. */
   leave(connection: Connection): void {
-    if (this.#connections.get(connection.address) !== connection) return;
-    this.#connections.delete(connection.address);
+    if (!this.#unlist(connection) && connection !== this.#target) return;
     this.#endpoints.failed(connection.address);
     const wasTarget = this.#target === connection;
     if (wasTarget) this.#target = undefined;
@@ -198,33 +223,90 @@ export class Router {
   #aim(address: string): void {
     this.#phase = 'seeking';
     const known = this.#connections.get(address);
-    if (known?.ready) {
-      this.#target = known;
-      const { welcome } = known;
-      if (welcome !== undefined && this.#endpoints.isLeader(welcome.nodeId)) this.#found();
-      else this.#ask(known);
-      return;
-    }
-    this.#target = known ?? this.#open(address);
+    const target = known ?? this.#open(address);
+    this.#setTarget(target);
+    const ageMs = this.#ports.clock.monotonicMs() - target.startedAtMs;
+    if (!target.ready) {
+      if (!this.#endpoints.isProven(address)) this.#skipAfter(target, UNPROVEN_WAIT_MS - ageMs);
+    } else if (this.#leads(target)) this.#found();
+    else if (ageMs < REDIAL_EVERY_MS || this.#endpoints.isOfOneMember(address)) this.#ask(target);
+    else this.#renew(target);
   }
 
-  #open(address: string): Connection {
+  /** A relayed connection takes new requests only while it is the target. */
+  #setTarget(connection: Connection): void {
+    const previous = this.#target;
+    this.#target = connection;
+    if (previous?.relayTo !== undefined) previous.retire();
+  }
+
+  #leads({ welcome }: Connection): boolean {
+    return welcome !== undefined && this.#endpoints.isLeader(welcome.nodeId);
+  }
+
+  #skipAfter(connection: Connection, delayMs: number): void {
+    const skip = (): void => {
+      if (connection !== this.#target || connection.ready || this.#closed) return;
+      this.#endpoints.failed(connection.address);
+      this.#target = undefined;
+      this.#tryRelay();
+      this.#retarget();
+    };
+    afterReading(this.#ports.timers, timerDelayMs(delayMs), skip, { ref: false });
+  }
+
+  #noteReferral({ address, welcome }: Connection, leader: LeaderHint | undefined): void {
+    if (leader === undefined || leader.term !== this.#endpoints.leader?.term) return;
+    if (leader.id !== welcome?.nodeId) this.#referral = { address, leader };
+  }
+
+  #tryRelay(): void {
+    if (this.#referral === undefined) return;
+    const { address, leader } = this.#referral;
+    const atMs = this.#ports.clock.monotonicMs();
+    const last = this.#lastRelay;
+    if (last?.term === leader.term && atMs - last.atMs < RELAY_EVERY_MS) return;
+    this.#referral = undefined;
+    this.#lastRelay = { term: leader.term, atMs };
+    this.#open(address, leader.id, (relay) => this.#adopt(relay));
+  }
+
+  /** Uses a connection that reached the leader in the background. A direct one beats a relay. */
+  #adopt(connection: Connection): void {
+    const isRelay = connection.relayTo !== undefined;
+    const current = this.leader();
+    const isBetter = current === undefined || (current.relayTo !== undefined && !isRelay);
+    if (isBetter && connection.ready && this.#leads(connection)) {
+      this.#cancelBackOff?.();
+      this.#setTarget(connection);
+      this.#found();
+    } else if (isRelay) connection.retire();
+  }
+
+  /** Returns false if the connection was not the current one of its address. */
+  #unlist(connection: Connection): boolean {
+    const { address } = connection;
+    return this.#connections.get(address) === connection && this.#connections.delete(address);
+  }
+
+  #open(address: string, relayTo?: NodeId, onWelcome?: (opened: Connection) => void): Connection {
     const events: ConnectionEvents = {
-      onWelcome: (connection, welcome) => this.#onWelcome(connection, welcome),
+      onWelcome: (connection, welcome) => {
+        this.#onWelcome(connection, welcome);
+        onWelcome?.(connection);
+      },
       onClosed: (connection, error) => this.#onClosed(connection, error),
       onMembers: (members) => this.#endpoints.learned(members),
       onSilent: (connection) => this.#onSilent(connection),
     };
     const { connectTimeoutMs } = this.#options;
     const clusterId = this.#isLed ? this.#clusterId : undefined;
-    const options = { ...this.#options, address, clusterId };
+    const options = { ...this.#options, address, clusterId, relayTo };
     const connection = new Connection(this.#ports, options, events);
     if (!this.#options.idle.ref) connection.unref();
-    this.#connections.set(address, connection);
+    if (relayTo === undefined) this.#connections.set(address, connection);
     this.#all.add(connection);
-    const giveUp = (): void => {
-      if (!connection.ready) connection.close(unavailable(address, connectTimeoutMs));
-    };
+    const giveUp = (): void => connection.timeOut(connectTimeoutMs);
     afterReading(this.#ports.timers, connectTimeoutMs, giveUp, { ref: false });
     return connection;
   }
@@ -241,9 +323,14 @@ export class Router {
     this.#membersAtMs = this.#ports.clock.monotonicMs();
     if (isLed) this.#replacement.led(this.#membersAtMs);
     else this.#replacement.ours(connection.address, this.#membersAtMs);
-    this.#endpoints.welcomed(connection.address, welcome);
+    const isDirect = connection.relayTo === undefined;
+    const isNew = !this.#endpoints.isProven(connection.address);
+    if (isDirect) this.#endpoints.welcomed(connection.address, welcome);
+    else if (isLed) this.#endpoints.noteLeader(welcome.leader, welcome.nodeId);
+    this.#noteReferral(connection, welcome.leader);
     this.#events.onWelcome(welcome, connection.welcomedAt ?? this.#ports.time.now());
     if (connection === this.#target) this.#examine(connection);
+    else if (isNew) this.#adopt(connection);
     this.#events.onReady();
   }
 
@@ -261,8 +348,7 @@ export class Router {
 
   /** The target has just told what it knows: stay, follow, or ask around. */
   #examine(connection: Connection): void {
-    const { welcome } = connection;
-    if (welcome !== undefined && this.#endpoints.isLeader(welcome.nodeId)) return this.#found();
+    if (this.#leads(connection)) return this.#found();
     const address = this.#endpoints.leaderAddress();
     if (address !== undefined && address !== connection.address) return this.#redirect(address);
     this.#backOff();
@@ -270,6 +356,7 @@ export class Router {
 
   #found(): void {
     this.#phase = 'leader';
+    this.#referral = undefined;
     this.#failures = 0;
     this.#redirects = 0;
     this.#events.onReady();
@@ -289,6 +376,7 @@ export class Router {
     this.#askStatus(connection, (status) => {
       if (connection !== this.#target || this.#phase !== 'seeking') return;
       if (status?.leader !== undefined) this.#endpoints.noteLeader(status.leader, status.id);
+      this.#noteReferral(connection, status?.leader);
       this.#examine(connection);
     });
   }
@@ -302,6 +390,7 @@ export class Router {
   }
 
   #backOff(): void {
+    this.#tryRelay();
     this.#phase = 'backing-off';
     this.#redirects = 0;
     const often = this.#failures < SEEK_OFTEN_TIMES;
@@ -329,9 +418,7 @@ export class Router {
   /** Keeps listening for late answers, sends nothing more there. */
   #abandon(connection: Connection, message: string): void {
     this.#ports.log.warn({ address: connection.address }, message);
-    if (this.#connections.get(connection.address) === connection) {
-      this.#connections.delete(connection.address);
-    }
+    this.#unlist(connection);
     this.#endpoints.failed(connection.address);
     const wasTarget = this.#target === connection;
     if (wasTarget) this.#target = undefined;
@@ -344,9 +431,7 @@ export class Router {
 
   #onClosed(connection: Connection, error: ErrorBody): void {
     this.#all.delete(connection);
-    if (this.#connections.get(connection.address) === connection) {
-      this.#connections.delete(connection.address);
-    }
+    this.#unlist(connection);
     if (!connection.retired) this.#events.onTrouble(connection, error);
     if (this.#closed) return;
     if (error.code === 'WRONG_CLUSTER' && this.#isReplacedBy(connection)) {
@@ -391,9 +476,4 @@ function replaced({ address }: Connection, clusterId: string | undefined): Error
     `the cluster of this client was replaced by another one, which now has ${address}: ` +
     'restart this process, or connect anew';
   return { code: 'WRONG_CLUSTER', message, details: { expected: clusterId ?? 'unknown', address } };
-}
-
-function unavailable(address: string, timeoutMs: number): ErrorBody {
-  const message = `${address} did not answer within ${timeoutMs} ms`;
-  return { code: 'UNAVAILABLE', message, details: { address } };
 }

@@ -1,6 +1,7 @@
-import type { ClientRequest, ReplyBody } from '@raftd/protocol';
+import type { ClientRequest, MemberAddress, ReplyBody } from '@raftd/protocol';
 import type { Unnumbered } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
+import type { NodeId } from '../calls/endpoints.js';
 import type { ClientCore } from '../core.js';
 import { fromBody, RaftdError } from '../errors.js';
 import { afterReading } from '../ports.js';
@@ -51,4 +52,21 @@ export function ask(
       },
     );
   });
+}
+
+/**
+ * Asks the members that have not answered through a relay. A member whose own address is known to
+ * work from here is left out: if it does not answer there, it is down.
+ */
+export function askThroughRelays<T>(
+  { endpoints, router }: ClientCore,
+  answered: readonly (NodeId | undefined)[],
+  askOne: (connection: Connection, member: MemberAddress) => Promise<T>,
+): Promise<readonly T[]> {
+  const answers = endpoints.members.flatMap((member) => {
+    const isDirect = endpoints.isProven(member.address) && endpoints.isOfOneMember(member.address);
+    const relay = isDirect || answered.includes(member.id) ? undefined : router.relayTo(member.id);
+    return relay === undefined ? [] : [askOne(relay, member).finally(() => relay.retire())];
+  });
+  return Promise.all(answers);
 }

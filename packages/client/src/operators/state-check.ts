@@ -1,5 +1,6 @@
-import type { StateCheck } from '@raftd/protocol';
-import { ask } from './ask.js';
+import type { MemberAddress, StateCheck } from '@raftd/protocol';
+import { ask, askThroughRelays } from './ask.js';
+import type { Connection } from '../calls/connection.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import { administer } from '../calls/caller.js';
@@ -64,10 +65,16 @@ export async function checkState(core: ClientCore, options: CallOptions): Promis
 
 async function askAll(core: ClientCore, signal: AbortSignal | undefined): Promise<readonly Told[]> {
   const { addresses, members } = core.endpoints;
-  const told = await Promise.all(addresses.map((address) => askOne(core, address, signal)));
+  const told = await Promise.all(
+    addresses.map((address) => askOne(core, core.router.connectionTo(address), signal)),
+  );
+  const answered = told.filter(({ error }) => error === undefined).map(({ id }) => id);
+  const relayed = await askThroughRelays(core, answered, (relay, member) =>
+    askOne(core, relay, signal, member),
+  );
   // A node known under two addresses is asked under both: one answer is enough.
   const named = new Map<string, Told>();
-  for (const one of told) {
+  for (const one of [...told, ...relayed]) {
     // An address given once, of a machine that was replaced since: it has no state to compare.
     const isMember = members.some(({ id }) => id === one.id);
     if (one.error !== undefined && !isMember && members.length > 0) continue;
@@ -79,10 +86,11 @@ async function askAll(core: ClientCore, signal: AbortSignal | undefined): Promis
 
 async function askOne(
   core: ClientCore,
-  address: string,
+  connection: Connection,
   signal: AbortSignal | undefined,
+  member?: MemberAddress,
 ): Promise<Told> {
-  const connection = core.router.connectionTo(address);
+  const { address } = member ?? connection;
   const question = { type: 'state-check', begin: false } as const;
   try {
     const body = await ask(core, connection, question, { timeoutMs: NODE_TIMEOUT_MS, signal });
@@ -91,7 +99,7 @@ async function askOne(
     return { id, address, checks: body.checks, error: undefined };
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
-    return { id: core.endpoints.idAt(address), address, checks: [], error };
+    return { id: member?.id ?? core.endpoints.idAt(address), address, checks: [], error };
   }
 }
 

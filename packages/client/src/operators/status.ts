@@ -1,5 +1,6 @@
-import type { NodeStatus } from '@raftd/protocol';
-import { ask } from './ask.js';
+import type { MemberAddress, NodeStatus } from '@raftd/protocol';
+import { ask, askThroughRelays } from './ask.js';
+import type { Connection } from '../calls/connection.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import type { ClientCore } from '../core.js';
@@ -32,6 +33,10 @@ export interface ReachableNode {
   readonly stateBytes: number | undefined;
   /** Left on the disk of its data directory. */
   readonly freeBytes: number | undefined;
+  /** The estimated memory use of the state, which counts against `quotaBytes`. */
+  readonly quotaUsedBytes?: number | undefined;
+  /** The state quota of the smallest voter that this node knows. */
+  readonly quotaBytes?: number | undefined;
 }
 
 export interface UnreachableNode {
@@ -70,11 +75,18 @@ export async function clusterStatus(
   for (;;) {
     const unasked = core.endpoints.addresses.filter((address) => !answers.has(address));
     if (unasked.length === 0) break;
-    const round = await Promise.all(unasked.map((address) => askStatus(core, address, options)));
+    const round = await Promise.all(
+      unasked.map((address) => askStatus(core, core.router.connectionTo(address), options)),
+    );
     for (const answer of round) answers.set(answer.address, answer);
     options.signal?.throwIfAborted();
   }
-  return summary(core, [...answers.values()]);
+  const direct = [...answers.values()];
+  const answered = direct.map((answer) => (answer.reachable ? answer.status.id : undefined));
+  const relayed = await askThroughRelays(core, answered, (relay, member) =>
+    askStatus(core, relay, options, member),
+  );
+  return summary(core, [...direct, ...relayed]);
 }
 
 function summary(core: ClientCore, given: readonly Answer[]): ClusterStatus {
@@ -113,10 +125,10 @@ function ownOrForeign(answer: Answer, expected: string | undefined): Answer {
 
 function toReport(status: NodeStatus, furthestIndex: number): ReachableNode {
   const { id, address, role, term, leader, commitIndex, appliedIndex, revision, version } = status;
-  const { snapshotIndex, logBytes, stateBytes, freeBytes } = status;
+  const { snapshotIndex, logBytes, stateBytes, freeBytes, quotaUsedBytes, quotaBytes } = status;
   const lag = Math.max(0, furthestIndex - appliedIndex);
   const known = { leader: leader?.id, commitIndex, appliedIndex, lag, revision, version };
-  const sizes = { snapshotIndex, logBytes, stateBytes, freeBytes };
+  const sizes = { snapshotIndex, logBytes, stateBytes, freeBytes, quotaUsedBytes, quotaBytes };
   return { reachable: true, id, address, role, term, ...known, ...sizes };
 }
 
@@ -126,16 +138,17 @@ function compare(one: string, other: string): number {
 
 async function askStatus(
   core: ClientCore,
-  address: string,
+  connection: Connection,
   { signal, timeoutMs = NODE_TIMEOUT_MS }: CallOptions,
+  member?: MemberAddress,
 ): Promise<Answer> {
-  const connection = core.router.connectionTo(address);
+  const { address } = member ?? connection;
   try {
     const body = await ask(core, connection, { type: 'status' }, { timeoutMs, signal });
     if (body.type !== 'status') throw mismatch('status', body.type);
     return { reachable: true, address, status: body.status };
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
-    return { reachable: false, id: core.endpoints.idAt(address), address, error };
+    return { reachable: false, id: member?.id ?? core.endpoints.idAt(address), address, error };
   }
 }

@@ -1,0 +1,80 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { chooseSubprotocol, SUBPROTOCOLS } from '@raftd/protocol';
+
+export function pathOf(request: IncomingMessage): string {
+  const url = request.url ?? '/';
+  const query = url.indexOf('?');
+  return query < 0 ? url : url.slice(0, query);
+}
+
+const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
+const SPOKEN = SUBPROTOCOLS.join(' or ');
+
+/** A reverse proxy may leave its path prefix in front of `/client`. */
+function isUpgradePath(path: string): boolean {
+  return path === '/peer' || path.endsWith('/client');
+}
+
+interface HttpRefusal {
+  readonly status: number;
+  readonly text: string;
+}
+
+export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefusal | undefined {
+  if (!isUpgradePath(path)) return { status: 404, text: 'not found: /peer and /client are served' };
+  // A web page must not reach a node on its reader's machine; nodes and clients send no Origin.
+  // Version 8 of the WebSocket protocol, which `ws` accepts, has another name for the header.
+  if ((request.headers.origin ?? request.headers['sec-websocket-origin']) !== undefined) {
+    return { status: 403, text: 'browsers are not served' };
+  }
+  const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
+  if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {
+    return { status: 426, text: `a subprotocol is required: ${SPOKEN}` };
+  }
+  return undefined;
+}
+
+/** Answers a request that is not a WebSocket upgrade. */
+export function answerHttp(
+  request: IncomingMessage,
+  response: ServerResponse,
+  notReady: (() => string | undefined) | undefined,
+): void {
+  const path = pathOf(request);
+  const send = (status: number, body: string, headers: Record<string, string> = {}): void => {
+    const plain = { 'content-type': 'text/plain; charset=utf-8', connection: 'close' };
+    response.writeHead(status, { ...plain, ...headers }).end(`${body}\n`);
+  };
+  if (isUpgradePath(path)) {
+    return send(426, `upgrade to WebSocket, subprotocol ${SPOKEN}`, { upgrade: 'websocket' });
+  }
+  if (notReady === undefined || !PROBES.includes(path)) return send(404, 'not found');
+  const reason = path === '/livez' ? undefined : notReady();
+  const status = reason === undefined ? 200 : 503;
+  if (path !== '/health') return send(status, reason ?? 'ok');
+  const health = JSON.stringify({ health: String(reason === undefined), reason: reason ?? '' });
+  send(status, health, { 'content-type': 'application/json' });
+}
+
+const STATUS_TEXTS: Readonly<Record<number, string>> = {
+  400: 'Bad Request',
+  403: 'Forbidden',
+  404: 'Not Found',
+  426: 'Upgrade Required',
+  503: 'Service Unavailable',
+};
+
+export function endWith(socket: Duplex, status: number, text: string): void {
+  if (!socket.writable) {
+    socket.destroy();
+    return;
+  }
+  const body = `${text}\n`;
+  socket.once('finish', () => socket.destroy());
+  socket.end(
+    `HTTP/1.1 ${status} ${STATUS_TEXTS[status] ?? ''}\r\nConnection: close\r\n` +
+      'Content-Type: text/plain; charset=utf-8\r\n' +
+      `Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,
+  );
+}

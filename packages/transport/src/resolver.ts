@@ -1,0 +1,66 @@
+import dns, { type LookupAddress } from 'node:dns';
+import type { LookupFunction } from 'node:net';
+
+/** How long a dial waits for a new answer before it uses the previous one. */
+const REFRESH_WAIT_MS = 200;
+
+type Waiter = (error: NodeJS.ErrnoException | null) => void;
+
+interface Name {
+  /** The last answer. Empty before the first one, and after the name was deleted. */
+  addresses: readonly LookupAddress[];
+  /** Defined while a lookup is in flight. */
+  waiters: Set<Waiter> | undefined;
+  dials: number;
+}
+
+// Shared by the whole thread, like the thread pool that runs the lookups.
+const names = new Map<string, Name>();
+
+/**
+ * The `lookup` option of every dial. `getaddrinfo` cannot be cancelled and has few threads, so a
+ * name has one lookup in flight at most, and an answer that is too late for one dial serves the
+ * next. While DNS is slow or failing, the last answer is used.
+ */
+export const lookup: LookupFunction = (host, options, callback) => {
+  const name = names.get(host) ?? { addresses: [], waiters: undefined, dials: 0 };
+  names.set(host, name);
+  const waiter: Waiter = (error) => {
+    clearTimeout(timer);
+    name.waiters?.delete(waiter);
+    const addresses = rotated(name.addresses, name.dials++);
+    const [first] = addresses;
+    if (first === undefined) callback(error ?? new Error(`DNS has no address for ${host}`), []);
+    else if (options.all === true) callback(null, addresses);
+    else callback(null, first.address, first.family);
+  };
+  const timer = name.addresses.length > 0 ? setTimeout(waiter, REFRESH_WAIT_MS, null) : undefined;
+  if (name.waiters !== undefined) {
+    name.waiters.add(waiter);
+    return;
+  }
+  const waiters = new Set([waiter]);
+  name.waiters = waiters;
+  dns.lookup(host, { ...options, all: true }, (error, addresses) => {
+    name.waiters = undefined;
+    if (error === null) name.addresses = addresses;
+    // The old address of a deleted name may belong to another service by now.
+    else if (error.code === 'ENOTFOUND') name.addresses = [];
+    for (const waiting of waiters) waiting(error);
+  });
+};
+
+/** Why a dial has not connected yet, if the reason is DNS. */
+export function pendingLookup(address: string): string | undefined {
+  const host = new URL(`ws://${address}`).hostname;
+  const name = names.get(host);
+  if (name?.waiters === undefined || name.addresses.length > 0) return undefined;
+  return `the DNS lookup of ${host} has not returned yet`;
+}
+
+/** Successive dials start at different records of the preferred address family. */
+function rotated(addresses: readonly LookupAddress[], turn: number): LookupAddress[] {
+  const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);
+  const first = preferred[turn % preferred.length];
+  return first === undefined ? [] : [first, ...addresses.filter((other) => other !== first)];
+}
