@@ -211,6 +211,8 @@ export type SystemCommand =
   /** Where a lock delay is over, the next candidates are promoted. */
   | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
   | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
+  /** Frees memory: removes these elections if still vacant, and the oldest history records. */
+  | { readonly type: 'trim'; readonly elections: readonly string[]; readonly handOvers: number }
   | { readonly type: 'set-wall-offset'; readonly wallOffsetMs: number }
   | { readonly type: 'raise-feature-level'; readonly level: number }
   /** Changes nothing: every member works out the checksum of its state right after it. */

@@ -4,6 +4,7 @@ import { levelRefusal } from './feature-level.js';
 import { endGrant, leaveQueue, markEnding, settleElections, touchElection } from './grants.js';
 import { forgetHistory } from './history.js';
 import { endLeaseIfReleased } from './leases.js';
+import { ownBytes } from './own-bytes.js';
 import { capacityReached, emptyName, outOfRange, refused } from './refusals.js';
 import type { CampaignState, CommandResult, Refusal } from './results.js';
 import {
@@ -83,7 +84,8 @@ function campaignRefusal(
 }
 
 function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): void {
-  const { campaignId, candidate, metadata, shared, priority } = command;
+  const { campaignId, candidate, shared, priority } = command;
+  const metadata = ownBytes(command.metadata);
   const election = state.elections.get(command.election) ?? createElection(state, command.election);
   const asked = { campaignId, candidate, metadata, lease: lease.id, shared, priority };
   addCandidate(state, election, asked);
@@ -251,8 +253,16 @@ export function onRemoveElections(
   entry: Entry,
   command: Extract<SystemCommand, { type: 'remove-elections' }>,
 ): void {
-  const vacantMs = removedAfterMs(state);
-  for (const name of command.elections) {
+  removeVacant(state, entry, command.elections, removedAfterMs(state));
+}
+
+export function removeVacant(
+  state: State,
+  entry: Entry,
+  names: readonly string[],
+  vacantMs: number,
+): void {
+  for (const name of names) {
     const election = state.elections.get(name);
     if (election?.vacantSinceMs === undefined) continue;
     if (entry.timeMs < election.vacantSinceMs + vacantMs) continue;

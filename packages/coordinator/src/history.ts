@@ -99,6 +99,14 @@ export function historyBytes({ handOvers }: Pick<State, 'handOvers'>): number {
   return handOvers.bytes + handOvers.size * OVERHEAD_BYTES;
 }
 
+export function dropOldestHandOvers(state: State, count: number): void {
+  const kept = state.handOvers.size - count;
+  for (const oldest of state.handOvers.values()) {
+    if (state.handOvers.size <= kept) break;
+    dropHandOver(state, oldest);
+  }
+}
+
 function dropHandOver(state: State, past: PastHandOver): void {
   state.handOvers.delete(past.id);
   state.elections.get(past.handOver.election)?.handOvers.delete(past);

@@ -68,3 +68,4 @@ export type {
   SessionId,
   Settings,
 } from './types.js';
+export type { Growth, MemoryUse } from './memory.js';

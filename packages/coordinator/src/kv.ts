@@ -1,6 +1,7 @@
 import type { DeleteOperation, DeleteRangeOperation, PutOperation } from './commands.js';
 import { revisionAfter, type Entry } from './entry.js';
 import type { EndReason } from './events.js';
+import { ownBytes } from './own-bytes.js';
 import { capacityReached, invalidArgument, refused } from './refusals.js';
 import type { CommandResult, Refusal } from './results.js';
 import { recordBytes } from './sizes.js';
@@ -62,7 +63,7 @@ export function putKey(state: State, entry: Entry, operation: PutOperation): Key
   const record: KeyRecord = {
     // The text that the map holds already: a key is kept once.
     key: previous === undefined ? key : previous.key,
-    value,
+    value: ownBytes(value),
     createRevision: previous === undefined ? entry.revision : previous.createRevision,
     modRevision: entry.revision,
     version: previous === undefined ? 1 : previous.version + 1,

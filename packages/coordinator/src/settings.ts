@@ -5,14 +5,16 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * 2: `check-state`, and members that know of snapshots and of configurations in the log.
  * 3: operators end, move and pause leadership; the state has a history. Grants can be shared,
  * elections have settings and candidates priorities. Leases can have a grace.
+ * 4: `trim`.
  */
-export const FEATURE_LEVEL = 3;
+export const FEATURE_LEVEL = 4;
 
 /** From these levels on every member can do what `FEATURE_LEVEL` says of them. */
 export const CHECKS_FROM_LEVEL = 2;
 export const INTERVENTIONS_FROM_LEVEL = 3;
 export const SHARING_FROM_LEVEL = 3;
 export const GRACE_FROM_LEVEL = 3;
+export const TRIM_FROM_LEVEL = 4;
 
 /** Apply reads it, so it changes with a feature level only. */
 export const GRACE_MIN_MS = 200;

@@ -1,6 +1,7 @@
 import { assertNever } from './assert.js';
 import { addCampaignId, addCandidate, createElection } from './elections.js';
 import { addGrant, isInUse, setDeadline } from './grants.js';
+import { ownBytes } from './own-bytes.js';
 import { addHandOver } from './history.js';
 import { addLease } from './leases.js';
 import { addSession, endsAtMs } from './sessions.js';
@@ -192,7 +193,7 @@ export class StateBuilder {
     expectWhole(!this.#state.grants.has(leader.token), `token ${leader.token} comes twice`);
     expectWhole(!election.grants.has(leader.holder), `holder ${leader.holder} comes twice`);
     this.#claim(name, leader.lease, leader.holder);
-    addGrant(this.#state, election, leader, ending);
+    addGrant(this.#state, election, { ...leader, metadata: ownBytes(leader.metadata) }, ending);
     const bytes = campaignBytes(leader) + reasonBytes(ending?.intervention);
     this.#state.elections.weigh(election, bytes);
   }
@@ -205,7 +206,7 @@ export class StateBuilder {
     const isNew = election?.queue.has(campaignId) === false && !election.grants.has(campaignId);
     expectWhole(election !== undefined && isNew, `candidate ${campaignId} comes twice`);
     this.#claim(election.name, lease, campaignId);
-    addCandidate(this.#state, election, candidate);
+    addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
   /** Each campaign of a lease is in exactly one election, and there once. */
@@ -226,7 +227,7 @@ export class StateBuilder {
 
   #addKey(record: KeyRecord): void {
     this.#begin('key', record.key, this.#state.keys, 0);
-    this.#state.keys.set(record.key, record);
+    this.#state.keys.set(record.key, { ...record, value: ownBytes(record.value) });
     this.#state.keyBytes += recordBytes(record);
     if (record.lease === undefined) return;
     const lease = this.#state.leases.get(record.lease);

@@ -34,6 +34,7 @@ import {
   onLeaseRevoke,
   onShortenLeases,
 } from './leases.js';
+import { type Growth, growthOf, type MemoryUse, memoryUse } from './memory.js';
 import { beginNewCluster } from './new-cluster.js';
 import { answerQuery } from './queries.js';
 import { onReclaim } from './reclaim.js';
@@ -48,6 +49,7 @@ import { sizeBytes } from './snapshot-walk.js';
 import { createState, type State } from './state.js';
 import { stateHash } from './state-hash.js';
 import { onInitialize, onRaiseFeatureLevel } from './system.js';
+import { onTrim, trimCommand } from './trim.js';
 import { onTxn } from './txn.js';
 import type { FencingToken, Revision, Settings } from './types.js';
 
@@ -139,12 +141,18 @@ export class Coordinator {
    * triggered: answered again until applied. Until `initialized`, nothing else may be proposed.
    * An empty payload among them is a time entry, due about once a minute where nothing is written.
    */
-  due(clusterTimeMs: number, wallTimeMs: number): readonly Uint8Array[] {
+  due(
+    clusterTimeMs: number,
+    wallTimeMs: number,
+    quotaBytes: number = Number.POSITIVE_INFINITY,
+  ): readonly Uint8Array[] {
     if (!this.initialized) {
       const command = initialCommand(wallTimeMs, this.#initialSettings);
       return [this.#codec.encode({ stamp: undefined, command })];
     }
-    const commands = dueCommands(this.#state, clusterTimeMs, wallTimeMs);
+    const commands = dueCommands(this.#state, clusterTimeMs, wallTimeMs).concat(
+      trimCommand(this.#state, clusterTimeMs, quotaBytes) ?? [],
+    );
     if (commands.length === 0 && isTimeStale(this.#state, clusterTimeMs)) return [TIME_ONLY];
     return commands.map((command) => this.#codec.encode({ stamp: undefined, command }));
   }
@@ -195,6 +203,16 @@ export class Coordinator {
       this.#state = state;
       this.#cursors = new Cursors();
     });
+  }
+
+  /** The estimated memory use of the state. Takes constant time. */
+  memoryUse(): MemoryUse {
+    return memoryUse(this.#state);
+  }
+
+  /** The estimated memory that this command would add to the state. */
+  growthOf(stamp: Stamp, command: ClientCommand): Growth {
+    return growthOf(this.#state, stamp, command);
   }
 
   /** Rough bytes of a snapshot taken now: how long a log is worth keeping. Costs nothing. */
@@ -342,6 +360,9 @@ export class Coordinator {
         return { type: 'done' };
       case 'remove-elections':
         onRemoveElections(state, entry, command);
+        return { type: 'done' };
+      case 'trim':
+        onTrim(state, entry, command);
         return { type: 'done' };
       case 'set-wall-offset':
         state.wallOffsetMs = command.wallOffsetMs;

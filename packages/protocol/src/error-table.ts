@@ -79,7 +79,7 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   QUORUM_AT_RISK: refused('Fewer than a quorum would be left alive: start some, or force it.'),
   REMOVED: invalid('The node was removed from the cluster: it may return only as a new one.'),
   TRANSFER_FAILED: rejected('Nobody took over in time: try again, or name another node.'),
-  QUOTA_EXCEEDED: rejected('A member is short of disk space: delete something, or give it more.'),
+  QUOTA_EXCEEDED: rejected('A voter is short of memory or disk: delete data, or give it more.'),
   SNAPSHOT_GONE: rejected('The snapshot is no longer kept: begin anew with the latest one.'),
   LEADERSHIP_LOST: refused('The grant is lost for good: campaign again for a new token.'),
   LEADERSHIP_SUSPECT: rejected('No renewal was acknowledged lately: start nothing new for now.'),

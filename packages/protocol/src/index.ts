@@ -124,3 +124,4 @@ export { decodeServerFrame, encodeServerFrame } from './server-frames.js';
 export { decodeSnapshotPart, encodeSnapshotPart, snapshotCodec } from './snapshot-codec.js';
 export type { ProtocolVersion } from './versions.js';
 export { chooseSubprotocol, SUBPROTOCOLS, versionOf } from './versions.js';
+export type { Growth, MemoryUse } from '@raftd/coordinator';

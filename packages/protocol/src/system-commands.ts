@@ -40,6 +40,8 @@ export function packSystemCommand(command: SystemCommand): readonly unknown[] {
     case 'end-lock-delays':
     case 'remove-elections':
       return [tag, command.elections];
+    case 'trim':
+      return [tag, command.elections, command.handOvers];
     case 'set-wall-offset':
       return [tag, command.wallOffsetMs];
     case 'raise-feature-level':
@@ -57,6 +59,11 @@ export function readSystemCommand(fields: readonly unknown[]): SystemCommand {
   if (fields[0] === SYSTEM_COMMAND['check-state']) {
     expectLength(fields, 'command', 1);
     return { type: 'check-state' };
+  }
+  if (fields[0] === SYSTEM_COMMAND.trim) {
+    expectLength(fields, 'command', 3);
+    const elections = listOf(only, 'elections', readName);
+    return { type: 'trim', elections, handOvers: natural(fields[2], 'handOvers') };
   }
   expectLength(fields, 'command', 2);
   switch (fields[0]) {

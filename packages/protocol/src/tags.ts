@@ -126,6 +126,7 @@ export const SYSTEM_COMMAND: Tags<SystemCommand> = {
   'check-state': 71,
   'end-lock-delays': 72,
   'shorten-leases': 73,
+  trim: 74,
 };
 
 export const OPERATION: Tags<Operation> = {

@@ -148,6 +148,7 @@ export const systemCommand = as<SystemCommand>(
     variant('end-grants', { grants: few(fc.record({ election: name, token })) }),
     variant('end-lock-delays', { elections: few(name) }),
     variant('remove-elections', { elections: few(name) }),
+    variant('trim', { elections: few(name), handOvers: fc.nat() }),
     variant('set-wall-offset', { wallOffsetMs: fc.maxSafeInteger().map((ms) => ms + 0) }),
     variant('raise-feature-level', { level: natural }),
   ),

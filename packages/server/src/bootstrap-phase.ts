@@ -97,6 +97,7 @@ export class BootstrapPhase {
       configuredAt: this.#handlers.members()?.configuredAt ?? LOG_ORIGIN,
       address: members.find((member) => member.id === id)?.address ?? address,
       clientAddress: address,
+      stateQuotaBytes: this.#options.limits.stateQuotaBytes,
     };
   }
 

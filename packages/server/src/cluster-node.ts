@@ -30,6 +30,7 @@ import { Replica, type ReplicaHandlers } from './replica.js';
 import { Requests } from './requests.js';
 import { Snapshots } from './snapshots.js';
 import { StateChecks } from './state-checks.js';
+import { StateQuota } from './state-quota.js';
 import { Watches } from './watches.js';
 
 /** What moves by time alone is looked at this often, ms; also keeps the cluster clock read. */
@@ -55,6 +56,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly #snapshots: Snapshots;
   readonly #reports: PeerReports;
   readonly #checks: StateChecks;
+  readonly #quota: StateQuota;
   readonly #carriers = new Carriers();
   readonly #administration: Administration;
   /** Once since the start, all that was committed then was applied. */
@@ -77,7 +79,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#ports = ports;
     this.#connections = connections;
     const clusterClock = new ClusterClock();
-    this.#leadership = new Leadership(ports, clusterClock, announcements, limits);
+    this.#quota = new StateQuota(ports, announcements);
+    this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
     const answers = new Answers(machine, limits);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
@@ -139,6 +142,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       reads: this.#reads,
       watches: this.#watches,
       administration: this.#administration,
+      quota: this.#quota,
       shortOfSpace: () => this.#reports.shortOfSpace,
       leaderHint: () => this.leaderHint(),
       isLeftBehind: () => this.#isLeftBehind(clock.monotonicMs()),
@@ -241,6 +245,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       logBytes: this.#replica.logBytes,
       stateBytes: machine.sizeBytes,
       freeBytes: this.#reports.freeBytes,
+      quotaUsedBytes: this.#quota.usedBytes,
+      quotaBytes: this.#quota.bytes,
     };
   }
 
@@ -276,6 +282,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   afterPump(nowMs: number): void {
+    this.#quota.settle(this.#replica.appliedIndex);
     this.#observe(nowMs);
     this.#flush();
   }
@@ -285,6 +292,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   onServing(): void {
+    this.#quota.observe(this.#replica.membership.halves.flat());
     this.#requests.proposeHeld();
   }
 
@@ -292,6 +300,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#proposals.abandonAll(OUTCOME_UNKNOWN);
     this.#administration.onLeadershipStopped();
     this.#carriers.clear();
+    this.#quota.settle(Number.POSITIVE_INFINITY);
   }
 
   #observe(nowMs: number): void {
@@ -362,6 +371,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#administration.sweep(nowMs);
     this.#snapshots.observe(nowMs);
     const voters = this.#replica.membership.halves.flat();
+    this.#quota.observe(voters);
     this.#reports.observe(nowMs, voters, this.#snapshots.logCapBytes);
     this.#observe(nowMs);
     this.#flush();

@@ -11,7 +11,7 @@ const CUT_AFTER = 1_024;
 export class EventWindow {
   readonly #eventsMax: number;
   readonly #bytesMax: number;
-  #changes: Changes[] = [];
+  #changes: (Changes | undefined)[] = [];
   /** Of each of `#changes`, so that dropping one does not look into it again. */
   #sizes: number[] = [];
   /** Slots of `#changes` already given up. */
@@ -85,6 +85,8 @@ export class EventWindow {
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;
+    // Released now: the dropped slots could hold a gigabyte of values until the array is cut.
+    this.#changes[this.#head] = undefined;
     this.#head += 1;
     this.#firstPosition += 1;
     if (this.#head >= CUT_AFTER && this.#head * 2 >= this.#changes.length) {

@@ -10,6 +10,8 @@ export type FaultCode =
   | 'REMOVED'
   /** A snapshot that the log relies on cannot be read back. */
   | 'SNAPSHOT_UNUSABLE'
+  /** The data directory lacks entries that this node has acknowledged. */
+  | 'DATA_ROLLED_BACK'
   /** A majority has another state at the same entry. */
   | 'STATE_DIVERGED';
 

@@ -6,6 +6,7 @@ import type { ServerLimits } from './options.js';
 import type { PeerAnnouncements } from './peer-announcements.js';
 import type { Clock, Logger, Ports, StateMachine } from './ports.js';
 import type { Replica } from './replica.js';
+import type { StateQuota } from './state-quota.js';
 
 /** While something lives by cluster time, the log says the time at least this often, ms. */
 const STAMP_EVERY_MS = 250;
@@ -37,6 +38,7 @@ export class Leadership {
   readonly #log: Logger;
   readonly #clusterClock: ClusterClock;
   readonly #announcements: PeerAnnouncements;
+  readonly #quota: Pick<StateQuota, 'bytes'>;
   #phase: Phase = { type: 'none' };
   #serving = false;
   /** Highest term among the entries applied here. */
@@ -55,7 +57,9 @@ export class Leadership {
     clusterClock: ClusterClock,
     announcements: PeerAnnouncements,
     { stateCheckEveryMs }: Pick<ServerLimits, 'stateCheckEveryMs'>,
+    quota: Pick<StateQuota, 'bytes'>,
   ) {
+    this.#quota = quota;
     this.#stateCheckEveryMs = stateCheckEveryMs;
     this.#machine = ports.machine;
     this.#clock = ports.clock;
@@ -146,7 +150,11 @@ export class Leadership {
     const clusterTimeMs = this.#clusterClock.read(nowMs);
     if (this.#dueIndex > this.#appliedIndex) return;
     if (!replica.hearsQuorum(nowMs)) return;
-    for (const payload of this.#machine.due(clusterTimeMs, this.#clock.wallMs())) {
+    for (const payload of this.#machine.due(
+      clusterTimeMs,
+      this.#clock.wallMs(),
+      this.#quota.bytes,
+    )) {
       this.#propose(replica, payload, nowMs);
     }
     if (!this.#machine.initialized || this.#dueIndex > this.#appliedIndex) return;

@@ -42,6 +42,8 @@ export interface ServerOptions {
 
 /** Everything has a bound; crossing it is the typed error named here. */
 export interface ServerLimits {
+  /** The largest state that this node has memory for. Default: no limit. QUOTA_EXCEEDED. */
+  readonly stateQuotaBytes?: number;
   /** Client connections at once. TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
   /** How many of them may be relayed, which takes a second socket. Default: all. */

@@ -28,6 +28,9 @@ import type {
   QueryResult,
   Refusal,
   EventsFrame,
+  Growth,
+  MemoryUse,
+  Stamp,
   Reply,
   WatchEndedFrame,
   Welcome,
@@ -194,7 +197,10 @@ export interface StateMachine {
   };
   query(query: Query): QueryResult;
   /** Commands the leader should propose now; an empty one is a time entry. Level-triggered. */
-  due(clusterTimeMs: number, wallTimeMs: number): readonly Uint8Array[];
+  due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
+  /** The state quota applies only to a machine that has both of these estimates. */
+  memoryUse?(): MemoryUse;
+  growthOf?(stamp: Stamp, command: ClientCommand): Growth;
   /** The command that raises the feature level to what every member supports, if any. */
   raiseFeatureLevel(level: number): Uint8Array | undefined;
   /** Why this command must not be logged yet: a member may be too old to apply it. */

@@ -28,6 +28,7 @@ import type { ClusterClock } from './cluster-clock.js';
 import { NodeFault } from './faults.js';
 import type { Ports } from './ports.js';
 import type { ReadSource } from './reads.js';
+import { rollbackFault } from './rollback.js';
 
 /** A turn that goes on applying what an earlier `Ready` committed. */
 const NOTHING_NEW: Ready = {
@@ -185,7 +186,11 @@ export class Replica implements ReadSource {
   onMessages(messages: readonly Message[]): void {
     if (this.#stopped) return;
     const nowMs = this.#ports.clock.monotonicMs();
-    for (const message of messages) this.#raft.step(message, nowMs);
+    for (const message of messages) {
+      const fault = rollbackFault(this.#raft.state, message);
+      if (fault !== undefined) return this.fail(fault);
+      this.#raft.step(message, nowMs);
+    }
     this.wake();
   }
 

@@ -16,6 +16,7 @@ import type { Clock, StateMachine } from './ports.js';
 import type { Proposals } from './proposals.js';
 import type { Reads } from './reads.js';
 import type { Replica } from './replica.js';
+import type { StateQuota } from './state-quota.js';
 import type { Watches } from './watches.js';
 
 type CommandRequest = Extract<ClientRequest, { readonly type: 'command' }>;
@@ -37,6 +38,7 @@ export interface RequestParts {
   readonly reads: Reads;
   readonly watches: Watches;
   readonly administration: Administration;
+  readonly quota: StateQuota;
   /** A voter whose disk is too full for more; undefined: there is room. */
   readonly shortOfSpace: () => string | undefined;
   readonly leaderHint: () => LeaderHint | undefined;
@@ -196,7 +198,7 @@ export class Requests {
   }
 
   #propose(connection: Connection, request: CommandRequest): void {
-    const { clock, leadership, proposals, replica, leaderHint } = this.#parts;
+    const { clock, leadership, proposals, replica, leaderHint, quota } = this.#parts;
     const { requestId, logged, payload } = request;
     if (logged.stamp === undefined) {
       const error = errorBody(
@@ -220,10 +222,17 @@ export class Requests {
       connection.replyError(requestId, errorBody('QUOTA_EXCEEDED', message, { id: full }));
       return;
     }
+    const growth = this.#parts.machine.growthOf?.(stamp, command);
+    const overQuota = growth && quota.refusal(connection, command, growth);
+    if (overQuota !== undefined) {
+      connection.replyError(requestId, overQuota);
+      return;
+    }
     const nowMs = clock.monotonicMs();
     const proposed = replica.propose(payload, 'command', nowMs, { urgent: isUrgent(command) });
     if (proposed.type === 'accepted') {
       proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
+      if (growth !== undefined) quota.proposed(connection, command, growth, proposed.index);
       leadership.stamped(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {
       // Soon there is another leader to go to, or this one goes on.

@@ -30,6 +30,7 @@ export class Server {
     this.#announcements = new PeerAnnouncements(members, options.id, {
       featureLevel: options.featureLevel,
       clientAddress: options.address,
+      stateQuotaBytes: options.limits.stateQuotaBytes,
     });
     this.#bootstrap = new BootstrapPhase(options, ports, {
       onMember: (identity) => this.#join(identity),

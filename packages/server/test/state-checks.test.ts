@@ -62,7 +62,9 @@ describe('a check of the state', () => {
   });
 
   test('comes by itself only where all members are known to be of one version', () => {
-    const levels = new PeerAnnouncements(['a', 'b'] as NodeId[], 'a' as NodeId, { featureLevel: 3 });
+    const levels = new PeerAnnouncements(['a', 'b'] as NodeId[], 'a' as NodeId, {
+      featureLevel: 3,
+    });
     expect(levels.areAlike()).toBe(false);
     levels.heard('b' as NodeId, { featureLevel: 4 });
     expect(levels.areAlike()).toBe(false);

@@ -42,13 +42,13 @@ export async function enterCluster(settings: RaftdSettings, log: Logger): Promis
 }
 
 /**
- * A wrong state does not show by itself, as other damage does.
+ * Opening the directory cannot detect a diverged state or a rollback, so the note decides.
  * @throws {NodeFault} for as long as the directory is the one that the fault was found in.
  */
 function assertFit({ dataDirectory }: RaftdSettings, { incarnation, cluster }: LoadedStore): void {
   if (cluster === undefined) return;
   const unfit = readNote(dataDirectory, 'unfit');
-  if (unfit?.incarnation !== incarnation || unfit.code !== 'STATE_DIVERGED') return;
+  if (unfit?.incarnation !== incarnation || unfit.code === 'SNAPSHOT_UNUSABLE') return;
   throw new NodeFault(unfit.code, unfit.message);
 }
 

@@ -45,6 +45,7 @@ function faultReason(fault: NodeFault): ExitReason {
     case 'REMOVED':
       return reason(EXIT.wrongIdentity, fault.code, fault);
     case 'SNAPSHOT_UNUSABLE':
+    case 'DATA_ROLLED_BACK':
     case 'STATE_DIVERGED':
       return reason(EXIT.damaged, fault.code, fault);
     case 'APPLY_FAILED':

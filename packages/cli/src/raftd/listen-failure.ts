@@ -5,7 +5,8 @@ export class ListenFailure extends Error {
   readonly code: ListenError['code'];
 
   constructor({ code, message }: ListenError) {
-    super(`--listen: ${message}; stop what uses it, or choose another address`);
+    const remedy = code === 'ADDRESS_IN_USE' ? 'stop that process, or choose' : 'choose';
+    super(`--listen: ${message}; ${remedy} another address`);
     this.name = 'ListenFailure';
     this.code = code;
   }

@@ -1,38 +1,44 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
 import {
   createServer,
-  DEFAULT_SERVER_LIMITS,
   type Logger,
   NodeFault,
   type PeerTransport,
   type Server,
-  type ServerLimits,
 } from '@raftd/server';
 import { type LoadedStore, StorageError } from '@raftd/storage';
 import {
   createListener,
   createPeerNetwork,
   DEFAULT_TRANSPORT_SETTINGS,
+  type ListenError,
   type Listener,
   type PeerNetwork,
 } from '@raftd/transport';
 import { supersededBy, writeNote } from '../notes.js';
 import { type EnteredCluster, enterCluster } from './enter-cluster.js';
 import { ListenFailure } from './listen-failure.js';
+import { limitsFor, type NodeLimits, readResources } from './resources.js';
 import type { RaftdSettings } from './settings.js';
 import { closeStorage } from './storage.js';
 import { clusterHash, systemClock, systemRandom, systemTimers } from '../surroundings.js';
 
-/** The log may grow to so many times `--snapshot-log` before a larger state is written down. */
-const LARGEST_LOG = 4;
+/** At boot, the listen address or its DNS name may appear after raftd has started. */
+const LISTEN_RETRY_FOR_MS = 30_000;
+const LISTEN_RETRY_EVERY_MS = 250;
 
 export interface NodeContext {
   readonly log: Logger;
   readonly version: string;
   /** A fault no node survives: ends the process. */
   readonly fatal: (error: Error) => void;
+}
+
+interface LimitedContext extends NodeContext {
+  readonly limits: NodeLimits;
 }
 
 /** A node that listens. */
@@ -49,9 +55,10 @@ export async function startNode(
   settings: RaftdSettings,
   context: NodeContext,
 ): Promise<RunningNode> {
+  const limits = chooseLimits(settings, context.log);
   const entered = await enterCluster(settings, context.log);
   try {
-    return await assemble(settings, context, entered);
+    return await assemble(settings, { ...context, limits }, entered);
   } catch (error) {
     await closeStorage(entered.store);
     throw error;
@@ -60,7 +67,7 @@ export async function startNode(
 
 async function assemble(
   settings: RaftdSettings,
-  context: NodeContext,
+  context: LimitedContext,
   entered: EnteredCluster,
 ): Promise<RunningNode> {
   // Each needs the others; nothing is sent before all have started.
@@ -76,7 +83,7 @@ async function assemble(
   });
   const network = makeNetwork(settings, context, server, entered);
   const listener = makeListener(settings, context, server);
-  await listening(listener);
+  await listening(listener, context.log);
   server.start();
   network.start();
   return {
@@ -93,7 +100,7 @@ async function assemble(
 
 function makeServer(
   settings: RaftdSettings,
-  context: NodeContext,
+  context: LimitedContext,
   entered: EnteredCluster,
   peers: PeerTransport,
 ): Server {
@@ -118,7 +125,7 @@ function makeServer(
       featureLevel: FEATURE_LEVEL,
       version: context.version,
       hash: clusterHash,
-      limits: limitsOf(settings),
+      limits: context.limits.server,
     },
     {
       clock: systemClock,
@@ -140,14 +147,22 @@ function makeServer(
   );
 }
 
-/** However large a state is, its log is closed at twice the upper bound. */
-function limitsOf({ snapshotLogBytes }: RaftdSettings): ServerLimits {
-  const snapshotLogBytesMax = LARGEST_LOG * snapshotLogBytes;
-  return {
-    ...DEFAULT_SERVER_LIMITS,
-    snapshotLogBytesMin: snapshotLogBytes,
-    snapshotLogBytesMax,
-  };
+function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
+  const resources = readResources();
+  const limits = limitsFor(settings, resources);
+  const { stateQuotaBytes = 0 } = limits.server;
+  const { clientConnectionsMax } = limits.transport;
+  log.info({ ...resources, stateQuotaBytes, clientConnectionsMax }, 'resource limits');
+  if (stateQuotaBytes > Math.min(resources.heapBytes, resources.memoryBytes) / 2) {
+    log.warn({}, '--state-quota is above half of the heap or memory limit; memory may run out');
+  }
+  if (clientConnectionsMax < DEFAULT_TRANSPORT_SETTINGS.clientConnectionsMax) {
+    const message =
+      `the limit of ${resources.openFiles} open files allows ${clientConnectionsMax} clients; ` +
+      'raise LimitNOFILE or ulimit -n for more';
+    log.warn({}, message);
+  }
+  return limits;
 }
 
 /** Faults of the data, not of the moment: the next start has to know of them. */
@@ -159,7 +174,7 @@ function rememberUnfit(settings: RaftdSettings, { incarnation }: LoadedStore, er
 
 /** A disk that did not read this time may read the next. */
 function isOfTheData({ code, cause }: NodeFault): boolean {
-  if (code !== 'SNAPSHOT_UNUSABLE') return code === 'STATE_DIVERGED';
+  if (code !== 'SNAPSHOT_UNUSABLE') return code === 'STATE_DIVERGED' || code === 'DATA_ROLLED_BACK';
   return !(cause instanceof StorageError) || cause.code === 'DATA_DAMAGED';
 }
 
@@ -181,12 +196,12 @@ function makeNetwork(
   });
 }
 
-function makeListener(settings: RaftdSettings, context: NodeContext, server: Server): Listener {
+function makeListener(settings: RaftdSettings, context: LimitedContext, server: Server): Listener {
   return createListener({
     host: settings.listen.host,
     port: settings.listen.port,
     limits: DEFAULT_WIRE_LIMITS,
-    settings: DEFAULT_TRANSPORT_SETTINGS,
+    settings: context.limits.transport,
     peer: server.peerHandlers,
     client: (connection) => server.acceptClient(connection),
     notReady: () => server.notReady(),
@@ -196,13 +211,19 @@ function makeListener(settings: RaftdSettings, context: NodeContext, server: Ser
   });
 }
 
-function listening(listener: Listener): Promise<void> {
-  return new Promise((resolve, reject) => {
-    listener.listen((error) => {
-      if (error === undefined) resolve();
-      else reject(new ListenFailure(error));
-    });
-  });
+async function listening(listener: Listener, log: Logger): Promise<void> {
+  const deadlineMs = performance.now() + LISTEN_RETRY_FOR_MS;
+  for (let attempt = 1; ; attempt += 1) {
+    const error = await new Promise<ListenError | undefined>((done) => listener.listen(done));
+    if (error === undefined) return;
+    if (error.code !== 'ADDRESS_NOT_AVAILABLE' || performance.now() >= deadlineMs) {
+      throw new ListenFailure(error);
+    }
+    if (attempt === 1) {
+      log.warn({}, `--listen: ${error.message}; retrying for ${LISTEN_RETRY_FOR_MS / 1_000} s`);
+    }
+    await sleep(LISTEN_RETRY_EVERY_MS);
+  }
 }
 
 /** One callback-style close as a promise. */

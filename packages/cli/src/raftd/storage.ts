@@ -1,6 +1,7 @@
 import type { ClusterIdentity } from '@raftd/raft';
 import { type LogStore, type OpenStorage, openLevelStorage } from '@raftd/storage';
 import { drawIncarnation } from '../surroundings.js';
+import { writeBufferBytes } from './resources.js';
 import type { RaftdSettings } from './settings.js';
 
 export function openStorage({ dataDirectory, id }: RaftdSettings): Promise<OpenStorage> {
@@ -8,6 +9,7 @@ export function openStorage({ dataDirectory, id }: RaftdSettings): Promise<OpenS
     directory: dataDirectory,
     nodeId: id,
     incarnation: drawIncarnation,
+    writeBufferBytes: writeBufferBytes(),
   });
 }
 

@@ -1,0 +1,90 @@
+import { totalmem } from 'node:os';
+import { getHeapStatistics } from 'node:v8';
+import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
+import { DEFAULT_TRANSPORT_SETTINGS, type TransportSettings } from '@raftd/transport';
+import type { RaftdSettings } from './settings.js';
+
+const MIB = 1024 * 1024;
+
+/** What an empty node takes of the process's memory, and of its heap. */
+const IDLE_MEMORY_BYTES = 96 * MIB;
+const IDLE_HEAP_BYTES = 32 * MIB;
+
+/** With a large state, the log may grow to this multiple of `--snapshot-log`. */
+const LARGEST_LOG = 4;
+
+/** The limits that the operating system and V8 put on this process. */
+export interface Resources {
+  readonly heapBytes: number;
+  /** The cgroup's memory limit, or the machine's memory. */
+  readonly memoryBytes: number;
+  readonly openFiles: number;
+}
+
+export interface NodeLimits {
+  readonly server: ServerLimits;
+  readonly transport: TransportSettings;
+}
+
+export function readResources(): Resources {
+  // `heap_size_limit` includes the young generation, where the state cannot stay.
+  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+  const oldSpace = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
+  const report = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } };
+  const openFiles = report.userLimits?.open_files?.soft;
+  return {
+    heapBytes: oldSpace ? Number(oldSpace) * MIB : getHeapStatistics().heap_size_limit,
+    memoryBytes: memoryLimit(),
+    openFiles: typeof openFiles === 'number' ? openFiles : Number.POSITIVE_INFINITY,
+  };
+}
+
+function memoryLimit(): number {
+  // Without a limit, Node.js returns undefined, 0 or 2^64, depending on its version.
+  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+}
+
+/** LevelDB holds up to two write buffers in memory. */
+export function writeBufferBytes(): number {
+  return Math.min(64 * MIB, Math.floor(memoryLimit() / 32));
+}
+
+/** Lowers the default limits so that the state, the log, buffers and sockets fit together. */
+export function limitsFor(
+  settings: Pick<RaftdSettings, 'snapshotLogBytes' | 'stateQuotaBytes'>,
+  { heapBytes, memoryBytes, openFiles }: Resources,
+): NodeLimits {
+  const defaults = DEFAULT_SERVER_LIMITS;
+  const transport = DEFAULT_TRANSPORT_SETTINGS;
+  const budget = Math.max(48 * MIB, Math.min(heapBytes, (memoryBytes - IDLE_MEMORY_BYTES) / 2));
+  // LevelDB, snapshots, outgoing peer connections and Node.js itself need the other descriptors.
+  const sockets = openFiles - Math.min(openFiles / 2, 1_280);
+  const { snapshotLogBytes } = settings;
+  const isLogRaised = snapshotLogBytes > defaults.snapshotLogBytesMin;
+  const logBudget = isLogRaised ? Number.POSITIVE_INFINITY : budget / 16;
+  return {
+    server: {
+      ...defaults,
+      // A node holds two states while it installs a snapshot, and the collector needs free space.
+      stateQuotaBytes: settings.stateQuotaBytes ?? Math.floor((budget - IDLE_HEAP_BYTES) / 4),
+      snapshotLogBytesMin: least(snapshotLogBytes, logBudget),
+      snapshotLogBytesMax: least(LARGEST_LOG * snapshotLogBytes, logBudget),
+      windowEventsMax: least(defaults.windowEventsMax, budget / 8_192),
+      windowBytesMax: least(defaults.windowBytesMax, budget / 16),
+      heldBytesMax: least(defaults.heldBytesMax, budget / 8),
+      queryBytesMax: least(defaults.queryBytesMax, budget / 16),
+      bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),
+      relaysMax: least(defaults.connectionsMax, sockets / 4),
+    },
+    transport: {
+      ...transport,
+      clientConnectionsMax: least(transport.clientConnectionsMax, (sockets * 5) / 8),
+      spareSockets: least(1_024, sockets / 8),
+      unfinishedBytesMax: least(transport.unfinishedBytesMax, memoryBytes / 16),
+    },
+  };
+}
+
+function least(wanted: number, available: number): number {
+  return Math.floor(Math.min(wanted, available));
+}
