@@ -1,4 +1,4 @@
-import { readdir, truncate, writeFile } from 'node:fs/promises';
+import { cp, readdir, rename, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Client, connect } from '@raftd/client';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
@@ -33,7 +33,7 @@ test('a damaged data directory is refused by name; --rejoin brings the node back
 
   await cluster.kill('n3');
   const again = await cluster.startNode('n3', ['--rejoin']);
-  expect(again.stderr).toMatch(/its data are in order/);
+  expect(again.stderr).toMatch(/found no fault/);
   expect(await incarnationOf('n3')).toBe(incarnation);
 });
 
@@ -68,6 +68,28 @@ test('a node whose state has diverged ends, and stays down until it is told to r
   expect(await exited).toEqual({ code: 11, signal: null });
   expect(await start('n3')).toMatchObject({ code: 11, stderr: says(/STATE_DIVERGED.*--rejoin/) });
   await cluster.startNode('n3', ['--rejoin']);
+  await untilVoters(client, cluster.ids);
+  expect(await client.checkState()).toMatchObject({ agree: true });
+});
+
+test('a node on an older copy of its data directory exits, and --rejoin brings it back', async () => {
+  const leader = await leaderOf(cluster);
+  const id = cluster.ids.find((one) => one !== leader);
+  const directory = cluster.dataDirectory(id);
+  await cluster.kill(id, 'SIGTERM');
+  await cp(directory, `${directory}.copy`, { recursive: true });
+  await cluster.startNode(id);
+  await client.put('later', 'value');
+  await client.checkState();
+  await cluster.kill(id, 'SIGTERM');
+  await rm(directory, { recursive: true });
+  await rename(`${directory}.copy`, directory);
+
+  const refused = { code: 11, stderr: says(/DATA_ROLLED_BACK.*--rejoin/) };
+  expect(await start(id)).toMatchObject(refused);
+  // The second start does not need the leader, and never listens.
+  expect(await start(id)).toMatchObject({ ...refused, stdout: '' });
+  await cluster.startNode(id, ['--rejoin']);
   await untilVoters(client, cluster.ids);
   expect(await client.checkState()).toMatchObject({ agree: true });
 });

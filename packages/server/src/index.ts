@@ -27,3 +27,4 @@ export type {
   StateRestore,
   StateSnapshot,
 } from './snapshot-ports.js';
+export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';

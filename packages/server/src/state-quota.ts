@@ -77,7 +77,7 @@ export class StateQuota {
       if (command.type !== 'lease-grant' || this.#mayAddIdleLease(connection)) return undefined;
     }
     const message =
-      `the state quota of ${mebibytes(limit)} on node ${id} is reached (${mebibytes(used)} used); ` +
+      `the state quota of ${mebibytes(limit)} on node ${id} is full (${mebibytes(used)} used); ` +
       'delete keys or revoke leases, or give the nodes more memory (see raftd --state-quota)';
     return errorBody('QUOTA_EXCEEDED', message, { node: id, limit, used });
   }

@@ -92,6 +92,8 @@ test('upgrades elsewhere, of browsers and without the subprotocol are refused', 
   expect(await get(node.port, '/elsewhere', upgrade)).toMatchObject({ status: 404 });
   const origin = { ...upgrade, origin: 'http://example.org' };
   expect(await get(node.port, '/client', origin)).toMatchObject({ status: 403 });
+  const old = { ...upgrade, 'sec-websocket-version': '8', 'sec-websocket-origin': origin.origin };
+  expect(await get(node.port, '/client', old)).toMatchObject({ status: 403 });
   const other = { ...upgrade, 'sec-websocket-protocol': 'chat' };
   expect(await get(node.port, '/client', other)).toMatchObject({ status: 426 });
 });

@@ -100,7 +100,10 @@ export class StormCluster implements StormProbe, Listeners {
     this.nodes = ids.map((id, position) => new StormNode(id, position, around));
     for (const node of this.nodes) this.#byId.set(node.id, node);
     const { observe, onFault } = this;
-    this.network = new PeerNetwork({ agenda, seed, profile, observe, onFault }, this.nodes);
+    this.network = new PeerNetwork(
+      { agenda, plan, listeners: this, seed, profile, observe, onFault },
+      this.nodes,
+    );
   }
 
   get trueMs(): number {

@@ -14,6 +14,8 @@ export interface StormProfile {
   readonly spareCount?: number;
   /** 1 to 8. */
   readonly clientCount: number;
+  /** How many clients, from the first, reach the nodes only through a load balancer. Default: 0. */
+  readonly balancedCount?: number;
   /** How long the storm rages before liveness mode. */
   readonly stormMs: number;
   /** What exists in this run. */

@@ -91,6 +91,10 @@ export class Cable implements Way {
     for (const connection of [...this.#connections]) connection.timeOut();
   }
 
+  closeAtServer(): void {
+    for (const connection of [...this.#connections]) connection.closeAtServer();
+  }
+
   clientVanished(): void {
     for (const connection of [...this.#connections]) connection.clientVanished();
   }

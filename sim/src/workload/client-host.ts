@@ -6,6 +6,7 @@ import type { Agenda } from '../world/agenda.js';
 import { SimProcess } from '../world/process.js';
 import { ProcessClock } from '../world/process-clock.js';
 import { RandomStream } from '../world/random.js';
+import { BALANCER_ADDRESS, Balancer } from './balancer.js';
 import { Cable } from './cable.js';
 import { ClientLife } from './client-life.js';
 import { PINGS_MISSED_MS } from './connection.js';
@@ -40,6 +41,7 @@ export class ClientHost {
   readonly resources: Resources;
   readonly process: SimProcess;
   readonly dial: Dial;
+  readonly balancer: Balancer | undefined;
   readonly #agenda: Agenda;
   readonly #surroundings: CrewSurroundings;
   readonly #cables: ReadonlyMap<string, Cable>;
@@ -57,7 +59,10 @@ export class ClientHost {
     const name = `c${position + 1}`;
     this.name = name;
     this.plan = plan;
-    this.addresses = addresses;
+    if (position < (profile.balancedCount ?? 0)) {
+      this.balancer = new Balancer(addresses, new RandomStream(seed, `client/${name}/balancer`));
+    }
+    this.addresses = this.balancer === undefined ? addresses : [BALANCER_ADDRESS];
     this.numbering = options.numbering;
     this.resources = options.resources;
     this.#agenda = agenda;
@@ -81,7 +86,9 @@ export class ClientHost {
     };
     this.dial = (dial) => {
       const handlers = tellingCompacted(dial.handlers, onCompacted);
-      return this.cable(dial.address).dial({ ...dial, handlers }, reader);
+      const address = this.balancer ? this.balancer.route(dial.address) : dial.address;
+      if (address === undefined) return { send: () => undefined, close: () => undefined };
+      return this.cable(address).dial({ ...dial, address, handlers }, reader);
     };
   }
 

@@ -104,6 +104,11 @@ export class Connection {
     way.agenda.at(way.agenda.nowMs + up.nextMs(), () => this.#server?.fail());
   }
 
+  /** Leaves the connection half-open: only the server sees it close. */
+  closeAtServer(): void {
+    this.#server?.fail();
+  }
+
   /** Pings are missed, on both sides. */
   timeOut(): void {
     this.#client.fail('ETIMEDOUT');

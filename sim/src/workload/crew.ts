@@ -87,6 +87,7 @@ export class Crew implements ClientCrew {
   heal(core: readonly string[]): void {
     for (const host of this.#hosts) {
       host.becomeCalm();
+      host.balancer?.keep(core);
       for (const address of core) host.cable(address).mend();
       if (host.process.isFrozen) host.thaw({ timersFirst: true });
       host.windDown();

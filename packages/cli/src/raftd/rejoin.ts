@@ -72,6 +72,6 @@ async function reasonToLeave(
     log.warn({}, '--rejoin: the members are changing just now, so it starts as it is');
     return undefined;
   }
-  log.warn({}, '--rejoin: this node is a member and its data are in order; leave the flag out');
+  log.warn({}, '--rejoin: found no fault in the data or the membership; using the existing data');
   return undefined;
 }

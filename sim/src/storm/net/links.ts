@@ -1,5 +1,6 @@
 /** Which directed links between nodes are cut, by position. */
 export class Links {
+  onChange: (() => void) | undefined;
   readonly #count: number;
   readonly #cuts: Uint8Array;
 
@@ -30,12 +31,14 @@ export class Links {
 
   heal(): void {
     this.#cuts.fill(0);
+    this.onChange?.();
   }
 
   #set(from: number, to: number, cut: 0 | 1): boolean {
     const at = from * this.#count + to;
     if (from === to || this.#cuts[at] === cut) return false;
     this.#cuts[at] = cut;
+    this.onChange?.();
     return true;
   }
 }

@@ -3,16 +3,21 @@ import type { Agenda } from '../../world/agenda.js';
 import { RandomStream } from '../../world/random.js';
 import type { StormEvent } from '../events.js';
 import type { FaultKind } from '../fault-kind.js';
+import type { Listeners } from '../listeners.js';
+import type { StormPlan } from '../plan.js';
 import type { StormProfile } from '../profile.js';
 import { addressOf } from '../node/node-surroundings.js';
 import { LifeDials } from './life-dials.js';
 import { climateOf, LinkWeather } from './link-weather.js';
 import { Links } from './links.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
+import { RelayNetwork } from './relay-network.js';
 import { Wire } from './wire.js';
 
 export interface PeerNetworkOptions {
   readonly agenda: Agenda;
+  readonly plan: StormPlan;
+  readonly listeners: Listeners;
   readonly seed: number;
   readonly profile: StormProfile;
   readonly observe: (event: StormEvent) => void;
@@ -27,6 +32,7 @@ export interface PeerDials extends PeerTransport {
 /** The network between the nodes: a wire for each direction, and what is cut. */
 export class PeerNetwork {
   readonly links: Links;
+  readonly relays: RelayNetwork;
   readonly #options: PeerNetworkOptions;
   readonly #ends: readonly PeerEnd[];
   /** By sender, then by receiver. */
@@ -37,6 +43,7 @@ export class PeerNetwork {
     this.#options = options;
     this.#ends = ends;
     this.links = new Links(ends.length);
+    this.relays = new RelayNetwork({ ...options, links: this.links, nodes: ends });
     this.#wires = ends.map((from) => ends.map((to) => this.#makeWire(from, to)));
   }
 
@@ -55,6 +62,7 @@ export class PeerNetwork {
   /** Between these nodes no chance disturbs anything any more. */
   becomeCalm(positions: readonly number[]): void {
     this.#isCalm = true;
+    this.relays.becomeCalm();
     for (const from of positions) {
       for (const to of positions) this.#wires[from]?.[to]?.becomeCalm();
     }

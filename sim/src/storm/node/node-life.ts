@@ -120,6 +120,7 @@ export class NodeLife implements NodeListener {
   end(): void {
     for (const callback of this.#onDown) callback();
     this.#onDown.clear();
+    this.#around.network().relays.processEnded(this.#host);
   }
 
   accept(connection: ClientConnection): ClientHandlers {
@@ -158,6 +159,7 @@ export class NodeLife implements NodeListener {
           this.#dials.setPeers(members);
         },
         fetchSnapshot: (options) => this.#dials.fetchSnapshot(options),
+        dialClient: this.#around.network().relays.dialerOf(this.#host),
       },
       machine: this.observed,
       log: SILENT,

@@ -77,11 +77,13 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
   ] as const);
   const skews = (theme: string, count: number): readonly number[] =>
     has('clock-rate') ? drawSkews(new Dice(seed, theme), count) : Array<number>(count).fill(0);
+  const balancer = new Dice(seed, 'balancer');
   const spareCount = has('member-change') ? new Dice(seed, 'spares').whole(0, SPARES_MAX) : 0;
   return {
     nodeCount,
     ...(spareCount > 0 && { spareCount }),
     clientCount,
+    ...(balancer.percent(25) && { balancedCount: balancer.whole(1, clientCount) }),
     stormMs,
     faults,
     heartbeatMs: Math.round(electionTimeoutMs / dice.pick([5, 5, 6])),

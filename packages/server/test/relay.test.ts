@@ -1,0 +1,62 @@
+import { errorBody } from '@raftd/protocol';
+import { expect, test, vi } from 'vitest';
+import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
+import { TestCluster } from './test-cluster.js';
+import { VirtualTime } from './virtual-time.js';
+
+const socket = () => ({ send: vi.fn(), close: vi.fn(), setPaused: vi.fn(), bufferedBytes: () => 0 });
+
+function startRelay() {
+  const time = new VirtualTime();
+  const cluster = new TestCluster(time, 3, { limits: { ...DEFAULT_SERVER_LIMITS, relaysMax: 1 } });
+  const leader = cluster.start();
+  const [follower] = cluster.others(leader);
+  const upstream = socket();
+  const dial = vi.fn(() => upstream);
+  follower.peers.dialClient = dial;
+  const open = (target) => {
+    const client = socket();
+    const fromClient = follower.server.acceptClient(client);
+    fromClient.onHello({ type: 'client-hello', target });
+    return { client, fromClient };
+  };
+  const opened = open(leader.id);
+  const { welcome } = cluster.client(leader);
+  return { ...opened, time, open, dial, upstream, welcome, fromLeader: dial.mock.calls[0][2] };
+}
+
+test('a relay answers nothing itself, and closes each side when the other closes', () => {
+  const { client, fromClient, upstream, fromLeader, welcome, time } = startRelay();
+  fromLeader.onWelcome(welcome);
+  const requests = [{ type: 'status', requestId: 1 }];
+  fromClient.onRequests(requests);
+  time.advance(1_000);
+  expect(upstream.send.mock.calls).toEqual([[requests]]);
+  expect(client.send.mock.calls).toEqual([[welcome]]);
+  fromLeader.onClose(errorBody('WRONG_CLUSTER', 'another cluster'));
+  expect(client.close.mock.calls).toMatchObject([[{ code: 'UNAVAILABLE' }]]);
+  fromClient.onClose();
+  expect(upstream.close).toHaveBeenCalledOnce();
+});
+
+test('a relay stops reading from one side while the other does not read', () => {
+  const { client, fromClient, upstream, fromLeader, welcome, time } = startRelay();
+  fromLeader.onWelcome(welcome);
+  const paused = () => [client, upstream].map(({ setPaused }) => setPaused.mock.lastCall[0]);
+  upstream.bufferedBytes = () => 1e6;
+  fromClient.onRequests([]);
+  expect(paused()).toEqual([true, false]);
+  [client.bufferedBytes, upstream.bufferedBytes] = [() => 1e6, () => 0];
+  time.advance(100);
+  expect(paused()).toEqual([false, true]);
+});
+
+test('a node relays only to the member that was named, and only up to its limit', () => {
+  const { client, open, dial, fromLeader, welcome } = startRelay();
+  expect(open('host:80').client.close.mock.lastCall[0].message).toContain('unknown member');
+  expect(open(welcome.nodeId).client.close.mock.lastCall[0].code).toBe('TOO_MANY_CONNECTIONS');
+  expect(dial).toHaveBeenCalledOnce();
+  fromLeader.onWelcome({ ...welcome, nodeId: 'n9' });
+  expect(client.send).not.toHaveBeenCalled();
+  expect(client.close).toHaveBeenCalledOnce();
+});
