@@ -11,7 +11,10 @@ import { requireProgram } from '../src/require-program.js';
 test('clients cannot take the file descriptors that storage needs', async (context) => {
   const prlimit = requireProgram(context, 'prlimit');
   await using cluster = await startCluster({ nodes: 1, wrapper: () => [prlimit, '--nofile=256'] });
-  await using writer = await connect(cluster.endpoints, { callTimeoutMs: 60_000, silenceMs: 60_000 });
+  await using writer = await connect(cluster.endpoints, {
+    callTimeoutMs: 60_000,
+    silenceMs: 60_000,
+  });
   await writer.put('key', '');
   const idle = await Promise.allSettled(
     Array.from({ length: 250 }, () => connect(cluster.endpoints, { timeoutMs: 5_000 })),
@@ -30,7 +33,13 @@ test('raftd waits for a listen address that appears after it has started', async
   const directory = await mkdtemp(join(tmpdir(), 'raftd-'));
   const address = '192.0.2.1:7400';
   const wrapper = [unshare, '--net', 'sh', '-c', '"$0" link set lo up && exec "$@"', ip];
-  const node = new NodeProcess({ id: 'n1', address, directory, flags: ['--listen', address], wrapper });
+  const node = new NodeProcess({
+    id: 'n1',
+    address,
+    directory,
+    flags: ['--listen', address],
+    wrapper,
+  });
   onTestFinished(async () => {
     node.kill('SIGKILL');
     await node.exited;

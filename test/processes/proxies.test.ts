@@ -12,7 +12,7 @@ const WAIT = { timeout: 60_000 };
 
 afterEach(() => void vi.restoreAllMocks());
 
-/** Acts as a firewall for this process: connections to other ports hang. Returns all ports dialed. */
+/** A firewall for this process: connections to other ports hang. Returns all ports dialed. */
 async function allowOnly(ports: readonly number[]) {
   const silent = net.createServer((socket) => socket.resume().on('error', () => undefined));
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
@@ -76,7 +76,10 @@ test.for(['haproxy', 'nginx'] as const)(
 test('a port-forward to one follower carries writes, watches, status, checks and backups', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: ['--election-timeout', '3s'] });
   const leader = await leaderOf(cluster);
-  const proxy = await forward(cluster, cluster.ids.find((id) => id !== leader));
+  const proxy = await forward(
+    cluster,
+    cluster.ids.find((id) => id !== leader),
+  );
   await allowOnly([proxy.port]);
   await using client = await connect(`127.0.0.1:${proxy.port}`, { callTimeoutMs: 60_000 });
   const { revision } = await client.put('key', 'value');

@@ -26,30 +26,36 @@ function fill(add: (at: number) => Promise<unknown>) {
   return Promise.all(Array.from({ length: 50 }, () => loop().catch((error) => error)));
 }
 
-test.for(Object.keys(FILLS))('with a heap of 128 MiB, filling with %s ends in a refusal', async (kind) => {
-  const wrapper = () => ['env', 'NODE_OPTIONS=--max-old-space-size=128'];
-  await using cluster = await startCluster({ nodes: 3, flags: TIMING, wrapper });
-  await using worker = await connect(cluster.endpoints, WAIT);
-  const held = await worker.election('billing').campaign({ candidate: 'a', ttlMs: 120_000 });
-  await held.guard.put('cursor', '9');
-  await using filler = await connect(cluster.endpoints, WAIT);
-  for (const error of await fill((at) => FILLS[kind](filler, at))) expect(error).toMatchObject(FULL);
-  expect(cluster.ids.filter((id) => cluster.node(id).running)).toEqual(cluster.ids);
+test.for(Object.keys(FILLS))(
+  'with a heap of 128 MiB, filling with %s ends in a refusal',
+  async (kind) => {
+    const wrapper = () => ['env', 'NODE_OPTIONS=--max-old-space-size=128'];
+    await using cluster = await startCluster({ nodes: 3, flags: TIMING, wrapper });
+    await using worker = await connect(cluster.endpoints, WAIT);
+    const held = await worker.election('billing').campaign({ candidate: 'a', ttlMs: 120_000 });
+    await held.guard.put('cursor', '9');
+    await using filler = await connect(cluster.endpoints, WAIT);
+    for (const error of await fill((at) => FILLS[kind](filler, at)))
+      expect(error).toMatchObject(FULL);
+    expect(cluster.ids.filter((id) => cluster.node(id).running)).toEqual(cluster.ids);
 
-  await cluster.killAll();
-  await cluster.start();
-  await held.untilHeld();
-  await held.guard.put('cursor', '10');
-  await expect(worker.put('more', new Uint8Array(2 ** 20))).rejects.toMatchObject(FULL);
-  await using other = await connect(cluster.endpoints, WAIT);
-  const next = other.election('billing').campaign({ candidate: 'b' });
-  await held.resign();
-  expect((await next).token).toBeGreaterThan(held.token);
-  expect((await other.get('cursor'))?.valueText).toBe('10');
-  await other.delete('cursor');
-  const { nodes } = await other.checkState();
-  expect(nodes.map(({ checksum }) => checksum)).toEqual(Array(3).fill(nodes[0].checksum ?? 'none'));
-});
+    await cluster.killAll();
+    await cluster.start();
+    await held.untilHeld();
+    await held.guard.put('cursor', '10');
+    await expect(worker.put('more', new Uint8Array(2 ** 20))).rejects.toMatchObject(FULL);
+    await using other = await connect(cluster.endpoints, WAIT);
+    const next = other.election('billing').campaign({ candidate: 'b' });
+    await held.resign();
+    expect((await next).token).toBeGreaterThan(held.token);
+    expect((await other.get('cursor'))?.valueText).toBe('10');
+    await other.delete('cursor');
+    const { nodes } = await other.checkState();
+    expect(nodes.map(({ checksum }) => checksum)).toEqual(
+      Array(3).fill(nodes[0].checksum ?? 'none'),
+    );
+  },
+);
 
 test('the smallest voter sets the quota, and data above it opens and can be deleted', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: TIMING });

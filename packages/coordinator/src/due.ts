@@ -27,7 +27,7 @@ export function dueCommands(
   state: State,
   clusterTimeMs: number,
   wallTimeMs: number,
-): readonly SystemCommand[] {
+): SystemCommand[] {
   const commands: SystemCommand[] = [];
   const { leases, sessions, endingGrants, elections } = state.deadlines;
   const expired = leases.due(clusterTimeMs, SYSTEM_BATCH_MAX);

@@ -150,9 +150,9 @@ export class Coordinator {
       const command = initialCommand(wallTimeMs, this.#initialSettings);
       return [this.#codec.encode({ stamp: undefined, command })];
     }
-    const commands = dueCommands(this.#state, clusterTimeMs, wallTimeMs).concat(
-      trimCommand(this.#state, clusterTimeMs, quotaBytes) ?? [],
-    );
+    const commands = dueCommands(this.#state, clusterTimeMs, wallTimeMs);
+    const trim = trimCommand(this.#state, clusterTimeMs, quotaBytes);
+    if (trim !== undefined) commands.push(trim);
     if (commands.length === 0 && isTimeStale(this.#state, clusterTimeMs)) return [TIME_ONLY];
     return commands.map((command) => this.#codec.encode({ stamp: undefined, command }));
   }

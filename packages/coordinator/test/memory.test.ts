@@ -60,21 +60,24 @@ test.each([
   [3, 1, false],
   [4, 2, false],
   [4, 1, true],
-])('at level %i with a quota of %i times the state, the leader trims: %s', (featureLevel, times, trims) => {
-  const log = new TestLog({ featureLevel });
-  log.grantLease('l', 100_000);
-  for (let at = 0; at < 50; at += 1) {
-    const election = at === 49 ? 'vacant' : 'busy';
-    log.run(campaign(election, `c${at}`));
-    log.withdraw(election, `c${at}`, 'l');
-  }
-  log.run(campaign('busy', 'last'));
-  log.pass(10_000);
-  const quotaBytes = times * log.coordinator.memoryUse().total;
-  const due = () => log.coordinator.due(log.nowMs, log.wallMs, quotaBytes);
-  for (let round = 0; round < 20; round += 1) for (const payload of due()) log.apply(payload);
-  expect(due()).toEqual([]);
-  expect(log.show('vacant') === undefined).toBe(trims);
-  expect(log.past('busy').length < 99).toBe(trims);
-  expect(log.history('busy')?.handOvers.at(-1)?.to?.holder).toBe('last');
-});
+])(
+  'at level %i with a quota of %i times the state, the leader trims: %s',
+  (featureLevel, times, trims) => {
+    const log = new TestLog({ featureLevel });
+    log.grantLease('l', 100_000);
+    for (let at = 0; at < 50; at += 1) {
+      const election = at === 49 ? 'vacant' : 'busy';
+      log.run(campaign(election, `c${at}`));
+      log.withdraw(election, `c${at}`, 'l');
+    }
+    log.run(campaign('busy', 'last'));
+    log.pass(10_000);
+    const quotaBytes = times * log.coordinator.memoryUse().total;
+    const due = () => log.coordinator.due(log.nowMs, log.wallMs, quotaBytes);
+    for (let round = 0; round < 20; round += 1) for (const payload of due()) log.apply(payload);
+    expect(due()).toEqual([]);
+    expect(log.show('vacant') === undefined).toBe(trims);
+    expect(log.past('busy').length < 99).toBe(trims);
+    expect(log.history('busy')?.handOvers.at(-1)?.to?.holder).toBe('last');
+  },
+);

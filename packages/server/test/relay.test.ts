@@ -4,7 +4,12 @@ import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
 import { TestCluster } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';
 
-const socket = () => ({ send: vi.fn(), close: vi.fn(), setPaused: vi.fn(), bufferedBytes: () => 0 });
+const socket = () => ({
+  send: vi.fn(),
+  close: vi.fn(),
+  setPaused: vi.fn(),
+  bufferedBytes: () => 0,
+});
 
 function startRelay() {
   const time = new VirtualTime();

@@ -1,9 +1,21 @@
 import dns from 'node:dns';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { lookup } from '../src/resolver.js';
-import { Arrivals, connected, dialNode, listening, n1, n2, PeerSide, settings, startNetwork, startNode } from './support.js';
+import {
+  Arrivals,
+  connected,
+  dialNode,
+  listening,
+  n1,
+  n2,
+  PeerSide,
+  settings,
+  startNetwork,
+  startNode,
+} from './support.js';
 
-const records = (...hosts: number[]) => hosts.map((host) => ({ address: `127.0.0.${host}`, family: 4 }));
+const records = (...hosts: number[]) =>
+  hosts.map((host) => ({ address: `127.0.0.${host}`, family: 4 }));
 const failure = (code: string) => Object.assign(new Error(code), { code, syscall: 'getaddrinfo' });
 const resolve = (name: string) =>
   new Promise((done) => lookup(name, {}, (error, address) => done(error?.code ?? address)));

@@ -15,12 +15,15 @@ import { CALM_PROFILE, type WorldProfile } from '../world/profile.js';
 import { boundsOf } from '../world/raft-view.js';
 import { World } from '../world/world.js';
 import { CommandBook } from './command-book.js';
+import { applyCheckingGrowth } from './growth-check.js';
 import { type MachineEntry, MachineRules } from './machine-rules.js';
 
 export interface MachineClusterOptions {
   readonly profile: Partial<WorldProfile>;
   /** What the test initializes the cluster with; the rules hold the machines to it. */
   readonly settings: Settings;
+  /** The state quota that leaders trim for. Default: none. */
+  readonly quotaBytes?: number;
   /** Another machine in place of the real one: for those broken on purpose. */
   readonly createMachine?: CreateMachine;
 }
@@ -80,7 +83,8 @@ export class MachineCluster implements WorldObserver {
   proposeDue(afterMs: number, wallTimeMs: number): void {
     const leader = this.world.leader();
     if (leader === undefined) return;
-    for (const payload of this.machineOf(leader).due(this.lastStampMs + afterMs, wallTimeMs)) {
+    const nowMs = this.lastStampMs + afterMs;
+    for (const payload of this.machineOf(leader).due(nowMs, wallTimeMs, this.#options.quotaBytes)) {
       this.#give(payload, afterMs);
     }
   }
@@ -113,12 +117,14 @@ export class MachineCluster implements WorldObserver {
 
   #apply(node: NodeId, { index, clusterTimeMs, payload }: Entry): void {
     const machine = this.machineOf(this.world.node(node));
-    const { result, changes } = machine.apply(index, clusterTimeMs, payload);
+    const logged = payload.length === 0 ? undefined : this.#book.decode(payload);
+    const { result, changes } = applyCheckingGrowth(machine, logged, () =>
+      machine.apply(index, clusterTimeMs, payload),
+    );
     const outcome = { result, changes, hash: machine.stateHash() };
     const known = this.#outcomes[index - 1];
     if (known === undefined) {
       machine.checkInvariants();
-      const logged = payload.length === 0 ? undefined : this.#book.decode(payload);
       const entry = { index, logged, ...outcome };
       this.#outcomes.push(entry);
       this.rules.judge(entry, machine);

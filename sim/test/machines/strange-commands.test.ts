@@ -90,6 +90,14 @@ describe('machines in a cluster that strangers write to', () => {
     }
   });
 
+  it('stay equal while the leader trims history and vacant elections', () => {
+    const trims = [0, 1].flatMap((at) => {
+      const { outcomes } = runMachines(FIRST_SEED + at, STEPS, { quotaBytes: 10_000 }).cluster;
+      return outcomes.filter(({ logged }) => logged?.command.type === 'trim');
+    });
+    expect(trims.length).toBeGreaterThan(5);
+  });
+
   it('show one state on all pages of a range, or say that it is gone', () => {
     const turned = runs.map(({ pages }) => pages);
     expect(Math.min(...turned.map(({ pages, lasts }) => pages - lasts))).toBeGreaterThan(10);
