@@ -26,7 +26,10 @@ export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: 
   if (leader.goalIndex === undefined) {
     leader.goalIndex = commitIndex;
   } else if (state.appliedIndex >= leader.goalIndex) {
+    const sinceMs = state.nowMs - (leader.goalMs ?? state.nowMs);
     leader.goalIndex = maxIndex(leader.goalIndex, commitIndex);
     leader.goalMs = state.nowMs;
+    // After a long silence the missing entries may be old, so they must be applied first.
+    if (sinceMs >= 2 * state.options.electionTimeoutMs) leader.goalMs = undefined;
   }
 }

@@ -62,6 +62,7 @@ export class Endpoints {
   readonly #reached = new Map<NodeId, Reached>();
   /** The addresses that the user gave, and those at which a node has answered. */
   readonly #proven: Set<string>;
+  readonly #lastDialFailed = new Set<string>();
   #leader: LeaderHint | undefined;
   /** The known leader could not be reached, or no longer leads: only news may bring us back. */
   #leaderFailed = false;
@@ -116,6 +117,15 @@ export class Endpoints {
     return this.#proven.has(address);
   }
 
+  /** Whether the address has never answered, or did not answer its last dial. */
+  isDoubtful(address: string): boolean {
+    return !this.isProven(address) || this.#lastDialFailed.has(address);
+  }
+
+  dialFailed(address: string): void {
+    this.#lastDialFailed.add(address);
+  }
+
   /** False if the address may be a load balancer: it is not that of exactly one member. */
   isOfOneMember(address: string): boolean {
     return this.#members.filter((member) => member.address === address).length === 1;
@@ -138,6 +148,7 @@ export class Endpoints {
   welcomed(address: string, welcome: Welcome): void {
     this.learned(welcome.members);
     this.#proven.add(address);
+    this.#lastDialFailed.delete(address);
     for (const [id, reached] of this.#reached) {
       if (reached.address !== address || id === welcome.nodeId) continue;
       // The address leads to another node now, so a failure there says nothing about this one.

@@ -3,7 +3,7 @@ import { type BackOffOptions, backOffMs, DEFAULT_BACK_OFF } from './back-off.js'
 import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';
 import { Replacement } from './replacement.js';
-import { afterReading, type Cancel, timerDelayMs } from '../ports.js';
+import { afterReading, type Cancel } from '../ports.js';
 import type { CorePorts, Instant } from '../timekeeper.js';
 
 export interface RouterOptions {
@@ -48,10 +48,11 @@ const REDIRECTS_MAX = 4;
 const MEMBERS_EVERY_MS = 10_000;
 
 /**
- * How long the search waits for an address that has never answered, which a firewall may drop. The
- * dial continues meanwhile, and is used if it reaches the leader.
+ * How long the search waits for an address that a firewall may drop. The dial continues meanwhile,
+ * and is used if it reaches the leader.
  */
-const UNPROVEN_WAIT_MS = 100;
+const DOUBTFUL_WAIT_MS = 100;
+const DOUBTFUL_WAIT_MIN_MS = 20;
 
 /** The least time between two attempts to reach the leader of one term through a relay. */
 const RELAY_EVERY_MS = 250;
@@ -227,7 +228,7 @@ export class Router {
     this.#setTarget(target);
     const ageMs = this.#ports.clock.monotonicMs() - target.startedAtMs;
     if (!target.ready) {
-      if (!this.#endpoints.isProven(address)) this.#skipAfter(target, UNPROVEN_WAIT_MS - ageMs);
+      if (this.#endpoints.isDoubtful(address)) this.#skipAfter(target, DOUBTFUL_WAIT_MS - ageMs);
     } else if (this.#leads(target)) this.#found();
     else if (ageMs < REDIAL_EVERY_MS || this.#endpoints.isOfOneMember(address)) this.#ask(target);
     else this.#renew(target);
@@ -252,7 +253,7 @@ export class Router {
       this.#tryRelay();
       this.#retarget();
     };
-    afterReading(this.#ports.timers, timerDelayMs(delayMs), skip, { ref: false });
+    afterReading(this.#ports.timers, Math.max(delayMs, DOUBTFUL_WAIT_MIN_MS), skip, { ref: false });
   }
 
   #noteReferral({ address, welcome }: Connection, leader: LeaderHint | undefined): void {
@@ -324,13 +325,13 @@ export class Router {
     if (isLed) this.#replacement.led(this.#membersAtMs);
     else this.#replacement.ours(connection.address, this.#membersAtMs);
     const isDirect = connection.relayTo === undefined;
-    const isNew = !this.#endpoints.isProven(connection.address);
+    const wasDoubtful = this.#endpoints.isDoubtful(connection.address);
     if (isDirect) this.#endpoints.welcomed(connection.address, welcome);
     else if (isLed) this.#endpoints.noteLeader(welcome.leader, welcome.nodeId);
     this.#noteReferral(connection, welcome.leader);
     this.#events.onWelcome(welcome, connection.welcomedAt ?? this.#ports.time.now());
     if (connection === this.#target) this.#examine(connection);
-    else if (isNew) this.#adopt(connection);
+    else if (isDirect && wasDoubtful) this.#adopt(connection);
     this.#events.onReady();
   }
 
@@ -431,6 +432,8 @@ export class Router {
 
   #onClosed(connection: Connection, error: ErrorBody): void {
     this.#all.delete(connection);
+    const isFailedDial = connection.welcome === undefined && connection.relayTo === undefined;
+    if (isFailedDial) this.#endpoints.dialFailed(connection.address);
     this.#unlist(connection);
     if (!connection.retired) this.#events.onTrouble(connection, error);
     if (this.#closed) return;
