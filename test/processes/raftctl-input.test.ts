@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
 import { allocatePorts } from '@raftd/scripts';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 import { run, SharedCluster, startRaftctl } from '../src/index.js';
 
@@ -55,4 +55,15 @@ test('status reports a closed port before its timeout', async () => {
   status.process.kill();
   expect(String(said)).toMatch(/still trying to connect: .*ECONNREFUSED/);
   expect(await status.exit).toBe(143);
+});
+
+test('status names the node that a new cluster waits for', async () => {
+  const [own, absent] = (await allocatePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const flags = ['--id', 'a', '--peers', `a=${own},b=${absent}`];
+  const raftd = BIN.replace(/raftctl\.js$/, 'raftd.js');
+  const node = spawn(process.execPath, [raftd, ...flags], { cwd: shared.cluster.directory });
+  onTestFinished(() => void node.kill('SIGKILL'));
+  await once(node.stdout, 'data');
+  const ran = await run('raftctl', ['--endpoints', own, 'status', '--timeout', '3s']);
+  expect(ran).toMatchObject({ code: 5, stderr: expect.stringContaining('waiting for b') });
 });

@@ -41,9 +41,17 @@ test('status shows every node, one of them the leader, in the documented JSON', 
   expect(status.nodes.filter(({ role }) => role === 'leader')).toHaveLength(1);
   const keys = ['id', 'address', 'reachable', 'role', 'term', 'commitIndex'];
   const sizes = ['snapshotIndex', 'logBytes', 'stateBytes', 'freeBytes'];
-  const known = [...keys, 'appliedIndex', 'lag', 'version', ...sizes];
+  const known = [
+    ...keys,
+    'appliedIndex',
+    'lag',
+    'version',
+    ...sizes,
+    'quotaUsedBytes',
+    'quotaBytes',
+  ];
   expect(Object.keys(status.nodes[0] ?? {})).toEqual(known);
-  expect((await raftctl('status')).stdout).toMatch(/NODE +ADDRESS +ROLE/);
+  expect((await raftctl('status')).stdout).toMatch(/NODE +ADDRESS +ROLE.*QUOTA\n.* 0% of \d/);
 });
 
 test('status still answers, with exit code 0, when one node is down', async () => {

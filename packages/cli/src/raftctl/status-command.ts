@@ -27,6 +27,7 @@ const HEADINGS = [
   'STATE',
   'FREE',
   'VERSION',
+  'QUOTA',
 ];
 
 function status(globals: GlobalOptions): Promise<void> {
@@ -46,12 +47,15 @@ function jsonNode(node: NodeReport): object {
   if (!node.reachable) {
     const unknown = { role: null, term: null, commitIndex: null, appliedIndex: null };
     const sizes = { snapshotIndex: null, logBytes: null, stateBytes: null, freeBytes: null };
-    return { id, address, reachable, ...unknown, lag: null, version: null, ...sizes };
+    const quota = { quotaUsedBytes: null, quotaBytes: null };
+    return { id, address, reachable, ...unknown, lag: null, version: null, ...sizes, ...quota };
   }
   const { role, term, commitIndex, appliedIndex, lag, version } = node;
   const { snapshotIndex = null, logBytes = null, stateBytes = null, freeBytes = null } = node;
   const known = { role, term, commitIndex, appliedIndex, lag, version };
-  return { id, address, reachable, ...known, snapshotIndex, logBytes, stateBytes, freeBytes };
+  const { quotaUsedBytes = null, quotaBytes = null } = node;
+  const sizes = { snapshotIndex, logBytes, stateBytes, freeBytes, quotaUsedBytes, quotaBytes };
+  return { id, address, reachable, ...known, ...sizes };
 }
 
 function rowOf(node: NodeReport): Cell[] {
@@ -62,5 +66,19 @@ function rowOf(node: NodeReport): Cell[] {
   const { role, term, commitIndex, appliedIndex, lag, snapshotIndex, version } = node;
   const sizes = [node.logBytes, node.stateBytes, node.freeBytes].map(shownSize);
   const log = [commitIndex, appliedIndex, lag, snapshotIndex];
-  return [node.id, node.address, role, term, ...log, ...sizes, version];
+  return [
+    node.id,
+    node.address,
+    role,
+    term,
+    ...log,
+    ...sizes,
+    version,
+    shownQuota(node.quotaUsedBytes, node.quotaBytes),
+  ];
+}
+
+function shownQuota(used: number | undefined, limit: number | undefined): Cell {
+  if (used === undefined || limit === undefined) return undefined;
+  return `${Math.floor((100 * used) / limit)}% of ${shownSize(limit)}`;
 }
