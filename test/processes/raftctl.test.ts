@@ -56,6 +56,8 @@ test('status shows every node, one of them the leader, in the documented JSON', 
 
 test('status still answers, with exit code 0, when one node is down', async () => {
   await cluster.kill('n3');
+  // n3 may have been the leader, and raftctl starts faster than an election.
+  await leaderOf(cluster);
   const { nodes } = await json<{ nodes: { id: string; reachable: boolean }[] }>('status');
   expect(nodes.find(({ id }) => id === 'n3')?.reachable).toBe(false);
   await cluster.startNode('n3');
