@@ -4,22 +4,41 @@ import { build, type Plugin } from 'esbuild';
 import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
 import { licensesOf } from './licenses.js';
 
+const DIRECTORY = 'packages/cli/dist/raftctl';
+
 /** Native or large libraries that only a few commands load. */
 const EXTERNAL = ['@humanwhocodes/momoa', 'level', 'pino', 'yaml', 'zod'];
 
 /** Built-in modules that take time to load and that most commands import but never use. */
 const RARELY_USED = /^(node:)?(child_process|fs\/promises|https|readline|tls|worker_threads|zlib)$/;
 
+/** Large modules that few commands need. Each has its own bundle, which the others do not read. */
+const SEPARATE = [
+  { name: 'coordinator', specifier: '@raftd/coordinator', entry: 'coordinator/dist/index.js' },
+  { name: 'storage', specifier: '@raftd/storage', entry: 'storage/dist/index.js' },
+  { name: 'keeper', specifier: './keeper-source.js', entry: 'client/dist/keeper/keeper-source.js' },
+];
+
 /**
- * Bundles raftctl into one CommonJS file, which bin/raftctl.js loads through V8's code cache.
- * Loading it as several hundred ES modules would cost far more CPU than a typical command.
+ * Bundles raftctl as CommonJS, which bin/raftctl.js loads through V8's code cache. Loading it as
+ * several hundred ES modules would cost far more CPU than a typical command.
  */
 export async function bundleRaftctl(root: string): Promise<void> {
-  const directory = join(root, 'packages/cli/dist/raftctl');
+  const directory = join(root, DIRECTORY);
+  const inputs = await Promise.all([
+    bundle(root, join(directory, 'main.js'), 'main'),
+    ...SEPARATE.map(({ name, entry }) => bundle(root, join(root, 'packages', entry), name)),
+  ]);
+  writeFileSync(join(directory, 'main.LICENSES.txt'), licensesOf(root, inputs.flat()));
+}
+
+/** Writes NAME.cjs and returns the files that it was made from. */
+async function bundle(root: string, entry: string, name: string): Promise<readonly string[]> {
+  const directory = join(root, DIRECTORY);
   const { outputFiles, metafile } = await build({
     ...BUNDLE_OPTIONS,
     absWorkingDir: root,
-    entryPoints: [join(directory, 'main.js')],
+    entryPoints: [entry],
     write: false,
     // Code that vm.Script runs cannot use import(); this turns it into require().
     supported: { 'dynamic-import': false },
@@ -30,13 +49,29 @@ export async function bundleRaftctl(root: string): Promise<void> {
     lineLimit: 200,
     banner: { js: '"use strict"; // Licenses of the bundled libraries: main.LICENSES.txt' },
     logOverride: { 'empty-import-meta': 'error' },
-    plugins: [keepModuleUrls(directory), lazyBuiltins()],
+    plugins: [separateBundles(root), keepModuleUrls(directory), lazyBuiltins()],
     metafile: true,
   });
   const source = outputFiles.map(({ text }) => text).join('');
-  writeFileSync(join(directory, 'main.cjs'), toAscii(source));
-  const licenses = licensesOf(root, Object.keys(metafile.inputs));
-  writeFileSync(join(directory, 'main.LICENSES.txt'), licenses);
+  writeFileSync(join(directory, `${name}.cjs`), toAscii(source));
+  return Object.keys(metafile.inputs);
+}
+
+function separateBundles(root: string): Plugin {
+  return {
+    name: 'separate-bundles',
+    setup(plugin) {
+      plugin.onResolve({ filter: /./ }, ({ path, resolveDir }) => {
+        // The command definitions import only the coordinator's limits. Any other name that they
+        // import from it fails the build.
+        if (path === '@raftd/coordinator' && resolveDir === join(root, DIRECTORY)) {
+          return { path: join(root, 'packages/coordinator/dist/settings.js') };
+        }
+        const separate = SEPARATE.find(({ specifier }) => specifier === path);
+        return separate && { path: `./${separate.name}.cjs`, external: true };
+      });
+    },
+  };
 }
 
 /** ASCII loads faster. esbuild escapes other characters, except in regular expressions. */

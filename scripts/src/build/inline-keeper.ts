@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { BUNDLE_OPTIONS } from './bundle-options.js';
+import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
 import { licensesOf } from './licenses.js';
 
 /**
@@ -14,6 +14,8 @@ export async function inlineKeeper(root: string): Promise<void> {
     absWorkingDir: root,
     entryPoints: ['packages/client/dist/keeper/keeper-main.js'],
     write: false,
+    // The thread starts no thread. Without this, each build would embed the previous one.
+    external: [...OPTIONAL_ADDONS, './keeper-source.js'],
     metafile: true,
     banner: { js: "'use strict';" },
     minifyWhitespace: true,
