@@ -12,6 +12,7 @@ import { READ_BUGS } from './raft-reads.js';
 import { REPLICATION_BUGS } from './raft-replication.js';
 import { SNAPSHOT_BUGS } from './raft-snapshots.js';
 import { RECORD_BUGS } from './records.js';
+import { RELAY_BUGS } from './relays.js';
 import { SERVER_BUGS } from './server.js';
 import { SERVER_MEMBER_BUGS } from './server-members.js';
 import { STORAGE_BUGS } from './storage.js';
@@ -34,4 +35,5 @@ export const CATALOGUE: readonly PlantedBug[] = [
   ...CLIENT_BUGS,
   ...ONE_CHECKER_BUGS,
   ...DIRECTED_BUGS,
+  ...RELAY_BUGS,
 ];
