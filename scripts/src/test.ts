@@ -1,7 +1,6 @@
-// npm test: every test, and for a run of everything the branches covered of the two packages that
-// safety rests on: by their unit tests, and once more by simulation alone. Arguments go to vitest:
-// `npm test -- -u` rewrites golden traces, a path selects files. The last line is always
-// `N passed, N failed`.
+// npm test, and with --full npm run test:full: runs the projects of test/projects.ts and checks
+// their branch coverage. Other arguments go to vitest: -u rewrites golden traces, and a path
+// selects files from any project. The last line is always `N passed, N failed`.
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -12,12 +11,10 @@ import type { FileCoverage } from './test/branches.js';
 import { branchPercentage, describeBranches, reportBranches } from './test/branches.js';
 import type { Counts } from './test/counts.js';
 import { COUNTS_VARIABLE, describeCounts, readCounts } from './test/counts.js';
+import { PROJECTS } from './test/projects.js';
 
-/** By project: branches of these packages that its tests must take by themselves, per cent. */
-const REQUIRED = {
-  unit: { raft: 95, coordinator: 95 },
-  sim: { raft: 98, coordinator: 95 },
-} as const;
+type Percentages = Readonly<Record<string, number>>;
+
 const MISSED_SHOWN = 30;
 
 /** A package whose tests leave too much out counts like a test that failed. */
@@ -29,12 +26,14 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'raftd-test-'));
 const counts: Counts[] = [];
 
-const args = process.argv.slice(2);
+const suite = process.argv.includes('--full') ? 'full' : 'quick';
+const args = process.argv.slice(2).filter((arg) => arg !== '--full');
 const everything = args.every((arg) => arg === '-u' || arg === '--update');
 if (everything) {
-  await runCovered('unit');
-  await runCovered('sim');
-  await runVitest('processes', [...args, '--project', 'processes']);
+  for (const { name, branches } of PROJECTS.filter((project) => project.suite === suite)) {
+    if (branches === undefined) await runVitest(name, [...args, '--project', name]);
+    else await runCovered(name, branches);
+  }
 } else {
   await runVitest('selected', args);
 }
@@ -61,7 +60,7 @@ async function runVitest(name: string, vitestArgs: readonly string[]): Promise<v
   counts.push(isTold ? run : { ...untold, passed: run.passed });
 }
 
-async function runCovered(project: keyof typeof REQUIRED): Promise<void> {
+async function runCovered(project: string, branches: Percentages): Promise<void> {
   const reports = join(directory, `coverage-${project}`);
   await runVitest(project, [
     ...args,
@@ -71,10 +70,10 @@ async function runCovered(project: keyof typeof REQUIRED): Promise<void> {
     '--coverage.reporter=json',
     `--coverage.reportsDirectory=${reports}`,
   ]);
-  checkBranches(project, join(reports, 'coverage-final.json'));
+  checkBranches(project, branches, join(reports, 'coverage-final.json'));
 }
 
-function checkBranches(project: keyof typeof REQUIRED, file: string): void {
+function checkBranches(project: string, branches: Percentages, file: string): void {
   if (!existsSync(file)) {
     process.stdout.write('\nbranches covered: not measured, since tests failed\n');
     if (counts.at(-1)?.failed === 0) counts.push(failure(`${project}: no branches measured`));
@@ -83,7 +82,7 @@ function checkBranches(project: keyof typeof REQUIRED, file: string): void {
   const files = Object.values(
     JSON.parse(readFileSync(file, 'utf8')) as Record<string, FileCoverage>,
   );
-  for (const [name, required] of Object.entries(REQUIRED[project])) {
+  for (const [name, required] of Object.entries(branches)) {
     const report = reportBranches(name, files, (path) => readFileSync(path, 'utf8'));
     const is = describeBranches(report);
     process.stdout.write(`\nbranches covered by ${project} alone: ${is}; required ${required} %\n`);

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS, DEFAULT_OPTIONS, InvalidOption, Raft } from '../src/index.js';
 import { Cluster } from './cluster.js';
@@ -97,17 +98,23 @@ test('the cluster time of entries never decreases along the log', () => {
   ]);
 });
 
-test('the defaults are those that the README promises', () => {
-  expect(DEFAULT_OPTIONS).toMatchObject({
-    heartbeatMs: 50,
-    electionTimeoutMs: 300,
-    leaseReads: false,
-    clockRateBound: 0.01,
-  });
-  expect(DEFAULT_LIMITS).toMatchObject({
-    appendBytesMax: 262_144,
-    uncommittedBytesMax: 67_108_864,
-    logBytesMax: 536_870_912,
+test('the defaults are those that the README states', () => {
+  const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+  const section = readme.split('## Defaults\n')[1]?.split('\n## ')[0] ?? '';
+  const units: Record<string, number> = { KiB: 2 ** 10, MiB: 2 ** 20 };
+  const stated = [...section.matchAll(/^\| `(?:limits\.)?(\w+)` +\| (\S+) (\w*)/gm)].map(
+    ([, name, value = '', unit = '']) => [
+      name,
+      unit === '' ? JSON.parse(value) : Number(value) * (units[unit] ?? Number.NaN),
+    ],
+  );
+  const { heartbeatMs, electionTimeoutMs, leaseReads, clockRateBound } = DEFAULT_OPTIONS;
+  expect(Object.fromEntries(stated)).toEqual({
+    heartbeatMs,
+    electionTimeoutMs,
+    leaseReads,
+    clockRateBound,
+    ...DEFAULT_LIMITS,
   });
 });
 

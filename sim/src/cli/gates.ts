@@ -2,8 +2,8 @@ import type { StormTotals } from './storm-totals.js';
 import { YARDSTICK_MS } from './yardstick.js';
 
 /**
- * What a run has to reach for its silence to mean something. Numbers of the project's own
- * acceptance criteria; a gate that is broken fails the run with its sentence.
+ * A threshold that a run must meet, so that a simulator that does too little cannot pass.
+ * .ci/run must run enough seeds for every gate to apply; test/cli/summary.test.ts checks that.
  */
 export interface Gate {
   readonly name: string;
@@ -29,7 +29,7 @@ export const FIRST_MEASURED_SPEED: { readonly timesRealTime: number; readonly da
 const SPEED_FLOOR = 200;
 const SPEED_SHARE = 0.8;
 
-const GATES: readonly Gate[] = [
+export const GATES: readonly Gate[] = [
   {
     name: 'leader changes',
     fromSeeds: 200,

@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeFailure } from '../../src/cli/failure-page.js';
-import { judgeGates, onReferenceCore } from '../../src/cli/gates.js';
+import { GATES, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from '../../src/cli/gates.js';
 import { PLAIN } from '../../src/cli/paint.js';
 import type { SeedReport } from '../../src/cli/seed-report.js';
 import { lostSeed } from '../../src/cli/seed-report.js';
@@ -153,4 +154,10 @@ describe('the yardstick', () => {
   it.runIf(process.platform === 'linux')('costs CPU time that is measured', () => {
     expect(measureYardstick()).toBeGreaterThan(0);
   });
+});
+
+it('CI runs enough seeds for every gate to apply', () => {
+  const script = readFileSync(new URL('../../../.ci/run', import.meta.url), 'utf8');
+  const needed = Math.max(SOMETIMES_FROM_SEEDS, ...GATES.map(({ fromSeeds }) => fromSeeds));
+  expect(Number(/storm --seeds (\d+)/.exec(script)?.[1])).toBeGreaterThanOrEqual(needed);
 });

@@ -1,0 +1,41 @@
+/** One job of `npm run soak`. It passes if it exits with code 0. */
+export interface SoakJob {
+  readonly about: string;
+  /** Arguments for `node`, which runs in the repository root with RAFTD_SEED set. */
+  readonly args: readonly string[];
+  readonly environment?: Readonly<Record<string, string>>;
+}
+
+const SIM = ['--single-threaded', 'sim/dist/cli/main.js'];
+const TEST = 'scripts/dist/test.js';
+
+export const JOBS: Readonly<Record<string, SoakJob>> = {
+  storm: {
+    about: '2,000 simulated clusters, with all gates',
+    args: [...SIM, 'storm', '--seeds', '2000'],
+  },
+  planted: {
+    about: 'the planted bugs of every class, on their fixed seeds',
+    args: [...SIM, 'planted'],
+  },
+  determinism: { about: '200 seeds, each run twice', args: [...SIM, 'determinism'] },
+  properties: {
+    about: 'the property and fault tests',
+    args: [TEST, '--project=unit', '--project=slow', '--project=sim', 'packages/', '.property.'],
+  },
+  kills: {
+    about: '200 kills of real nodes during snapshots and membership changes',
+    args: [TEST, 'test/processes/kills.test.ts'],
+    environment: { RAFTD_KILLS: '200' },
+  },
+  'damaged-files': {
+    about: '48 corrupted or truncated data files',
+    args: [TEST, 'test/processes/damaged-files.test.ts'],
+    environment: { RAFTD_HARMS: '48' },
+  },
+  overlap: {
+    about: '100 failovers of real workers for each kind of fault',
+    args: [TEST, 'test/processes/overlap.test.ts'],
+    environment: { RAFTD_OVERLAPS: '100' },
+  },
+};

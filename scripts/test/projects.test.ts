@@ -1,0 +1,17 @@
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { PROJECTS } from '../src/test/projects.js';
+
+const included = PROJECTS.flatMap(({ include }) => include);
+
+test('what one project excludes, another includes', () => {
+  for (const { exclude = [] } of PROJECTS)
+    expect(included).toEqual(expect.arrayContaining([...exclude]));
+});
+
+test('every file that a project names exists', () => {
+  const files = included.filter((pattern) => !pattern.includes('*'));
+  expect(files.filter((file) => !existsSync(new URL(`../../${file}`, import.meta.url)))).toEqual(
+    [],
+  );
+});
