@@ -5,6 +5,7 @@ packages:
   - test
   - scripts
 ignoredBuiltDependencies:
+  - better-sqlite3
   - classic-level
   - msgpackr-extract
   - esbuild

@@ -1,34 +1,30 @@
-/**
- * - `FENCED`: the token is below the highest seen. Terminal for that grant: never retry.
- * - `TOKEN_CONFLICT`: the highest token was seen with another holder. Minting is broken: alert.
- * - `TOKEN_REQUIRED`: no token came with the write (mode `enforce`).
- * - `INVALID_GRANT`: lock, token or holder is malformed.
- * - `INVALID_OPERATION`: an operation would touch the guard's own records.
- * - `OVERLOADED`: too many writes wait for their turn; nothing was written.
- * - `FENCE_DAMAGED`: the stored maximum cannot be read, so nothing can be admitted under this lock.
- * - `REOPEN_REQUIRED`: an earlier write failed with an I/O error. Close and reopen the database.
- */
+/** See "Errors" in docs/fencing.md. */
 export type FenceErrorCode =
   | RefusalCode
   | 'INVALID_OPERATION'
   | 'OVERLOADED'
   | 'FENCE_DAMAGED'
-  | 'REOPEN_REQUIRED';
+  | 'REOPEN_REQUIRED'
+  | 'ROLLED_BACK'
+  | 'UNSAFE_STORE'
+  | 'PARTIAL_WRITE'
+  | 'OUTCOME_UNKNOWN';
 
-/** The codes that mean: the guard refused what was presented. */
+/** The codes with which a guard refuses a grant. */
 export type RefusalCode = 'FENCED' | 'TOKEN_CONFLICT' | 'TOKEN_REQUIRED' | 'INVALID_GRANT';
 
 export interface FenceErrorDetails {
   readonly lock?: string | undefined;
-  /** What was presented. */
+  /** The token of the write. */
   readonly token?: bigint | undefined;
   readonly holder?: string | undefined;
-  /** The highest token seen, and who came with it. */
+  /** The highest token seen, and its holder. */
   readonly current?: bigint | undefined;
   readonly currentHolder?: string | undefined;
+  readonly cause?: unknown;
 }
 
-/** Nothing was written. */
+/** Nothing was written, unless the code is `OUTCOME_UNKNOWN` or `PARTIAL_WRITE`. */
 export class FenceError extends Error {
   override readonly name = 'FenceError';
   readonly code: FenceErrorCode;
@@ -39,7 +35,7 @@ export class FenceError extends Error {
   readonly currentHolder: string | undefined;
 
   constructor(code: FenceErrorCode, message: string, details: FenceErrorDetails = {}) {
-    super(`${code}: ${message}`);
+    super(`${code}: ${message}`, 'cause' in details ? { cause: details.cause } : undefined);
     this.code = code;
     this.lock = details.lock;
     this.token = details.token;
@@ -47,4 +43,16 @@ export class FenceError extends Error {
     this.current = details.current;
     this.currentHolder = details.currentHolder;
   }
+}
+
+const REFUSALS = new Set(['FENCED', 'TOKEN_CONFLICT', 'TOKEN_REQUIRED', 'INVALID_GRANT']);
+
+export function isRefusal(error: unknown): error is FenceError & { readonly code: RefusalCode } {
+  return error instanceof FenceError && REFUSALS.has(error.code);
+}
+
+export function outcomeUnknown(grant: FenceErrorDetails | undefined, cause: unknown): FenceError {
+  const reason = cause instanceof Error ? cause.message : String(cause);
+  const message = `the write may or may not have been applied: ${reason}`;
+  return new FenceError('OUTCOME_UNKNOWN', message, { ...grant, cause });
 }

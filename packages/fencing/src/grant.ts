@@ -1,16 +1,16 @@
 import { FenceError } from './fence-error.js';
 
-/** What a writer presents with its write. All three come from the grant and travel together. */
+/** The grant that accompanies a write, before validation. */
 export interface PresentedGrant {
   /** Name of the election or lock. Tokens of two names are never compared. */
   readonly lock: string;
-  /** `bigint`, or a decimal string where text carried it. Absent, `0n` and `'0'` mean: no token. */
+  /** A `bigint` or a decimal string. `undefined`, `0n` and `'0'` mean no token. */
   readonly token?: bigint | string | undefined;
   /** Identity of the grant (raftd's campaign id): two holders never share a token. */
   readonly holder?: string | undefined;
 }
 
-/** A grant that can be compared. */
+/** A validated grant. */
 export interface Grant {
   readonly lock: string;
   /** From 1 to 2^53 − 1. */
@@ -20,16 +20,13 @@ export interface Grant {
 
 /** Longest lock name and holder, in UTF-16 code units. */
 export const MAX_NAME_LENGTH = 1024;
-/** Tokens stay exact wherever a number is a double; anything above is no token of raftd's. */
+/** The largest token that raftd issues. It is exact as a double. */
 export const MAX_TOKEN: bigint = 2n ** 53n - 1n;
 
 // No sign, no leading zero, no exponent, no hexadecimal: one spelling for each number.
 const DECIMAL = /^(?:0|[1-9][0-9]{0,15})$/;
 
-/**
- * The grant as presented, or `undefined` where no token came with it. Throws `INVALID_GRANT` for
- * anything else: it is checked as if from outside, since headers and messages carry it here.
- */
+/** Returns `undefined` if the grant has no token. Throws `INVALID_GRANT` if it is malformed. */
 export function parseGrant(presented: PresentedGrant): Grant | undefined {
   const { lock, token, holder } = presented;
   if (!isName(lock)) throw invalidGrant(`the lock must be ${NAME_RULE}`);
@@ -43,13 +40,13 @@ export function parseGrant(presented: PresentedGrant): Grant | undefined {
   return { lock, token: value, holder };
 }
 
-/** The number, `0n` for "no token", or `undefined` where the text is none. */
+/** Returns the value, `0n` for "no token", or `undefined` if the token is malformed. */
 export function parseToken(token: unknown): bigint | undefined {
   if (typeof token === 'string') return DECIMAL.test(token) ? inRange(BigInt(token)) : undefined;
   return typeof token === 'bigint' ? inRange(token) : undefined;
 }
 
-const NAME_RULE = `a text of 1 to ${MAX_NAME_LENGTH} characters without lone surrogates`;
+const NAME_RULE = `a string of 1 to ${MAX_NAME_LENGTH} characters without lone surrogates`;
 
 function inRange(value: bigint): bigint | undefined {
   return value >= 0n && value <= MAX_TOKEN ? value : undefined;

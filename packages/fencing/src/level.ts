@@ -2,7 +2,8 @@ export type { FenceErrorCode, FenceErrorDetails, RefusalCode } from './fence-err
 export { FenceError } from './fence-error.js';
 export type { Grant, PresentedGrant } from './grant.js';
 export type { FenceOperation, LevelLike } from './level/database.js';
-export type { FenceMode, FenceOptions } from './level/fence.js';
+export type { FenceMode, FenceOptions } from './base-fence.js';
+export type { GrantSource } from './grant-source.js';
 export { createFence, Fence } from './level/fence.js';
 export type { Maximum } from './rule.js';
-export type { FenceCounts } from './tally.js';
+export type { FenceCounts } from './counters.js';

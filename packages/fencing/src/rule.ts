@@ -1,5 +1,5 @@
 import { FenceError } from './fence-error.js';
-import type { Grant } from './grant.js';
+import { type Grant, parseToken } from './grant.js';
 
 /** The highest token seen under one lock, and the holder that came with it. */
 export interface Maximum {
@@ -7,12 +7,12 @@ export interface Maximum {
   readonly holder: string;
 }
 
-/** What admitting a grant asks of the store: nothing, or a new maximum with the write. */
+/** Whether the store must save a new maximum with the write. */
 export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 /**
- * The rule that every guard applies, whatever it protects. Greater: raise, in the same atomic step
- * as the write. Equal: the same holder writes on. Smaller, or equal from another holder: throws.
+ * The rule of every guard. A greater token raises the maximum, and an equal token from the same
+ * holder is accepted. Throws for a smaller token, or an equal one from another holder.
  */
 export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };
@@ -28,4 +28,11 @@ export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
     throw new FenceError('TOKEN_CONFLICT', message, details);
   }
   return { type: 'hold' };
+}
+
+/** Validates a maximum that was read from a store. */
+export function parseMaximum(lock: string, token: unknown, holder: unknown): Maximum {
+  const value = parseToken(token);
+  if (value !== undefined && typeof holder === 'string') return { token: value, holder };
+  throw new FenceError('FENCE_DAMAGED', `the stored token of lock ${lock} is invalid`, { lock });
 }

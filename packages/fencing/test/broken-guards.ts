@@ -8,9 +8,9 @@ import type { Parts } from './flawed-guard.js';
 
 export interface BrokenGuard {
   readonly flaw: string;
-  /** Words of the sentence of the contract that this breaks. */
+  /** Part of the name of the contract case that must fail. */
   readonly breaks: string;
-  /** Made anew for each guard, so that a flaw may remember. */
+  /** Called once per guard, so that a flaw can keep state. */
   readonly parts: () => Partial<Parts>;
 }
 
@@ -25,20 +25,20 @@ function admitsWhere(accepts: Accepts): () => Partial<Parts> {
   });
 }
 
-/** Each pitfall of the checklist, planted. */
+/** One guard for each known mistake. */
 export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   {
     flaw: 'check, then act',
     breaks: 'Z9',
-    parts: () => ({ inTurn: async (_db, work) => await work() }),
+    parts: () => ({ enqueue: async (_db, work) => await work() }),
   },
   {
-    flaw: 'turns kept by each guard object, not by database',
+    flaw: 'one queue per guard instead of per database',
     breaks: 'Z9',
     parts: () => {
       let tail: Promise<unknown> = Promise.resolve();
       return {
-        inTurn: <T>(_db: object, work: () => Promise<T>) => {
+        enqueue: <T>(_db: object, work: () => Promise<T>) => {
           const turn = tail.then(work);
           tail = turn.catch(() => undefined);
           return turn;
@@ -144,7 +144,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
       putMaximum: (grant) => [putMaximum({ ...grant, lock: 'all' })],
     }),
   },
-  { flaw: 'token read when writing', breaks: 'Z11', parts: () => ({ parsesInTurn: true }) },
+  { flaw: 'token read when writing', breaks: 'Z11', parts: () => ({ parsesLate: true }) },
   {
     flaw: 'fenced write goes on with the current token',
     breaks: 'a refused write touches nothing',

@@ -3,17 +3,17 @@ import { FenceError } from '../src/fence-error.js';
 import type { Grant } from '../src/grant.js';
 import { parseGrant } from '../src/grant.js';
 import { putMaximum, readMaximum, touchesRecords } from '../src/level/records.js';
-import { inTurn } from '../src/level/turns.js';
+import { enqueue } from '../src/queue.js';
 import type { Admission, Maximum } from '../src/rule.js';
 import { admit } from '../src/rule.js';
-import { Tally } from '../src/tally.js';
+import { Counters } from '../src/counters.js';
 import type { Guard, GuardOptions } from './guard.js';
 
 /** The parts of a guard, each of which a flaw can replace. */
 export interface Parts {
   readonly parse: (grant: PresentedGrant) => Grant | undefined;
   readonly admit: (grant: Grant, maximum: Maximum | undefined) => Admission;
-  readonly inTurn: <T>(db: LevelLike, work: () => Promise<T>) => Promise<T>;
+  readonly enqueue: <T>(db: LevelLike, work: () => Promise<T>) => Promise<T>;
   readonly readMaximum: (db: LevelLike, lock: string) => Promise<Maximum | undefined>;
   readonly putMaximum: (grant: Grant) => readonly FenceOperation[];
   readonly commit: (
@@ -22,20 +22,20 @@ export interface Parts {
     operations: readonly FenceOperation[],
   ) => Promise<void>;
   readonly touchesRecords: (operation: FenceOperation) => boolean;
-  /** Operations that pass without a look at the grant. */
+  /** Operations that skip the check. */
   readonly passes: (operations: readonly FenceOperation[]) => boolean;
   readonly requiresToken: (options: GuardOptions) => boolean;
   readonly ignoresToken: (options: GuardOptions) => boolean;
   readonly raises: boolean;
   readonly reports: boolean;
-  readonly parsesInTurn: boolean;
+  readonly parsesLate: boolean;
   readonly retriesWithCurrent: boolean;
 }
 
 const SOUND_PARTS: Parts = {
   parse: parseGrant,
   admit,
-  inTurn,
+  enqueue,
   readMaximum,
   putMaximum: (grant) => [putMaximum(grant)],
   commit: async (db, record, operations) => {
@@ -48,16 +48,16 @@ const SOUND_PARTS: Parts = {
   ignoresToken: () => false,
   raises: true,
   reports: true,
-  parsesInTurn: false,
+  parsesLate: false,
   retriesWithCurrent: false,
 };
 
-/** A guard made of sound parts, but for the flaw. Without one it keeps the whole contract. */
+/** A correct guard with some parts replaced. With none replaced, it passes the contract. */
 export class FlawedGuard implements Guard {
   readonly #db: LevelLike;
   readonly #options: GuardOptions;
   readonly #parts: Parts;
-  readonly #tally = new Tally();
+  readonly #counters = new Counters();
 
   constructor(db: LevelLike, options: GuardOptions, flaw: Partial<Parts>) {
     this.#db = db;
@@ -73,19 +73,19 @@ export class FlawedGuard implements Guard {
     const parts = this.#parts;
     const batch = [...operations];
     if (parts.passes(batch)) return await parts.commit(this.#db, [], batch);
-    const early = parts.parsesInTurn ? undefined : this.#parse(presented);
+    const early = parts.parsesLate ? undefined : this.#parse(presented);
     if (batch.some(parts.touchesRecords)) throw new FenceError('INVALID_OPERATION', 'record');
-    await parts.inTurn(this.#db, async () => {
-      const grant = parts.parsesInTurn ? this.#parse(presented) : early;
+    await parts.enqueue(this.#db, async () => {
+      const grant = parts.parsesLate ? this.#parse(presented) : early;
       const record = grant === undefined ? [] : await this.#admit(grant);
       await parts.commit(this.#db, record, batch);
       const mark = grant === undefined ? 'unfenced' : record.length > 0 ? 'raised' : 'held';
-      if (parts.reports) this.#tally.mark(presented.lock, mark);
+      if (parts.reports) this.#counters.add(presented.lock, mark);
     });
   }
 
   counts(lock?: string): FenceCounts {
-    return this.#tally.counts(lock);
+    return this.#counters.counts(lock);
   }
 
   #parse(presented: PresentedGrant): Grant | undefined {
@@ -112,7 +112,7 @@ export class FlawedGuard implements Guard {
       const refusals = ['FENCED', 'TOKEN_CONFLICT', 'TOKEN_REQUIRED', 'INVALID_GRANT'] as const;
       const code = refusals.find((it) => error instanceof FenceError && it === error.code);
       if (code !== undefined && this.#parts.reports) {
-        this.#tally.mark((error as FenceError).lock, code);
+        this.#counters.add((error as FenceError).lock, code);
         this.#options.onRefused?.(error as FenceError);
       }
       throw error;

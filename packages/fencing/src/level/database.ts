@@ -7,18 +7,18 @@ export type FenceOperation =
   | (OperationOptions & { readonly type: 'del'; readonly key: unknown });
 
 interface OperationOptions {
-  /** The sublevel that the key belongs to, where it is not the database itself. */
+  /** The sublevel that the key belongs to, if it is not the database itself. */
   readonly sublevel?: { readonly prefix: string } | undefined;
   readonly keyEncoding?: string | object | undefined;
   readonly valueEncoding?: string | object | undefined;
 }
 
 /**
- * What the guard needs of a database; `level` and `classic-level` fit. It must be the one open
- * handle of its directory, and with `sync` a batch must be on disk once its promise is kept.
+ * The part of `level` or `classic-level` that the guard uses. It must be the only open
+ * handle of its directory, and with `sync` a batch must be on disk once its promise resolves.
  */
 export interface LevelLike {
-  /** The root database, where this is a sublevel of one. */
+  /** The root database, if this is a sublevel of one. */
   readonly db?: object | undefined;
   get(
     key: string,

@@ -4,12 +4,12 @@ import { parseToken } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import type { FenceOperation, LevelLike } from './database.js';
 
-// The prefix that `db.sublevel('raftd-fence')` would use, so that people can look at the records.
+// The prefix that `db.sublevel('raftd-fence')` would use, so that users can inspect the records.
 const PREFIX = '!raftd-fence!';
 const PREFIX_BYTES = Uint8Array.from(PREFIX, (character) => character.charCodeAt(0));
 const UTF8 = { keyEncoding: 'utf8', valueEncoding: 'utf8' } as const;
 
-/** The stored maximum of a lock. Absent is not damaged: the lock was never seen. */
+/** The stored maximum of a lock, or `undefined` for a new lock. */
 export async function readMaximum(db: LevelLike, lock: string): Promise<Maximum | undefined> {
   const text = await db.get(PREFIX + lock, UTF8);
   return text === undefined ? undefined : decodeMaximum(lock, text);

@@ -8,7 +8,7 @@ const failures = new WeakMap<object, Error>();
  * LevelDB accepts writes after a failed append to its log, but cannot read them back when it is
  * next opened. Reopening starts a new log.
  */
-export function assertWritable(root: object, lock: string): void {
+export function assertWritable(root: object, lock: string | undefined): void {
   const failure = failures.get(root);
   if (failure === undefined) return;
   const message = `an earlier write failed (${failure.message}): close and reopen the database`;

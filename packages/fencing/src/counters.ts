@@ -1,29 +1,29 @@
 import type { RefusalCode } from './fence-error.js';
 
-/** Of one lock, or of all. A refusal other than `TOKEN_REQUIRED` during roll-out is an incident. */
+/** Counts for one lock, or for all locks. */
 export interface FenceCounts {
-  /** Admitted writes and barriers, those without a token included. */
+  /** Accepted calls, including those without a token. */
   readonly admitted: number;
   /** How many of these raised the maximum. */
   readonly raised: number;
-  /** How many of these came without a token and passed, since the mode is `observe`. */
+  /** How many of these had no token and were accepted in `observe` mode. */
   readonly unfenced: number;
   readonly refused: Readonly<Record<RefusalCode, number>>;
 }
 
-export type TallyMark = 'raised' | 'held' | 'unfenced' | RefusalCode;
+export type Outcome = 'raised' | 'held' | 'unfenced' | RefusalCode;
 
-/** Locks counted one by one; those after them appear in the total only. */
+/** Locks beyond this number are counted only in the total. */
 export const MAX_COUNTED_LOCKS = 1000;
 
-/** Counts per lock and in total, since the guard was made. */
-export class Tally {
+/** Counts per lock and in total, since the guard was created. */
+export class Counters {
   readonly #total = new Counter();
   readonly #locks = new Map<string, Counter>();
 
-  mark(lock: string | undefined, mark: TallyMark): void {
-    this.#total.mark(mark);
-    if (lock !== undefined) this.#counterOf(lock)?.mark(mark);
+  add(lock: string | undefined, outcome: Outcome): void {
+    this.#total.add(outcome);
+    if (lock !== undefined) this.#counterOf(lock)?.add(outcome);
   }
 
   counts(lock?: string): FenceCounts {
@@ -41,7 +41,7 @@ export class Tally {
 }
 
 class Counter {
-  readonly #marks: Record<TallyMark, number> = {
+  readonly #counts: Record<Outcome, number> = {
     raised: 0,
     held: 0,
     unfenced: 0,
@@ -51,12 +51,12 @@ class Counter {
     INVALID_GRANT: 0,
   };
 
-  mark(mark: TallyMark): void {
-    this.#marks[mark] += 1;
+  add(outcome: Outcome): void {
+    this.#counts[outcome] += 1;
   }
 
   counts(): FenceCounts {
-    const { raised, held, unfenced, ...refused } = this.#marks;
+    const { raised, held, unfenced, ...refused } = this.#counts;
     return { admitted: raised + held + unfenced, raised, unfenced, refused };
   }
 }

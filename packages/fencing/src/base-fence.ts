@@ -1,0 +1,88 @@
+import { Counters, type FenceCounts } from './counters.js';
+import { FenceError, isRefusal } from './fence-error.js';
+import { type GrantSource, readGrant } from './grant-source.js';
+import { type Grant, parseGrant } from './grant.js';
+import { admit, type Maximum } from './rule.js';
+
+/** `observe` is for rollout: a write without a token is counted and accepted. */
+export type FenceMode = 'enforce' | 'observe';
+
+export interface FenceOptions {
+  /** Default: `enforce`. A token that is present is checked in both modes. */
+  readonly mode?: FenceMode;
+  /** Accept grants of this election or lock only. Set it when grants come from other programs. */
+  readonly lock?: string;
+  /** Called for each refusal, with both tokens, before the writer sees it. Must not throw. */
+  readonly onRefused?: (refusal: FenceError) => void;
+}
+
+/** `grant` is undefined for a write without a token in `observe` mode. */
+export interface ParsedSource {
+  readonly lock: string | undefined;
+  readonly grant: Grant | undefined;
+}
+
+/** What all guards share: grant validation, modes, counters and refusal reporting. */
+export abstract class BaseFence {
+  readonly #options: FenceOptions;
+  readonly #counters = new Counters();
+
+  constructor(options: FenceOptions) {
+    if (!['enforce', 'observe'].includes(options.mode ?? 'enforce')) {
+      throw new TypeError(`mode must be 'enforce' or 'observe', not '${options.mode}'`);
+    }
+    this.#options = options;
+  }
+
+  /** The highest token stored for a lock and its holder, or `undefined` for a new lock. */
+  abstract maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
+
+  /** Counts since this guard was created, for one lock or for all. */
+  counts(lock?: string): FenceCounts {
+    return this.#counters.counts(lock);
+  }
+
+  /** Rejects if a write would be refused now. It stores nothing and protects no later write. */
+  async precheck(source: GrantSource): Promise<void> {
+    const { grant } = this.parse(source);
+    if (grant !== undefined) this.admit(grant, await this.maximum(grant.lock));
+  }
+
+  protected parse(source: GrantSource): ParsedSource {
+    return this.reportRefusal(() => {
+      const presented = readGrant(source);
+      const grant = presented && parseGrant(presented);
+      const { mode, lock = presented?.lock } = this.#options;
+      if (grant === undefined && mode !== 'observe') {
+        const suffix = lock === undefined ? '' : ` for lock ${lock}`;
+        throw new FenceError('TOKEN_REQUIRED', `a fencing token is required${suffix}`, { lock });
+      }
+      if (grant !== undefined && grant.lock !== lock) {
+        const message = `the lock must be ${lock}, not ${grant.lock}`;
+        throw new FenceError('INVALID_GRANT', message, { lock });
+      }
+      return { lock, grant };
+    });
+  }
+
+  /** Applies the rule. Returns true if the grant raises the maximum. */
+  protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
+    return this.reportRefusal(() => admit(grant, maximum)).type === 'raise';
+  }
+
+  protected countAccepted({ lock, grant }: ParsedSource, raised: boolean): void {
+    this.#counters.add(lock, grant === undefined ? 'unfenced' : raised ? 'raised' : 'held');
+  }
+
+  protected reportRefusal<T>(check: () => T): T {
+    try {
+      return check();
+    } catch (error) {
+      if (isRefusal(error)) {
+        this.#counters.add(error.lock, error.code);
+        this.#options.onRefused?.(error);
+      }
+      throw error;
+    }
+  }
+}

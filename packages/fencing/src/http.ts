@@ -1,0 +1,107 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { BaseFence } from './base-fence.js';
+import { isRefusal } from './fence-error.js';
+
+export { FenceError } from './fence-error.js';
+export type { GrantHeaders, GrantSource } from './grant-source.js';
+export { fenceHeaders } from './grant-source.js';
+
+type Guard = Pick<BaseFence, 'precheck'>;
+type Request = Pick<IncomingMessage, 'headers'>;
+type Next = (error?: unknown) => void;
+
+export interface RefusalResponse {
+  readonly status: number;
+  readonly headers: Record<string, string>;
+  readonly body: string;
+}
+
+export interface ExpressFence {
+  /** Goes before the handler. */
+  readonly precheck: (request: Request, response: unknown, next: Next) => void;
+  /** Goes after the handler. Passes on every error that is not a refusal. */
+  readonly onError: (
+    error: unknown,
+    request: unknown,
+    response: ServerResponse,
+    next: Next,
+  ) => void;
+}
+
+interface FastifyReply {
+  code(status: number): unknown;
+  headers(headers: Record<string, string>): unknown;
+  send(body: unknown): unknown;
+}
+
+export interface FastifyFence {
+  readonly preHandler: (request: Request) => Promise<void>;
+  readonly errorHandler: (error: unknown, request: unknown, reply: FastifyReply) => void;
+}
+
+const STATUS = { FENCED: 412, TOKEN_CONFLICT: 412, TOKEN_REQUIRED: 428, INVALID_GRANT: 400 };
+
+/** The response to a refused grant, or `undefined` for any other error. */
+export function refusalResponse(error: unknown): RefusalResponse | undefined {
+  if (!isRefusal(error)) return undefined;
+  const { code, message, lock } = error;
+  const current = error.current?.toString();
+  const headers: Record<string, string> = { 'content-type': 'application/json; charset=utf-8' };
+  if (current !== undefined) headers['fencing-current-token'] = current;
+  return { status: STATUS[code], headers, body: JSON.stringify({ code, message, lock, current }) };
+}
+
+/**
+ * Wraps a `node:http` handler, which must write with `fence.write(request.headers, …)`. Refusals
+ * are answered. Other errors get status 500 and are passed to `onError`.
+ */
+export function fenceHandler(
+  fence: Guard,
+  handler: (request: IncomingMessage, response: ServerResponse) => unknown,
+  onError: (error: unknown) => void = console.error,
+): (request: IncomingMessage, response: ServerResponse) => void {
+  return (request, response) => {
+    fence
+      .precheck(request.headers)
+      .then(() => handler(request, response))
+      .catch((error: unknown) => {
+        if (sendRefusal(error, response)) return;
+        if (!response.headersSent) response.writeHead(500).end();
+        else if (!response.writableEnded) response.destroy();
+        onError(error);
+      });
+  };
+}
+
+/** Express middleware. The handler must write with `fence.write(request.headers, …)`. */
+export function expressFence(fence: Guard): ExpressFence {
+  return {
+    precheck: (request, _response, next) => {
+      fence.precheck(request.headers).then(() => next(), next);
+    },
+    onError: (error, _request, response, next) => {
+      if (!sendRefusal(error, response)) next(error);
+    },
+  };
+}
+
+/** Fastify route options. The handler must write with `fence.write(request.headers, …)`. */
+export function fastifyFence(fence: Guard): FastifyFence {
+  return {
+    preHandler: async (request) => await fence.precheck(request.headers),
+    errorHandler: (error, _request, reply) => {
+      const refusal = refusalResponse(error);
+      if (refusal === undefined) throw error;
+      reply.code(refusal.status);
+      reply.headers(refusal.headers);
+      reply.send(refusal.body);
+    },
+  };
+}
+
+function sendRefusal(error: unknown, response: ServerResponse): boolean {
+  const refusal = refusalResponse(error);
+  if (refusal === undefined || response.headersSent) return false;
+  response.writeHead(refusal.status, refusal.headers).end(refusal.body);
+  return true;
+}

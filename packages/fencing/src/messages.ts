@@ -1,0 +1,45 @@
+import { type FenceError, isRefusal } from './fence-error.js';
+import { fenceHeaders, type GrantHeaders, type GrantSource } from './grant-source.js';
+
+export { FenceError } from './fence-error.js';
+export type { GrantHeaders, GrantSource } from './grant-source.js';
+
+/** Returns a copy of the fields or headers of a message, with the grant added. */
+export function stamp<Fields extends object>(
+  source: GrantSource,
+  fields: Fields,
+): Fields & GrantHeaders {
+  if (typeof fields !== 'object' || fields === null || Symbol.iterator in fields) {
+    throw new TypeError('the fields of a message must be a plain object');
+  }
+  return { ...fields, ...fenceHeaders(source) };
+}
+
+/** Converts the `[name, value, …]` list of a Redis stream entry to an object. */
+export function streamFields(list: readonly string[]): Record<string, string> {
+  const names = list.filter((_, index) => index % 2 === 0);
+  return Object.fromEntries(names.map((name, index) => [name, list[2 * index + 1] ?? '']));
+}
+
+export type Consumed =
+  | { readonly accepted: true; readonly result: unknown }
+  | { readonly accepted: false; readonly refusal: FenceError };
+
+/**
+ * Runs `fence.write` under the grant of a stamped message. A refusal is returned, because
+ * redelivery cannot help. Other errors are thrown: leave the message unacknowledged.
+ */
+export async function consume<Work>(
+  fence: { write(source: GrantSource, work: Work): unknown },
+  message: object,
+  work: NoInfer<Work>,
+): Promise<Consumed> {
+  // The payload may have its own fields named "lock", "token" or "holder".
+  const fields = Object.entries(message).filter(([name]) => /^fencing-/i.test(name));
+  try {
+    return { accepted: true, result: await fence.write(Object.fromEntries(fields), work) };
+  } catch (error) {
+    if (isRefusal(error)) return { accepted: false, refusal: error };
+    throw error;
+  }
+}

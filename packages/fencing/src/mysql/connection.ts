@@ -1,0 +1,73 @@
+import type { Connection, Pool, QueryError, ResultSetHeader } from 'mysql2/promise';
+import { outcomeUnknown } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { enqueue } from '../queue.js';
+import { usageError } from '../sql-fence.js';
+
+/** An object of the promise API of `mysql2`, or of its callback API. */
+export type EitherApi<T> = T | { promise(): T };
+
+const STATUS_IN_TRANSACTION = 1;
+
+export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
+  return 'promise' in db ? db.promise() : db;
+}
+
+export async function inTransaction(connection: Connection): Promise<boolean> {
+  const [{ serverStatus }] = await connection.query<ResultSetHeader>('DO 0');
+  return (serverStatus & STATUS_IN_TRANSACTION) !== 0;
+}
+
+/** Gives `use` exclusive use of a connection that is not in a transaction. */
+export async function withConnection<T>(
+  db: Pool | Connection,
+  use: (connection: Connection) => Promise<T>,
+): Promise<T> {
+  if ('getConnection' in db) {
+    const connection = await db.getConnection();
+    return await use(connection).finally(() => connection.release());
+  }
+  // Several promise wrappers can share one underlying connection.
+  return await enqueue((db as { connection?: object }).connection ?? db, async () => {
+    // START TRANSACTION and CREATE TABLE would commit the caller's transaction.
+    if (await inTransaction(db)) throw usageError('inTransaction');
+    return await use(db);
+  });
+}
+
+/**
+ * Runs `work` in a transaction. A deadlock or a DDL statement ends a transaction early and releases
+ * the fence. With autocommit off, later statements stay uncommitted, and the missing savepoint
+ * shows that they must be rolled back.
+ */
+export async function transact<T>(
+  connection: Connection,
+  grant: Grant | undefined,
+  idleTimeoutMs: number,
+  work: () => Promise<T>,
+): Promise<T> {
+  await connection.query(
+    `SET @raftd_autocommit = @@autocommit, @raftd_wait_timeout = @@wait_timeout,
+      autocommit = 0, wait_timeout = ${Math.ceil(idleTimeoutMs / 1000) || '@@wait_timeout'}`,
+  );
+  try {
+    await connection.query('START TRANSACTION');
+    await connection.query('SAVEPOINT raftd_fence');
+    const result = await work();
+    await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: QueryError) => {
+      if (error.code !== 'ER_SP_DOES_NOT_EXIST') throw error;
+      throw outcomeUnknown(grant, 'a caught deadlock, DDL or COMMIT ended the transaction early');
+    });
+    await connection.query('COMMIT').catch((error: unknown) => {
+      throw outcomeUnknown(grant, error);
+    });
+    return result;
+  } catch (error) {
+    await connection.query('ROLLBACK').catch(() => connection.destroy());
+    throw error;
+  } finally {
+    await connection
+      .query('SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout')
+      .catch(() => connection.destroy());
+  }
+}

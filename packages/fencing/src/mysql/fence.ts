@@ -1,0 +1,105 @@
+import type { Connection, Pool, QueryError } from 'mysql2/promise';
+import type { GrantSource } from '../grant-source.js';
+import type { Grant } from '../grant.js';
+import type { Maximum } from '../rule.js';
+import { SqlFence, type SqlFenceOptions, usageError } from '../sql-fence.js';
+import {
+  type EitherApi,
+  inTransaction,
+  promiseApi,
+  transact,
+  withConnection,
+} from './connection.js';
+import { lockMaximum, readMaximum, SCHEMA_SQL, storeMaximum } from './records.js';
+
+/** Guards writes to MySQL or MariaDB, through a pool or a connection that nothing else uses. */
+export function createFence(
+  db: EitherApi<Pool | Connection>,
+  options: SqlFenceOptions = {},
+): Fence {
+  return new Fence(db, options);
+}
+
+export class Fence extends SqlFence {
+  readonly #db: Pool | Connection;
+
+  constructor(db: EitherApi<Pool | Connection>, options: SqlFenceOptions = {}) {
+    super(options);
+    this.#db = promiseApi(db);
+  }
+
+  /** Checks the grant and runs `work` in one transaction, on the connection that `work` gets. */
+  async write<T>(
+    source: GrantSource,
+    work: (connection: Connection) => T | Promise<T>,
+  ): Promise<T> {
+    const parsed = this.parse(source);
+    const { grant } = parsed;
+    await this.install();
+    return await withConnection(this.#db, async (connection) => {
+      // This read only selects the lock mode. Inside the transaction it would take the snapshot
+      // too early, and `work` would not see the last writes of the previous leader.
+      const shared =
+        grant !== undefined && !this.admit(grant, await readMaximum(connection, grant.lock));
+      let raised = false;
+      const result = await transact(connection, grant, this.idleTimeoutMs, async () => {
+        raised = await this.#check(grant, connection, shared);
+        return await work(connection);
+      });
+      this.countAccepted(parsed, raised);
+      return result;
+    });
+  }
+
+  /**
+   * Fences a transaction that the caller opened. A refusal rolls it back and starts a read-only
+   * one, so that a caller that ignores the error cannot write. The caller must still end it.
+   */
+  async check(source: GrantSource, transaction: EitherApi<Connection>): Promise<void> {
+    const connection = promiseApi(transaction);
+    if (!(await inTransaction(connection))) throw usageError('noTransaction');
+    try {
+      const parsed = this.parse(source);
+      this.countAccepted(parsed, await this.#check(parsed.grant, connection, false));
+    } catch (error) {
+      await connection
+        .query('ROLLBACK')
+        .then(() => connection.query('START TRANSACTION READ ONLY'))
+        .catch(() => connection.destroy());
+      throw isMissingTable(error) ? usageError('notInstalled') : error;
+    }
+  }
+
+  async maximum(lock: string): Promise<Maximum | undefined> {
+    await this.install();
+    return await readMaximum(this.#db, lock);
+  }
+
+  protected async createSchema(): Promise<void> {
+    await withConnection(this.#db, async (connection) => {
+      // A user without the CREATE privilege can use a table that a migration created.
+      await connection.query('SELECT 1 FROM raftd_fence LIMIT 0').catch(async (error: unknown) => {
+        if (!isMissingTable(error)) throw error;
+        await connection.query(SCHEMA_SQL);
+      });
+    });
+  }
+
+  async #check(
+    grant: Grant | undefined,
+    connection: Connection,
+    shared: boolean,
+  ): Promise<boolean> {
+    if (grant === undefined) return false;
+    const maximum = shared
+      ? await readMaximum(connection, grant.lock, 'LOCK IN SHARE MODE')
+      : undefined;
+    const raised = this.admit(grant, maximum ?? (await lockMaximum(connection, grant.lock)));
+    if (raised) await storeMaximum(connection, grant);
+    return raised;
+  }
+}
+
+function isMissingTable(error: unknown): boolean {
+  return (error as QueryError).code === 'ER_NO_SUCH_TABLE';
+}

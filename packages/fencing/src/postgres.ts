@@ -1,0 +1,11 @@
+export type { FenceErrorCode, FenceErrorDetails, RefusalCode } from './fence-error.js';
+export { FenceError } from './fence-error.js';
+export type { Grant, PresentedGrant } from './grant.js';
+export type { FenceMode, FenceOptions } from './base-fence.js';
+export type { GrantSource } from './grant-source.js';
+export { createFence, Fence } from './postgres/fence.js';
+export type { Maximum } from './rule.js';
+export type { FenceCounts } from './counters.js';
+export type { SqlFenceOptions } from './sql-fence.js';
+export type { Transaction } from './postgres/fence.js';
+export { SCHEMA_SQL } from './postgres/schema.js';

@@ -1,0 +1,53 @@
+import type { ClientBase, DatabaseError, Pool } from 'pg';
+import { FenceError, outcomeUnknown } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { enqueue } from '../queue.js';
+import { usageError } from '../sql-fence.js';
+
+/** Gives `use` exclusive use of a connection, and rolls back if it throws. */
+export async function withConnection<T>(
+  db: Pool | ClientBase,
+  use: (client: ClientBase, assertConnected: () => void) => Promise<T>,
+): Promise<T> {
+  let failure: Error | undefined;
+  const onError = (error: Error): void => {
+    failure ??= error;
+  };
+  const run = async (client: ClientBase): Promise<T> => {
+    // A checked-out client has no error listener, so a lost connection would end the process.
+    client.on('error', onError);
+    try {
+      return await use(client, () => {
+        if (failure !== undefined) throw failure;
+      });
+    } catch (error) {
+      await client.query('ROLLBACK').catch(onError);
+      throw error;
+    } finally {
+      client.off('error', onError);
+    }
+  };
+  if ('totalCount' in db) {
+    const client = await db.connect();
+    return await run(client).finally(() => client.release(failure));
+  }
+  return await enqueue(db, async () => {
+    // The two times are equal only in the first statement of a transaction.
+    const open = await db.query('SELECT WHERE transaction_timestamp() <> statement_timestamp()');
+    if (open.rowCount !== 0) throw usageError('inTransaction');
+    return await run(db);
+  });
+}
+
+export async function commit(client: ClientBase, grant: Grant | undefined): Promise<void> {
+  const { command } = await client.query('COMMIT').catch((error: DatabaseError) => {
+    // The server refused the commit, for example because of a deferred constraint. The severity
+    // may be translated, so the common codes are listed too.
+    const refused = error.severity === 'ERROR' || /^(23...|40001|25P03)$/.test(error.code ?? '');
+    throw refused ? error : outcomeUnknown(grant, error);
+  });
+  // After a failed statement, COMMIT reports no error but rolls back.
+  if (command === 'ROLLBACK') {
+    throw new FenceError('ROLLED_BACK', 'a statement failed and its error was caught', grant);
+  }
+}

@@ -1,0 +1,130 @@
+import type { ClientBase, DatabaseError, Pool } from 'pg';
+import type { ParsedSource } from '../base-fence.js';
+import { FenceError } from '../fence-error.js';
+import type { GrantSource } from '../grant-source.js';
+import type { Grant } from '../grant.js';
+import { type Maximum, parseMaximum } from '../rule.js';
+import { SqlFence, type SqlFenceOptions, usageError } from '../sql-fence.js';
+import { commit, withConnection } from './connection.js';
+import { SCHEMA_SQL } from './schema.js';
+
+interface Result {
+  readonly rows: readonly unknown[];
+}
+
+/** A `pg` client in a transaction, or an adapter for the transaction of a query builder. */
+export interface Transaction {
+  query(sql: string): PromiseLike<Result>;
+}
+
+const ABORT = "DO $$ BEGIN RAISE 'the fencing check failed'; END $$";
+
+/** Guards writes to PostgreSQL, through a pool or a connected client that nothing else uses. */
+export function createFence(db: Pool | ClientBase, options: SqlFenceOptions = {}): Fence {
+  return new Fence(db, options);
+}
+
+export class Fence extends SqlFence {
+  readonly #db: Pool | ClientBase;
+
+  constructor(db: Pool | ClientBase, options: SqlFenceOptions = {}) {
+    super(options);
+    this.#db = db;
+  }
+
+  /** Checks the grant and runs `work` in one transaction. `work` must use the client it gets. */
+  async write<T>(source: GrantSource, work: (client: ClientBase) => T | Promise<T>): Promise<T> {
+    const parsed = this.parse(source);
+    await this.install();
+    return await withConnection(this.#db, async (client, assertConnected) => {
+      let raised = false;
+      if (parsed.grant === undefined) await client.query('BEGIN');
+      else raised = await this.#check(parsed.grant, client, 'BEGIN;');
+      const result = await work(client);
+      assertConnected();
+      await commit(client, parsed.grant);
+      this.countAccepted(parsed, raised);
+      return result;
+    });
+  }
+
+  /** Fences a transaction that the caller opened. A refusal aborts that transaction. */
+  async check(source: GrantSource, transaction: Transaction): Promise<void> {
+    try {
+      const parsed = this.parse(source);
+      // This blocks no writer, and fails outside a transaction.
+      await transaction.query('LOCK TABLE raftd_fence IN ACCESS SHARE MODE');
+      const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, transaction));
+      this.countAccepted(parsed, raised);
+    } catch (error) {
+      const code = serverError(error)?.code;
+      if (code === '25P01') throw usageError('noTransaction');
+      if (code === '42P01') throw usageError('notInstalled');
+      await transaction.query(ABORT).then(undefined, () => undefined);
+      throw error;
+    }
+  }
+
+  /** Adds a trigger that refuses writes to `table` that are not fenced by `lock`. */
+  async protect(table: string, lock: string): Promise<void> {
+    await this.install();
+    await withConnection(this.#db, (client) =>
+      client.query('SELECT raftd_fence_protect($1, $2)', [table, lock]),
+    );
+  }
+
+  async maximum(lock: string): Promise<Maximum | undefined> {
+    await this.install();
+    const sql = 'SELECT token::text, holder FROM raftd_fence WHERE id = sha256($1)';
+    const { rows } = await this.#db.query(sql, [Buffer.from(lock)]);
+    return rows.length === 0 ? undefined : parseMaximum(lock, rows[0].token, rows[0].holder);
+  }
+
+  protected async createSchema(): Promise<void> {
+    await withConnection(this.#db, async (client) => {
+      // A role without the CREATE privilege can use a schema that a migration installed.
+      const missing = await client.query("SELECT WHERE to_regproc('raftd_fence_check') IS NULL");
+      if (missing.rowCount !== 0) await client.query(SCHEMA_SQL);
+    });
+  }
+
+  protected override parse(source: GrantSource): ParsedSource {
+    const parsed = super.parse(source);
+    const { grant } = parsed;
+    return this.reportRefusal(() => {
+      if (grant === undefined || !(grant.lock + grant.holder).includes('\0')) return parsed;
+      throw new FenceError('INVALID_GRANT', 'the lock and holder must not contain U+0000', grant);
+    });
+  }
+
+  /** Values are quoted instead of bound, so that BEGIN and the check take one round trip. */
+  async #check(grant: Grant, transaction: Transaction, begin = ''): Promise<boolean> {
+    const values = [quote(grant.lock), grant.token, quote(grant.holder), this.idleTimeoutMs];
+    try {
+      const results = await transaction.query(`${begin}SELECT WHERE raftd_fence_check(${values})`);
+      const result: Result = Array.isArray(results) ? results[1] : results;
+      return result.rows.length > 0;
+    } catch (error) {
+      const { code, detail = '[]' } = serverError(error) ?? {};
+      if (code === 'RF001' || code === 'RF002') {
+        const [token, holder] = JSON.parse(detail) as unknown[];
+        // Throws the same refusal as the other guards.
+        this.admit(grant, parseMaximum(grant.lock, token, holder));
+      }
+      throw error;
+    }
+  }
+}
+
+/** A string literal with all punctuation escaped, including the placeholders of query builders. */
+function quote(text: string): string {
+  const escape = (character: string): string =>
+    `\\U${character.codePointAt(0)?.toString(16).padStart(8, '0')}`;
+  return `E'${text.replace(/[^\w ./-]/gu, escape)}'`;
+}
+
+/** Some query builders wrap the driver's error. */
+function serverError(error: unknown): DatabaseError | undefined {
+  if (!(error instanceof Error)) return undefined;
+  return 'severity' in error ? (error as DatabaseError) : serverError(error.cause);
+}

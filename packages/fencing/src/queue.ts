@@ -1,0 +1,29 @@
+import { FenceError } from './fence-error.js';
+
+/** Writes that may wait for one database. */
+export const MAX_WAITING = 10_000;
+
+interface Queue {
+  waiting: number;
+  tail: Promise<unknown>;
+}
+
+// Keyed by database, so that two guards on one handle cannot interleave their checks and writes.
+const queues = new WeakMap<object, Queue>();
+
+/** Runs `work` after all earlier work on this database has settled. */
+export function enqueue<T>(database: object, work: () => Promise<T>): Promise<T> {
+  const queue = queues.get(database) ?? { waiting: 0, tail: Promise.resolve() };
+  queues.set(database, queue);
+  if (queue.waiting >= MAX_WAITING) {
+    const message = `${MAX_WAITING} writes are already waiting for this database`;
+    return Promise.reject(new FenceError('OVERLOADED', message));
+  }
+  queue.waiting += 1;
+  const result = queue.tail.then(work);
+  const done = (): void => {
+    queue.waiting -= 1;
+  };
+  queue.tail = result.then(done, done);
+  return result;
+}

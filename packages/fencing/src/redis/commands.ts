@@ -1,0 +1,66 @@
+import { FenceError } from '../fence-error.js';
+
+export type RedisArgument = string | number | bigint | Buffer;
+/** A command name and its arguments, such as `['SET', 'key', 'value']`. */
+export type RedisCommand = readonly [name: string, ...args: RedisArgument[]];
+
+/** Lua cannot pass many more values than this to one call. */
+const MAX_ARGUMENTS = 7_000;
+
+type IsKey = (position: number) => boolean;
+
+const GROUPS: readonly (readonly [string, IsKey])[] = [
+  [
+    `GET SET SETEX PSETEX SETNX GETSET GETDEL GETEX APPEND SETRANGE SETBIT BITFIELD INCR INCRBY
+    INCRBYFLOAT DECR DECRBY EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST HGET HGETALL HSET HMSET HSETNX
+    HDEL HINCRBY HINCRBYFLOAT LPUSH RPUSH LPUSHX RPUSHX LPOP RPOP LSET LREM LTRIM LINSERT SADD SREM
+    SPOP ZADD ZREM ZINCRBY ZPOPMIN ZPOPMAX ZREMRANGEBYSCORE ZREMRANGEBYRANK ZREMRANGEBYLEX XADD XACK
+    XDEL XTRIM XCLAIM XAUTOCLAIM PFADD GEOADD`,
+    (position) => position === 1,
+  ],
+  ['RENAME RENAMENX COPY LMOVE RPOPLPUSH SMOVE', (position) => position <= 2],
+  ['DEL UNLINK SUNIONSTORE SINTERSTORE SDIFFSTORE PFMERGE', () => true],
+  ['MSET MSETNX', (position) => position % 2 === 1],
+  ['PUBLISH', () => false],
+];
+
+/** The supported commands. Keys must be known to apply `keyPrefix` and to protect the records. */
+const KEY_POSITIONS = new Map(
+  GROUPS.flatMap(([names, isKey]) => names.split(/\s+/).map((name) => [name, isKey] as const)),
+);
+
+export const RECORD_PREFIX = 'raftd-fence:';
+
+/** Validates a command and appends its length, name and arguments to `target`. */
+export function appendCommand(
+  target: (string | Buffer)[],
+  command: RedisCommand,
+  keyPrefix: string,
+): void {
+  if (!Array.isArray(command)) throw invalid("a command must be an array: [['SET', key, value]]");
+  const name = String(command[0]).toUpperCase();
+  const isKey = KEY_POSITIONS.get(name);
+  if (isKey === undefined) {
+    throw invalid(`${name} is not supported; use ${[...KEY_POSITIONS.keys()].join(', ')}`);
+  }
+  if (command.length - 1 > MAX_ARGUMENTS)
+    throw invalid(`${name} has over ${MAX_ARGUMENTS} arguments`);
+  target.push(String(command.length), name);
+  for (let position = 1; position < command.length; position += 1) {
+    const given: unknown = command[position];
+    const value = typeof given === 'number' || typeof given === 'bigint' ? String(given) : given;
+    if (typeof value !== 'string' && !Buffer.isBuffer(value)) {
+      throw invalid(`argument ${position} of ${name} must be a string, number, bigint or Buffer`);
+    }
+    target.push(isKey(position) ? prefixed(keyPrefix, value) : value);
+  }
+}
+
+function prefixed(prefix: string, key: string | Buffer): string | Buffer {
+  if (key.indexOf(RECORD_PREFIX) === 0) throw invalid(`keys under ${RECORD_PREFIX} are reserved`);
+  return typeof key === 'string' ? prefix + key : Buffer.concat([Buffer.from(prefix), key]);
+}
+
+function invalid(message: string): FenceError {
+  return new FenceError('INVALID_OPERATION', message);
+}

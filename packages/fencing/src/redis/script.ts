@@ -1,0 +1,37 @@
+import { createHash } from 'node:crypto';
+
+/**
+ * KEYS[1] is the fence record. ARGV[1] is "TOKEN HOLDER", or empty for a write without a token.
+ * The commands follow, each preceded by its length. The reply starts with a status.
+ */
+export const SCRIPT = `
+local grant, replies = ARGV[1], {'held'}
+local stored = grant ~= '' and redis.call('GET', KEYS[1])
+if grant ~= '' and stored ~= grant then
+  if stored then
+    local maximum = tonumber(string.match(stored, '^(%d+) .') or '')
+    if not maximum or maximum >= tonumber(string.match(grant, '^%d+')) then
+      return {'refused', stored}
+    end
+  else
+    -- An evicted record would look like a new lock.
+    local memory = redis.call('INFO', 'memory')
+    if memory:find('maxmemory_policy:allkeys') and not memory:find('maxmemory:0') then
+      return {'evicting'}
+    end
+  end
+  -- Scripts do not roll back, so the token is stored before the commands run.
+  redis.call('SET', KEYS[1], grant)
+  replies[1] = 'raised'
+end
+local at, done = 2, 0
+while ARGV[at] do
+  local last = at + ARGV[at]
+  local reply = redis.pcall(unpack(ARGV, at + 1, last))
+  if type(reply) == 'table' and reply.err then return {'failed', reply.err, done} end
+  at, done = last + 1, done + 1
+  replies[done + 1] = reply
+end
+return replies`;
+
+export const SCRIPT_SHA: string = createHash('sha1').update(SCRIPT).digest('hex');

@@ -1,0 +1,47 @@
+import { Command, type Redis } from 'ioredis';
+
+/** The commands of each client that were sent and have no reply yet. */
+const unanswered = new WeakMap<Redis, Set<Command>>();
+
+/**
+ * After a reconnect, ioredis resends unanswered commands, which would apply XADD or INCR twice.
+ * This command fails when the connection closes, and is resent as a PING.
+ */
+class SingleUseCommand extends Command {
+  pending: Set<Command> | undefined;
+
+  override toWritable(socket: object): string | Buffer {
+    if (this.pending === undefined) return '*1\r\n$4\r\nPING\r\n';
+    this.pending.add(this);
+    this.pending = undefined;
+    return super.toWritable(socket);
+  }
+}
+
+/** Sends a command at most once, and never after it has failed. `keyPrefix` is not applied. */
+export async function sendOnce(
+  redis: Redis,
+  name: string,
+  args: (string | Buffer)[],
+): Promise<unknown> {
+  const pending = unanswered.get(redis) ?? watch(redis);
+  const command = new SingleUseCommand(name, [], { replyEncoding: 'utf8' });
+  // The constructor would flatten and convert the arguments again, which is slow.
+  command.args = args;
+  command.pending = pending;
+  try {
+    return await redis.sendCommand(command);
+  } finally {
+    command.pending = undefined;
+    pending.delete(command);
+  }
+}
+
+function watch(redis: Redis): Set<Command> {
+  const pending = new Set<Command>();
+  unanswered.set(redis, pending);
+  redis.on('close', () => {
+    for (const command of pending) command.reject(new Error('the connection to Redis closed'));
+  });
+  return pending;
+}

@@ -1,0 +1,71 @@
+import { isAsyncFunction } from 'node:util/types';
+import { BaseFence, type FenceOptions } from '../base-fence.js';
+import { FenceError } from '../fence-error.js';
+import type { GrantSource } from '../grant-source.js';
+import { type Maximum, parseMaximum } from '../rule.js';
+
+/** The part of a `better-sqlite3` database that the guard uses. */
+export interface SqliteLike {
+  exec(sql: string): unknown;
+  prepare(sql: string): { get(...values: unknown[]): unknown; run(...values: unknown[]): unknown };
+  transaction(work: () => unknown): { immediate(): unknown };
+}
+
+const CREATE = `CREATE TABLE IF NOT EXISTS raftd_fence (
+  lock TEXT PRIMARY KEY, token INTEGER NOT NULL, holder TEXT NOT NULL
+)`;
+const SELECT = 'SELECT CAST(token AS TEXT) AS token, holder FROM raftd_fence WHERE lock = ?';
+const REPLACE = 'REPLACE INTO raftd_fence VALUES (?, ?, ?)';
+
+/** Guards writes to SQLite. Like the driver, the guard is synchronous. */
+export function createFence<Db extends SqliteLike>(db: Db, options: FenceOptions = {}): Fence<Db> {
+  return new Fence(db, options);
+}
+
+export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
+  readonly #db: Db;
+
+  constructor(db: Db, options: FenceOptions = {}) {
+    super(options);
+    this.#db = db;
+    db.exec(CREATE);
+  }
+
+  /** Stores the token, so that older grants are refused. A new leader calls it before reading. */
+  raise(source: GrantSource): void {
+    this.write(source, () => undefined);
+  }
+
+  /**
+   * Checks the grant and runs `work` in one immediate transaction, or in a savepoint if the caller
+   * has a transaction open. `work` must be synchronous.
+   */
+  write<T>(source: GrantSource, work: (db: Db) => T): T {
+    const parsed = this.parse(source);
+    const { grant } = parsed;
+    // Checked before the call: statements after an await would run outside the transaction.
+    if (isAsyncFunction(work)) throw notSynchronous();
+    let raised = false;
+    const transaction = this.#db.transaction(() => {
+      if (grant !== undefined && this.admit(grant, this.maximum(grant.lock))) {
+        this.#db.prepare(REPLACE).run(grant.lock, grant.token, grant.holder);
+        raised = true;
+      }
+      const value = work(this.#db);
+      if (value instanceof Promise) throw notSynchronous();
+      return value;
+    });
+    const result = transaction.immediate() as T;
+    this.countAccepted(parsed, raised);
+    return result;
+  }
+
+  maximum(lock: string): Maximum | undefined {
+    const row = this.#db.prepare(SELECT).get(lock) as Record<string, unknown> | undefined;
+    return row && parseMaximum(lock, row['token'], row['holder']);
+  }
+}
+
+function notSynchronous(): FenceError {
+  return new FenceError('INVALID_OPERATION', 'the work of a SQLite write must be synchronous');
+}

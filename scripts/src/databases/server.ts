@@ -1,0 +1,124 @@
+import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
+import { chownSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+import { allocatePorts } from '../cluster/ports.js';
+
+type CommandLine = readonly [program: string, ...args: string[]];
+
+export interface ServerSpec {
+  readonly initialize?: (directory: string) => CommandLine;
+  readonly run: (directory: string, port: number) => CommandLine;
+  readonly url: (port: number) => string;
+  /** Matches the log once the server accepts connections. */
+  readonly ready: RegExp;
+  /** Ends the server and its child processes without a clean shutdown. */
+  readonly killSignal: NodeJS.Signals;
+}
+
+const START_TIMEOUT_MS = 90_000;
+
+/** A database server on a free loopback port, with its data in a temporary directory. */
+export class DatabaseServer {
+  /** Holds the data and the Unix socket. `pg` accepts it as `host`, together with `port`. */
+  readonly directory: string = mkdtempSync(join(tmpdir(), 'raftd-db-'));
+  readonly #spec: ServerSpec;
+  readonly #user = unprivilegedUser();
+  readonly #options = { ...this.#user, cwd: this.directory, env: { ...process.env, LC_ALL: 'C' } };
+  #port = 0;
+  #child: ChildProcess | undefined;
+  #closed: Promise<unknown> | undefined;
+
+  private constructor(spec: ServerSpec) {
+    this.#spec = spec;
+    process.once('exit', this.#remove);
+  }
+
+  static async start(spec: ServerSpec): Promise<DatabaseServer> {
+    const server = new DatabaseServer(spec);
+    try {
+      await server.#initialize();
+      return server;
+    } catch (error) {
+      await server.stop();
+      throw error;
+    }
+  }
+
+  get port(): number {
+    return this.#port;
+  }
+
+  get url(): string {
+    return this.#spec.url(this.#port);
+  }
+
+  /** Crashes the server and starts it again with the same data and port. */
+  async restart(): Promise<void> {
+    await this.#kill();
+    await this.#spawn();
+  }
+
+  /** Stops the server and deletes its data. */
+  async stop(): Promise<void> {
+    await this.#kill();
+    process.off('exit', this.#remove);
+    this.#remove();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
+  }
+
+  readonly #remove = (): void => {
+    this.#child?.kill(this.#spec.killSignal);
+    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+  };
+
+  async #kill(): Promise<void> {
+    this.#child?.kill(this.#spec.killSignal);
+    await this.#closed;
+  }
+
+  async #initialize(): Promise<void> {
+    if (this.#user !== undefined) chownSync(this.directory, this.#user.uid, this.#user.gid);
+    const [program, ...args] = this.#spec.initialize?.(this.directory) ?? [];
+    if (program !== undefined) await promisify(execFile)(program, args, this.#options);
+    for (let attempt = 1; ; attempt += 1) {
+      [this.#port = 0] = await allocatePorts(1);
+      try {
+        return await this.#spawn();
+      } catch (error) {
+        if (attempt === 5 || !String(error).includes('Address already in use')) throw error;
+      }
+    }
+  }
+
+  async #spawn(): Promise<void> {
+    const [program, ...args] = this.#spec.run(this.directory, this.#port);
+    const child = spawn(program, args, this.#options);
+    this.#child = child;
+    this.#closed = new Promise((resolve) => child.once('close', resolve));
+    const timer = setTimeout(() => void this.#kill(), START_TIMEOUT_MS);
+    let log = '';
+    await new Promise<void>((resolve, reject) => {
+      const onData = (chunk: Buffer): void => {
+        log = log.slice(-4_000) + chunk.toString();
+        if (this.#spec.ready.test(log)) resolve();
+      };
+      child.stdout.on('data', onData);
+      child.stderr.on('data', onData);
+      child.once('error', reject);
+      child.once('close', () => reject(new Error(`${program} did not start:\n${log}`)));
+    }).finally(() => clearTimeout(timer));
+  }
+}
+
+/** PostgreSQL and MariaDB refuse to run as root. */
+function unprivilegedUser(): { uid: number; gid: number } | undefined {
+  if (process.getuid?.() !== 0) return undefined;
+  const id = (flag: string): number => Number(execFileSync('id', [flag, 'nobody']).toString());
+  return { uid: id('-u'), gid: id('-g') };
+}
