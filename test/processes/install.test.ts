@@ -1,0 +1,194 @@
+import { spawn } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+import { startCluster } from '@raftd/scripts';
+import { build } from 'esbuild';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+
+import { execute } from '../src/execute.js';
+import { PATIENT, requireProgram } from '../src/index.js';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const MANIFEST = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+const SUBPATHS = Object.keys(MANIFEST.exports)
+  .filter((subpath) => subpath !== './package.json')
+  .map((subpath) => `raftd${subpath.slice(1)}`);
+const INSTALL_MS = 1_200_000;
+const OLDEST_TYPESCRIPT = '5.2.2';
+
+const scratch = mkdtempSync(join(tmpdir(), 'raftd-install-'));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+const npmInstall = (project: string, ...specs: string[]) =>
+  execute(project, 'npm', 'install', '--no-audit', '--prefer-offline', '--prefix', '.', ...specs);
+
+/** Installs into an empty directory, then adds the user's programs. */
+async function install(spec: string) {
+  const project = mkdtempSync(join(scratch, 'my app '));
+  // A request for a workspace package would fail: npm cannot use this registry.
+  await npmInstall(project, '--@raftd:registry=file:///none', spec);
+  cpSync(new URL('./installed', import.meta.url), project, { recursive: true });
+  return project;
+}
+
+const startNodes = (project: string, nodes: number) =>
+  startCluster({ nodes, flags: PATIENT, bin: () => join(project, 'node_modules/.bin/raftd') });
+
+function startWorker(cwd: string, ...args: string[]) {
+  const child = spawn(process.execPath, ['worker.mjs', ...args], {
+    cwd,
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const next = async () => (await lines.next()).value;
+  const write = (value: string) => {
+    child.stdin.write(`${value}\n`);
+    return next();
+  };
+  return { child, next, write };
+}
+
+async function expectFrozenWorkerFenced(project: string) {
+  await using cluster = await startNodes(project, 3);
+  const first = startWorker(project, cluster.endpoints, 'first');
+  const firstToken = BigInt(await first.next());
+  const second = startWorker(project, cluster.endpoints, 'second');
+  expect(await first.write('first')).toBe('written');
+  first.child.kill('SIGSTOP');
+  expect(BigInt(await second.next())).toBeGreaterThan(firstToken);
+  expect(await second.write('second')).toBe('written');
+  first.child.kill('SIGCONT');
+  expect(await first.write('stale')).toBe('FENCED');
+
+  const raftctl = (...args: string[]) =>
+    execute(project, 'node_modules/.bin/raftctl', '--endpoints', cluster.endpoints, ...args);
+  expect((await raftctl('get', 'ledger')).trim()).toBe('second');
+  // These need files outside raftctl's bundle: the watchdog, LevelDB and the manifest.
+  expect(await raftctl('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
+  await raftctl('snapshot', 'save', 'backup');
+  await raftctl('snapshot', 'restore', 'backup', '--id', 'n1', '--data-dir', 'restored');
+  expect(await execute(project, 'node_modules/.bin/raftd', '--version')).toContain(
+    MANIFEST.version,
+  );
+}
+
+describe('installed from the git URL of HEAD', { timeout: INSTALL_MS }, () => {
+  test('three nodes start, two workers campaign, and the frozen one is fenced', async (context) => {
+    requireProgram(context, 'git', ['-C', ROOT, 'rev-parse', 'HEAD']);
+    await expectFrozenWorkerFenced(await install(`git+${pathToFileURL(ROOT).href}`));
+  });
+});
+
+describe('installed from npm pack', () => {
+  let project = '';
+  const node = (...args: string[]) => execute(project, process.execPath, ...args);
+  const evaluate = (program: string) => node('--input-type=module', '--eval', program);
+
+  beforeAll(async () => {
+    await execute(ROOT, 'npm', 'pack', '--pack-destination', scratch);
+    project = await install(join(scratch, `raftd-${MANIFEST.version}.tgz`));
+  }, INSTALL_MS);
+
+  test('it has the licenses of bundled code, and no source maps, caches or build state', () => {
+    const directory = join(project, 'node_modules/raftd');
+    const files = readdirSync(directory, { recursive: true, encoding: 'utf8' });
+    expect(files.filter((file) => /\.(map|tsbuildinfo|cache)$/.test(file))).toEqual([]);
+    const licenses = readFileSync(
+      join(directory, 'dist/cli/dist/raftctl/main.LICENSES.txt'),
+      'utf8',
+    );
+    for (const name of ['commander', 'msgpackr', 'ws']) {
+      expect(licenses).toMatch(new RegExp(`^${name} \\d`, 'm'));
+    }
+  });
+
+  test('three nodes start, two workers campaign, and the frozen one is fenced', async () => {
+    await expectFrozenWorkerFenced(project);
+  });
+
+  test('every subpath loads by import and by require, and each error class exists once', async () => {
+    const output = await evaluate(`
+      import assert from 'node:assert/strict';
+      import { createRequire } from 'node:module';
+      import { withTestCluster } from 'raftd/testing';
+      const require = createRequire(import.meta.url);
+      const errors = {};
+      for (const subpath of ${JSON.stringify(SUBPATHS)}) {
+        for (const [name, value] of Object.entries(await import(subpath))) {
+          assert.equal(require(subpath)[name], value);
+          if (value.prototype instanceof Error) assert.equal((errors[name] ??= value), value);
+        }
+      }
+      await withTestCluster({ nodes: 1 }, async (cluster) => {
+        const client = await cluster.connect();
+        const error = await client.put('', 'no key').catch((error) => error);
+        console.log(String(error instanceof errors.RaftdError));
+      });`);
+    expect(output).toBe('true\n');
+  });
+
+  test('importing the client loads no server code', async () => {
+    const loaded = await evaluate(`
+      import { Session } from 'node:inspector';
+      await import('raftd');
+      const session = new Session();
+      session.connect();
+      session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
+      session.post('Debugger.enable');`);
+    const packages = new Set(loaded.match(/(?<=node_modules\/raftd\/dist\/)\w+/g));
+    expect(packages).toEqual(new Set(['client', 'protocol', 'transport']));
+    expect(loaded).not.toMatch(/node_modules\/(classic-level|pino)\//);
+  });
+
+  test.each(['cjs', 'esm'] as const)(
+    'the keep-alive thread runs in a bundle: %s',
+    async (format) => {
+      await using cluster = await startNodes(project, 1);
+      const page = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+      const [, banner = ''] = /--banner:js="(.*)"/.exec(page) ?? [];
+      // Outside the project, so that it cannot fall back on node_modules.
+      const outfile = join(scratch, format === 'esm' ? 'bundle.mjs' : 'bundle.cjs');
+      await build({
+        entryPoints: [join(project, 'blocked.mjs')],
+        outfile,
+        format,
+        bundle: true,
+        platform: 'node',
+        banner: { js: format === 'esm' ? banner : '' },
+      });
+      expect(await execute(scratch, process.execPath, outfile, cluster.endpoints, format)).toBe(
+        'still held\n',
+      );
+    },
+  );
+
+  describe('its types compile without skipLibCheck', () => {
+    beforeAll(async () => {
+      const types = `@types/node@${MANIFEST.devDependencies['@types/node']}`;
+      await npmInstall(project, `typescript@${OLDEST_TYPESCRIPT}`, types);
+      const reexports = SUBPATHS.map((path, at) => `export * as m${at} from '${path}';`);
+      const program = `${reexports.join('\n')}
+        import { connect } from 'raftd';
+        export async function firstChange(): Promise<number | undefined> {
+          const client = await connect('localhost:7400');
+          for await (const event of client.watch({ key: 'k' })) return event.revision;
+        }`;
+      for (const file of ['app.ts', 'app.mts']) writeFileSync(join(project, file), program);
+    }, INSTALL_MS);
+
+    test.each([
+      ['oldest', '--module commonjs --esModuleInterop app.ts'],
+      ['oldest', '--module nodenext app.mts'],
+      ['current', '--module esnext --moduleResolution bundler app.ts'],
+    ])('with the %s TypeScript and %s', async (version, flags) => {
+      const tsc = join(version === 'oldest' ? project : ROOT, 'node_modules/typescript/lib/tsc.js');
+      const common = '--noEmit --strict --target es2022 --lib es2022 --types node';
+      expect(await node(tsc, ...`${common} ${flags}`.split(' '))).toBe('');
+    });
+  });
+});

@@ -1,0 +1,94 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+
+import ts from 'typescript';
+
+import { execute } from './execute.js';
+
+interface Entry {
+  readonly types: string;
+  readonly default: string;
+}
+
+/** A built copy of the repository: the working tree, or an earlier commit. */
+export class Checkout {
+  readonly #root: string;
+
+  constructor(root: string) {
+    this.#root = root;
+  }
+
+  /** Extracts a commit of this checkout's history into `directory` and runs its own setup. */
+  async buildCommit(commit: string, directory: string): Promise<Checkout> {
+    const archive = join(directory, 'source.tar');
+    await execute(this.#root, 'git', 'archive', '--output', archive, commit);
+    await execute(directory, 'tar', '-xf', archive);
+    await execute(directory, process.execPath, 'scripts/setup.mjs');
+    return new Checkout(directory);
+  }
+
+  bin(name: 'raftd' | 'raftctl'): string {
+    return join(this.#root, 'packages/cli/bin', `${name}.js`);
+  }
+
+  run(name: 'raftd' | 'raftctl', ...args: readonly string[]): Promise<string> {
+    return execute(this.#root, process.execPath, this.bin(name), ...args);
+  }
+
+  /** Imports a module as this checkout's scripts/ would. */
+  load<Module>(specifier: string): Promise<Module> {
+    const path = createRequire(join(this.#root, 'scripts/package.json')).resolve(specifier);
+    return import(path) as Promise<Module>;
+  }
+
+  /** Every name that a package exports, and every public member of an exported class. */
+  async exportedNames(): Promise<readonly string[]> {
+    const entries = [...this.#entries()];
+    const files = entries.map(([, { types }]) => types);
+    const program = ts.createProgram(files, {
+      module: ts.ModuleKind.NodeNext,
+      lib: ['lib.es2023.d.ts'],
+    });
+    const checker = program.getTypeChecker();
+    const namesOf = (symbol: ts.Symbol): readonly string[] => {
+      const type = checker.getDeclaredTypeOfSymbol(symbol);
+      const members = type.isClass() ? type.getProperties().map(({ name }) => name) : [];
+      const visible = members.filter((name) => /^[a-z]/i.test(name));
+      return [symbol.name, ...visible.map((name) => `${symbol.name}.${name}`)];
+    };
+    const names = entries.map(async ([specifier, entry]) => {
+      const file = program.getSourceFile(entry.types);
+      const module = file && checker.getSymbolAtLocation(file);
+      if (module === undefined) throw new Error(`${specifier} has no declarations`);
+      return [
+        ...checker
+          .getExportsOfModule(module)
+          .flatMap(namesOf)
+          .map((name) => `${specifier} declares ${name}`),
+        ...Object.keys(await this.load<object>(entry.default)).map(
+          (name) => `${specifier} exports ${name}`,
+        ),
+      ];
+    });
+    return (await Promise.all(names)).flat();
+  }
+
+  *#entries(): Generator<readonly [specifier: string, entry: Entry]> {
+    for (const name of readdirSync(join(this.#root, 'packages'))) {
+      const path = (file: string): string => join(this.#root, 'packages', name, file);
+      if (!existsSync(path('package.json'))) continue;
+      const manifest = JSON.parse(readFileSync(path('package.json'), 'utf8')) as {
+        readonly name: string;
+        readonly exports: Record<string, Entry | string>;
+      };
+      for (const [subpath, entry] of Object.entries(manifest.exports)) {
+        if (typeof entry === 'string') continue;
+        yield [
+          manifest.name + subpath.slice(1),
+          { types: path(entry.types), default: path(entry.default) },
+        ];
+      }
+    }
+  }
+}
