@@ -17,8 +17,10 @@ const MANIFEST = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
 const SUBPATHS = Object.keys(MANIFEST.exports)
   .filter((subpath) => subpath !== './package.json')
   .map((subpath) => `raftd${subpath.slice(1)}`);
+/** The subpaths that must work without an optional peer. */
+const WITHOUT_DRIVERS = SUBPATHS.filter((path) => !/(postgres|mysql|sqlite|redis)$/.test(path));
 const INSTALL_MS = 1_200_000;
-const OLDEST_TYPESCRIPT = '5.2.2';
+const OLDEST_TYPESCRIPT = '5.4.5';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-install-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -111,25 +113,10 @@ describe('installed from npm pack', () => {
     await expectFrozenWorkerFenced(project);
   });
 
-  test('every subpath loads by import and by require, and each error class exists once', async () => {
-    const output = await evaluate(`
-      import assert from 'node:assert/strict';
-      import { createRequire } from 'node:module';
-      import { withTestCluster } from 'raftd/testing';
-      const require = createRequire(import.meta.url);
-      const errors = {};
-      for (const subpath of ${JSON.stringify(SUBPATHS)}) {
-        for (const [name, value] of Object.entries(await import(subpath))) {
-          assert.equal(require(subpath)[name], value);
-          if (value.prototype instanceof Error) assert.equal((errors[name] ??= value), value);
-        }
-      }
-      await withTestCluster({ nodes: 1 }, async (cluster) => {
-        const client = await cluster.connect();
-        const error = await client.put('', 'no key').catch((error) => error);
-        console.log(String(error instanceof errors.RaftdError));
-      });`);
-    expect(output).toBe('true\n');
+  test('no database driver is installed, and only the database guards need one', async () => {
+    const installed = readdirSync(join(project, 'node_modules'));
+    expect(installed.filter((name) => name in MANIFEST.peerDependencies)).toEqual([]);
+    await evaluate(WITHOUT_DRIVERS.map((path) => `import '${path}';`).join(''));
   });
 
   test('importing the client loads no server code', async () => {
@@ -167,11 +154,50 @@ describe('installed from npm pack', () => {
     },
   );
 
-  describe('its types compile without skipLibCheck', () => {
+  describe('with TypeScript and the database drivers', () => {
     beforeAll(async () => {
-      const types = `@types/node@${MANIFEST.devDependencies['@types/node']}`;
-      await npmInstall(project, `typescript@${OLDEST_TYPESCRIPT}`, types);
-      const reexports = SUBPATHS.map((path, at) => `export * as m${at} from '${path}';`);
+      const fencing = JSON.parse(readFileSync(join(ROOT, 'packages/fencing/package.json'), 'utf8'));
+      const versions = {
+        ...fencing.devDependencies,
+        typescript: OLDEST_TYPESCRIPT,
+        '@types/node': MANIFEST.devDependencies['@types/node'],
+      };
+      const specs = Object.entries(versions).map((entry) => entry.join('@'));
+      await npmInstall(
+        project,
+        '--ignore-scripts',
+        ...specs.filter((spec) => !spec.includes('workspace:')),
+      );
+    }, INSTALL_MS);
+
+    test('every subpath loads by import and by require, and each error class exists once', async () => {
+      const output = await evaluate(`
+      import assert from 'node:assert/strict';
+      import { createRequire } from 'node:module';
+      import { withTestCluster } from 'raftd/testing';
+      const require = createRequire(import.meta.url);
+      const errors = {};
+      for (const subpath of ${JSON.stringify(SUBPATHS)}) {
+        for (const [name, value] of Object.entries(await import(subpath))) {
+          assert.equal(require(subpath)[name], value);
+          if (value.prototype instanceof Error) assert.equal((errors[name] ??= value), value);
+        }
+      }
+      await withTestCluster({ nodes: 1 }, async (cluster) => {
+        const client = await cluster.connect();
+        const error = await client.put('', 'no key').catch((error) => error);
+        console.log(String(error instanceof errors.RaftdError));
+      });`);
+      expect(output).toBe('true\n');
+    });
+
+    // The declarations of a driver may need a newer TypeScript than raftd's do.
+    test.each([
+      ['oldest', '--module commonjs --esModuleInterop app.ts', WITHOUT_DRIVERS],
+      ['oldest', '--module nodenext app.mts', WITHOUT_DRIVERS],
+      ['current', '--module esnext --moduleResolution bundler app.ts', SUBPATHS],
+    ])('the types compile with the %s TypeScript and %s', async (version, flags, subpaths) => {
+      const reexports = subpaths.map((path, at) => `export * as m${at} from '${path}';`);
       const program = `${reexports.join('\n')}
         import { connect } from 'raftd';
         export async function firstChange(): Promise<number | undefined> {
@@ -179,13 +205,6 @@ describe('installed from npm pack', () => {
           for await (const event of client.watch({ key: 'k' })) return event.revision;
         }`;
       for (const file of ['app.ts', 'app.mts']) writeFileSync(join(project, file), program);
-    }, INSTALL_MS);
-
-    test.each([
-      ['oldest', '--module commonjs --esModuleInterop app.ts'],
-      ['oldest', '--module nodenext app.mts'],
-      ['current', '--module esnext --moduleResolution bundler app.ts'],
-    ])('with the %s TypeScript and %s', async (version, flags) => {
       const tsc = join(version === 'oldest' ? project : ROOT, 'node_modules/typescript/lib/tsc.js');
       const common = '--noEmit --strict --target es2022 --lib es2022 --types node';
       expect(await node(tsc, ...`${common} ${flags}`.split(' '))).toBe('');

@@ -22,6 +22,7 @@ const SLOW = [
   'packages/testing/test/leases.test.ts',
   'packages/testing/test/lost-replies.test.ts',
   'packages/testing/test/reclaim.test.ts',
+  'packages/testing/test/settlement.test.ts',
 ];
 
 /** Real three-node clusters. These must need no program other than Node.js. */
