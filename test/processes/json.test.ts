@@ -50,6 +50,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'fence advance': async () => ['resource', 'fenced', await held('fenced')],
   elect: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   lock: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
+  cron: () => ['ticks', '* * * * * *', '--', 'echo', '{ "printed": "by CMD" }'],
   'member list': () => [],
   'member promote': () => ['n1'],
   'leader transfer': () => [],
@@ -66,7 +67,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
 };
 
 /** They go on until interrupted. */
-const STREAMS = new Set(['watch', 'election campaign', 'election observe']);
+const STREAMS = new Set(['cron', 'watch', 'election campaign', 'election observe']);
 
 /** The token of a grant that stays. */
 async function held(name: string): Promise<string> {

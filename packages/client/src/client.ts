@@ -15,7 +15,7 @@ import * as leases from './leases/lease-commands.js';
 import { Lock } from './elections/lock.js';
 import { Members } from './operators/members.js';
 import type { ClientMetrics } from './metrics.js';
-import type { ElectionView } from './elections/observe.js';
+import type { ElectionView, ObserveOptions } from './elections/observe.js';
 import { observeMany, type ObserveManyOptions } from './elections/observe-many.js';
 import { QueueLook } from './elections/queue-look.js';
 import { type RangeOptions, type RangePage, range, rangeAll } from './keys/range.js';
@@ -44,6 +44,11 @@ import { put } from './keys/put.js';
 import { checked, checkOptions } from './options/check-options.js';
 import * as shapes from './options/shapes.js';
 import { toToken } from './keys/guards.js';
+import type { RecipeHost } from './recipes/host.js';
+import { type Job, schedule, type ScheduleOptions } from './recipes/schedule.js';
+import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
+import { serializable } from './serializable.js';
+import { observeKey, observeRange } from './watches/observe-keys.js';
 
 export interface ListOptions extends CallOptions {
   /** Default 1,000. */
@@ -133,6 +138,52 @@ export class Client {
     return watch(this.#core, scope, options);
   }
 
+  /**
+   * Yields the record of a key, or all records of a range in key order: now and after every change.
+   * A reader that falls too far behind skips to the current state instead of getting COMPACTED.
+   */
+  observe(
+    key: Bytes | { readonly key: Bytes },
+    options?: ObserveOptions,
+  ): Subscription<KeyValue | undefined>;
+  observe(range: KeyRange, options?: ObserveOptions): Subscription<readonly KeyValue[]>;
+  observe(
+    scope: Bytes | { readonly key: Bytes } | KeyRange,
+    options: ObserveOptions = {},
+  ): Subscription<KeyValue | undefined> | Subscription<readonly KeyValue[]> {
+    const core = this.#core;
+    checkOptions(core, shapes.SIGNAL, options);
+    if (typeof scope === 'string' || scope instanceof Uint8Array)
+      return observeKey(core, scope, options);
+    checkObject('scope', scope, 'a key, { prefix } or { start, end }');
+    checkOptions(core, shapes.SCOPE, scope);
+    return 'key' in scope
+      ? observeKey(core, scope.key, options)
+      : observeRange(core, scope, options);
+  }
+
+  /**
+   * Runs `job` at each tick of a cron expression, on one of the workers that call this with the
+   * same name. An interrupted tick is run again by the next leader. Resolves when `signal` aborts.
+   */
+  async schedule(name: string, options: ScheduleOptions, job: Job): Promise<void> {
+    checkOptions(this.#core, shapes.SCHEDULE, options);
+    await schedule(this.#recipeHost(), name, options, job);
+  }
+
+  /**
+   * Spreads `count` shards evenly over the workers that call this with the same name, and runs
+   * `body` for each shard that this worker owns. Resolves when `signal` aborts.
+   */
+  async shards(name: string, options: ShardOptions, body: ShardBody): Promise<void> {
+    checkOptions(this.#core, shapes.SHARDS, options);
+    await shards(this.#recipeHost(), name, options, body);
+  }
+
+  #recipeHost(): RecipeHost {
+    return { client: this, ports: this.#core.ports, metrics: this.#core.metrics };
+  }
+
   /** A lease, renewed until it is revoked, lost, or the client closes. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
     checkOptions(this.#core, shapes.LEASE, options);
@@ -177,7 +228,7 @@ export class Client {
     checkLimit(limit);
     const asked = { type: 'election-list', prefix, limit } as const;
     const answer = await query(this.#core.requests, 'election-list', asked, options);
-    return { elections: answer.elections, more: answer.more };
+    return { elections: serializable(answer.elections), more: answer.more };
   }
 
   /**
@@ -232,7 +283,7 @@ export class Client {
   async showLease(id: string, options: kv.ReadOptions = {}): Promise<LeaseRecord | undefined> {
     checkOptions(this.#core, shapes.READ, options);
     const asked = { type: 'lease-show', lease: kv.checkLeaseId('id', id) } as const;
-    return (await query(this.#core.requests, 'lease-show', asked, options)).lease;
+    return serializable((await query(this.#core.requests, 'lease-show', asked, options)).lease);
   }
 
   async listLeases(
@@ -244,7 +295,7 @@ export class Client {
     checkLimit(limit);
     const asked = { type: 'lease-list', limit } as const;
     const answer = await query(this.#core.requests, 'lease-list', asked, options);
-    return { leases: answer.leases, more: answer.more };
+    return { leases: serializable(answer.leases), more: answer.more };
   }
 
   /**
@@ -254,7 +305,7 @@ export class Client {
    */
   metrics(): ClientMetrics {
     this.#queueLook.renew();
-    return this.#core.metrics.snapshot(this.#core.loop.lagMaxMs);
+    return serializable(this.#core.metrics.snapshot(this.#core.loop.lagMaxMs));
   }
 
   /**

@@ -115,3 +115,10 @@ export function clientClosed(inDoubt: boolean): RaftdError {
 export function mayHaveHappened(error: unknown): boolean {
   return !(error instanceof RaftdError) || error.class === 'indeterminate';
 }
+
+/** Whether the call failed because of an outage, so that a later one may succeed. */
+export function isTransient(error: unknown): boolean {
+  if (!(error instanceof RaftdError)) return false;
+  if (error.code === 'CLIENT_CLOSED' || error.code === 'WRONG_CLUSTER') return false;
+  return error.retryable || error.class === 'indeterminate';
+}

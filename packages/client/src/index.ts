@@ -39,7 +39,7 @@ export { parseEndpoints } from './calls/endpoints.js';
 export type { Attempt, LossReason, RaftdErrorOptions } from './errors.js';
 export { LeadershipLostError, LeaseLostError, RaftdError } from './errors.js';
 export type { LeadershipState, SuspectPolicy } from './elections/grant.js';
-export type { GroupMember, JoinOptions } from './groups/group.js';
+export type { GroupMember, JoinOptions, JoinWaitOptions, MemberBody } from './groups/group.js';
 export { Group, Membership } from './groups/group.js';
 export type { LeaseListener } from './leases/held-lease.js';
 export { HeldLease } from './leases/held-lease.js';
@@ -72,7 +72,7 @@ export type { KeeperOrder, KeeperReport, KeeperTask } from './keeper/keeper.js';
 export type { LeaseOptions } from './leases/lease.js';
 export { Lease } from './leases/lease.js';
 export type { GrantedLease, GrantOptions, RenewedLease } from './leases/lease-commands.js';
-export type { LockOptions, LockRunOptions } from './elections/lock.js';
+export type { LockBody, LockOptions, LockRunOptions } from './elections/lock.js';
 export { HeldLock, Lock } from './elections/lock.js';
 export type { JoiningNode, MemberList, NewMember } from './operators/members.js';
 export { Members } from './operators/members.js';
@@ -139,3 +139,6 @@ export type {
   WatchScope,
 } from './watches/watch.js';
 export type { ReclaimOptions, WorkOptions } from './elections/work.js';
+export type { Job, MissedPolicy, ScheduleOptions, Tick } from './recipes/schedule.js';
+export type { ScheduleState } from './recipes/schedule-record.js';
+export type { ShardBody, ShardOptions } from './recipes/shards.js';

@@ -62,6 +62,8 @@ export interface ClientMetrics {
   readonly ended: Readonly<Partial<Record<LossReason, number>>>;
   /** Guarded writes that the cluster refused. */
   readonly fencedWrites: number;
+  /** Attempts by `schedule()` at a tick that had been started before. */
+  readonly duplicateJobAttempts: number;
   /** The longest that the event loop stood still while a lease was held. */
   readonly loopLagMaxMs: number;
 }
@@ -82,6 +84,7 @@ export class Metrics {
     roundTripMaxMs: 0,
   };
   fencedWrites = 0;
+  duplicateJobAttempts = 0;
   #acquired = 0;
   #acquireMs: number | undefined;
   #suspects = 0;
@@ -179,6 +182,7 @@ export class Metrics {
       suspectMs: this.#suspectMs,
       ended: { ...this.#ended },
       fencedWrites: this.fencedWrites,
+      duplicateJobAttempts: this.duplicateJobAttempts,
       loopLagMaxMs,
     };
   }

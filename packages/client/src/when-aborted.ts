@@ -44,3 +44,20 @@ function listen(signal: AbortSignal): Waiting {
   waitingFor.set(signal, waiting);
   return waiting;
 }
+
+/** Runs `use` with a signal that follows both. `AbortSignal.any` would leak on Node 20. */
+export function withEitherSignal<T>(
+  one: AbortSignal,
+  other: AbortSignal | undefined,
+  use: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  if (other === undefined) return use(one);
+  const either = new AbortController();
+  const unlinks = [one, other].map((source) => {
+    if (source.aborted) either.abort(source.reason);
+    return whenAborted(source, () => either.abort(source.reason));
+  });
+  return use(either.signal).finally(() => {
+    for (const unlink of unlinks) unlink();
+  });
+}

@@ -149,7 +149,6 @@ it('nobody campaigns for work that there is not', async () => {
 it('what cannot do without its options says so', async () => {
   const nothing = untyped<never>(undefined);
   const election = client.election('e');
-  await expectRefused(election.campaign(nothing), 'options');
   await expectRefused(
     election.run(nothing, () => undefined),
     'options',
@@ -217,7 +216,7 @@ it('a pair of surrogates is one character like any other', async () => {
 it('an error says what to pass', async () => {
   expect(() => client.watch(untyped('k'))).toThrow('scope must be { key }, { prefix } or');
   await expectRefused(client.rangeAll(untyped({ prefix: undefined })), 'prefix', 'a string');
-  await expectRefused(client.election('e').campaign(untyped({})), 'candidate', 'is required');
+  await expectRefused(client.election('e').campaign({ candidate: '' }), 'candidate', 'non-empty');
   await expectRefused(client.lease({ ttlMs: 10 }), 'ttlMs', '500 by default');
 });
 

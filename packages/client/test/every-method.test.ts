@@ -137,6 +137,9 @@ const OF_CLIENT: Wrongs = {
   ],
   election: names('election', (no) => client.election(no).show()),
   lock: names('lock', (no) => client.lock(no).acquire()),
+  observe: options((no) => client.observe('k', no)),
+  schedule: options((no) => client.schedule('s', no, body), { cron: '@daily' }),
+  shards: options((no) => client.shards('s', no, body), { count: 1 }),
   semaphore: [
     ...each('options', [null, 5], (no) => client.semaphore('s', no)),
     ...each('permits', [{}, null, 0, '2'], (no) => client.semaphore('s', { permits: no })),
@@ -299,6 +302,7 @@ const TABLES: readonly (readonly [{ readonly prototype: object }, Wrongs])[] = [
   [
     Group,
     {
+      run: options((no) => client.group('g').run(no, body)),
       join: [
         ...options((no) => client.group('g').join(no)),
         ...names('id', (no) => client.group('g').join({ id: no })),

@@ -187,6 +187,8 @@ export interface NodeStatus {
   readonly quotaUsedBytes?: number | undefined;
   /** The state quota of the smallest voter. Since protocol version 3. */
   readonly quotaBytes?: number | undefined;
+  /** The node's wall clock, in milliseconds since 1970. Since protocol version 3. */
+  readonly wallMs?: number | undefined;
 }
 
 /** The checksum of a state as of one entry: equal on every member, else one has diverged. */

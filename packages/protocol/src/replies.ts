@@ -75,7 +75,7 @@ function readBody(fields: readonly unknown[], version: ProtocolVersion): ReplyBo
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const VERSION_CHARS_MAX = 64;
 const ADDRESS_CHARS_MAX = 512;
-const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 11, 2: 15, 3: 17 };
+const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 11, 2: 15, 3: 18 };
 
 function packStatus(status: NodeStatus, version: ProtocolVersion): readonly unknown[] {
   const fields = [
@@ -96,6 +96,7 @@ function packStatus(status: NodeStatus, version: ProtocolVersion): readonly unkn
     status.freeBytes,
     status.quotaUsedBytes,
     status.quotaBytes,
+    status.wallMs,
   ];
   return fields.slice(0, STATUS_FIELDS[version]);
 }
@@ -106,6 +107,7 @@ function readStatus(value: unknown, version: ProtocolVersion): NodeStatus {
     optional(fields[position], (present) => natural(present, field));
   const quotaUsedBytes = number(15, 'quotaUsedBytes');
   const quotaBytes = number(16, 'quotaBytes');
+  const wallMs = number(17, 'wallMs');
   return {
     clusterId: clusterName(fields[0], 'clusterId'),
     id: nodeId(fields[1], 'id'),
@@ -124,5 +126,6 @@ function readStatus(value: unknown, version: ProtocolVersion): NodeStatus {
     freeBytes: number(14, 'freeBytes'),
     ...(quotaUsedBytes !== undefined && { quotaUsedBytes }),
     ...(quotaBytes !== undefined && { quotaBytes }),
+    ...(wallMs !== undefined && { wallMs }),
   };
 }

@@ -247,6 +247,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       freeBytes: this.#reports.freeBytes,
       quotaUsedBytes: this.#quota.usedBytes,
       quotaBytes: this.#quota.bytes,
+      wallMs: Math.max(0, Math.floor(this.#ports.clock.wallMs())),
     };
   }
 

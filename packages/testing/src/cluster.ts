@@ -107,6 +107,11 @@ export class TestCluster {
     return this.#time.until(condition);
   }
 
+  /** Steps a client's wall clock forward, or back if `ms` is negative. */
+  stepClock(client: Client, ms: number): void {
+    this.#workerOf(client).clockOffsetMs += ms;
+  }
+
   /** As SIGSTOP does: its timers and its input wait, and nothing leaves. */
   freeze(party: Party): void {
     this.#lifeOf(party)?.freeze();

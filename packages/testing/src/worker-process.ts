@@ -21,6 +21,7 @@ export interface WorkerSurroundings {
 export class WorkerProcess {
   readonly name: string;
   readonly life: Life;
+  clockOffsetMs = 0;
   readonly #around: WorkerSurroundings;
   readonly #drawLoss: () => number;
   /** Of so many commands the reply is still to be lost. */
@@ -52,9 +53,10 @@ export class WorkerProcess {
     const { life } = this;
     const { time, random } = this.#around;
     const draw = random(`${this.name}/ids`);
+    const clock = clockOf(time);
     let ids = 0;
     return {
-      clock: clockOf(time),
+      clock: { ...clock, wallMs: () => clock.wallMs() + this.clockOffsetMs },
       timers: {
         after: (delayMs, callback) => life.after(delayMs, callback),
         defer: (callback) => life.defer(callback),

@@ -109,3 +109,13 @@ test('observers are told of who holds a lock alone, not of those who share it', 
     for (const each of views) await each.return();
     await Promise.all(watching);
   }));
+
+test('options are optional, and records with tokens can be written as JSON', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect({ label: 'host' });
+    expect(await client.lock('job').run(() => 7)).toBe(7);
+    const { token } = await client.election('job').campaign();
+    const { leader } = JSON.parse(JSON.stringify(await client.election('job').show()));
+    expect(leader).toMatchObject({ candidate: 'host', token: String(token) });
+    expect(JSON.stringify(await client.election('job').history())).toContain(`"${token}"`);
+  }));

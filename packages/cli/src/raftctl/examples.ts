@@ -7,6 +7,7 @@ export const EXAMPLES: readonly string[] = [
   'raftctl put app/cursor 42 --guard billing:1234',
   'raftctl elect billing --restart on-lost -- node worker.js',
   'raftctl lock backup --wait 0 -- ./backup.sh',
+  'raftctl cron billing @daily --timezone Europe/Berlin -- node bill.js',
   'raftctl range --prefix app/ --limit 100',
   'raftctl delete --prefix app/cache/',
   'raftctl txn transfer.json --guard billing:1234',

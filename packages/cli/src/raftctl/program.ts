@@ -3,6 +3,7 @@ import { Command, Option } from 'commander';
 import { normalizeEndpoints } from '../addresses.js';
 import { repeatedWarning, watchRepeatedFlags } from '../repeated-flags.js';
 import { addCheckCommand } from './check-command.js';
+import { addCronCommand } from './elect/cron-command.js';
 import { addElectCommand } from './elect/elect-command.js';
 import { addLockCommand } from './elect/lock-command.js';
 import { addElectionCommands } from './election-commands.js';
@@ -49,6 +50,7 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   addElectionCommands(command, globals);
   addElectCommand(command, globals);
   addLockCommand(command, globals);
+  addCronCommand(command, globals);
   addFenceCommand(command, globals);
   addMemberCommands(command, globals);
   addLeaderCommands(command, globals);

@@ -5,7 +5,10 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/unknown option '--print-value-only/, 'raftctl get KEY prints only the value'],
   [/unknown option '--(dial|command)-timeout/, 'use --timeout'],
   [/unknown option '--consistency/, 'reads are linearizable unless you add --stale'],
-  [/^(elect|lock) .*(unknown option|missing required)/, 'put -- before the command: NAME -- CMD…'],
+  [
+    /^(elect|lock|cron) .*(unknown option|missing required)/,
+    'put -- before the command: NAME -- CMD…',
+  ],
   [/unknown option '(-V|--version)/, 'use raftctl version'],
   [/^watch .*unknown option '--rev/, 'use --from REVISION'],
   [/^get .*unknown option '--prefix/, 'use raftctl range --prefix PREFIX'],

@@ -68,6 +68,7 @@ const ROWS = [...PAGE.matchAll(/^\| (\d+) \|[^|]+\|(.*)\|$/gm)];
 
 function documentedExit(line: string, code: string) {
   const exits = ROWS.filter((row) => row[2].includes(`\`${code}\``)).map((row) => Number(row[1]));
+  if (line.startsWith('cron ')) return exits.findLast((exit) => exit !== 121);
   return /^(elect|lock) /.test(line) ? exits.at(-1) : exits[0];
 }
 

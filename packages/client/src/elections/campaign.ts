@@ -10,17 +10,23 @@ import { grantLease } from '../leases/grant-lease.js';
 import { checkHealth, type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.js';
 import { checkCallback, checkName } from '../keys/keys.js';
 import { checkSpan } from '../leases/deadline.js';
-import { TTL_DEFAULT_MS } from '../leases/lease.js';
+import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
+import { LeaseShare } from '../leases/lease-share.js';
 import { encodeMetadata, type Metadata } from './metadata.js';
 import type { WaitingCampaign } from '../metrics.js';
 import { checkWait, type Patience, patience } from '../calls/patience.js';
 import { pause } from '../pause.js';
-import { type CandidacyName, revoke, withdraw } from '../leases/release.js';
+import { afterWithdrawal, type CandidacyName, withdraw } from '../leases/release.js';
 import { traced, type TracedOperation } from '../tracing.js';
 
 export interface CampaignOptions extends HealthOptions {
-  /** A label for people; identity is the random campaign id (K-078). */
-  readonly candidate: string;
+  /** A display name. Default: the client's `label`. The random campaign id is the identity. */
+  readonly candidate?: string | undefined;
+  /**
+   * Campaigns on this lease instead of a new one, so that many grants share its renewals. The
+   * grant then lasts until it is resigned or the lease ends. A lease takes 10,000 campaigns in all.
+   */
+  readonly onLease?: Lease | undefined;
   /**
    * How long leadership outlives its last renewal, whole ms; default 10,000. From 500 to a day,
    * unless the cluster is set otherwise.
@@ -86,14 +92,18 @@ const SUSPECT_POLICIES: ReadonlySet<SuspectPolicy> = new Set<SuspectPolicy>([
 /** What can never be right is refused before anything is created; of limits the cluster judges. */
 export function checkCampaign(core: ClientCore, election: string, options: CampaignOptions): void {
   checkCall(options);
-  const { onQueued, onSuspect = 'pause' } = options;
+  const { onQueued, onSuspect = 'pause', candidate = core.options.label, onLease } = options;
+  if (onLease !== undefined) heldLeaseOf(core, onLease);
+  if (onLease !== undefined && (options.ttlMs ?? options.graceMs) !== undefined) {
+    throw invalidArgument('onLease', 'cannot be combined with ttlMs or graceMs');
+  }
   checkHealth(options);
   checkCallback('onQueued', onQueued);
   if (!SUSPECT_POLICIES.has(onSuspect)) {
     const policies = [...SUSPECT_POLICIES].join(', ');
     throw invalidArgument('onSuspect', `is none of ${policies}: ${String(onSuspect)}`);
   }
-  for (const [field, name] of Object.entries({ election, candidate: options.candidate })) {
+  for (const [field, name] of Object.entries({ election, candidate })) {
     checkName(field, name);
   }
   checkWait('timeoutMs', options.timeoutMs);
@@ -127,7 +137,8 @@ async function untilGranted(
 ): Promise<Grant> {
   core.assertOpen();
   checkCampaign(core, election, options);
-  const { candidate, ttlMs = TTL_DEFAULT_MS, onSuspect = 'pause', onQueued } = options;
+  const { onLease, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
+  const { candidate = core.options.label, onSuspect = 'pause', onQueued } = options;
   const { graceMs, shared = false, priority = 0, reclaims, calmMs = ttlMs } = options;
   const metadata = encodeMetadata(options.metadata);
   const who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
@@ -139,6 +150,7 @@ async function untilGranted(
     ttlMs,
     graceMs,
     onQueued,
+    onLease,
     waiting,
     stood: false,
     isUnanswered: false,
@@ -161,6 +173,7 @@ async function untilGranted(
       } catch (error) {
         if (core.closing.aborted) throw core.closing.reason;
         if (stop.signal.aborted || !line.stood || !isOutage(error)) throw error;
+        if (isLeaseSpent(options, error)) throw error;
         core.ports.log.warn(
           { err: error, election },
           'the place in line is lost: campaigning anew',
@@ -182,6 +195,7 @@ interface Line {
   readonly ttlMs: number;
   readonly graceMs: number | undefined;
   readonly onQueued: CampaignOptions['onQueued'];
+  readonly onLease: Lease | undefined;
   readonly waiting: WaitingCampaign;
   /** The cluster has had a candidacy of this campaign in its queue. */
   stood: boolean;
@@ -205,7 +219,11 @@ async function stand(
   const { election } = who;
   line.waiting.place = undefined;
   line.isUnanswered = true;
-  const lease = await grantLease(core, { ttlMs, graceMs, signal });
+  line.onLease?.signal.throwIfAborted();
+  const lease =
+    line.onLease === undefined
+      ? await grantLease(core, { ttlMs, graceMs, signal })
+      : new LeaseShare(core.ports, heldLeaseOf(core, line.onLease));
   const campaignId = core.ports.randomId() as CampaignId;
   let told: number | undefined;
   const onQueued = (position?: number): void => {
@@ -231,7 +249,7 @@ async function stand(
     lease.lose('resigned');
     const name = { election, lease: lease.id, campaignId };
     // The withdrawal first: it beats a campaign in flight.
-    core.background(giveBack(core, line, name).finally(() => revoke(core, name.lease)));
+    core.background(afterWithdrawal(core, lease, name, giveBack(core, line, name)));
     throw error;
   } finally {
     signal.removeEventListener('abort', onAbort);
@@ -270,6 +288,15 @@ async function notGranted(core: ClientCore, line: Line, late: RaftdError): Promi
   const message = `${late.message}, and no leader told who has it: ${end}`;
   const { troubles } = core.requests;
   return new RaftdError('UNAVAILABLE', message, { ...options, attempts: troubles });
+}
+
+/** Whether the caller's own lease can take no further campaign, so that retrying is useless. */
+export function isLeaseSpent(
+  { onLease }: Pick<CampaignOptions, 'onLease'>,
+  error: unknown,
+): boolean {
+  const isFull = error instanceof RaftdError && error.details['what'] === 'withdrawalsPerLeaseMax';
+  return onLease !== undefined && (isFull || !onLease.held);
 }
 
 /** Time alone may mend it; nobody meant this candidate to go. */

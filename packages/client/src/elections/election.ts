@@ -21,6 +21,8 @@ import { type WithdrawResult, withdraw } from '../leases/release.js';
 import { type RunBody, type RunOptions, run } from './run.js';
 import type { Subscription } from '../watches/subscription.js';
 import { win } from './win.js';
+import { optionsAndBody, type RunArguments } from './work.js';
+import { serializable } from '../serializable.js';
 import { checked, checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
@@ -38,13 +40,16 @@ export class Election {
    * Waits in line until leadership is granted. An abort of the signal, an error and the client's
    * end withdraw the candidacy. Whoever wins resigns in the end, or lets `await using` do it.
    */
-  async campaign(options: CampaignOptions): Promise<Leadership> {
+  async campaign(options: CampaignOptions = {}): Promise<Leadership> {
     checkOptions(this.#core, shapes.CAMPAIGN, options);
     return new Leadership(this.#core, await win(this.#core, this.name, options));
   }
 
   /** Leads whenever it can, until the signal aborts. See `RunOptions` and the README. */
-  run(options: RunOptions, body: RunBody): Promise<void> {
+  run(body: RunBody): Promise<void>;
+  run(options: RunOptions, body: RunBody): Promise<void>;
+  run(...args: RunArguments<RunOptions, RunBody>): Promise<void> {
+    const [options, body] = optionsAndBody(args);
     return checked(this.#core, shapes.RUN, options, () =>
       run(this.#core, this.name, options, body),
     );
@@ -60,7 +65,8 @@ export class Election {
   async show(options: ReadOptions = {}): Promise<ElectionRecord | undefined> {
     checkOptions(this.#core, shapes.READ, options);
     const asked = { type: 'election-show', election: checkName('election', this.name) } as const;
-    return (await query(this.#core.requests, 'election-show', asked, options)).election;
+    const { election } = await query(this.#core.requests, 'election-show', asked, options);
+    return serializable(election);
   }
 
   /**
@@ -118,7 +124,9 @@ export class Election {
 
   /** Who led, until when, and why it changed. Undefined: there is no such election. */
   history(options: HistoryOptions = {}): Promise<ElectionHistory | undefined> {
-    return checked(this.#core, shapes.LIST, options, () => history(this.#core, this.name, options));
+    return checked(this.#core, shapes.LIST, options, () =>
+      history(this.#core, this.name, options).then(serializable),
+    );
   }
 
   /** Ends one candidacy or grant by its full name; for tools that hold no handle. */

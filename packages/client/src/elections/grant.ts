@@ -5,7 +5,8 @@ import { Doubt } from './doubt.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { afterReading, type Cancel, timerDelayMs } from '../ports.js';
-import { own, revoke, withdraw, withdrawAndRevoke } from '../leases/release.js';
+import { LeaseShare } from '../leases/lease-share.js';
+import { afterWithdrawal, own, revoke, withdraw } from '../leases/release.js';
 import { tell } from '../tell.js';
 import { traced, type TracedOperation } from '../tracing.js';
 
@@ -210,15 +211,28 @@ export class Grant {
   releaseInBackground(): void {
     if (this.#released) return;
     this.#released = true;
-    this.#core.background(withdrawAndRevoke(this.#core, this.#name()));
+    this.#cleanUp(withdraw(this.#core, this.#name()));
+  }
+
+  /** Leaves the grant to expire because its work is still running. A shared lease expires too. */
+  abandon(): void {
+    this.stop('stuck', { renew: false });
+    if (this.lease instanceof LeaseShare) this.lease.whole.lose('stuck');
+  }
+
+  #cleanUp(withdrawal: Promise<unknown>): void {
+    this.#core.background(afterWithdrawal(this.#core, this.lease, this.#name(), withdrawal));
   }
 
   async #confirm(options: CallOptions): Promise<void> {
-    await withdraw(this.#core, this.#name(), own(this.#core, options));
+    const withdrawal = withdraw(this.#core, this.#name(), own(this.#core, options));
+    const isShared = this.lease instanceof LeaseShare;
+    if (isShared) this.#cleanUp(withdrawal);
+    await withdrawal;
     this.#end = 'resigned';
     this.#released = true;
     this.#notify();
-    this.#core.background(revoke(this.#core, this.lease.id));
+    if (!isShared) this.#core.background(revoke(this.#core, this.lease.id));
   }
 
   #name(): { election: string; lease: HeldLease['id']; campaignId: CampaignId } {

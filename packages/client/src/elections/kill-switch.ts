@@ -31,6 +31,9 @@ export function checkKillSwitch(core: ClientCore, options: KillSwitchOptions): v
   if (onStuck === 'exit' && core.ports.endProcess === undefined) {
     throw invalidArgument('onStuck', 'cannot be exit: the ports of this client have no endProcess');
   }
+  if (onStuck === 'exit' && core.keeper !== undefined && 'onLease' in options && options.onLease) {
+    throw invalidArgument('onStuck', "cannot be exit on a shared lease with keepAlive: 'worker'");
+  }
   if (onStuck === 'exit' && core.keeper?.canKill === false) {
     const remedy = 'start the program under an init process, such as docker run --init';
     throw invalidArgument('onStuck', `cannot be exit as PID 1 on this runtime: ${remedy}`);

@@ -6,7 +6,15 @@ import { checkFlag, checkName } from '../keys/keys.js';
 import { Leadership } from './leadership.js';
 import { checkWait } from '../calls/patience.js';
 import { win } from './win.js';
-import { checkBody, checkWork, isEndedBy, type WorkOptions, work } from './work.js';
+import {
+  checkBody,
+  checkWork,
+  isEndedBy,
+  optionsAndBody,
+  type RunArguments,
+  type WorkOptions,
+  work,
+} from './work.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
@@ -26,6 +34,8 @@ export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeou
 }
 
 export interface LockRunOptions extends LockOptions, WorkOptions {}
+
+export type LockBody<T> = (lock: HeldLock) => Promise<T> | T;
 
 /**
  * A lock as long as it is held: a leadership, by the word that fits a job. Once lost or released it
@@ -67,8 +77,10 @@ export class Lock {
    * Resolves with the body's value if the lock was held to its end, and rejects otherwise: with
    * what the body threw, with `signal.reason` after an abort, with LEADERSHIP_LOST after a loss.
    */
-  run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
-    const running = this.#run(options, body);
+  run<T>(body: LockBody<T>): Promise<T>;
+  run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
+  run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
+    const running = this.#run(...optionsAndBody(args));
     // `close()` waits for the body to settle and for the release; who called hears of errors.
     this.#core.background(running.catch(() => undefined));
     return running;

@@ -10,7 +10,7 @@ import { toJson } from './metadata.js';
 import type { Txn, TxnOperation } from '../keys/txn.js';
 import { toGuards } from '../keys/guards.js';
 import { type Logger, SILENT } from '../ports.js';
-import { whenAborted } from '../when-aborted.js';
+import { withEitherSignal } from '../when-aborted.js';
 import { checkOptions, isHandle } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
@@ -117,21 +117,12 @@ function checkpointKey(election: string): string {
   return `checkpoint/${election}`;
 }
 
-/** Aborts the call on either signal. `AbortSignal.any` would leak on Node 20. */
 function whileHeld<T>(
   held: AbortSignal,
   { signal, timeoutMs }: CallOptions,
   call: (options: CallOptions) => Promise<T>,
 ): Promise<T> {
-  if (signal === undefined) return call({ signal: held, timeoutMs });
-  const either = new AbortController();
-  const unlinks = [held, signal].map((source) => {
-    if (source.aborted) either.abort(source.reason);
-    return whenAborted(source, () => either.abort(source.reason));
-  });
-  return call({ signal: either.signal, timeoutMs }).finally(() => {
-    for (const unlink of unlinks) unlink();
-  });
+  return withEitherSignal(held, signal, (either) => call({ signal: either, timeoutMs }));
 }
 
 function parse<T>({ keyText, valueText }: KeyValue): T {

@@ -1,5 +1,11 @@
 import { type BackOffOptions, backOffMs } from '../calls/back-off.js';
-import { type CampaignOptions, campaign, checkCampaign, pauseAfter } from './campaign.js';
+import {
+  type CampaignOptions,
+  campaign,
+  checkCampaign,
+  isLeaseSpent,
+  pauseAfter,
+} from './campaign.js';
 import type { ClientCore } from '../core.js';
 import { type LeadershipLostError, RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
@@ -62,7 +68,7 @@ async function runLoop(
         grant = await campaign(core, election, { ...options, reclaims });
       } catch (error) {
         if (options.signal?.aborted) return;
-        if (!worthAnother(error)) throw error;
+        if (!worthAnother(error) || isLeaseSpent(options, error)) throw error;
         core.ports.log.warn({ err: error, election }, 'the campaign failed and is tried again');
         await pauseAfter(core, error, failures, options.signal);
         failures += 1;

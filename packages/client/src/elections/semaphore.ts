@@ -2,10 +2,17 @@ import { checkCall } from '../calls/check-call.js';
 import type { ClientCore } from '../core.js';
 import { Election } from './election.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { checkLock, type HeldLock, Lock, type LockOptions, type LockRunOptions } from './lock.js';
+import {
+  checkLock,
+  type HeldLock,
+  Lock,
+  type LockBody,
+  type LockOptions,
+  type LockRunOptions,
+} from './lock.js';
 import { checkObject } from '../keys/keys.js';
 import { patience } from '../calls/patience.js';
-import { checkBody } from './work.js';
+import { checkBody, optionsAndBody, type RunArguments } from './work.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
@@ -54,8 +61,10 @@ export class Semaphore {
   }
 
   /** As `Lock.run`: the body runs once, while the permit is held. */
-  run<T>(options: SemaphoreRunOptions, body: (permit: HeldLock) => Promise<T> | T): Promise<T> {
-    const running = this.#run(options, body);
+  run<T>(body: LockBody<T>): Promise<T>;
+  run<T>(options: SemaphoreRunOptions, body: LockBody<T>): Promise<T>;
+  run<T>(...args: RunArguments<SemaphoreRunOptions, LockBody<T>>): Promise<T> {
+    const running = this.#run(...optionsAndBody(args));
     this.#core.background(running.catch(() => undefined));
     return running;
   }

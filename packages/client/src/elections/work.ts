@@ -41,6 +41,13 @@ export type WorkEnd<T> = Settled<T> & {
   readonly reclaimable: Grant | undefined;
 };
 
+/** The arguments of a `run` method, whose options may be left out. */
+export type RunArguments<Options, Body> = [body: Body] | [options: Options, body: Body];
+
+export function optionsAndBody<Options, Body>(args: RunArguments<Options, Body>): [Options, Body] {
+  return (args.length === 1 ? [{}, ...args] : args) as [Options, Body];
+}
+
 /** Throws INVALID_ARGUMENT: a grant without any work would be won for nothing. */
 export function checkBody(body: unknown): void {
   if (typeof body !== 'function') throw invalidArgument('body', 'is not a function');
@@ -69,7 +76,7 @@ export async function work<T>(
   unlink();
   const { election, token } = grant.facts;
   if (end === 'stuck') {
-    grant.stop('stuck', { renew: false });
+    grant.abandon();
     throw new LeadershipLostError(election, token, 'stuck', grant.loss);
   }
   const { loss } = grant;

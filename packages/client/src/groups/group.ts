@@ -2,16 +2,20 @@ import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import type { ClientCore } from '../core.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { isMember, ObservedGroup } from './observed-group.js';
+import { stayJoined } from './rejoin.js';
+import { checkBody } from '../elections/work.js';
+import { get } from '../keys/kv.js';
+import { pause } from '../pause.js';
+import { withEitherSignal } from '../when-aborted.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { checkName } from '../keys/keys.js';
 import { type Lease, lease, type LeaseOptions } from '../leases/lease.js';
-import { patience } from '../calls/patience.js';
+import { checkWait, patience } from '../calls/patience.js';
 import { encodeMetadata, type Metadata } from '../elections/metadata.js';
 import type { ObserveOptions } from '../elections/observe.js';
 import { rangeAll } from '../keys/range.js';
-import { StateStream } from '../watches/state-stream.js';
-import { Subscription } from '../watches/subscription.js';
+import { observeView } from '../watches/observe-keys.js';
+import type { Subscription } from '../watches/subscription.js';
 import { txn } from '../keys/txn.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
@@ -21,6 +25,18 @@ export interface JoinOptions extends Omit<LeaseOptions, 'id'> {
   readonly id?: string | undefined;
   readonly metadata?: Metadata | undefined;
 }
+
+export interface JoinWaitOptions extends JoinOptions {
+  /** How long to wait if the id is taken, for example by a process that crashed. Default: 0. */
+  readonly waitMs?: number | undefined;
+}
+
+/** `signal` aborts when the membership is lost or the caller stops. */
+export type MemberBody = (membership: Membership, signal: AbortSignal) => Promise<void> | void;
+
+const ID_CHECK_EVERY_MS = 100;
+/** `run` logs a warning this often while its id is taken. */
+const RUN_WAIT_MS = 30_000;
 
 /** Who is there. In the order of `joinedAt`, which no two members share. */
 export interface GroupMember {
@@ -43,18 +59,45 @@ export class Group {
     this.name = name;
   }
 
-  /** Rejects with MEMBER_EXISTS while the id is taken, also by a former life that is not over. */
-  async join(options: JoinOptions = {}): Promise<Membership> {
-    checkOptions(this.#core, shapes.JOIN, options);
+  /** Rejects with MEMBER_EXISTS if the id is still taken after `waitMs`. */
+  async join(options: JoinWaitOptions = {}): Promise<Membership> {
+    checkOptions(this.#core, shapes.JOIN_WAIT, options);
     checkCall(options);
-    const { timeoutMs } = options;
+    const { id, timeoutMs, waitMs = 0 } = options;
+    checkWait('waitMs', waitMs);
     const stop = patience(this.#core, `group ${this.name}`, { signal: options.signal });
     const { signal } = stop;
     try {
+      if (id !== undefined && waitMs > 0) await this.#untilFree(id, waitMs, { signal, timeoutMs });
       const asked = { ...options, signal };
       return await enlist(this.#core, this.name, asked, () => ({ signal, timeoutMs }));
     } finally {
       stop.unlink();
+    }
+  }
+
+  /**
+   * Runs `body` as a member, and joins again whenever the membership is lost. Leaves and resolves
+   * when `options.signal` aborts or the body returns. Rejects if the body throws before its signal
+   * has aborted.
+   */
+  async run(options: JoinOptions, body: MemberBody): Promise<void> {
+    const core = this.#core;
+    checkOptions(core, shapes.JOIN, options);
+    checkCall(options);
+    checkBody(body);
+    const join = (): Promise<Membership> => this.join({ ...options, waitMs: RUN_WAIT_MS });
+    const stay = (stop: AbortSignal): Promise<void> => stayJoined(core.ports, join, body, stop);
+    await core.untilClosed(withEitherSignal(core.closing, options.signal, stay));
+    if (options.signal?.aborted !== true) core.assertOpen();
+  }
+
+  async #untilFree(id: string, waitMs: number, call: CallOptions): Promise<void> {
+    const { clock, timers } = this.#core.ports;
+    const key = `${prefixOf(this.name)}${checkId(id)}`;
+    const deadlineMs = clock.monotonicMs() + waitMs;
+    while ((await get(this.#core.requests, key, call)) && clock.monotonicMs() < deadlineMs) {
+      await pause(timers, ID_CHECK_EVERY_MS, [call.signal]);
     }
   }
 
@@ -83,21 +126,20 @@ export function prefixOf(group: string): string {
   return `${checkName('group', group)}/`;
 }
 
-/** What `show` makes of the members' keys, as `GroupHandlers` has them. */
+/** A member's key has a lease. A key with a further slash belongs to another group. */
+export function isMember(prefix: string, { keyText, lease }: KeyValue): boolean {
+  return lease !== undefined && !keyText.includes('/', prefix.length);
+}
+
+/** Observes the members' keys through `show`. */
 export function observeRecords<T>(
   core: ClientCore,
   prefix: string,
   { options, keepsAlive }: { readonly options: ObserveOptions; readonly keepsAlive: boolean },
   show: (records: Iterable<KeyValue>, hasGap: boolean) => T,
 ): Subscription<T> {
-  return new Subscription<T>(core, options, (sink) => {
-    const members = new ObservedGroup(core, prefix, {
-      onRecords: (records, hasGap) => sink.push(show(records, hasGap)),
-      onFailed: (error) => sink.end({ error }),
-      keepsAlive,
-    });
-    return new StateStream(core, members);
-  });
+  const filter = (record: KeyValue): boolean => isMember(prefix, record);
+  return observeView(core, { range: { prefix }, filter, show, keepsAlive }, options);
 }
 
 /** `beforeCounted` is called right before the others can see the member: how to ask for that. */
@@ -156,6 +198,11 @@ export class Membership {
     return this.#lease.signal;
   }
 
+  /** Keys and campaigns on this lease end with the membership. */
+  get lease(): Lease {
+    return this.#lease;
+  }
+
   /** Reads both clocks at every access. */
   get held(): boolean {
     return this.#lease.held;
@@ -187,6 +234,6 @@ function toMembers(prefix: string, records: Iterable<KeyValue>): readonly GroupM
 }
 
 function taken(group: string, id: string): RaftdError {
-  const message = `${id} is a member of ${group} already, or was until just now: take another id`;
+  const message = `${id} is already a member of ${group}; pass waitMs to wait, or use another id`;
   return new RaftdError('MEMBER_EXISTS', message, { details: { group, id } });
 }

@@ -49,6 +49,15 @@ export class KeyValue {
     return textOf(this.value);
   }
 
+  /** Parses the value as JSON. Throws a SyntaxError that names the key. */
+  json<T = unknown>(): T {
+    try {
+      return JSON.parse(this.valueText.replace(/^\uFEFF/, '')) as T;
+    } catch (cause) {
+      throw new SyntaxError(`the value of ${JSON.stringify(this.keyText)} is not JSON`, { cause });
+    }
+  }
+
   toJSON(): KeyValueJson {
     const { key, value, createRevision, modRevision, version, lease } = this;
     return {

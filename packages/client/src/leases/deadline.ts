@@ -44,6 +44,10 @@ export class Deadline {
     this.#sent = sent;
   }
 
+  get sentAt(): Instant {
+    return this.#sent;
+  }
+
   get sentAtMs(): number {
     return this.#sent.monotonicMs;
   }

@@ -9,6 +9,10 @@ import type { CorePorts, Instant } from '../timekeeper.js';
 export interface LeaseListener {
   /** The live grants that renewal `attempt` found. */
   onGrants?(grants: readonly LiveGrant[], attempt: number): void;
+  /** A renewal was answered. Called before this lease's deadline moves. */
+  onRenewed?(result: RenewalResult, sentAt: Instant): void;
+  /** The connection of the last renewal was lost. */
+  onShaken?(): void;
   /** The deadline moved, or doubt began or ended. */
   onChange?(): void;
   /** Last call. */
@@ -87,6 +91,11 @@ export class HeldLease {
     return this.#standing().sentAtMs;
   }
 
+  /** The send time that the deadline counts from, on both clocks. */
+  get acknowledgedAt(): Instant {
+    return this.#standing().sentAt;
+  }
+
   /** Until it may be another's, ms, whether or not it is lost here; ≤ 0: it may be now. */
   get untilPassedMs(): number {
     const now = this.#now();
@@ -141,7 +150,10 @@ export class HeldLease {
     this.#attempt = Math.max(this.#attempt, result.lastAttempt);
     // Before the deadline moves: a grant that somebody is ending passes on when the lease would
     // have ended without this renewal, and who holds it gives the lease up here.
-    for (const listener of [...this.#listeners]) listener.onGrants?.(result.grants, result.attempt);
+    for (const listener of [...this.#listeners]) {
+      listener.onGrants?.(result.grants, result.attempt);
+      listener.onRenewed?.(result, sentAt);
+    }
     if (!this.check()) return false;
     if (result.applied && this.#deadline.acknowledge(sentAt)) this.#shaken = false;
     if (result.applied) this.grace?.acknowledged(result.attempt);
@@ -152,6 +164,7 @@ export class HeldLease {
   shake(): void {
     if (this.#shaken || !this.check()) return;
     this.#shaken = true;
+    for (const listener of [...this.#listeners]) listener.onShaken?.();
     this.#changed();
   }
 

@@ -3,7 +3,7 @@ import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import { patience } from '../calls/patience.js';
 import type { ClientCore } from '../core.js';
-import { LeaseLostError, type LossReason } from '../errors.js';
+import { invalidArgument, LeaseLostError, type LossReason } from '../errors.js';
 import { grantLease } from './grant-lease.js';
 import { checkHealth, type HealthOptions, keepHealthy, untilHealthy } from './health.js';
 import type { HeldLease } from './held-lease.js';
@@ -29,6 +29,15 @@ export interface LeaseOptions extends CallOptions, HealthOptions {
 
 export const TTL_DEFAULT_MS = 10_000;
 
+const internals = new WeakMap<Lease, { readonly core: ClientCore; readonly held: HeldLease }>();
+
+/** Throws INVALID_ARGUMENT unless the lease is one of this client. */
+export function heldLeaseOf(core: ClientCore, given: Lease): HeldLease {
+  const found = internals.get(given);
+  if (found?.core === core) return found.held;
+  throw invalidArgument('onLease', 'must be a lease from lease() or group().join() of this client');
+}
+
 /** A lease that this client renews until it is revoked, lost, or the client closes. */
 export class Lease {
   readonly id: LeaseId;
@@ -48,6 +57,7 @@ export class Lease {
     this.ttlMs = held.ttlMs;
     this.#core = core;
     this.#held = held;
+    internals.set(this, { core, held });
     held.relyOn(0n);
     held.listen({ onLost: (reason, cause) => this.#onLost(reason, cause) });
     this.#untrack = core.track({ close: () => held.lose('closed') });

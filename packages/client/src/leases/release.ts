@@ -3,6 +3,9 @@ import type { CallOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand, type SubmitOptions } from '../calls/caller.js';
 import type { ClientCore } from '../core.js';
 import { RaftdError } from '../errors.js';
+import { pause } from '../pause.js';
+import type { HeldLease } from './held-lease.js';
+import { LeaseShare } from './lease-share.js';
 
 export interface CandidacyName {
   readonly election: string;
@@ -91,11 +94,29 @@ export async function revoke(
   }
 }
 
-/** Withdraws first: that beats a campaign in flight; then ends the lease it stood on. */
-export async function withdrawAndRevoke(core: ClientCore, name: CandidacyName): Promise<void> {
-  try {
-    await withdraw(core, name);
-  } finally {
-    await revoke(core, name.lease);
+const WITHDRAW_AGAIN_MS = 250;
+
+/**
+ * Cleans up after a withdrawal. A campaign's own lease is revoked. A shared lease would keep the
+ * campaign alive, so a failed withdrawal is repeated for as long as that lease is renewed.
+ */
+export async function afterWithdrawal(
+  core: ClientCore,
+  lease: HeldLease,
+  name: CandidacyName,
+  withdrawal: Promise<unknown>,
+): Promise<void> {
+  if (!(lease instanceof LeaseShare)) {
+    await withdrawal.finally(() => revoke(core, name.lease));
+    return;
+  }
+  for (let attempt = withdrawal; ; attempt = withdraw(core, name)) {
+    try {
+      await attempt;
+      return;
+    } catch (error) {
+      if (!lease.whole.check()) throw error;
+    }
+    await pause(core.ports.timers, WITHDRAW_AGAIN_MS, [core.closing]);
   }
 }

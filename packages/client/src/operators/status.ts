@@ -37,6 +37,8 @@ export interface ReachableNode {
   readonly quotaUsedBytes?: number | undefined;
   /** The state quota of the smallest voter that this node knows. */
   readonly quotaBytes?: number | undefined;
+  /** The node's wall clock when it answered, in milliseconds since 1970. */
+  readonly wallMs?: number | undefined;
 }
 
 export interface UnreachableNode {
@@ -129,7 +131,7 @@ function toReport(status: NodeStatus, furthestIndex: number): ReachableNode {
   const lag = Math.max(0, furthestIndex - appliedIndex);
   const known = { leader: leader?.id, commitIndex, appliedIndex, lag, revision, version };
   const sizes = { snapshotIndex, logBytes, stateBytes, freeBytes, quotaUsedBytes, quotaBytes };
-  return { reachable: true, id, address, role, term, ...known, ...sizes };
+  return { reachable: true, id, address, role, term, ...known, ...sizes, wallMs: status.wallMs };
 }
 
 function compare(one: string, other: string): number {

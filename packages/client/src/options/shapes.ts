@@ -125,7 +125,7 @@ export const CHECKPOINT: Shape = shape<api.CheckpointOptions>(
 // Leases, elections and locks
 
 const lease = { signal: 1, ttlMs: 1, graceMs: 1, health: 1, healthTimeoutMs: 1 } as const;
-const candidacy = {
+const exclusive = {
   ...lease,
   candidate: 1,
   metadata: 1,
@@ -133,8 +133,9 @@ const candidacy = {
   onQueued: 1,
   onSuspect: 1,
   calmMs: 1,
-  shared: 1,
+  onLease: 1,
 } as const;
+const candidacy = { ...exclusive, shared: 1 } as const;
 const work = { stuckAfterMs: 1, onStuck: 1, exitAfterMs: 1 } as const;
 const lock = { ...candidacy, waitMs: 1 } as const;
 const RUN_ONLY: Advice = [/^(onstuck|stuckafterms|exitafterms)$/, 'it applies only to run()'];
@@ -146,6 +147,7 @@ const LOCK_HINTS: readonly Advice[] = [
 export const LEASE: Shape = shape<api.LeaseOptions>({ ...call, ...lease, id: 1 });
 export const GRANT: Shape = shape<api.GrantOptions>({ ...call, ttlMs: 1, id: 1 });
 export const JOIN: Shape = shape<api.EnterOptions>({ ...call, ...lease, id: 1, metadata: 1 });
+export const JOIN_WAIT: Shape = { ...JOIN, known: [...JOIN.known, 'waitMs'] };
 export const CAMPAIGN: Shape = {
   ...shape<api.CampaignOptions>({ ...call, ...candidacy }),
   hints: [[/^wait(ms)?$/, 'use timeoutMs to limit the wait'], RUN_ONLY],
@@ -159,6 +161,34 @@ export const LOCK_RUN: Shape = {
 export const SEMAPHORE: Shape = shape<api.SemaphoreOptions>({ permits: 1 });
 export const BARRIER: Shape = shape({ parties: 1 });
 export const OBSERVE_MANY: Shape = shape<api.ObserveManyOptions>({ signal: 1, prefix: 1 });
+
+// Recipes
+
+export const SHARDS: Shape = shape<api.ShardOptions>({
+  ...call,
+  ...lease,
+  ...work,
+  id: 1,
+  count: 1,
+});
+export const SCHEDULE: Shape = shape<api.ScheduleOptions>(
+  {
+    ...exclusive,
+    ...work,
+    reclaim: 1,
+    cron: 1,
+    timezone: 1,
+    missed: 1,
+    lateMs: 1,
+    retries: 1,
+    onError: 1,
+  },
+  [
+    [/^(tz|zone)$/, 'did you mean timezone?'],
+    [/^shared$/, 'one worker runs each tick'],
+    ...NO_CONDITIONS,
+  ],
+);
 
 // Administration
 

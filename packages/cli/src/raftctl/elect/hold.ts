@@ -20,20 +20,32 @@ import { Watchdog } from './watchdog.js';
  * Runs a command while the grant of `name` is held: what `elect` and `lock` do. Gives the exit
  * code: the command's own, or why there is none.
  */
-export async function hold(
+export function hold(
   name: string,
   command: readonly string[],
   options: HoldOptions,
   globals: GlobalOptions,
 ): Promise<number> {
+  // `--wait` also limits the wait for a connection.
+  const timeoutMs = Math.min(globals.timeoutMs, options.wait || globals.timeoutMs);
+  return supervise(command, globals, timeoutMs, (client, stop) =>
+    untilLastRun(client, name, command, { ...options, stop }),
+  );
+}
+
+/** Connects, handles stop signals and maps outages to an exit code, for commands that run CMD. */
+export async function supervise(
+  command: readonly string[],
+  globals: GlobalOptions,
+  timeoutMs: number,
+  run: (client: Client, stop: AbortSignal) => Promise<number>,
+): Promise<number> {
   assertSeparated(command);
   const stop = new AbortController();
   const unlisten = onSignals(STOP_SIGNALS, (signal) => stop.abort(signal));
   try {
-    // Whoever waits for a grant for a second does not wait for a node for longer.
-    const timeoutMs = Math.min(globals.timeoutMs, options.wait || globals.timeoutMs);
     await using client = await connectTo(globals, { timeoutMs, signal: stop.signal });
-    return await untilLastRun(client, name, command, { ...options, stop: stop.signal });
+    return await run(client, stop.signal);
   } catch (error) {
     if (stop.signal.aborted) return codeOfSignal(stop.signal.reason as NodeJS.Signals);
     if (error instanceof RaftdError && OUT_OF_REACH.has(error.code)) {
@@ -74,7 +86,8 @@ async function untilLastRun(
   let leadership = await acquire(client, name, asked, stop);
   for (;;) {
     const startedAtMs = performance.now();
-    const end = await runWhileHeld(leadership, command, { watchdog, stop, graceMs, onLost });
+    const running = runWhileHeld(leadership, command, { watchdog, stop, graceMs, onLost });
+    const end = await running.finally(() => leadership.resign().catch(() => undefined));
     const ranMs = performance.now() - startedAtMs;
     if (stop.aborted) return end.lost ? codeOfSignal(stop.reason as NodeJS.Signals) : end.code;
     const isLast = !startsAgain(restart, end);

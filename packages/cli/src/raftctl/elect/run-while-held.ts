@@ -22,6 +22,8 @@ export interface RunOptions {
   /** Of the lease, if it has one. */
   readonly graceMs: number | undefined;
   readonly onLost: LostPolicy;
+  /** Further environment variables for the command. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 export interface CommandEnd {
@@ -32,23 +34,25 @@ export interface CommandEnd {
 }
 
 /**
- * Runs the command once, and gives the grant back when all of it is gone. Throws an `ExitError`
- * where it cannot be started.
+ * Runs the command once. Resolves when all of its processes have exited; only then may the grant be
+ * released. Throws an `ExitError` if the command cannot be started.
  */
 export async function runWhileHeld(
   leadership: Leadership,
   words: readonly string[],
-  { watchdog, stop, graceMs, onLost: policy }: RunOptions,
+  { watchdog, stop, graceMs, onLost: policy, environment: extra }: RunOptions,
 ): Promise<CommandEnd> {
   const [command = '', ...args] = words;
   const environment = {
+    ...extra,
     RAFTD_TOKEN: leadership.token.toString(),
     RAFTD_ELECTION: leadership.election,
     RAFTD_HOLDER: leadership.holder,
   };
   const killAfterMs = policy === 'kill' ? 0 : leadership.stopBudgetMs / 2;
   const deadline = (): ChildDeadline => deadlineOf(leadership, killAfterMs);
-  await startOrResign(watchdog, leadership);
+  // Restarts a watchdog that was killed during the wait.
+  await watchdog.start();
   const stopForwarding = forwardSignals(watchdog);
   const ended = watchdog.run({ command, args, environment }, deadline());
   // The watchdog holds the last deadline it was told: if this process stands still, that stays.
@@ -71,8 +75,6 @@ export async function runWhileHeld(
   try {
     end = await ended;
   } catch (error) {
-    // Nothing ran: the next candidate need not wait for the lease.
-    await leadership.resign().catch(() => undefined);
     throw new ExitError(EXIT.usage, `cannot run '${command}': ${(error as Error).message}`);
   } finally {
     stopForwarding();
@@ -83,8 +85,6 @@ export async function runWhileHeld(
     clearTimeout(takeOver);
   }
   const lost = end.overdue || !leadership.held;
-  // Only now, with the whole session gone, may the grant pass on.
-  await leadership.resign().catch(() => undefined);
   return { code: end.code ?? codeOfSignal(end.signal ?? 'SIGKILL'), lost };
 }
 
@@ -94,16 +94,6 @@ function forwardSignals(watchdog: Watchdog): () => void {
     if (signal !== 'SIGTSTP') watchdog.forward(signal);
     else process.stderr.write('raftctl: SIGTSTP ignored: suspending would lose the grant\n');
   });
-}
-
-/** It has been there since before the wait for the grant, unless somebody killed it. */
-async function startOrResign(watchdog: Watchdog, leadership: Leadership): Promise<void> {
-  try {
-    await watchdog.start();
-  } catch (error) {
-    await leadership.resign().catch(() => undefined);
-    throw error;
-  }
 }
 
 /** Clocks first: a stop between the readings then only shortens what the child is given. */

@@ -1,0 +1,36 @@
+import type { Command } from 'commander';
+
+import { ttlOption } from '../lease-options.js';
+import { choiceOption, durationMs, priority as countFromZero } from '../option-values.js';
+import type { GlobalOptions } from '../session.js';
+import type { CronOptions } from './cron.js';
+
+export function addCronCommand(program: Command, globals: () => GlobalOptions): void {
+  program
+    .command('cron <NAME> <EXPR> <CMD...>')
+    .description('run a job on a schedule, on one instance per tick')
+    .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
+    .option('--timezone <ZONE>', 'IANA time zone of EXPR', 'UTC')
+    .addOption(
+      choiceOption('--missed <POLICY>', 'which overdue ticks to run', MISSED).default('latest'),
+    )
+    .option('--late <DURATION>', 'how late a tick may start with skip (default: 30s)', durationMs)
+    .option('--retries <N>', 'how often to repeat CMD after a non-zero exit', countFromZero, 0)
+    .addOption(ttlOption('time to live of the lease'))
+    .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
+    .addHelpText('after', HELP)
+    .action(async (name: string, expression: string, command: string[], options: CronOptions) => {
+      const { cron } = await import('./cron.js');
+      process.exitCode = await cron({ ...options, name, expression, command }, globals());
+    });
+}
+
+const MISSED: readonly string[] = ['skip', 'latest', 'all'];
+
+const HELP = `
+Quote EXPR. It has five fields, or six with seconds first, or is a name such as
+@daily. A completed tick never runs again. If CMD is interrupted, the next leader
+runs that tick again.
+
+CMD runs as under "elect", and also gets RAFTD_SCHEDULED_AT, RAFTD_ATTEMPT and
+RAFTD_IDEMPOTENCY_KEY. A stop signal ends CMD, and raftctl exits with code 0.`;

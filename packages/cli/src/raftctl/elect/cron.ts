@@ -1,0 +1,83 @@
+import type { Client, MissedPolicy, Tick } from '@raftd/client';
+
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
+import { printable } from '../printable.js';
+import type { GlobalOptions } from '../session.js';
+import { candidateName } from './candidate.js';
+import { supervise } from './hold.js';
+import { runWhileHeld } from './run-while-held.js';
+import { whyNotRunnable } from './runnable.js';
+import { Watchdog } from './watchdog.js';
+
+export interface CronOptions {
+  readonly timezone: string;
+  readonly missed: MissedPolicy;
+  readonly late?: number;
+  readonly retries: number;
+  readonly ttl: number;
+  readonly id?: string;
+}
+
+interface CronTask extends CronOptions {
+  readonly name: string;
+  readonly expression: string;
+  readonly command: readonly string[];
+}
+
+/** Runs the schedule until a stop signal. Returns the exit code. */
+export function cron(task: CronTask, globals: GlobalOptions): Promise<number> {
+  if (!/^@|\s/.test(task.expression)) {
+    throw new ExitError(EXIT.usage, "EXPR must be one quoted argument, such as '0 3 * * *'");
+  }
+  return supervise(task.command, globals, globals.timeoutMs, (client, stop) =>
+    runSchedule(client, task, stop),
+  );
+}
+
+async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): Promise<number> {
+  // Checked now, because the first tick may be weeks away.
+  const [program = ''] = task.command;
+  const reason = whyNotRunnable(program);
+  if (reason !== undefined) throw new ExitError(EXIT.usage, `cannot run '${program}': ${reason}`);
+  using watchdog = new Watchdog();
+  await watchdog.start();
+  // A running command keeps its grant while it shuts down, so the schedule ends only after it.
+  const end = new AbortController();
+  let isRunning = false;
+  const endIfStopped = (): void => {
+    if (stop.aborted && !isRunning) end.abort();
+  };
+  stop.addEventListener('abort', endIfStopped);
+  endIfStopped();
+  const job = async (tick: Tick): Promise<void> => {
+    isRunning = true;
+    const environment = {
+      RAFTD_SCHEDULED_AT: tick.scheduledAt.toISOString(),
+      RAFTD_ATTEMPT: String(tick.attempt),
+      RAFTD_IDEMPOTENCY_KEY: tick.idempotencyKey,
+    };
+    const options = { watchdog, stop, environment, graceMs: undefined, onLost: 'term' } as const;
+    const { code, lost } = await runWhileHeld(tick.leadership, task.command, options).finally(
+      () => {
+        isRunning = false;
+        endIfStopped();
+      },
+    );
+    if (lost) await tick.leadership.resign();
+    if (tick.signal.aborted) report(tick, 'interrupted; the next leader runs this tick again');
+    tick.signal.throwIfAborted();
+    if (code !== 0) throw new Error(`CMD exited with code ${code}`);
+  };
+  const { name, expression, timezone, missed, late: lateMs, retries, ttl: ttlMs } = task;
+  const onError = (error: unknown, tick: Tick): void => report(tick, (error as Error).message);
+  const timing = { cron: expression, timezone, missed, lateMs, retries, ttlMs };
+  const candidate = candidateName(task.id);
+  await client.schedule(name, { ...timing, candidate, onError, signal: end.signal }, job);
+  return EXIT.ok;
+}
+
+function report({ idempotencyKey, attempt }: Tick, text: string): void {
+  const line = printable(`${idempotencyKey}, attempt ${attempt}: ${text}`);
+  process.stderr.write(`raftctl: ${line}\n`);
+}

@@ -1,0 +1,25 @@
+import type { CorePorts } from '../timekeeper.js';
+import { HeldLease } from './held-lease.js';
+
+/**
+ * One campaign's view of a lease that others use too. It follows the renewals of that lease with a
+ * deadline of its own, so a grant that is evicted or resigned stops while the others continue.
+ */
+export class LeaseShare extends HeldLease {
+  readonly whole: HeldLease;
+
+  constructor(ports: CorePorts, whole: HeldLease) {
+    super(ports, whole.id, whole.ttlMs, whole.acknowledgedAt, whole.grace);
+    this.whole = whole;
+    const unlisten = whole.listen({
+      onRenewed: (result, sentAt) => void this.renewed(result, sentAt),
+      onShaken: () => this.shake(),
+      onLost: (reason, cause) => this.lose(reason, cause),
+    });
+    this.listen({ onLost: unlisten });
+  }
+
+  override get attempt(): number {
+    return this.whole.attempt;
+  }
+}

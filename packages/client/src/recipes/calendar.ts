@@ -1,0 +1,38 @@
+import { Cron } from 'croner';
+import { invalidArgument } from '../errors.js';
+
+/** The ticks of a cron expression in a time zone, as milliseconds since 1970. */
+export class Calendar {
+  readonly #cron: Cron;
+
+  /** Throws INVALID_ARGUMENT, naming `cron` or `timezone`. */
+  constructor(cron: string, timezone: string = 'UTC') {
+    // Croner takes a string with a colon for a single date.
+    if (typeof cron !== 'string' || cron.includes(':')) {
+      throw invalidArgument('cron', "must be a cron expression, such as '0 3 * * *'");
+    }
+    try {
+      new Intl.DateTimeFormat('en', { timeZone: timezone });
+    } catch {
+      throw invalidArgument('timezone', `must be an IANA name, such as Europe/Berlin: ${timezone}`);
+    }
+    try {
+      this.#cron = new Cron(cron.trim(), { timezone, fixedTimeRule: 'no-wildcard' });
+    } catch (error) {
+      const reason = (error as Error).message.replace(/^\w+: /, '');
+      throw invalidArgument('cron', `is not a valid expression: ${reason}`);
+    }
+    if (this.after(0) === undefined) throw invalidArgument('cron', `matches no date: ${cron}`);
+  }
+
+  /** The first tick after this time, if there is one. */
+  after(timeMs: number): number | undefined {
+    return this.#cron.nextRun(new Date(timeMs))?.getTime();
+  }
+
+  /** The last tick at or before this time, if there is one. */
+  latest(timeMs: number): number | undefined {
+    const nextSecond = new Date(Math.floor(timeMs / 1_000) * 1_000 + 1_000);
+    return this.#cron.previousRuns(1, nextSecond)[0]?.getTime();
+  }
+}

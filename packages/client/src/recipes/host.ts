@@ -1,0 +1,42 @@
+import type { CallOptions } from '../calls/call.js';
+import type { Election } from '../elections/election.js';
+import { isTransient } from '../errors.js';
+import type { Group } from '../groups/group.js';
+import type { KeyValue } from '../keys/key-value.js';
+import type { KeyRange } from '../keys/keys.js';
+import type { Txn, TxnResult } from '../keys/txn.js';
+import type { ClusterStatus } from '../operators/status.js';
+import { pause } from '../pause.js';
+import type { ClientPorts } from '../ports.js';
+
+/** What a recipe uses: part of the public client API, a clock and a logger. */
+export interface RecipeHost {
+  readonly client: {
+    election(name: string): Election;
+    group(name: string): Group;
+    get(key: string, options: CallOptions): Promise<KeyValue | undefined>;
+    txn(txn: Txn): Promise<TxnResult>;
+    observe(
+      range: KeyRange,
+      options: Pick<CallOptions, 'signal'>,
+    ): AsyncIterable<readonly KeyValue[]>;
+    status(options: CallOptions): Promise<ClusterStatus>;
+  };
+  readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>;
+  readonly metrics: { duplicateJobAttempts: number };
+}
+
+const RETRY_MS = 250;
+
+/** Repeats a call through outages. The call must fail for good once its grant or signal ends. */
+export async function persistently<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (!isTransient(error)) throw error;
+      ports.log.warn({ err: error }, 'a request failed; retrying');
+    }
+    await pause(ports.timers, RETRY_MS, []);
+  }
+}

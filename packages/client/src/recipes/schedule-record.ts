@@ -1,0 +1,73 @@
+import type { Leadership } from '../elections/leadership.js';
+import { invalidArgument } from '../errors.js';
+import type { KeyValue } from '../keys/key-value.js';
+import { persistently, type RecipeHost } from './host.js';
+
+/** The JSON value of the key `schedule/NAME`. */
+export interface ScheduleState {
+  /** The last tick that was started or skipped, or when the schedule was created. ISO 8601. */
+  readonly tick: string;
+  /** The number of the unfinished attempt at that tick, or 0 if the tick is finished. */
+  readonly attempt: number;
+  /** Totals since the schedule was created. */
+  readonly completed: number;
+  readonly failed: number;
+  readonly duplicateAttempts: number;
+}
+
+const COUNTS = { attempt: 0, completed: 0, failed: 0, duplicateAttempts: 0 };
+
+/** The value is padded to this size, so that it can still be written at the state quota. */
+const VALUE_BYTES = 128;
+
+/** One leader's access to the state of a schedule. */
+export class ScheduleRecord {
+  readonly #host: RecipeHost;
+  readonly #leadership: Leadership;
+  readonly #key: string;
+  #stored: KeyValue | undefined;
+
+  constructor(host: RecipeHost, leadership: Leadership) {
+    this.#host = host;
+    this.#leadership = leadership;
+    this.#key = `schedule/${leadership.election}`;
+  }
+
+  /** As last read or written. Undefined for a new schedule. */
+  get state(): ScheduleState | undefined {
+    if (this.#stored === undefined) return undefined;
+    const state = { tick: '', ...COUNTS, ...this.#stored.json<Partial<ScheduleState>>() };
+    const { tick, attempt } = state;
+    const hasZone = /T.*(Z|[+-]\d\d:\d\d)$/.test(tick);
+    if (hasZone && !Number.isNaN(Date.parse(tick)) && Number.isSafeInteger(attempt)) return state;
+    throw invalidArgument(this.#key, 'must hold JSON such as {"tick":"2026-01-31T00:00:00Z"}');
+  }
+
+  async load(): Promise<void> {
+    const { signal } = this.#leadership;
+    this.#stored = await persistently(this.#host, () =>
+      this.#host.client.get(this.#key, { signal }),
+    );
+  }
+
+  /** Returns false if the key was changed by hand. `state` is then that new value. */
+  async save(tickMs: number, changes: Partial<ScheduleState> = {}): Promise<boolean> {
+    const key = this.#key;
+    const state = { ...COUNTS, ...this.state, ...changes, tick: new Date(tickMs).toISOString() };
+    const value = JSON.stringify(state).padEnd(VALUE_BYTES);
+    const operand = this.#stored?.modRevision ?? 0;
+    // The comparison keeps a delayed request with an unknown outcome from undoing a later one.
+    const { results } = await persistently(this.#host, () =>
+      this.#leadership.guard.txn({
+        compare: [{ key, target: 'mod-revision', operator: '=', operand }],
+        then: [
+          { type: 'put', key, value },
+          { type: 'get', key },
+        ],
+        else: [{ type: 'get', key }],
+      }),
+    );
+    this.#stored = results.find((result) => result.type === 'get')?.record;
+    return this.#stored?.valueText === value;
+  }
+}

@@ -1,0 +1,158 @@
+import { checkCall } from '../calls/check-call.js';
+import { checkWait } from '../calls/patience.js';
+import type { Leadership } from '../elections/leadership.js';
+import type { RunOptions } from '../elections/run.js';
+import { invalidArgument, RaftdError } from '../errors.js';
+import { checkCallback } from '../keys/keys.js';
+import { warnProcess } from '../own-process.js';
+import { pause } from '../pause.js';
+import { tell } from '../tell.js';
+import { Calendar } from './calendar.js';
+import { ClusterClock } from './cluster-clock.js';
+import type { RecipeHost } from './host.js';
+import { ScheduleRecord, type ScheduleState } from './schedule-record.js';
+
+export type MissedPolicy = 'skip' | 'latest' | 'all';
+
+export interface ScheduleOptions extends RunOptions {
+  /** Five fields, six with seconds first, or a name such as `@daily`. */
+  readonly cron: string;
+  /** An IANA time zone. Default: UTC, whatever the worker's own zone is. */
+  readonly timezone?: string | undefined;
+  /**
+   * Which overdue ticks run after an outage or a long job: the `latest` (default), `all` in order,
+   * or with `skip` none that is more than `lateMs` overdue.
+   */
+  readonly missed?: MissedPolicy | undefined;
+  /** With `skip`: how late the latest tick may still start. Default: 30,000. */
+  readonly lateMs?: number | undefined;
+  /** How often a leader repeats a job that throws, 1 to 60 s apart. Default: 0. May be Infinity. */
+  readonly retries?: number | undefined;
+  /** Called for each attempt that throws. Default: a process warning. */
+  readonly onError?: ((error: unknown, tick: Tick) => void) | undefined;
+}
+
+export interface Tick {
+  readonly scheduledAt: Date;
+  /** `NAME@TIME`. The same for every attempt at this tick, on every worker. */
+  readonly idempotencyKey: string;
+  /** From 1. Above 1, an earlier attempt may have done some or all of the work. */
+  readonly attempt: number;
+  readonly token: Leadership['token'];
+  /** The grant to present to a fence. */
+  readonly leadership: Leadership;
+  /** Aborts when the grant is lost or the schedule is stopped. */
+  readonly signal: AbortSignal;
+}
+
+/** Returning completes the tick. A job that stops early must throw: `signal.throwIfAborted()`. */
+export type Job = (tick: Tick) => unknown;
+
+const POLICIES: readonly MissedPolicy[] = ['skip', 'latest', 'all'];
+const RETRY_MAX_MS = 60_000;
+
+interface Plan {
+  readonly calendar: Calendar;
+  readonly missed: MissedPolicy;
+  readonly lateMs: number;
+  readonly retries: number;
+  readonly onError: (error: unknown, tick: Tick) => void;
+  readonly job: Job;
+}
+
+export async function schedule(
+  host: RecipeHost,
+  name: string,
+  options: ScheduleOptions,
+  job: Job,
+): Promise<void> {
+  checkCall(options);
+  const {
+    cron,
+    timezone,
+    missed = 'latest',
+    lateMs = 30_000,
+    retries = 0,
+    onError = warn,
+    ...run
+  } = options;
+  const calendar = new Calendar(cron, timezone);
+  if (!POLICIES.includes(missed)) throw invalidArgument('missed', 'must be skip, latest or all');
+  if (typeof retries !== 'number' || !(retries >= 0)) {
+    throw invalidArgument('retries', 'must be a number from 0');
+  }
+  if (typeof job !== 'function') throw invalidArgument('job', 'must be a function');
+  checkWait('lateMs', lateMs, 1);
+  checkCallback('onError', onError);
+  const plan = { calendar, missed, lateMs, retries, onError, job };
+  await host.client.election(name).run(run, (leadership) => lead(host, plan, leadership));
+}
+
+function warn(error: unknown, { idempotencyKey, attempt }: Tick): void {
+  warnProcess('RAFTD_JOB_FAILED', `${idempotencyKey}, attempt ${attempt}: ${String(error)}`);
+}
+
+/** Runs ticks until the grant ends or the expression has no further date. */
+async function lead(host: RecipeHost, plan: Plan, leadership: Leadership): Promise<void> {
+  const { calendar, missed, lateMs } = plan;
+  const clock = new ClusterClock(host, leadership.signal);
+  const record = new ScheduleRecord(host, leadership);
+  await record.load();
+  while (leadership.held) {
+    const { state } = record;
+    if (state === undefined) {
+      await record.save(await clock.now());
+      continue;
+    }
+    let tickMs = Date.parse(state.tick);
+    if (state.attempt === 0) {
+      const nextMs = calendar.after(tickMs);
+      if (nextMs === undefined) return;
+      const nowMs = await clock.until(nextMs);
+      tickMs = missed === 'all' ? nextMs : Math.max(nextMs, calendar.latest(nowMs) ?? nextMs);
+      if (missed === 'skip' && nowMs - tickMs > lateMs) {
+        await record.save(tickMs);
+        continue;
+      }
+    }
+    await runTick(host, plan, { leadership, record, state, tickMs });
+  }
+}
+
+interface DueTick {
+  readonly leadership: Leadership;
+  readonly record: ScheduleRecord;
+  readonly state: ScheduleState;
+  readonly tickMs: number;
+}
+
+/** Each attempt is recorded before it starts, so the next leader finds one that was interrupted. */
+async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<boolean> {
+  const { leadership, record, state, tickMs } = due;
+  const { election, token, signal } = leadership;
+  const idempotencyKey = `${election}@${new Date(tickMs).toISOString()}`;
+  let { attempt, duplicateAttempts } = state;
+  for (let failures = 0; ; failures += 1) {
+    leadership.signal.throwIfAborted();
+    attempt += 1;
+    if (attempt > 1) duplicateAttempts += 1;
+    if (!(await record.save(tickMs, { attempt, duplicateAttempts }))) return false;
+    if (attempt > 1) host.metrics.duplicateJobAttempts += 1;
+    await leadership.untilHeld();
+    const scheduledAt = new Date(tickMs);
+    const tick = { scheduledAt, idempotencyKey, attempt, token, leadership, signal };
+    try {
+      await plan.job(tick);
+      break;
+    } catch (error) {
+      leadership.signal.throwIfAborted();
+      // `assertHeld()` during a Raft failover interrupts the job; it is not the job's failure.
+      if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') throw error;
+      tell(host.ports.log, () => plan.onError(error, tick));
+    }
+    if (failures >= plan.retries)
+      return record.save(tickMs, { attempt: 0, failed: state.failed + 1 });
+    await pause(host.ports.timers, Math.min(1_000 * 2 ** failures, RETRY_MAX_MS), [signal]);
+  }
+  return record.save(tickMs, { attempt: 0, completed: state.completed + 1 });
+}

@@ -1,0 +1,104 @@
+import { byteString, type Changes, DEFAULT_WIRE_LIMITS, type WatchTarget } from '@raftd/protocol';
+import type { ClientCore } from '../core.js';
+import { KeyValue } from '../keys/key-value.js';
+import { type Bytes, keyBytes, type KeyRange, toKey, toRange } from '../keys/keys.js';
+import { rangeAll } from '../keys/range.js';
+import { type Listed, type Observed, StateStream } from './state-stream.js';
+import { type Sink, Subscription } from './subscription.js';
+
+export interface KeyView<T> {
+  readonly range: KeyRange;
+  /** Records that fail this test count as absent. */
+  readonly filter?: (record: KeyValue) => boolean;
+  /** Makes an item from all records. `hasGap` is true if states before this one were missed. */
+  readonly show: (records: Iterable<KeyValue>, hasGap: boolean) => T;
+  /** Whether the first read keeps the process alive. */
+  readonly keepsAlive: boolean;
+}
+
+interface Options {
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Yields the view now and after each revision that changes it. Reads again after COMPACTED. */
+export function observeView<T>(
+  core: ClientCore,
+  view: KeyView<T>,
+  options: Options,
+): Subscription<T> {
+  const target = { type: 'range', ...toRange(view.range) } as const;
+  return new Subscription<T>(core, options, (sink) => {
+    return new StateStream(core, new ObservedKeys(core, target, view, sink));
+  });
+}
+
+export function observeKey(
+  core: ClientCore,
+  key: Bytes,
+  options: Options,
+): Subscription<KeyValue | undefined> {
+  const start = keyBytes(toKey(key));
+  const isLongest = start.length === DEFAULT_WIRE_LIMITS.keyBytesMax;
+  const range = isLongest ? { prefix: start } : { start, end: Uint8Array.of(...start, 0) };
+  return observeView(core, { range, show: ([record]) => record, keepsAlive: false }, options);
+}
+
+export function observeRange(
+  core: ClientCore,
+  range: KeyRange,
+  options: Options,
+): Subscription<readonly KeyValue[]> {
+  const show = (records: Iterable<KeyValue>): readonly KeyValue[] =>
+    [...records].sort((one, other) => Buffer.compare(one.key, other.key));
+  return observeView(core, { range, show, keepsAlive: false }, options);
+}
+
+class ObservedKeys<T> implements Observed<readonly KeyValue[]> {
+  readonly target: WatchTarget;
+  readonly #core: ClientCore;
+  readonly #view: KeyView<T>;
+  readonly #sink: Sink<T>;
+  readonly #records = new Map<string, KeyValue>();
+  #hasListed = false;
+
+  constructor(core: ClientCore, target: WatchTarget, view: KeyView<T>, sink: Sink<T>) {
+    this.target = target;
+    this.#core = core;
+    this.#view = view;
+    this.#sink = sink;
+  }
+
+  async list(): Promise<Listed<readonly KeyValue[]>> {
+    const { range, keepsAlive } = this.#view;
+    const page = await rangeAll(this.#core.requests, range, { keepsAlive });
+    return { state: page.records, revision: page.revision };
+  }
+
+  onListed({ state }: Listed<readonly KeyValue[]>): void {
+    this.#records.clear();
+    for (const record of state) this.#put(record);
+    this.#sink.push(this.#view.show(this.#records.values(), this.#hasListed));
+    this.#hasListed = true;
+  }
+
+  onChanges({ events }: Changes): void {
+    let hasChanged = false;
+    for (const event of events) {
+      if (event.type === 'put') hasChanged = this.#put(new KeyValue(event.record)) || hasChanged;
+      if (event.type === 'delete') hasChanged = this.#records.delete(event.key) || hasChanged;
+    }
+    if (hasChanged) this.#sink.push(this.#view.show(this.#records.values(), false));
+  }
+
+  onFailed(error: unknown): void {
+    this.#sink.end({ error });
+  }
+
+  /** Returns whether the records changed. */
+  #put(record: KeyValue): boolean {
+    const key = byteString(record.key);
+    if (this.#view.filter?.(record) === false) return this.#records.delete(key);
+    this.#records.set(key, record);
+    return true;
+  }
+}

@@ -1,0 +1,128 @@
+import { once } from 'node:events';
+import type { Tick } from '@raftd/client';
+import { expect, test } from 'vitest';
+import { type TestCluster, withTestCluster } from '../src/index.js';
+
+const START = Date.UTC(2026, 0, 1);
+const secondOf = ({ scheduledAt }: Tick) => (scheduledAt.getTime() - START) / 1_000;
+const stateOf = async (client) => (await client.get('schedule/job')).json();
+
+async function worker(cluster: TestCluster, job: (tick: Tick) => unknown, options = {}) {
+  const client = await cluster.connect();
+  const controller = new AbortController();
+  const defaults = { cron: '*/5 * * * * *', ttlMs: 3_000, signal: controller.signal };
+  const done = client.schedule('job', { ...defaults, ...options }, job);
+  const stop = () => {
+    controller.abort();
+    return done;
+  };
+  return { client, stop };
+}
+
+test('each tick runs once and on time, with skewed clocks, lost replies and a Raft failover', () =>
+  withTestCluster({}, async (cluster) => {
+    const runs: number[][] = [];
+    const job = (tick) => runs.push([secondOf(tick), Math.floor(cluster.nowMs / 5_000) * 5]);
+    const workers = [];
+    for (const days of [400, -400, 0]) {
+      workers.push(await worker(cluster, job, { missed: 'all' }));
+      cluster.stepClock(workers.at(-1).client, days * 86_400_000);
+      cluster.loseReplies(workers.at(-1).client, 0.3);
+      await cluster.advance(1_000);
+    }
+    for (const [at, { stop }] of workers.entries()) {
+      await cluster.until(() => runs.length === 2 * at + 2);
+      if (at === 0) cluster.stop(await cluster.leader());
+      await stop();
+    }
+    expect(runs).toEqual([5, 10, 15, 20, 25, 30].map((second) => [second, second]));
+  }));
+
+test.each(['freeze', 'kill', 'stop'])(
+  'the next leader retries a tick that a %s interrupted',
+  (how) =>
+    withTestCluster({}, async (cluster) => {
+      const ticks: Tick[] = [];
+      const first = await worker(cluster, async (tick) => {
+        ticks.push(tick);
+        await once(tick.signal, 'abort');
+        if (how === 'stop') tick.signal.throwIfAborted();
+      });
+      await cluster.until(() => ticks.length === 1);
+      const { client } = await worker(cluster, (tick) => ticks.push(tick), { missed: 'skip' });
+      if (how === 'stop') await first.stop();
+      else cluster[how === 'kill' ? 'stop' : how](first.client);
+      await cluster.until(() => ticks.length === 3);
+      if (how === 'freeze') cluster.thaw(first.client);
+      await cluster.advance(1_000);
+      expect(ticks.map(({ idempotencyKey, attempt }) => [idempotencyKey, attempt])).toEqual([
+        ['job@2026-01-01T00:00:05.000Z', 1],
+        ['job@2026-01-01T00:00:05.000Z', 2],
+        ['job@2026-01-01T00:00:10.000Z', 1],
+      ]);
+      expect(ticks[1].token).toBeGreaterThan(ticks[0].token);
+      expect(await stateOf(client)).toMatchObject({
+        attempt: 0,
+        completed: 2,
+        duplicateAttempts: 1,
+      });
+      expect(client.metrics().duplicateJobAttempts).toBe(1);
+    }),
+);
+
+test.each([
+  ['skip', [5, 25]],
+  ['latest', [5, 20, 25]],
+  ['all', [5, 10, 15, 20, 25]],
+])('after an outage, missed: %s runs the ticks %j', (missed, expected) =>
+  withTestCluster({}, async (cluster) => {
+    const seconds: number[] = [];
+    const start = () =>
+      worker(cluster, (tick) => seconds.push(secondOf(tick)), { missed, lateMs: 1_000 });
+    const first = await start();
+    await cluster.until(() => seconds.length === 1);
+    await first.stop();
+    await cluster.advance(17_000);
+    await start();
+    await cluster.until(() => seconds.includes(25));
+    expect(seconds).toEqual(expected);
+  }),
+);
+
+test('a backfill across the end of daylight-saving time bills each day once', () =>
+  withTestCluster({}, async (cluster) => {
+    await (await cluster.connect()).put('schedule/job', '{"tick":"2025-10-25T00:00:00Z"}');
+    const times: string[] = [];
+    const options = { cron: '30 2 25-27 10 *', timezone: 'Europe/Berlin', missed: 'all' };
+    await worker(
+      cluster,
+      (tick) => times.push(tick.scheduledAt.toISOString().slice(8, 16)),
+      options,
+    );
+    await cluster.advance(5_000);
+    expect(times).toEqual(['25T00:30', '26T00:30', '27T01:30']);
+  }));
+
+test('a job that throws is reported and retried, and then the schedule moves on', () =>
+  withTestCluster({}, async (cluster) => {
+    const errors: string[] = [];
+    const onError = (error, tick) =>
+      errors.push(`${secondOf(tick)}/${tick.attempt} ${error.message}`);
+    const job = () => Promise.reject(new Error('declined'));
+    const { client } = await worker(cluster, job, { retries: 1, onError });
+    await cluster.until(() => errors.length === 3);
+    expect(errors).toEqual(['5/1 declined', '5/2 declined', '10/1 declined']);
+    expect(await stateOf(client)).toMatchObject({ completed: 0, failed: 1 });
+  }));
+
+test('bad options are refused by name before any campaign', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect();
+    const crons = [undefined, '', '61 * * * *', '0 0 30 2 *', '12:30'].map((cron) => ({ cron }));
+    const others = [{ timezone: 'Mars/Base' }, { tz: 'UTC' }, { missed: 'some' }, { retries: -1 }];
+    for (const bad of [...crons, ...others]) {
+      const running = client.schedule('job', { cron: '@daily', ...bad }, () => undefined);
+      await expect(running).rejects.toMatchObject({ details: { field: Object.keys(bad)[0] } });
+    }
+    expect(await client.election('job').show()).toBeUndefined();
+  }));
