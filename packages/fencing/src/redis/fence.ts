@@ -35,7 +35,8 @@ export class Fence extends BaseFence {
     const record = grant === undefined ? '' : `${grant.token} ${grant.holder}`;
     const args: (string | Buffer)[] = [SCRIPT_SHA, '1', prefix + RECORD_PREFIX + lock, record];
     for (const command of commands) appendCommand(args, command, prefix);
-    const replies = (await this.#run(args, grant)) as unknown[];
+    const reply = await this.#run(args, grant);
+    const replies: unknown[] = Array.isArray(reply) ? reply : ['held', reply];
     const status = replies.shift();
     if (status === 'held' || status === 'raised') {
       this.countAccepted(parsed, status === 'raised');

@@ -2,10 +2,11 @@ import { createHash } from 'node:crypto';
 
 /**
  * KEYS[1] is the fence record. ARGV[1] is "TOKEN HOLDER", or empty for a write without a token.
- * The commands follow, each preceded by its length. The reply starts with a status.
+ * The commands follow, each preceded by its length. The reply is an array that starts with a
+ * status. Arrays are slow to return, so the current holder gets a single scalar reply as it is.
  */
 export const SCRIPT = `
-local grant, replies = ARGV[1], {'held'}
+local grant, status = ARGV[1], 'held'
 local stored = grant ~= '' and redis.call('GET', KEYS[1])
 if grant ~= '' and stored ~= grant then
   if stored then
@@ -22,16 +23,18 @@ if grant ~= '' and stored ~= grant then
   end
   -- Scripts do not roll back, so the token is stored before the commands run.
   redis.call('SET', KEYS[1], grant)
-  replies[1] = 'raised'
+  status = 'raised'
 end
-local at, done = 2, 0
+local at, done, replies = 2, 0, nil
 while ARGV[at] do
   local last = at + ARGV[at]
   local reply = redis.pcall(unpack(ARGV, at + 1, last))
-  if type(reply) == 'table' and reply.err then return {'failed', reply.err, done} end
-  at, done = last + 1, done + 1
+  local scalar = type(reply) ~= 'table' or reply.ok
+  if not scalar and reply.err then return {'failed', reply.err, done} end
+  if scalar and done == 0 and last == #ARGV and status == 'held' then return reply end
+  at, done, replies = last + 1, done + 1, replies or {status}
   replies[done + 1] = reply
 end
-return replies`;
+return replies or {status}`;
 
 export const SCRIPT_SHA: string = createHash('sha1').update(SCRIPT).digest('hex');

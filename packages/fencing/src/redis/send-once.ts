@@ -25,9 +25,10 @@ export async function sendOnce(
   args: (string | Buffer)[],
 ): Promise<unknown> {
   const pending = unanswered.get(redis) ?? watch(redis);
-  const command = new SingleUseCommand(name, [], { replyEncoding: 'utf8' });
-  // The constructor would flatten and convert the arguments again, which is slow.
-  command.args = args;
+  // The constructor's argument conversion is slow, and only Buffers need it.
+  const binary = args.some((arg) => typeof arg !== 'string');
+  const command = new SingleUseCommand(name, binary ? args : [], { replyEncoding: 'utf8' });
+  if (!binary) command.args = args;
   command.pending = pending;
   try {
     return await redis.sendCommand(command);
