@@ -2,7 +2,10 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
+import { findDatabaseProgram } from '@raftd/scripts';
 import { expect, test } from 'vitest';
+
+import { requireProgram } from '../src/require-program.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -17,8 +20,17 @@ interface Report {
   readonly failoverMs: number;
 }
 
-test('the demo: a thawed leader charges twice without fencing, never with it', async () => {
-  const args = ['run', '-s', 'demo', '--', '--json'];
+test('the demo: a resumed leader charges twice without fencing, never with it', async () => {
+  await checkDemo();
+});
+
+test('the demo has the same result on PostgreSQL', async (context) => {
+  requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+  await checkDemo('--store', 'postgres');
+});
+
+async function checkDemo(...flags: string[]) {
+  const args = ['run', '-s', 'demo', '--', '--json', ...flags];
   const { stdout } = await promisify(execFile)('npm', args, { cwd: ROOT });
   const report = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Report;
   expect(report.unfenced.doubleCharges).toBeGreaterThan(0);
@@ -30,4 +42,4 @@ test('the demo: a thawed leader charges twice without fencing, never with it', a
     true,
   );
   expect(report.failoverMs).toBeGreaterThan(0);
-});
+}

@@ -48,6 +48,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'election pause': () => ['paused'],
   'election resume': () => ['paused'],
   'fence advance': async () => ['resource', 'fenced', await held('fenced')],
+  'fence sql': () => ['postgres'],
   elect: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   lock: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   cron: () => ['ticks', '* * * * * *', '--', 'echo', '{ "printed": "by CMD" }'],

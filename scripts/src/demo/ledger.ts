@@ -1,39 +1,28 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 
-import { createFence, type Fence, FenceError } from '@raftd/fencing/level';
-import { Level } from 'level';
+import { FenceError } from '@raftd/fencing/level';
 
 import type { Charge, LedgerSummary } from './ledger-api.js';
+import { openLevel, openPostgres } from './stores.js';
 
-// The protected resource: a process of its own that keeps its charges on disk. Started with
-// `open` it takes every charge; with `fenced` the very same writes go through the LevelDB guard.
+// The protected resource. In `open` mode it accepts every charge; in `fenced` mode the same
+// writes go through the guard.
 const LOCK = 'billing';
 
-type Ledger = Level<string, Charge>;
 type Refusal = { readonly status: 412; readonly code: string; readonly message: string };
 
-const [mode, directory, customers] = process.argv.slice(2);
-const database: Ledger = new Level(directory ?? '', { valueEncoding: 'json' });
-await database.open();
-const fence: Fence | undefined = mode === 'fenced' ? createFence(database) : undefined;
-let charges = 0;
+const [mode, location = '', customers] = process.argv.slice(2);
+const store = location.startsWith('postgres:') ? await openPostgres(location) : openLevel(location);
+const fenced = mode === 'fenced';
 let refused = 0;
 
-async function charge(entry: Charge): Promise<Refusal | undefined> {
-  const key = String(charges).padStart(8, '0');
-  charges += 1;
-  const put = { type: 'put' as const, key, value: entry };
-  return guarded(async () => {
-    if (fence === undefined) await database.batch([put], { sync: true });
-    else await fence.write({ lock: LOCK, token: entry.token, holder: entry.holder }, [put]);
-  });
+function charge(entry: Charge): Promise<Refusal | undefined> {
+  return guarded(() => store.insert(entry, fenced ? { ...entry, lock: LOCK } : undefined));
 }
 
-/** Fence first, then read: a new leader raises the token before it looks at what is done. */
-function raise(entry: Pick<Charge, 'token' | 'holder'>): Promise<Refusal | undefined> {
-  return guarded(async () =>
-    fence?.raise({ lock: LOCK, token: entry.token, holder: entry.holder }),
-  );
+/** A new leader raises the fence before it reads which customers are uncharged. */
+async function raise(entry: Pick<Charge, 'token' | 'holder'>): Promise<Refusal | undefined> {
+  return fenced ? guarded(() => store.raise({ ...entry, lock: LOCK })) : undefined;
 }
 
 async function guarded(write: () => Promise<unknown>): Promise<Refusal | undefined> {
@@ -41,22 +30,16 @@ async function guarded(write: () => Promise<unknown>): Promise<Refusal | undefin
     await write();
     return undefined;
   } catch (error) {
-    // Anything else is a fault of the ledger and ends it: only stale tokens are counted.
+    // Any other error is unexpected and ends the process.
     if (!(error instanceof FenceError) || error.code !== 'FENCED') throw error;
     refused += 1;
     return { status: 412, code: error.code, message: error.message };
   }
 }
 
-async function rows(): Promise<Charge[]> {
-  const found: Charge[] = [];
-  for await (const value of database.values({ gte: '0', lt: ':' })) found.push(value);
-  return found;
-}
-
 async function summary(): Promise<LedgerSummary> {
   const perCustomer = new Map<string, number>();
-  for (const { customer } of await rows()) {
+  for (const { customer } of await store.charges()) {
     perCustomer.set(customer, (perCustomer.get(customer) ?? 0) + 1);
   }
   const counts = [...perCustomer.values()];
@@ -68,7 +51,7 @@ async function summary(): Promise<LedgerSummary> {
 }
 
 async function uncharged(): Promise<string[]> {
-  const charged = new Set((await rows()).map(({ customer }) => customer));
+  const charged = new Set((await store.charges()).map(({ customer }) => customer));
   const all = Array.from({ length: Number(customers) }, (_, number) => `customer-${number + 1}`);
   return all.filter((customer) => !charged.has(customer));
 }
@@ -101,7 +84,7 @@ const server = createServer((request: IncomingMessage, response: ServerResponse)
     response.end(JSON.stringify(reply ?? {}));
   });
 });
-// Whoever is frozen for a while finds its connection as it left it, and its write arrives.
+// Keep a frozen worker's connection open, so that its stale write arrives.
 server.keepAliveTimeout = 0;
 server.listen(0, '127.0.0.1', () => {
   const address = server.address();

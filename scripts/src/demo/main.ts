@@ -1,10 +1,11 @@
-import { styleText } from 'node:util';
+import { parseArgs, styleText } from 'node:util';
 
 import { connect } from '@raftd/client';
 
 import { startCluster } from '../cluster/local-cluster.js';
+import { startPostgres } from '../databases/servers.js';
 import type { LedgerSummary } from './ledger-api.js';
-import { CUSTOMERS, type Half, tellHalf } from './story.js';
+import { CUSTOMERS, type RunResult, runBilling } from './billing-run.js';
 
 interface DemoReport {
   readonly unfenced: Pick<LedgerSummary, 'charges' | 'doubleCharges'>;
@@ -14,12 +15,29 @@ interface DemoReport {
   readonly failoverMs: number;
 }
 
-const json = process.argv.includes('--json');
+function exitWithUsage(error: unknown): never {
+  process.stderr.write(`${error}\nusage: npm run demo -- [--store level|postgres] [--json]\n`);
+  process.exit(2);
+}
+
+function readFlags(): { json?: boolean; store: string } {
+  try {
+    const { values } = parseArgs({
+      options: { json: { type: 'boolean' }, store: { type: 'string', default: 'level' } },
+    });
+    if (['level', 'postgres'].includes(values.store)) return values;
+    throw new Error(`--store must be level or postgres, not '${values.store}'`);
+  } catch (error) {
+    return exitWithUsage(error);
+  }
+}
+
+const { json, store } = readFlags();
 const out = json ? process.stderr : process.stdout;
-const say = (line: string): boolean => out.write(`  ${line}\n`);
+const print = (line: string): boolean => out.write(`  ${line}\n`);
 const title = (line: string): boolean => out.write(`\n${styleText('bold', line)}\n`);
 
-/** Remembers every grant of the election, in order, until the signal aborts. */
+/** Records every grant of the election, in order, until the signal aborts. */
 async function recordTokens(endpoints: string, signal: AbortSignal): Promise<string[]> {
   await using client = await connect(endpoints);
   const tokens: string[] = [];
@@ -34,32 +52,34 @@ async function recordTokens(endpoints: string, signal: AbortSignal): Promise<str
   return tokens;
 }
 
-function tellLedger(half: Half): void {
-  const { charges, doubleCharges, rejectedStaleWrites } = half.summary;
-  const colour = doubleCharges > 0 ? 'red' : 'green';
+function printLedger(result: RunResult): void {
+  const { charges, doubleCharges, rejectedStaleWrites } = result.summary;
+  const color = doubleCharges > 0 ? 'red' : 'green';
   const verdict = `${charges} charges for ${CUSTOMERS} customers, ${doubleCharges} charged twice`;
-  say(styleText(colour, `The ledger in the morning: ${verdict}.`));
-  if (rejectedStaleWrites > 0) say(`Stale writes refused: ${rejectedStaleWrites}.`);
+  print(styleText(color, `Result: ${verdict}.`));
+  if (rejectedStaleWrites > 0) print(`Stale writes refused: ${rejectedStaleWrites}.`);
 }
 
 async function main(): Promise<DemoReport> {
+  await using postgres =
+    store === 'postgres' ? await startPostgres().catch(exitWithUsage) : undefined;
   await using cluster = await startCluster({ nodes: 3 });
   // The nodes have no terminal, so they would outlive a closed one.
   process.once('SIGHUP', () => void cluster.stop().then(() => process.exit(129)));
   const finished = new AbortController();
   const recording = recordTokens(cluster.endpoints, finished.signal);
-  say('Three raftd processes run, three billing workers campaign, one ledger keeps the charges.');
-  title('First night: a ledger that takes every write');
-  const unfenced = await tellHalf(cluster.endpoints, 'open', say);
-  tellLedger(unfenced);
-  title('Second night: the same workers, the same freeze, a ledger behind @raftd/fencing/level');
-  const fenced = await tellHalf(cluster.endpoints, 'fenced', say);
-  tellLedger(fenced);
+  print('Three raftd nodes, three billing workers and one ledger run as separate processes.');
+  title('First run: a ledger that accepts every write');
+  const unfenced = await runBilling(cluster.endpoints, 'open', print, postgres?.url);
+  printLedger(unfenced);
+  title(`Second run: the same workers and freeze, with raftd/fencing/${store}`);
+  const fenced = await runBilling(cluster.endpoints, 'fenced', print, postgres?.url);
+  printLedger(fenced);
   finished.abort();
   const tokens = await recording;
   title('What made the difference');
-  say(`Each election hands out a higher token: ${tokens.join(' < ')}.`);
-  say('The guarded ledger keeps the highest it has seen, in the same write, and refuses the rest.');
+  print(`Each election issues a higher token: ${tokens.join(' < ')}.`);
+  print('The guard stores the highest token with each write and refuses lower ones.');
   const { charges, doubleCharges } = unfenced.summary;
   return {
     unfenced: { charges, doubleCharges },

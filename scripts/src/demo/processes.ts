@@ -21,7 +21,7 @@ const PROGRAMS: Readonly<Record<Program, URL>> = {
 
 const stdio: StdioOptions = ['ignore', 'pipe', 'inherit', 'ipc'];
 
-/** A program of the demo in a process of its own, heard through the JSON lines it prints. */
+/** A child process that reports its progress as JSON lines. */
 export class DemoProcess {
   readonly name: string;
   readonly #child: ChildProcess;
@@ -33,17 +33,17 @@ export class DemoProcess {
     this.#exited = once(this.#child, 'exit');
   }
 
-  onProgress(hear: (progress: Progress) => void): void {
+  onProgress(listener: (progress: Progress) => void): void {
     const { stdout } = this.#child;
     if (stdout === null) throw new Error(`${this.name}: stdout is not piped`);
-    createInterface({ input: stdout }).on('line', (line) => hear(JSON.parse(line) as Progress));
+    createInterface({ input: stdout }).on('line', (line) => listener(JSON.parse(line) as Progress));
   }
 
   signal(signal: NodeJS.Signals): void {
     this.#child.kill(signal);
   }
 
-  /** Ends it, also when it is frozen. */
+  /** Kills the process, even if it is frozen. */
   async stop(): Promise<void> {
     this.signal('SIGCONT');
     this.signal('SIGKILL');

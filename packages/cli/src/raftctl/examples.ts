@@ -31,6 +31,7 @@ export const EXAMPLES: readonly string[] = [
   'raftctl election resume billing',
   'raftctl election history billing --limit 10',
   'raftctl fence advance ledger billing 1234',
+  'raftctl fence sql postgres',
   'raftctl member list',
   'raftctl member add n4 10.0.0.4:7400',
   'raftctl member replace n3 n4 10.0.0.4:7400',

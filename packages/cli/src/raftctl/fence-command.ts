@@ -1,16 +1,25 @@
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 
 import { tokenArgument } from './kv-arguments.js';
+import { outputTo } from './output.js';
 import { type GlobalOptions, withSession } from './session.js';
 
 export function addFenceCommand(program: Command, globals: () => GlobalOptions): void {
-  program
-    .command('fence')
-    .description('store the highest token of a resource')
+  const fence = program.command('fence').description('protect a resource with fencing tokens');
+  fence
     .command('advance <RESOURCE> <ELECTION> <TOKEN>')
     .description('raise the token of RESOURCE; exit code 4 unless TOKEN is the current grant')
     .action((resource: string, election: string, token: string) => {
       return advance(resource, election, tokenArgument(token), globals());
+    });
+  fence
+    .command('sql')
+    .addArgument(new Argument('<DATABASE>', 'the SQL dialect').choices(['postgres']))
+    .description('print the SQL that installs the fence in a database; needs no cluster')
+    .action(async () => {
+      const { SCHEMA_SQL: sql } = await import('@raftd/fencing/postgres');
+      const { stdout, output } = globals();
+      await outputTo(stdout, output).text({ sql }, sql);
     });
 }
 

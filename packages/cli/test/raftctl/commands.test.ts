@@ -74,7 +74,7 @@ function documentedExit(line: string, code: string) {
 
 const LINES = EXAMPLES.map((line) => line.replace('raftctl ', ''));
 
-test.each(LINES.filter((line) => line !== 'version'))(
+test.each(LINES.filter((line) => !['version', 'fence sql postgres'].includes(line)))(
   '%s exits as documented for every error code',
   async (line) => {
     const errors = line.startsWith('snapshot restore')
