@@ -10,7 +10,8 @@ const DIRECTORY = 'packages/cli/dist/raftctl';
 const EXTERNAL = ['@humanwhocodes/momoa', 'level', 'pino', 'yaml', 'zod'];
 
 /** Built-in modules that take time to load and that most commands import but never use. */
-const RARELY_USED = /^(node:)?(child_process|fs\/promises|https|readline|tls|worker_threads|zlib)$/;
+const RARELY_USED =
+  /^(node:)?(child_process|dns|fs\/promises|https|readline|tls|worker_threads|zlib)$/;
 
 /** Large modules that few commands need. Each has its own bundle, which the others do not read. */
 const SEPARATE = [
@@ -43,9 +44,9 @@ async function bundle(root: string, entry: string, name: string): Promise<readon
     // Code that vm.Script runs cannot use import(); this turns it into require().
     supported: { 'dynamic-import': false },
     external: [...EXTERNAL, ...OPTIONAL_ADDONS],
-    // Reading the source is a large part of the start-up time. Names stay, for stack traces.
-    minifyWhitespace: true,
-    minifySyntax: true,
+    // Reading the source is a large part of the start-up time. For readable stack traces, run the
+    // unbundled main.js beside it.
+    minify: true,
     lineLimit: 200,
     banner: { js: '"use strict"; // Licenses of the bundled libraries: main.LICENSES.txt' },
     logOverride: { 'empty-import-meta': 'error' },
