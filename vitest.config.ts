@@ -3,7 +3,7 @@ import { COUNTS_VARIABLE, CountingReporter } from './scripts/src/test/counts.js'
 import { PROJECTS } from './scripts/src/test/projects.js';
 
 // Sources, not dist: one truth while developing. Real processes (test/) run dist.
-const source = { conditions: ['@raftd/source', 'node', 'import', 'default'] };
+const source = { conditions: ['@raftd/source', 'node'] };
 
 // Set by npm test, which ends with the counts.
 const countsFile = process.env[COUNTS_VARIABLE];

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 
 import { measureFailover } from './failover.js';
+import { measureFencing } from './fencing.js';
 import { type GrowthSummary, measureGrowth } from './growth/growth.js';
 import { type HandOverRow, measureHandOvers } from './handover/handover.js';
 import {
@@ -25,7 +26,7 @@ const HELP = `npm run bench -- [options]
   --seconds N       measured time of each row (default 5)
   --rounds N        rounds; rows are the median round of each (default 3)
   --failover N      also kill -9 the leader N times under load (default 0)
-  --only LIST       throughput, syncs, failover (default: these), growth, queue, startup
+  --only LIST       throughput, syncs, failover (default: these), growth, queue, startup, fencing
   --puts N          growth: so many writes to one cluster of raftd (default 5000000)
   --keys N          growth: to so many keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
@@ -168,6 +169,7 @@ async function main(): Promise<void> {
     growth: wanted.has('growth') ? await growth() : undefined,
     handOvers: wanted.has('queue') ? await handOvers() : [],
     startup: wanted.has('startup') ? await startup() : undefined,
+    fencing: wanted.has('fencing') ? await measureFencing(Number(flags.seconds), say) : [],
   };
   if (rows.length > 0) say('\nmedian of the rounds');
   for (const row of rows) say(describeRow(row));

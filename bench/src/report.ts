@@ -1,3 +1,4 @@
+import type { FencingRow } from './fencing.js';
 import type { GrowthSummary } from './growth/growth.js';
 import type { HandOverRow } from './handover/handover.js';
 import type { StartupSummary } from './startup.js';
@@ -41,6 +42,7 @@ export interface Report {
   readonly growth: GrowthSummary | undefined;
   readonly handOvers: readonly HandOverRow[];
   readonly startup: StartupSummary | undefined;
+  readonly fencing: readonly FencingRow[];
 }
 
 /**

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
 import { BROKEN_GUARDS } from './broken-guards.js';
-import { FAILURE_CASES, INTERLEAVING_CASES } from './failure-cases.js';
+import {
+  BATCH_CASES,
+  FAILURE_CASES,
+  INTERLEAVING_CASES,
+  RULE_CASES,
+  memoryStore,
+} from '@raftd/test/fencing-contract';
 import { FlawedGuard } from './flawed-guard.js';
-import { memoryBench } from './memory-level.js';
-import { RULE_CASES } from './rule-cases.js';
 
-// A contract that nothing breaks proves nothing: each pitfall, planted, must be found.
-const CONTRACT = [...RULE_CASES, ...FAILURE_CASES, ...INTERLEAVING_CASES];
+// Tests the contract itself: it must detect each known mistake.
+const CONTRACT = [...RULE_CASES, ...FAILURE_CASES, ...BATCH_CASES, ...INTERLEAVING_CASES];
 
 for (const { flaw, breaks, parts } of BROKEN_GUARDS) {
   test(`rejected: ${flaw}`, async () => {
@@ -14,9 +18,9 @@ for (const { flaw, breaks, parts } of BROKEN_GUARDS) {
     expect(others).toEqual([]);
     const run = broken?.run(
       (db, options = {}) => new FlawedGuard(db, options, parts()),
-      memoryBench(),
+      memoryStore(),
     );
-    // By a broken promise of the guard, not by a slip of the test.
+    // Any other error would be a mistake in the test.
     await expect(run).rejects.toMatchObject({
       name: expect.stringMatching(/^(AssertionError|FenceError)$/),
     });
@@ -25,11 +29,11 @@ for (const { flaw, breaks, parts } of BROKEN_GUARDS) {
 
 for (const { name, run } of CONTRACT) {
   test(`without a flaw the same guard passes: ${name}`, async () => {
-    await run((db, options = {}) => new FlawedGuard(db, options, {}), memoryBench());
+    await run((db, options = {}) => new FlawedGuard(db, options, {}), memoryStore());
   });
 }
 
-test('every sentence of the contract rejects some broken guard', () => {
+test('every case of the contract rejects some broken guard', () => {
   const idle = CONTRACT.filter(({ name }) =>
     BROKEN_GUARDS.every(({ breaks }) => !name.includes(breaks)),
   );

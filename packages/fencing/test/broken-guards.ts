@@ -29,12 +29,12 @@ function admitsWhere(accepts: Accepts): () => Partial<Parts> {
 export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   {
     flaw: 'check, then act',
-    breaks: 'Z9',
+    breaks: 'between check and write',
     parts: () => ({ enqueue: async (_db, work) => await work() }),
   },
   {
     flaw: 'one queue per guard instead of per database',
-    breaks: 'Z9',
+    breaks: 'between check and write',
     parts: () => {
       let tail: Promise<unknown> = Promise.resolve();
       return {
@@ -48,7 +48,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'maximum in memory only',
-    breaks: 'Z3',
+    breaks: 'outlives a restart',
     parts: () => {
       const memory = new Map<string, Maximum>();
       return {
@@ -110,12 +110,12 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'the last to call wins',
-    breaks: 'Z7',
+    breaks: 'a paused holder',
     parts: admitsWhere(() => true),
   },
   {
     flaw: 'whoever meets another holder is fenced',
-    breaks: 'Z5',
+    breaks: 'the newer grant',
     parts: () => {
       const seen = new Map<string, Set<string>>();
       return {
@@ -144,16 +144,20 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
       putMaximum: (grant) => [putMaximum({ ...grant, lock: 'all' })],
     }),
   },
-  { flaw: 'token read when writing', breaks: 'Z11', parts: () => ({ parsesLate: true }) },
+  {
+    flaw: 'token read when writing',
+    breaks: 'it was called with',
+    parts: () => ({ parsesLate: true }),
+  },
   {
     flaw: 'fenced write goes on with the current token',
     breaks: 'a refused write touches nothing',
     parts: () => ({ retriesWithCurrent: true }),
   },
-  { flaw: 'barrier skipped', breaks: 'Z4', parts: () => ({ raises: false }) },
+  { flaw: 'barrier skipped', breaks: 'raise alone', parts: () => ({ raises: false }) },
   {
     flaw: 'reads not fenced: a stale raise is kept',
-    breaks: 'Z7',
+    breaks: 'a paused holder',
     parts: () => ({ raises: false }),
   },
   {
@@ -163,7 +167,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'record that expires',
-    breaks: 'Z6',
+    breaks: 'resets the maximum',
     parts: () => {
       let reads = 0;
       return {
@@ -176,7 +180,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'records that writers may touch',
-    breaks: 'Z6',
+    breaks: 'resets the maximum',
     parts: () => ({ touchesRecords: () => false }),
   },
   {

@@ -7,7 +7,7 @@ import { enqueue } from '../src/queue.js';
 import type { Admission, Maximum } from '../src/rule.js';
 import { admit } from '../src/rule.js';
 import { Counters } from '../src/counters.js';
-import type { Guard, GuardOptions } from './guard.js';
+import { type Guard, type GuardOptions } from '@raftd/test/fencing-contract';
 
 /** The parts of a guard, each of which a flaw can replace. */
 export interface Parts {

@@ -4,11 +4,17 @@ import { join } from 'node:path';
 import { Level } from 'level';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createFence } from '../src/level.js';
-import { FAILURE_CASES, INTERLEAVING_CASES } from './failure-cases.js';
-import type { Bench } from './guard.js';
-import { A, B, put } from './guard.js';
-import { memoryBench } from './memory-level.js';
-import { RULE_CASES } from './rule-cases.js';
+import {
+  A,
+  B,
+  BATCH_CASES,
+  FAILURE_CASES,
+  INTERLEAVING_CASES,
+  RULE_CASES,
+  memoryStore,
+  put,
+  type Store,
+} from '@raftd/test/fencing-contract';
 
 const opened: Level[] = [];
 const directories: string[] = [];
@@ -31,27 +37,32 @@ async function openLevel(directory: string): Promise<Level> {
   return db;
 }
 
-async function levelBench(directory: string): Promise<Bench> {
+async function levelStore(directory: string): Promise<Store> {
   const db = await openLevel(directory);
-  const restart = async (): Promise<Bench> => {
+  const restart = async (): Promise<Store> => {
     await db.close();
-    return await levelBench(directory);
+    return await levelStore(directory);
   };
   return { db, restart };
 }
 
 describe('over LevelDB', () => {
-  for (const { name, run } of [...RULE_CASES, ...FAILURE_CASES]) {
+  for (const { name, run } of [...RULE_CASES, ...FAILURE_CASES, ...BATCH_CASES]) {
     test(name, async () => {
-      await run(createFence, await levelBench(await makeDirectory()));
+      await run(createFence, await levelStore(await makeDirectory()));
     });
   }
 });
 
 describe('over a database that loses what was not synced', () => {
-  for (const { name, run } of [...RULE_CASES, ...FAILURE_CASES, ...INTERLEAVING_CASES]) {
+  for (const { name, run } of [
+    ...RULE_CASES,
+    ...FAILURE_CASES,
+    ...BATCH_CASES,
+    ...INTERLEAVING_CASES,
+  ]) {
     test(name, async () => {
-      await run(createFence, memoryBench());
+      await run(createFence, memoryStore());
     });
   }
 });
@@ -129,7 +140,7 @@ test.each(['', 'null', '[]', '["5"]', '["x","A"]', '[5,"A"]', '{"token":"5"}'])(
 );
 
 test('a write too many is refused at once, and those that wait are not harmed', async () => {
-  const { db } = memoryBench();
+  const { db } = memoryStore();
   const fence = createFence(db);
   const waiting = Array.from({ length: 10_000 }, () => fence.write(A, put('of A')));
   await expect(createFence(db).write(A, put('one too many'))).rejects.toMatchObject({

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FenceError } from '../src/level.js';
 import { createFence } from '../src/level.js';
-import { memoryBench } from './memory-level.js';
+import { memoryStore } from '@raftd/test/fencing-contract';
 
 const grants = fc.array(
   fc.record({
@@ -17,7 +17,7 @@ test('as the naive model: a grant passes unless one admitted before stands above
   const seen: Record<string, number> = { admitted: 0, FENCED: 0, TOKEN_CONFLICT: 0 };
   await fc.assert(
     fc.asyncProperty(grants, async (sequence) => {
-      const fence = createFence(memoryBench().db);
+      const fence = createFence(memoryStore().db);
       const admitted: (typeof sequence)[number][] = [];
       for (const grant of sequence) {
         const before = admitted.filter(({ lock }) => lock === grant.lock);

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { expect } from 'vitest';
-import type { FenceError } from '../src/level.js';
+import type { FenceError } from '@raftd/fencing/level';
 import type { Case } from './guard.js';
 import { A, B, put, read } from './guard.js';
 
@@ -8,8 +8,8 @@ import { A, B, put, read } from './guard.js';
 export const RULE_CASES: readonly Case[] = [
   {
     name: 'a greater token is admitted, and the one before it is then refused',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.write(A, put('of A'));
       await guard.write(B, put('of B'));
       await expect(guard.write(A, put('of A again'))).rejects.toMatchObject({
@@ -20,30 +20,30 @@ export const RULE_CASES: readonly Case[] = [
         current: 6n,
         currentHolder: 'B',
       });
-      expect(await read(bench)).toBe('of B');
+      expect(await read(store)).toBe('of B');
     },
   },
   {
     name: 'a holder writes as often as it likes under one token',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    async run(make, store) {
+      const guard = make(store.db);
       for (const value of ['first', 'second', 'third']) await guard.write(A, put(value));
-      expect(await read(bench)).toBe('third');
+      expect(await read(store)).toBe('third');
     },
   },
   {
     name: 'a token is the same as bigint and as text',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.write({ ...A, token: '5' }, put('text'));
       await guard.write(A, put('bigint'));
-      expect(await read(bench)).toBe('bigint');
+      expect(await read(store)).toBe('bigint');
     },
   },
   {
     name: 'one token with two holders is a conflict: nothing is written',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.write(A, put('of A'));
       const impostor = { ...A, holder: 'C' };
       await expect(guard.write(impostor, put('of C'))).rejects.toMatchObject({
@@ -52,68 +52,76 @@ export const RULE_CASES: readonly Case[] = [
         current: 5n,
         currentHolder: 'A',
       });
-      expect(await read(bench)).toBe('of A');
+      for (const holder of ['a', 'A ']) {
+        await expect(guard.raise({ ...A, holder })).rejects.toMatchObject({
+          code: 'TOKEN_CONFLICT',
+        });
+      }
+      expect(await read(store)).toBe('of A');
     },
   },
   {
     name: 'no token is refused when enforcing, whatever stands for none',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    async run(make, store) {
+      const guard = make(store.db);
       for (const token of [undefined, 0n, '0']) {
         const refusal = { code: 'TOKEN_REQUIRED' };
         await expect(guard.write({ ...A, token }, put('x'))).rejects.toMatchObject(refusal);
         await expect(guard.raise({ ...A, token })).rejects.toMatchObject(refusal);
       }
-      expect(await read(bench)).toBe(undefined);
+      expect(await read(store)).toBe(undefined);
     },
   },
   {
     name: 'no token passes when observing and is counted; a token is checked all the same',
-    async run(make, bench) {
-      const guard = make(bench.db, { mode: 'observe' });
+    async run(make, store) {
+      const guard = make(store.db, { mode: 'observe' });
       await guard.write(B, put('of B'));
       await guard.write({ lock: 'billing' }, put('unfenced'));
-      expect(await read(bench)).toBe('unfenced');
+      expect(await read(store)).toBe('unfenced');
       expect(guard.counts('billing')).toMatchObject({ admitted: 2, unfenced: 1 });
       await expect(guard.write(A, put('of A'))).rejects.toMatchObject({ code: 'FENCED' });
-      expect(await read(bench)).toBe('unfenced');
+      expect(await read(store)).toBe('unfenced');
     },
   },
   {
     name: 'what is malformed is refused in both modes',
-    async run(make, bench) {
+    async run(make, store) {
       for (const mode of ['enforce', 'observe'] as const) {
-        const guard = make(bench.db, { mode });
+        const guard = make(store.db, { mode });
         for (const malformed of MALFORMED) {
           const grant = { ...A, ...(malformed as object) };
           const write = guard.write(grant, put('x'));
           await expect(write, inspect(malformed)).rejects.toMatchObject({ code: 'INVALID_GRANT' });
         }
       }
-      expect(await read(bench)).toBe(undefined);
+      expect(await read(store)).toBe(undefined);
     },
   },
   {
     name: 'tokens are compared as numbers, whatever their size and length',
-    async run(make, bench) {
-      const guard = make(bench.db);
-      for (const [older, newer] of NEIGHBOURS) {
+    async run(make, store) {
+      const guard = make(store.db);
+      for (const [older, newer] of ADJACENT_TOKENS) {
         const lock = `lock ${older}`;
         await guard.write({ lock, token: older, holder: 'A' }, put(older));
         await guard.write({ lock, token: newer, holder: 'B' }, put(newer));
         const stale = guard.write({ lock, token: older, holder: 'A' }, put('x'));
         await expect(stale).rejects.toMatchObject({ code: 'FENCED', current: BigInt(newer) });
-        expect(await read(bench)).toBe(newer);
+        expect(await read(store)).toBe(newer);
       }
     },
   },
   {
     name: 'each lock has a maximum of its own, however alike the names',
-    async run(make, bench) {
-      const guard = make(bench.db);
-      const locks = ['a', 'a!', 'A', 'a ', '"', 'ä', '..', '!raftd-fence!', 'a\u0000b'];
+    async run(make, store) {
+      const guard = make(store.db);
+      const locks = ['a', 'a!', 'A', 'a ', '"', 'ä', '..', '!raftd-fence!', '😀', '😁', LONGEST];
+      locks.push("'); DROP TABLE raftd_fence; --", '\\', '$1 ? $$ %s', ']] return 1 --\n');
+      if (store.rejectsNul !== true) locks.push('a\u0000b');
       for (const [index, lock] of locks.entries()) {
-        await guard.write({ lock, token: BigInt(100 - index), holder: lock }, put(lock));
+        await guard.write({ lock, token: BigInt(100 - index), holder: lock }, put('x'));
+        await guard.raise({ lock, token: BigInt(100 - index), holder: lock });
       }
       for (const [index, lock] of locks.entries()) {
         const older = { lock, token: BigInt(99 - index), holder: 'older' };
@@ -123,21 +131,21 @@ export const RULE_CASES: readonly Case[] = [
   },
   {
     name: 'deletes are guarded as puts are',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.write(B, put('of B'));
       const clear = [{ type: 'del', key: 'charge' }] as const;
       await expect(guard.write(A, clear)).rejects.toMatchObject({ code: 'FENCED' });
-      expect(await read(bench)).toBe('of B');
+      expect(await read(store)).toBe('of B');
       await guard.write(B, clear);
-      expect(await read(bench)).toBe(undefined);
+      expect(await read(store)).toBe(undefined);
     },
   },
   {
     name: 'a refusal is counted by lock and reported with both tokens',
-    async run(make, bench) {
+    async run(make, store) {
       const refusals: FenceError[] = [];
-      const guard = make(bench.db, { onRefused: (refusal) => refusals.push(refusal) });
+      const guard = make(store.db, { onRefused: (refusal) => refusals.push(refusal) });
       await guard.write(B, put('of B'));
       await expect(guard.write(A, put('of A'))).rejects.toMatchObject({ code: 'FENCED' });
       await expect(guard.write({ ...B, holder: 'C' }, put('of C'))).rejects.toMatchObject({
@@ -158,8 +166,13 @@ export const RULE_CASES: readonly Case[] = [
   },
 ];
 
-/** Where texts, 32-bit numbers, floats and doubles begin to err. */
-const NEIGHBOURS: readonly (readonly [string, string])[] = [
+/** 1,024 characters of three bytes each, which do not compress. */
+const LONGEST = String.fromCharCode(
+  ...Array.from({ length: 1024 }, (_, index) => 0x4e00 + ((index * 7919) % 20_000)),
+);
+
+/** Pairs at the limits of string, 32-bit, float and double comparison. */
+const ADJACENT_TOKENS: readonly (readonly [string, string])[] = [
   ['9', '10'],
   ['99', '100'],
   ['2147483647', '2147483648'],

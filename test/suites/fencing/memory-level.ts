@@ -1,10 +1,7 @@
-import type { FenceOperation, LevelLike } from '../src/level.js';
-import type { Bench } from './guard.js';
+import type { FenceOperation, LevelLike } from '@raftd/fencing/level';
+import type { Store } from './guard.js';
 
-/**
- * A database that loses on a crash what was not synced, and lets a test step in between. Where
- * LevelDB would take milliseconds, this takes only turns of the promise queue.
- */
+/** An in-memory database that loses unsynced writes in a crash and can be paused by a test. */
 export class MemoryLevel implements LevelLike {
   readonly #disk: Map<string, unknown>;
   readonly #cache: Map<string, unknown>;
@@ -17,7 +14,7 @@ export class MemoryLevel implements LevelLike {
     this.#cache = new Map(disk);
   }
 
-  /** What a process finds that opens the directory after this one was killed with the machine. */
+  /** The database after a power failure. */
   crash(): MemoryLevel {
     return new MemoryLevel(this.#disk);
   }
@@ -45,6 +42,6 @@ function apply(operations: readonly FenceOperation[], target: Map<string, unknow
   }
 }
 
-export function memoryBench(db: MemoryLevel = new MemoryLevel()): Bench {
-  return { db, restart: async () => memoryBench(db.crash()) };
+export function memoryStore(db: MemoryLevel = new MemoryLevel()): Store {
+  return { db, restart: async () => memoryStore(db.crash()) };
 }

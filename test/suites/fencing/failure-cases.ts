@@ -1,17 +1,17 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect } from 'vitest';
-import type { FenceOperation } from '../src/level.js';
+import type { FenceOperation } from '@raftd/fencing/level';
 import type { Case } from './guard.js';
 import { A, B, put, read } from './guard.js';
 import { MemoryLevel } from './memory-level.js';
 
-/** Failures seen in the field; Z numbers are those of the fencing reference, K those of `test/`. */
+/** Restarts and leader changes. The K numbers are listed in test/README.md. */
 export const FAILURE_CASES: readonly Case[] = [
   {
-    name: 'Z3, K-083: the maximum outlives a restart of the guard',
-    async run(make, bench) {
-      await make(bench.db).write(B, put('of B'));
-      const restarted = await bench.restart();
+    name: 'K-083: the maximum outlives a restart of the guard',
+    async run(make, store) {
+      await make(store.db).write(B, put('of B'));
+      const restarted = await store.restart();
       await expect(make(restarted.db).write(A, put('of A'))).rejects.toMatchObject({
         code: 'FENCED',
         current: 6n,
@@ -21,12 +21,12 @@ export const FAILURE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'Z4: after the barrier of B, which has written nothing yet, no write of A lands',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    name: 'raise alone refuses the writes of an older grant',
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.write(A, put('of A'));
       await guard.raise(B);
-      const restarted = await bench.restart();
+      const restarted = await store.restart();
       await expect(make(restarted.db).write(A, put('delayed'))).rejects.toMatchObject({
         code: 'FENCED',
       });
@@ -34,19 +34,32 @@ export const FAILURE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'Z5, K-084: the newer grant goes on when the older one turns up after it',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    name: 'K-084: the newer grant still writes after an older one arrives',
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.raise(B);
       await expect(guard.raise(A)).rejects.toMatchObject({ code: 'FENCED' });
       await guard.write(B, put('of B'));
-      expect(await read(bench)).toBe('of B');
+      expect(await read(store)).toBe('of B');
     },
   },
   {
-    name: 'Z6: nothing that goes through the guard resets the maximum',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    name: 'K-085: a paused holder cannot raise the fence when it resumes',
+    async run(make, store) {
+      const guard = make(store.db);
+      await guard.raise(B);
+      await expect(guard.raise(A)).rejects.toMatchObject({ code: 'FENCED', current: 6n });
+      await guard.raise(B);
+    },
+  },
+];
+
+/** Cases about LevelDB batches. */
+export const BATCH_CASES: readonly Case[] = [
+  {
+    name: 'nothing that goes through the guard resets the maximum',
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.write(B, put('of B'));
       const record = '!raftd-fence!billing';
       const resets: readonly FenceOperation[] = [
@@ -65,18 +78,9 @@ export const FAILURE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'Z7, K-085: a paused holder that wakes cannot raise, and so does not read on either',
-    async run(make, bench) {
-      const guard = make(bench.db);
-      await guard.raise(B);
-      await expect(guard.raise(A)).rejects.toMatchObject({ code: 'FENCED', current: 6n });
-      await guard.raise(B);
-    },
-  },
-  {
-    name: 'Z11: the token of a write is the one it was called with',
-    async run(make, bench) {
-      const guard = make(bench.db);
+    name: 'the token of a write is the one it was called with',
+    async run(make, store) {
+      const guard = make(store.db);
       await guard.raise(B);
       const grant: { lock: string; token: bigint; holder: string } = { ...A };
       const operations = [...put('of A')];
@@ -86,15 +90,15 @@ export const FAILURE_CASES: readonly Case[] = [
       const admitted = guard.write(B, operations);
       operations.splice(0, 1, ...put('changed after the call'));
       await admitted;
-      expect(await read(bench)).toBe('of A');
+      expect(await read(store)).toBe('of A');
     },
   },
 ];
 
-/** What takes a database that a test can stop at will. */
+/** Cases that pause or crash an in-memory database. */
 export const INTERLEAVING_CASES: readonly Case[] = [
   {
-    name: 'Z9, K-082, K-086: nothing comes between check and write, of whichever guard object',
+    name: 'K-082, K-086: nothing comes between check and write, of whichever guard object',
     async run(make) {
       const db = new MemoryLevel();
       const [first, second] = [make(db), make(db)];

@@ -1,0 +1,53 @@
+import { A, memoryStore, put } from '@raftd/test/fencing-contract';
+import { expect, test } from 'vitest';
+import { fenceHeaders } from '../src/http.js';
+import { createFence } from '../src/level.js';
+import { consume, stamp } from '../src/messages.js';
+
+const [lock, holder] = [' ä/%41\r\n', '😀, x'];
+const headers = fenceHeaders({ lock, holder, token: 5n });
+const entries = Object.entries(headers);
+
+test.each(
+  Object.entries({
+    leadership: { election: lock, holder, token: 5n },
+    environment: { RAFTD_ELECTION: lock, RAFTD_HOLDER: holder, RAFTD_TOKEN: '5', token: 'other' },
+    headers: { ...headers, lock: 'other', token: '9' },
+    'fetch headers': new Headers(headers),
+    'upper-case lists': Object.fromEntries(entries.map(([k, v]) => [k.toUpperCase(), [v]])),
+    'binary headers': Object.fromEntries(entries.map(([k, v]) => [k, Buffer.from(v)])),
+  }),
+)('a grant is read from %s', async (_name, source) => {
+  const fence = createFence(memoryStore().db);
+  await fence.raise(source);
+  expect(await fence.maximum(lock)).toEqual({ token: 5n, holder });
+});
+
+test('observe mode accepts a missing grant, but not a malformed one', async () => {
+  const fence = createFence(memoryStore().db, { mode: 'observe' });
+  await fence.raise({ host: 'localhost', token: 'unrelated' });
+  for (const source of [
+    undefined,
+    5n,
+    Promise.resolve(A),
+    { RAFTD_TOKEN: '5' },
+    { ...headers, 'fencing-lock': '%' },
+    { ...headers, 'fencing-token': ['5', '6'] },
+  ]) {
+    await expect(fence.raise(source as never)).rejects.toMatchObject({ code: 'INVALID_GRANT' });
+  }
+  expect(fence.counts()).toMatchObject({ unfenced: 1, refused: { INVALID_GRANT: 6 } });
+});
+
+test('a misspelled mode is an error', () => {
+  expect(() => createFence(memoryStore().db, { mode: 'Enforce' as never })).toThrow('mode must be');
+});
+
+test('a message payload is not a grant, and store errors are thrown', async () => {
+  const fence = createFence(memoryStore().db);
+  expect(await consume(fence, A, [])).toMatchObject({ refusal: { code: 'TOKEN_REQUIRED' } });
+  await expect(consume(fence, stamp(A, {}), put('x', '!raftd-fence!a'))).rejects.toThrow(
+    'reserved',
+  );
+  expect(() => stamp(A, Buffer.from('payload'))).toThrow('plain object');
+});

@@ -1,0 +1,89 @@
+import { once } from 'node:events';
+import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { A, B, memoryStore, put, read } from '@raftd/test/fencing-contract';
+import express from 'express';
+import fastify from 'fastify';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { expressFence, fastifyFence, fenceHandler, fenceHeaders } from '../src/http.js';
+import { createFence, type Fence, type FenceMode } from '../src/level.js';
+
+type Handle = (headers: IncomingHttpHeaders) => Promise<unknown>;
+
+const SERVERS: Record<string, (fence: Fence, handle: Handle) => Promise<Server>> = {
+  'node:http': async (fence, handle) =>
+    createServer(
+      fenceHandler(fence, (req, res) => handle(req.headers).then(() => res.end()), vi.fn()),
+    ),
+  async express(fence, handle) {
+    const { precheck, onError } = expressFence(fence);
+    return createServer(
+      express().post(
+        '/',
+        precheck,
+        (req, res) => handle(req.headers).then(() => res.end()),
+        onError,
+      ),
+    );
+  },
+  async fastify(fence, handle) {
+    const app = fastify();
+    app.post('/', fastifyFence(fence), (req) => handle(req.headers).then(() => ''));
+    await app.ready();
+    return app.server;
+  },
+};
+
+describe.each(Object.entries(SERVERS))('%s', (_name, create) => {
+  async function start(mode: FenceMode = 'enforce') {
+    const store = memoryStore();
+    const fence = createFence(store.db, { mode, lock: 'billing' });
+    const handle = vi.fn<Handle>((headers) => fence.write(headers, put('handled')));
+    const server = await create(fence, handle);
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => server.close().closeAllConnections());
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const post = (headers = {}) => fetch(url, { method: 'POST', headers });
+    return { store, fence, handle, post };
+  }
+
+  test('a refused request is answered and counted, and does not reach the handler', async () => {
+    const { fence, handle, post } = await start();
+    expect((await post(fenceHeaders(B))).status).toBe(200);
+    const stale = await post(fenceHeaders(A));
+    expect([stale.status, stale.headers.get('fencing-current-token')]).toEqual([412, '6']);
+    expect(await stale.json()).toMatchObject({ code: 'FENCED', lock: 'billing', current: '6' });
+    expect((await post(fenceHeaders({ ...B, holder: 'C' }))).status).toBe(412);
+    expect((await post()).status).toBe(428);
+    expect((await post({ ...fenceHeaders(B), 'fencing-token': '1e3' })).status).toBe(400);
+    expect((await post(fenceHeaders({ ...A, lock: 'other' }))).status).toBe(400);
+    expect(handle).toHaveBeenCalledOnce();
+    expect(fence.counts('billing')).toMatchObject({ admitted: 1, refused: { FENCED: 1 } });
+  });
+
+  test.each([
+    ['naive', 200, 'of A'],
+    ['guarded', 412, 'of B'],
+  ])('after a leader change, a %s handler answers %i', async (kind, status, stored) => {
+    const { store, fence, handle, post } = await start();
+    handle.mockImplementation(async (headers) => {
+      await fence.write(B, put('of B'));
+      if (kind === 'naive') await store.db.batch([...put('of A')], { sync: true });
+      else await fence.write(headers, put('of A'));
+    });
+    expect([(await post(fenceHeaders(A))).status, await read(store)]).toEqual([status, stored]);
+  });
+
+  test('observe mode accepts a request without headers', async () => {
+    const { fence, post } = await start('observe');
+    expect((await post()).status).toBe(200);
+    expect(fence.counts('billing').unfenced).toBe(1);
+  });
+
+  test('a failed handler answers 500 and does not raise the fence', async () => {
+    const { fence, handle, post } = await start();
+    handle.mockRejectedValue(new Error('failed'));
+    expect((await post(fenceHeaders(B))).status).toBe(500);
+    expect(await fence.maximum('billing')).toBe(undefined);
+  });
+});

@@ -1,0 +1,186 @@
+import type { GrantSource, SqlFenceOptions } from '@raftd/fencing/postgres';
+import { expect, test } from 'vitest';
+import { A, B, type Guard } from './guard.js';
+import { type Adapter, outcome, testStoreContract } from './store-contract.js';
+
+export interface Connection {
+  query(sql: string): Promise<unknown>;
+}
+
+interface SqlFence extends Omit<Guard, 'write'> {
+  write(grant: GrantSource, work: (connection: Connection) => unknown): Promise<unknown>;
+  check(grant: GrantSource, connection: Connection): Promise<void>;
+}
+
+interface SqlAdapter extends Omit<Adapter, 'guard' | 'log'> {
+  /** On the pool, unless a connection is given. */
+  fence(options?: SqlFenceOptions, connection?: Connection): SqlFence;
+  connect(): Promise<Connection>;
+  /** The column named `value`. */
+  values(sql: string, connection?: Connection): Promise<string[]>;
+  readonly killSelf: string;
+  /** Returns one row per transaction that waits for a lock. */
+  readonly lockWaits: string;
+}
+
+export const LOG = 'SELECT value FROM log ORDER BY id';
+export const insert = (value: unknown) => (connection: Connection) =>
+  connection.query(`INSERT INTO log (value) VALUES ('${value}')`);
+
+/** Starts a write that stops after its check until it is resumed. */
+function pausedWrite(fence: SqlFence, grant: GrantSource, value: string) {
+  return new Promise<() => Promise<string>>((paused) => {
+    const done: Promise<string> = outcome(
+      fence.write(grant, async (connection) => {
+        await new Promise<void>((resume) => paused(() => (resume(), done)));
+        await insert(value)(connection);
+      }),
+    );
+  });
+}
+
+/** The store contract, and the transaction behavior that PostgreSQL and MySQL share. */
+export function testSqlContract(sql: SqlAdapter) {
+  const log = () => sql.values(LOG);
+  // InnoDB refreshes its list only when it was not read for 100 ms.
+  const waiting = (count: number) =>
+    expect
+      .poll(() => sql.values(sql.lockWaits), { interval: 200, timeout: 30_000 })
+      .toHaveLength(count);
+  const raised = async (grant: GrantSource, options: SqlFenceOptions = { idleTimeoutMs: 0 }) => {
+    const fence = sql.fence(options);
+    await fence.raise(grant);
+    return fence;
+  };
+  const begin = async () => {
+    const connection = await sql.connect();
+    await connection.query('BEGIN');
+    return connection;
+  };
+
+  testStoreContract({
+    ...sql,
+    log,
+    guard(options) {
+      const fence = sql.fence(options);
+      return {
+        raise: (grant) => fence.raise(grant),
+        counts: (lock) => fence.counts(lock),
+        async write(grant, [operation]) {
+          await fence.write(grant, (db) =>
+            operation?.type === 'put' ? insert(operation.value)(db) : db.query('DELETE FROM log'),
+          );
+        },
+      };
+    },
+  });
+
+  test('a naive guard that checks with a plain SELECT writes after its successor', async () => {
+    const fence = await raised(A);
+    const naive = await begin();
+    expect(await sql.values('SELECT CONCAT(token) AS value FROM raftd_fence', naive)).toEqual([
+      '5',
+    ]);
+    await fence.write(B, insert('of B'));
+    await insert('of A')(naive);
+    await naive.query('COMMIT');
+    expect(await log()).toEqual(['of B', 'of A']);
+  });
+
+  test('the successor waits for open writes, sees them, and goes before later ones', async () => {
+    const fence = await raised(A);
+    const resume = await pausedWrite(fence, A, 'of A');
+    await fence.write(A, insert('concurrent'));
+    const successor = fence.write(B, (connection) => sql.values(LOG, connection));
+    await waiting(1);
+    const late = outcome(fence.write(A, insert('late')));
+    await waiting(2);
+    expect(await resume()).toBe('ok');
+    expect(await successor).toEqual(['concurrent', 'of A']);
+    expect(await late).toBe('FENCED');
+  });
+
+  test('a snapshot from before the leader change passes a naive check, but not ours', async () => {
+    const fence = await raised(A);
+    const connection = await begin();
+    // The default in MySQL, which refuses to set it in a transaction.
+    await outcome(connection.query('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ'));
+    await connection.query(LOG);
+    await fence.raise(B);
+    expect(await sql.values('SELECT CONCAT(token) AS value FROM raftd_fence', connection)).toEqual([
+      '5',
+    ]);
+    expect(await outcome(fence.check(A, connection))).toMatch(/^(FENCED|40001|ER_CHECKREAD)$/);
+  });
+
+  test('a leader that stays paused in its transaction is disconnected', async () => {
+    const fence = await raised(A);
+    const resume = await pausedWrite(sql.fence({ idleTimeoutMs: 2_000 }), A, 'of A');
+    await fence.write(B, insert('of B'));
+    expect(await resume()).not.toBe('ok');
+    expect(await log()).toEqual(['of B']);
+  });
+
+  test('failed work and a killed connection roll back the write and the token', async () => {
+    const fence = await raised(A);
+    for (const failing of ['SELECT * FROM missing', sql.killSelf]) {
+      const write = fence.write(B, (db) => insert('of B')(db).then(() => db.query(failing)));
+      expect(await outcome(write)).not.toMatch(/^(ok|OUTCOME_UNKNOWN)$/);
+    }
+    await fence.write(A, insert('of A'));
+    expect(await log()).toEqual(['of A']);
+  });
+
+  test("check holds the fence until the caller's transaction ends", async () => {
+    const fence = await raised(A);
+    const connection = await begin();
+    await fence.check(A, connection);
+    const successor = fence.write(B, insert('of B'));
+    await waiting(1);
+    await insert('of A')(connection);
+    await connection.query('COMMIT');
+    await successor;
+    expect(await log()).toEqual(['of A', 'of B']);
+  });
+
+  test.each([
+    ['FENCED', A],
+    ['TOKEN_REQUIRED', {}],
+  ])('a caller that ignores %s commits nothing', async (code, grant) => {
+    const fence = await raised(B);
+    const connection = await begin();
+    await insert('before')(connection);
+    expect(await outcome(fence.check(grant, connection))).toBe(code);
+    await outcome(insert('after')(connection));
+    await connection.query('COMMIT');
+    expect(await log()).toEqual([]);
+  });
+
+  test('check needs the table and an open transaction', async () => {
+    await expect(sql.fence().check(A, await begin())).rejects.toThrow('call install()');
+    const fence = await raised(A);
+    await expect(fence.check(B, await sql.connect())).rejects.toThrow('open transaction');
+    await fence.raise(A);
+  });
+
+  test('writes on a single connection do not share a transaction', async () => {
+    const connection = await sql.connect();
+    const write = (grant: GrantSource, value: string) =>
+      outcome(sql.fence({}, connection).write(grant, insert(value)));
+    expect(await Promise.all([write(B, '1'), write(A, '2'), write(B, '3')])).toEqual([
+      'ok',
+      'FENCED',
+      'ok',
+    ]);
+    await connection.query('BEGIN');
+    await insert('uncommitted')(connection);
+    expect(await write(B, '4')).toBe('INVALID_OPERATION');
+    expect(await log()).toEqual(['1', '3']);
+  });
+
+  test('several guards can create the table at the same time', async () => {
+    const connections = await Promise.all(Array.from({ length: 8 }, () => sql.connect()));
+    await Promise.all(connections.map((it) => sql.fence({}, it).write(A, insert('x'))));
+    expect(await log()).toHaveLength(8);
+  });
+}

@@ -1,0 +1,91 @@
+import type { FenceError, LevelLike } from '@raftd/fencing/level';
+import { consume, stamp } from '@raftd/fencing/messages';
+import { type DatabaseServer, findDatabaseProgram } from '@raftd/scripts';
+import fc from 'fast-check';
+import { afterAll, beforeEach, expect, test } from 'vitest';
+import { requireProgram } from '../../src/require-program.js';
+import { FAILURE_CASES } from './failure-cases.js';
+import { A, B, type Guard, type GuardOptions, put, type Store } from './guard.js';
+import { startReplyDropper } from './reply-dropper.js';
+import { RULE_CASES } from './rule-cases.js';
+
+/** Adapts a store to the contract. A put appends its value to a log; a delete clears the log. */
+export interface Adapter {
+  guard(options?: GuardOptions): Guard;
+  log(): Promise<string[]>;
+  restart(): Promise<void>;
+  /** Loses the reply to the next commit. An embedded store has no connection to lose. */
+  dropCommitReply?(): void;
+  readonly rejectsNul?: boolean;
+}
+
+/** Starts one server, behind a proxy, for the tests of a file. */
+export function useServer(program: string, start: () => Promise<DatabaseServer>) {
+  const used = {} as {
+    server: DatabaseServer;
+    proxy: Awaited<ReturnType<typeof startReplyDropper>>;
+  };
+  beforeEach(async (context) => {
+    requireProgram(context, findDatabaseProgram(program) ?? program);
+    used.server ??= await start();
+    used.proxy ??= await startReplyDropper(used.server.url);
+  });
+  afterAll(async () => {
+    used.proxy?.close();
+    await used.server?.stop();
+  });
+  return used;
+}
+
+/** Resolves to 'ok' or to the code of the error. */
+export function outcome(call: Promise<unknown>) {
+  return call.then(
+    () => 'ok',
+    (error: FenceError) => error.code ?? error.message,
+  );
+}
+
+export function testStoreContract(adapter: Adapter) {
+  const store: Store = {
+    db: { get: async () => (await adapter.log()).at(-1) } as unknown as LevelLike,
+    restart: () => adapter.restart().then(() => store),
+    rejectsNul: adapter.rejectsNul ?? false,
+  };
+  for (const { name, run } of [...RULE_CASES, ...FAILURE_CASES]) {
+    test(name, () => run((_db, options) => adapter.guard(options), store));
+  }
+
+  test('1,000 concurrent writes with shuffled tokens are applied in token order', async () => {
+    const guards = Array.from({ length: 8 }, () => adapter.guard());
+    // A local shuffle causes far more leader changes than a uniform one.
+    const offsets = fc.sample(fc.noBias(fc.nat(4)), { seed: 1, numRuns: 1_000 });
+    const tokens = offsets.map((offset, index) => String(1 + Math.floor(index / 5) + offset));
+    const outcomes = await Promise.all(
+      tokens.map((token, index) =>
+        outcome((guards[index % 8] as Guard).write({ ...A, token, holder: token }, put(token))),
+      ),
+    );
+    expect(new Set(outcomes)).toEqual(new Set(['ok', 'FENCED']));
+    const accepted = tokens.filter((_, index) => outcomes[index] === 'ok').map(Number);
+    expect((await adapter.log()).map(Number)).toEqual(accepted.sort((a, b) => a - b));
+    expect(accepted.at(-1)).toBe(Math.max(...tokens.map(Number)));
+  });
+
+  test('a stale message is refused', async () => {
+    const guard = adapter.guard();
+    expect(await consume(guard, stamp(B, {}), put('of B'))).toMatchObject({ accepted: true });
+    expect(await consume(guard, stamp(A, {}), put('of A'))).toMatchObject({ accepted: false });
+    expect(await adapter.log()).toEqual(['of B']);
+  });
+
+  if (adapter.dropCommitReply === undefined) return;
+  test('a connection killed during commit is OUTCOME_UNKNOWN, with no retry', async () => {
+    const guard = adapter.guard();
+    await guard.raise(A);
+    adapter.dropCommitReply?.();
+    expect(await outcome(guard.write(B, put('unanswered')))).toBe('OUTCOME_UNKNOWN');
+    expect(await outcome(guard.write(A, put('stale')))).toBe('FENCED');
+    await guard.write(B, put('next'));
+    expect(await adapter.log()).toEqual(['unanswered', 'next']);
+  });
+}
