@@ -33,6 +33,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/damaged-files.test.ts'],
     environment: { RAFTD_HARMS: '48' },
   },
+  billing: {
+    about: 'ten minutes of faults while a scheduled job bills on PostgreSQL; needs root',
+    args: [TEST, 'test/processes/billing.test.ts'],
+    environment: { RAFTD_BILLING_MINUTES: '10' },
+  },
   overlap: {
     about: '100 failovers of real workers for each kind of fault',
     args: [TEST, 'test/processes/overlap.test.ts'],
