@@ -96,7 +96,8 @@ function isOwnVerdict(loss: LeadershipLostError | undefined): boolean {
 export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown): boolean {
   if (loss === undefined || !(error instanceof Error)) return false;
   if (error === loss || error.cause === loss) return true;
-  const code = error instanceof RaftdError ? error.code : undefined;
+  // FENCED can also come from a database guard, which has its own error class.
+  const code = 'code' in error ? error.code : undefined;
   return code === 'LEADERSHIP_LOST' || code === 'FENCED';
 }
 
