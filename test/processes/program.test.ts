@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { leaderOf } from '../src/index.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const PAGE = readFileSync(new URL('../../packages/client/README.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../docs/client.md', import.meta.url), 'utf8');
 
 let cluster: LocalCluster;
 

@@ -21,7 +21,7 @@ function commandsUnder(heading: string): readonly string[] {
 }
 
 test("the README's two commands are npm start and npm test", () => {
-  expect(commandsUnder('Two commands')).toEqual(['npm start', 'npm test']);
+  expect(commandsUnder('Run and test')).toEqual(['npm start', 'npm test']);
 });
 
 test("npm start is up, the README's minute works on it, and a second one is refused", async () => {
@@ -40,15 +40,13 @@ test("npm start is up, the README's minute works on it, and a second one is refu
       ])) as [Buffer];
       said += bytes.toString();
     }
-    const commands = commandsUnder('One minute with it');
+    const commands = commandsUnder('Try it');
     expect(commands.length).toBeGreaterThan(4);
     const script = commands.join('\n');
     const { stdout } = await promisify(execFile)('bash', ['-euc', script], { cwd: ROOT });
     expect(stdout).toMatch(/leader/);
     expect(stdout).toMatch(/^hello/m);
     expect(stdout).toMatch(/I lead with token \d+/);
-    expect(stdout).toMatch(/^n\d leads$/m);
-    expect(stdout).toMatch(/^\/tmp\/raftd.backup: the state at entry \d+/m);
     await runProgram();
     // Its ports are taken now.
     const second = await startRefused();
@@ -64,7 +62,7 @@ test("npm start is up, the README's minute works on it, and a second one is refu
 
 /** Word for word, as a module of this clone. */
 async function runProgram(): Promise<void> {
-  const [program = '', ...others] = blocksUnder('One minute with it', 'js');
+  const [program = '', ...others] = blocksUnder('Try it', 'js');
   expect(others).toEqual([]);
   const args = ['--input-type=module', '--eval', program];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: ROOT });

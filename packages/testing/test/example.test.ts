@@ -2,7 +2,7 @@ import type { Client } from '@raftd/client';
 import { withTestCluster } from '@raftd/testing';
 import { expect, test } from 'vitest';
 
-/** The worker under test: charges customers, one after the other, while it leads. */
+/** The worker under test: charges each customer while it is the leader. */
 async function bill(client: Client, candidate: string, charged: string[]): Promise<void> {
   await client.election('billing').run({ candidate, ttlMs: 5_000 }, async (leadership) => {
     for (const customer of ['ada', 'bob', 'eve']) {
@@ -19,8 +19,8 @@ test('a worker that freezes is replaced, and nobody is charged twice', () =>
     const charged: string[] = [];
     const first = bill(a, 'a', charged);
     await cluster.until(() => charged.length === 1);
-    cluster.freeze(a); // as SIGSTOP does
-    await bill(b, 'b', charged); // wins once the lease of a has run out
+    cluster.freeze(a); // like SIGSTOP
+    await bill(b, 'b', charged); // elected after a's lease expires
     cluster.thaw(a);
     await first;
     expect(charged).toEqual(['a charged ada', 'b charged bob', 'b charged eve']);

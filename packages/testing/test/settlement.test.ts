@@ -34,9 +34,9 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
     },
   );
 
-  it('is the example that the README of the client shows', () => {
+  it('is the example in the manual', () => {
     const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-    const example = read('settlement/settle.ts');
-    expect(read('../../client/README.md')).toContain(`\`\`\`ts\n${example}\`\`\``);
+    const example = read('settlement/settle.ts').replace('@raftd/client', 'raftd');
+    expect(read('../../../docs/client.md')).toContain(`\`\`\`ts\n${example}\`\`\``);
   });
 });

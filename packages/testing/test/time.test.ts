@@ -121,7 +121,8 @@ test('the cluster runs beside fake timers', async () => {
   });
 });
 
-test('the example of the README is the one that is run', () => {
+test('the example in the manual is the one that is run', () => {
   const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-  expect(read('../README.md')).toContain(`\`\`\`ts\n${read('example.test.ts')}\`\`\``);
+  const example = read('example.test.ts').replace('@raftd/client', 'raftd').replace('@raftd', 'raftd');
+  expect(read('../../../docs/testing-your-app.md')).toContain(example);
 });

@@ -1,6 +1,6 @@
 import type { Client } from '@raftd/client';
 
-/** Credits what merchants were paid on a day that is over: once, whoever leads and whoever dies. */
+/** Credits each payment of a finished day exactly once, even if the leader changes. */
 export async function settle(client: Client, candidate: string, day: string): Promise<void> {
   await client.election('settlement').run({ candidate, ttlMs: 5_000 }, async (leadership) => {
     const { signal } = leadership;
@@ -8,7 +8,7 @@ export async function settle(client: Client, candidate: string, day: string): Pr
     const settled = Buffer.from(progress.last?.[day] ?? '');
     const { records } = await client.rangeAll({ prefix: `payments/${day}/` }, { signal });
     for (const { key, keyText: payment, valueText: cents } of records) {
-      if (Buffer.compare(key, settled) <= 0) continue; // keys come in the order of their bytes
+      if (Buffer.compare(key, settled) <= 0) continue; // keys are sorted by bytes
       const merchant = payment.slice(`payments/${day}/`.length);
       const balance = await client.get(`balances/${merchant}`, { signal });
       const credited = String(Number(balance?.valueText ?? 0) + Number(cents));

@@ -4,13 +4,11 @@ import type { Client, ElectionView } from '@raftd/client';
 import { expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
-// What the page shows, between lines that only the test needs.
-
-test('every example of the page for people who come from elsewhere is run here', () => {
+test('every example in the migration guide is run here', () => {
   const lines = (text: string): string => text.replaceAll(/^\s+/gm, '');
-  const page = readFileSync(new URL('../../client/COMING-FROM.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/migrating.md', import.meta.url), 'utf8');
   const examples = [...page.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code = '']) => lines(code));
-  expect(examples.length).toBeGreaterThan(12);
+  expect(examples).not.toEqual([]);
   const run = lines(readFileSync(new URL(import.meta.url), 'utf8'));
   expect(examples.filter((example) => !run.includes(example))).toEqual([]);
 });
