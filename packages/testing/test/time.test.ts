@@ -123,6 +123,8 @@ test('the cluster runs beside fake timers', async () => {
 
 test('the example in the manual is the one that is run', () => {
   const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-  const example = read('example.test.ts').replace('@raftd/client', 'raftd').replace('@raftd', 'raftd');
+  const example = read('example.test.ts')
+    .replace('@raftd/client', 'raftd')
+    .replace('@raftd', 'raftd');
   expect(read('../../../docs/testing-your-app.md')).toContain(example);
 });
