@@ -56,13 +56,13 @@ export interface ListOptions extends CallOptions {
 }
 
 /**
- * One client of one cluster. Every call settles exactly once, within its own deadline, with a
- * result or a `RaftdError` whose class says what may be concluded.
+ * A client of one cluster. Each call resolves or rejects within its timeout. The `class` of a
+ * `RaftdError` tells whether the call may have taken effect.
  */
 export class Client {
   readonly #core: ClientCore;
   readonly #queueLook: QueueLook;
-  /** Who is in the cluster, and how that changes. */
+  /** Lists and changes the cluster's members. */
   readonly members: Members;
   /** Resolves once the client is closed; never rejects. */
   readonly closed: Promise<void>;
@@ -78,16 +78,16 @@ export class Client {
       onClosed = resolve;
     });
     this.#onClosed = onClosed;
-    // Where the cluster is gone there is nothing to stay open for; first all others hear why.
+    // Close the client if its cluster was replaced, after pending work has received the error.
     core.track({ close: (error) => error && core.ports.timers.defer(() => void this.close()) });
   }
 
-  /** Writes one key. A retry inside is safe: the cluster applies each call at most once. */
+  /** Writes a key. The write is applied at most once, even if the client retries it. */
   put(key: Bytes, value: Bytes, options: kv.PutOptions = {}): Promise<kv.PutResult> {
     return put(this.#core, key, value, options);
   }
 
-  /** The key as of this call or later; undefined if there is none. */
+  /** Reads a key. Resolves with undefined if it does not exist. */
   get(key: Bytes, options: kv.GetOptions = {}): Promise<KeyValue | undefined> {
     return checked(this.#core, shapes.GET, options, () =>
       kv.get(this.#core.requests, key, options),
@@ -106,26 +106,26 @@ export class Client {
     return kv.deleteRange(this.#core, keys, options);
   }
 
-  /** Pages of one revision, in byte order. */
+  /** Reads a range in pages, in byte order. All pages are from the same revision. */
   range(keys: KeyRange, options: RangeOptions = {}): AsyncIterable<RangePage> {
     checkOptions(this.#core, shapes.RANGE, options);
     checkOptions(this.#core, shapes.BOUNDS, keys);
     return range(this.#core.requests, keys, options);
   }
 
-  /** Every record of the range at one revision, in memory. */
+  /** Reads a whole range at one revision into memory. */
   rangeAll(keys: KeyRange, options: RangeOptions = {}): Promise<RangePage> {
     return checked(this.#core, shapes.RANGE, options, () =>
       checked(this.#core, shapes.BOUNDS, keys, () => rangeAll(this.#core.requests, keys, options)),
     );
   }
 
-  /** `then` if every comparison holds, else `else`; all or nothing, one revision. */
+  /** Atomically runs `then` if all comparisons hold, and `else` otherwise. */
   txn(asked: Txn, options: kv.WriteOptions = {}): Promise<TxnResult> {
     return txn(this.#core, asked, options);
   }
 
-  /** Changes of keys: ordered, gapless, over reconnects. */
+  /** Yields changes to keys in order and without gaps, also across reconnects. */
   watch(scope: WatchScope, options: WatchProgressOptions): Subscription<WatchEvent | WatchProgress>;
   watch(scope: WatchScope, options?: WatchOptions): Subscription<WatchEvent>;
   watch(
@@ -184,7 +184,7 @@ export class Client {
     return { client: this, ports: this.#core.ports, metrics: this.#core.metrics };
   }
 
-  /** A lease, renewed until it is revoked, lost, or the client closes. */
+  /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
     checkOptions(this.#core, shapes.LEASE, options);
     this.#core.assertOpen();
@@ -195,23 +195,23 @@ export class Client {
     return new Election(this.#core, name);
   }
 
-  /** For a job that must not run twice at once; `election()` is for who leads a service. */
+  /** Returns a handle for a lock. Use `election()` for a long-running leader. */
   lock(name: string): Lock {
     return new Lock(this.#core, name);
   }
 
-  /** For what a few may do at once: so many hold it as it has permits. */
+  /** Returns a handle for a lock that up to `permits` holders can share. */
   semaphore(name: string, options: SemaphoreOptions = {}): Semaphore {
     checkOptions(this.#core, shapes.SEMAPHORE, options);
     return new Semaphore(this.#core, name, options);
   }
 
-  /** Who is alive: members that vanish with their processes. */
+  /** Returns a handle for a group, whose members are removed when their leases end. */
   group(name: string): Group {
     return new Group(this.#core, name);
   }
 
-  /** Nobody begins before `parties` are there, nobody is done before all are. */
+  /** Returns a handle for a double barrier, which `parties` processes enter and leave together. */
   barrier(name: string, options: { readonly parties: number }): Barrier {
     checkOptions(this.#core, shapes.BARRIER, options);
     checkObject('options', options);
@@ -231,19 +231,13 @@ export class Client {
     return { elections: serializable(answer.elections), more: answer.more };
   }
 
-  /**
-   * Who leads each election whose name begins so: a tenant's, a shard's, a task's. All leaders at
-   * once, then every hand-over and every vacancy.
-   */
+  /** Yields the leaders of all elections with a name prefix, and then every change. */
   observeElections(options: ObserveManyOptions = {}): Subscription<ElectionView> {
     checkOptions(this.#core, shapes.OBSERVE_MANY, options);
     return observeMany(this.#core, options);
   }
 
-  /**
-   * Tells a protected resource's record that this grant acts now: succeeds only while it is
-   * current, otherwise FENCED.
-   */
+  /** Stores the token as a resource's highest. Fails with FENCED unless the grant is current. */
   async fenceAdvance(
     resource: string,
     election: string,
@@ -261,12 +255,12 @@ export class Client {
     return { token: advanced.token };
   }
 
-  /** Grants a lease that nothing here renews. For tools; programs want `lease()`. */
+  /** Creates a lease that is not renewed automatically. Most programs should use `lease()`. */
   grantLease(options: leases.GrantOptions): Promise<leases.GrantedLease> {
     return checked(this.#core, shapes.GRANT, options, () => leases.grant(this.#core, options));
   }
 
-  /** One renewal of any lease, by whoever granted it. */
+  /** Renews a lease once. Any client may renew any lease. */
   renewLease(id: string, options: CallOptions = {}): Promise<leases.RenewedLease> {
     return checked(this.#core, shapes.CALL, options, () => leases.renew(this.#core, id, options));
   }
@@ -276,7 +270,7 @@ export class Client {
     const lease = kv.checkLeaseId('id', id);
     checkCall(options);
     this.#core.keepAlive.loseBefore(lease);
-    // What stands on it may be a grant of this client, whose work is yet to stop.
+    // Even if this client holds the grant, its work may not have stopped, so successors must wait.
     return revokeLease(this.#core, lease, options, 'anybody');
   }
 
@@ -299,59 +293,55 @@ export class Client {
   }
 
   /**
-   * What this client holds and waits for, how its renewals go, and what it lost: for a gauge or a
-   * log. Places in line are those of the last look at the queue; calling this has the next one
-   * taken, every 5 s at most.
+   * Returns this client's grants, campaigns, renewals and losses. Queue positions are cached; a
+   * call refreshes them in the background, at most every 5 s.
    */
   metrics(): ClientMetrics {
     this.#queueLook.renew();
     return serializable(this.#core.metrics.snapshot(this.#core.loop.lagMaxMs));
   }
 
-  /**
-   * How this client is connected: now, and at every change; `closed` is the last. Nothing has to be
-   * done about it: calls wait, watches resume. For a health page or a log.
-   */
+  /** Yields the connection state and each change, for monitoring. Reconnecting is automatic. */
   states(options: StatesOptions = {}): Subscription<ConnectionState> {
     checkOptions(this.#core, shapes.SIGNAL, options);
     return connectionStates(this.#core, options);
   }
 
-  /** Every node asked by itself, also those that do not answer. */
+  /** Asks each node for its status. Unreachable nodes are listed too. */
   status(options: CallOptions = {}): Promise<ClusterStatus> {
     return checked(this.#core, shapes.CALL, options, () => clusterStatus(this.#core, options));
   }
 
-  /** Hands the leadership over and resolves once another node leads: `to`, if it is named. */
+  /** Transfers Raft leadership, and resolves once the new leader is elected. */
   transferLeadership(options: TransferOptions = {}): Promise<{ readonly leader: NodeId }> {
     return checked(this.#core, shapes.TRANSFER, options, () =>
       transferLeadership(this.#core, options),
     );
   }
 
-  /** The whole state as it was at one moment after this call, part by part: a backup. */
+  /** Streams a backup that includes every write acknowledged before this call. */
   snapshot(options: CallOptions = {}): AsyncIterable<SnapshotPart> {
     checkOptions(this.#core, shapes.CALL, options);
     return snapshot(this.#core, options);
   }
 
-  /** Has all nodes work out the checksum of their state at one entry, and compares them. */
+  /** Compares the checksums of all nodes' states at the same log entry. */
   checkState(options: CallOptions = {}): Promise<ClusterCheck> {
     return checked(this.#core, shapes.CALL, options, () => checkState(this.#core, options));
   }
 
   /**
-   * This client alone no longer keeps the process alive, nor do its watches and observers. Calls in
-   * flight, and a lease, leadership or lock that is held, still do.
+   * Lets the process exit while the client is idle or only watching. Pending calls, leases and
+   * grants still keep it alive.
    */
   unref(): void {
     this.#core.unref();
   }
 
   /**
-   * Withdraws candidacies, lets `run()` bodies settle and releases, ends the sessions, then the
-   * connections. A leadership held outside `run()` is lost and left to expire: resign it first.
-   * Calls still in flight reject with CLIENT_CLOSED. Bounded by `releaseTimeoutMs`.
+   * Withdraws campaigns, waits up to `releaseTimeoutMs` for `run()` bodies, and disconnects.
+   * Pending calls reject with CLIENT_CLOSED. Grants held outside `run()` are left to expire, so
+   * resign them first.
    */
   close(): Promise<void> {
     this.#closing ??= this.#core.close().then(this.#onClosed, this.#onClosed);

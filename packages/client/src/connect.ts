@@ -14,48 +14,44 @@ import { checkOptions, warnIgnored } from './options/check-options.js';
 import * as shapes from './options/shapes.js';
 
 export interface ConnectOptions {
-  /** Gives up connecting. Once connected it has done its work: `close()` ends the client. */
+  /** Cancels connecting. It has no effect once the client is connected. */
   readonly signal?: AbortSignal | undefined;
-  /** To reach a first node, ms; default 10,000. */
+  /** Timeout for reaching the first node. Default: 10,000. */
   readonly timeoutMs?: number | undefined;
-  /** pino's shape; silent by default. */
+  /** A pino-compatible logger. Default: no logging. */
   readonly logger?: Logger | undefined;
-  /** Deadline of every call that names none, ms; default 10,000. */
+  /** Timeout of calls that have no `timeoutMs`. Default: 10,000. */
   readonly callTimeoutMs?: number | undefined;
-  /** To connect to one node, ms; default 2,000. */
+  /** Timeout for connecting to one node. Default: 2,000. */
   readonly connectTimeoutMs?: number | undefined;
   /**
-   * A connection with calls on it that answers nothing for this long is left for another node,
-   * ms; default 1,500. Shorter finds a frozen leader sooner and mistakes a slow one for it.
+   * How long to wait for any reply before trying another node. A lower value detects a frozen
+   * leader sooner, but may give up on a slow one. Default: 1,500.
    */
   readonly silenceMs?: number | undefined;
-  /** A connection that carries only watches is asked for a sign of life this often; 5,000. */
+  /** Ping interval of a connection that carries only watches. Default: 5,000. */
   readonly probeMs?: number | undefined;
-  /** Own deadline of resigning, withdrawing, revoking and of `close()`, ms; default 3,000. */
+  /** Timeout for resigning, withdrawing, revoking and `close()`. Default: 3,000. */
   readonly releaseTimeoutMs?: number | undefined;
-  /** Calls that may wait for a connection or the window; default 10,000: TOO_MANY_REQUESTS. */
+  /** Maximum number of queued calls; more fail with TOO_MANY_REQUESTS. Default: 10,000. */
   readonly waitingMax?: number | undefined;
-  /** Keys and values of all calls not settled, bytes; default 128 MiB: TOO_MANY_REQUESTS. */
+  /** Maximum size of pending calls; more fail with TOO_MANY_REQUESTS. Default: 128 MiB. */
   readonly pendingBytesMax?: number | undefined;
   /**
-   * Who renews leases. `main` (default): this thread, which must not stand still for longer than
-   * about half a TTL. `worker`: a thread of its own, with its own connection: see the README for
-   * what that buys.
+   * Which thread renews leases. With `main` (default), the event loop must not block for more than
+   * about half a TTL. `worker` uses a separate thread and connection.
    */
   readonly keepAlive?: 'main' | 'worker' | undefined;
   /**
-   * With `worker`: for how long this thread may stand still and still be renewed for, ms; default
-   * 5,000. So much later is a process noticed whose main thread hangs for good.
+   * How long the keep-alive thread renews leases while the main thread is blocked. Failover from a
+   * hung process takes this much longer. Default: 5,000.
    */
   readonly blockedMaxMs?: number | undefined;
-  /**
-   * What people see of this client as holder of a lock; default: the name of the host. Only a
-   * label: the cluster knows every holder by a random id.
-   */
+  /** The default display name in elections and locks. Default: the host name. */
   readonly label?: string | undefined;
 }
 
-/** `ws://n1:7401,n2:7402`, a list of such or of HOST:PORT, or an object with that list. */
+/** Endpoints such as `ws://n1:7401,n2:7402`, as a string, an array or `{ endpoints }`. */
 export type ConnectTarget =
   | string
   | readonly string[]
@@ -63,24 +59,21 @@ export type ConnectTarget =
 
 const CONNECT_TIMEOUT_MS = 10_000;
 
-/**
- * Connects to a cluster; resolves once some node of it has answered. Without a target: to the one
- * that RAFTD_ENDPOINTS names in the environment.
- */
+/** Connects to a cluster, and resolves once a node answers. Default: `RAFTD_ENDPOINTS`. */
 export async function connect(
   target?: ConnectTarget | undefined,
   options: ConnectOptions = {},
 ): Promise<Client> {
   const endpoints = target ?? endpointsOfProcess();
   if (endpoints === undefined) {
-    throw invalidArgument('endpoints', 'are not given, nor is RAFTD_ENDPOINTS in the environment');
+    throw invalidArgument('endpoints', 'must be passed to connect() or set in RAFTD_ENDPOINTS');
   }
   checkCall(options);
   const label = options.label ?? hostname();
   return connectWith(realPorts(options.logger ?? SILENT), endpoints, { ...options, label });
 }
 
-/** As `connect`, with everything of the outside world handed in: simulators and tests. */
+/** Like `connect`, but with injected clocks, timers and sockets, for simulators and tests. */
 export async function connectWith(
   ports: ClientPorts,
   target: ConnectTarget,
@@ -123,14 +116,14 @@ function checkTarget(log: Logger, target: object, options: ConnectOptions): void
   }
 }
 
-/** Throws INVALID_ARGUMENT: what is wrong with them would show in the midst of things. */
+/** Validates the option values now, so that they cannot fail later calls. */
 function checkValues(options: ConnectOptions): void {
   checkCall(options);
   const { label, waitingMax, pendingBytesMax } = options;
   if (label !== undefined) checkName('label', label);
   for (const [field, limit] of Object.entries({ waitingMax, pendingBytesMax })) {
     if (limit === undefined || (typeof limit === 'number' && limit >= 0)) continue;
-    throw invalidArgument(field, 'is not a number from 0');
+    throw invalidArgument(field, 'must be a number from 0');
   }
   const { timeoutMs, callTimeoutMs, connectTimeoutMs, silenceMs } = options;
   const { probeMs, releaseTimeoutMs } = options;
@@ -144,7 +137,7 @@ function keeping(ports: ClientPorts, options: ConnectOptions): ClientPorts {
   const { keepAlive = 'main', blockedMaxMs } = options;
   if (keepAlive === 'main') return { ...ports, startKeeper: undefined };
   if (keepAlive !== 'worker') {
-    throw invalidArgument('keepAlive', `is neither main nor worker: ${String(keepAlive)}`);
+    throw invalidArgument('keepAlive', `must be main or worker, not ${String(keepAlive)}`);
   }
   if (ports.startKeeper === undefined) {
     throw invalidArgument('keepAlive', 'cannot be worker: the ports have no startKeeper');

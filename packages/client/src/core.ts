@@ -15,25 +15,16 @@ import { type CorePorts, Timekeeper } from './timekeeper.js';
 import type { WatchHost } from './watches/watch-stream.js';
 import { whenAborted } from './when-aborted.js';
 
-/** Limits and time-outs of one client; each has a default. */
 export interface CoreOptions {
-  /** Deadline of a call that names none, ms. */
+  /** The default timeout of a call. */
   readonly timeoutMs: number;
-  /** To connect to one node and be welcomed, ms. */
   readonly connectTimeoutMs: number;
-  /** Without any answer for this long, a connection with calls on it is left, ms. */
   readonly silenceMs: number;
-  /** A connection that carries only watches is asked for a sign of life this often, ms. */
   readonly probeMs: number;
-  /** Own deadline of withdrawals, revocations and of `close()`, ms (rule 17). */
   readonly releaseTimeoutMs: number;
-  /** Calls that may wait for a connection or for room in a session's window. */
   readonly waitingMax: number;
-  /** Keys and values of all calls that are not settled, bytes. */
   readonly pendingBytesMax: number;
-  /** A thread that renews for this one does so as long after its last sign of life, ms. */
   readonly blockedMaxMs: number;
-  /** What people see of this client where it names no candidate. */
   readonly label: string;
 }
 
@@ -49,13 +40,13 @@ export const DEFAULT_CORE_OPTIONS: CoreOptions = {
   label: 'client',
 };
 
-/** Something that ends with the client. */
+/** A resource that is closed with the client. */
 export interface Closable {
-  /** With the reason, where nobody has closed the client. */
+  /** `error` is set if the client closed because its cluster was replaced. */
   close(error?: RaftdError): void;
 }
 
-/** The parts of one client and their wiring; everything public stands on it. */
+/** Creates and connects the components of a client, and manages their shutdown. */
 export class ClientCore implements WatchHost {
   readonly ports: CorePorts;
   readonly options: CoreOptions;
@@ -76,11 +67,11 @@ export class ClientCore implements WatchHost {
   readonly #onTroubled = new Set<() => void>();
   #lastRequestId = 0;
   #lastWatchId = 0;
-  /** What took the cluster of this client away for good. */
+  /** Set if the client's cluster was replaced. */
   #replaced: ErrorBody | undefined;
 
   constructor(outside: ClientPorts, endpoints: Endpoints, options: CoreOptions) {
-    // Every candidacy, pause and run() listens: ten and more of them are no leak.
+    // Every campaign and run() adds a listener, so disable the leak warning.
     setMaxListeners(0, this.#closing.signal);
     const ports = { ...outside, time: new Timekeeper(outside.clock) };
     this.ports = ports;
@@ -124,7 +115,7 @@ export class ClientCore implements WatchHost {
     this.keepAlive = this.keeper ?? keepAlive;
   }
 
-  /** Aborts when the client begins to close: from then on nothing new is created (K-050). */
+  /** Aborts when the client starts closing. Nothing new is created after that (K-050). */
   get closing(): AbortSignal {
     return this.#closing.signal;
   }
@@ -133,7 +124,7 @@ export class ClientCore implements WatchHost {
     if (this.#closing.signal.aborted) throw this.ended(false);
   }
 
-  /** What is said to whom the end of this client has cut off, or who comes after it. */
+  /** The error for calls that are interrupted by, or made after, client shutdown. */
   ended(inDoubt: boolean): RaftdError {
     if (this.#replaced === undefined) return clientClosed(inDoubt);
     return fromBody(this.#replaced, inDoubt ? { class: 'indeterminate' } : {});
@@ -159,7 +150,7 @@ export class ClientCore implements WatchHost {
     return () => this.#waiters.delete(waiter);
   }
 
-  /** A connection was lost, or fell silent; there may be others. */
+  /** Calls `listener` when any connection fails or stops answering. */
   onTrouble(listener: () => void): Cancel {
     this.#onTroubled.add(listener);
     return () => this.#onTroubled.delete(listener);
@@ -169,35 +160,29 @@ export class ClientCore implements WatchHost {
     this.router.leave(connection);
   }
 
-  /** Ends with the client; returns how to take it off the list. */
+  /** Closes the resource with the client, unless the returned function is called first. */
   track(closable: Closable): Cancel {
     this.#tracked.add(closable);
     return () => this.#tracked.delete(closable);
   }
 
-  /**
-   * Something that is being asked for, to be held: the end of the client ends it, and `close()`
-   * waits until it is given back.
-   */
+  /** Makes `close()` wait for this promise. Its result still goes to the caller. */
   untilClosed<T>(asking: Promise<T>): Promise<T> {
     this.background(asking.catch(() => undefined));
     return asking;
   }
 
-  /** Cleaning up that nobody awaits but `close()`; its failure is only logged. */
+  /** Makes `close()` wait for clean-up work. A failure is only logged. */
   background(work: Promise<unknown>): void {
     const settled: Promise<void> = work.then(
       () => undefined,
-      (error: unknown) => this.ports.log.warn({ err: error }, 'cleaning up did not succeed'),
+      (error: unknown) => this.ports.log.warn({ event: 'cleanup-failed', err: error }, 'background clean-up failed'),
     );
     this.#background.add(settled);
     void settled.then(() => this.#background.delete(settled));
   }
 
-  /**
-   * Until some node has welcomed this client, and whoever renews for it. Rejects
-   * with UNAVAILABLE at the deadline.
-   */
+  /** Waits until the client and its keep-alive thread are connected, or fails with UNAVAILABLE. */
   connected(timeoutMs: number, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       const cancelWait = this.whenReady(() => {
@@ -225,7 +210,7 @@ export class ClientCore implements WatchHost {
     this.router.unref();
   }
 
-  /** First candidacies and watches, then the sessions, then the connections (rule 17). */
+  /** Closes campaigns and watches first, then sessions, then connections. */
   async close(): Promise<void> {
     this.#closing.abort(clientClosed(false));
     for (const closable of [...this.#tracked]) closable.close();
@@ -250,13 +235,10 @@ export class ClientCore implements WatchHost {
     });
   }
 
-  /**
-   * As after `close()` nothing goes on, but all who hold something, wait or come hear why. Nothing
-   * is released: whom it was held from is gone.
-   */
+  /** Fails all work with WRONG_CLUSTER. Nothing is released, because the old cluster is gone. */
   #onReplaced(error: ErrorBody): void {
     this.#replaced = error;
-    this.ports.log.error({ ...error.details }, error.message);
+    this.ports.log.error({ event: 'cluster-replaced', ...error.details }, error.message);
     const cause = this.ended(false);
     this.requests.close();
     this.keepAlive.loseAll(cause);

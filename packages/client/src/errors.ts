@@ -1,7 +1,7 @@
 import type { ErrorBody, ErrorClass, ErrorCode, ErrorDetails } from '@raftd/protocol';
 import { ERRORS } from '@raftd/protocol';
 
-/** One try of a call at one node. */
+/** One attempt of a call at one node. */
 export interface Attempt {
   /** HOST:PORT */
   readonly address: string;
@@ -14,14 +14,14 @@ export interface RaftdErrorOptions {
   readonly details?: ErrorDetails;
   readonly attempts?: readonly Attempt[];
   readonly cause?: unknown;
-  /** Where the case tells more than the table: a sole attempt, an attempt in doubt. */
+  /** Overrides the code's default class if more is known about this call's outcome. */
   readonly class?: ErrorClass;
   readonly retryable?: boolean;
 }
 
 /**
- * Every failure of this library. Tell them apart by `code`; `class` says what may be concluded:
- * `rejected` did not happen, `indeterminate` may have happened, `invalid` never will.
+ * An error from the client or the cluster, identified by `code`. `class` is `rejected` if the call
+ * had no effect, `indeterminate` if it may have had one, and `invalid` if it can never succeed.
  */
 export class RaftdError extends Error {
   override readonly name: string = 'RaftdError';
@@ -44,9 +44,9 @@ export class RaftdError extends Error {
 
 /** Why a grant or a lease ended for this process. */
 export type LossReason =
-  /** No acknowledgement in time: the local deadline, on either clock. */
+  /** No renewal was acknowledged before the local deadline. */
   | 'expired'
-  /** Somebody else ended it, or the server no longer names it. */
+  /** Another client or the cluster ended it. */
   | 'revoked'
   /** A guarded write was refused: the grant is not current. */
   | 'fenced'
@@ -54,12 +54,12 @@ export type LossReason =
   | 'suspect'
   /** The caller's own signal aborted. */
   | 'aborted'
-  /** `health` said no, or nothing. */
+  /** The health check failed or timed out. */
   | 'unhealthy'
   | 'resigned'
   /** The client was closed. */
   | 'closed'
-  /** The body of `run()` went on after the loss, past its limit: the lease was left to expire. */
+  /** The body did not stop within `stuckAfterMs`, so the lease was left to expire. */
   | 'stuck';
 
 /** Thrown by `assertHeld()` and the guard; the reason of a leadership's or lock's `signal`. */
@@ -98,7 +98,7 @@ export function invalidArgument(field: string, reason: string): RaftdError {
   return new RaftdError('INVALID_ARGUMENT', `${field} ${reason}`, { details: { field, reason } });
 }
 
-/** `unit`: what there is too much of. */
+/** `unit` names what the limit counts. */
 export function limitExceeded(field: string, limit: number, unit = 'characters'): RaftdError {
   return new RaftdError('LIMIT_EXCEEDED', `${field} is above its limit of ${limit} ${unit}`, {
     details: { field, limit },
@@ -111,7 +111,7 @@ export function clientClosed(inDoubt: boolean): RaftdError {
   });
 }
 
-/** A command that failed with this may have been applied; an abort tells nothing either way. */
+/** Whether a command that failed with this error may have been applied. True for an abort. */
 export function mayHaveHappened(error: unknown): boolean {
   return !(error instanceof RaftdError) || error.class === 'indeterminate';
 }

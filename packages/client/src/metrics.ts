@@ -6,9 +6,9 @@ import type { Clock } from './ports.js';
 /** Renewals of all leases of a client; one attempt renews them together. */
 export interface RenewalMetrics {
   readonly acknowledged: number;
-  /** Attempts that failed, or were followed by another after a sixth of the TTL in vain. */
+  /** Attempts that failed or got no reply within a sixth of the TTL. */
   readonly missed: number;
-  /** From the send of the last acknowledged attempt to its answer; undefined: none yet. */
+  /** Round-trip time of the last acknowledged attempt, if any. */
   readonly roundTripMs: number | undefined;
   readonly roundTripMaxMs: number;
 }
@@ -22,18 +22,18 @@ export interface LeadershipMetrics {
   readonly remainingMs: number;
 }
 
-/** One campaign that is not decided. */
+/** A campaign that is still waiting. */
 export interface CampaignMetrics {
   readonly election: string;
   readonly candidate: string;
   readonly waitingMs: number;
-  /** 1: the next one. Undefined: the cluster has not given it a place yet. */
+  /** Position in the queue, where 1 is next. Undefined until the campaign is queued. */
   readonly position: number | undefined;
   /** Candidates in that queue, this one included; undefined until it has been looked up. */
   readonly queueLength: number | undefined;
 }
 
-/** A campaign as `Metrics` follows it; `place`: what the cluster said last. */
+/** A waiting campaign and its last known queue position. */
 export interface WaitingCampaign {
   readonly election: string;
   readonly candidate: string;
@@ -47,36 +47,35 @@ export interface WaitingCampaign {
     | undefined;
 }
 
-/** A snapshot; what counts, counts since the client was connected. Durations in ms. */
+/** A snapshot of the client's metrics. Counters start when the client connects. */
 export interface ClientMetrics {
   readonly leaderships: readonly LeadershipMetrics[];
   readonly campaigns: readonly CampaignMetrics[];
   readonly renewals: RenewalMetrics;
-  /** Leaderships won, and how long the last of them took from its campaign on. */
+  /** The number of grants won. `acquireMs` is how long the last campaign took. */
   readonly acquired: number;
   readonly acquireMs: number | undefined;
-  /** How often a leadership came into doubt, and for how long in all, as far as it has ended. */
+  /** The number of suspect periods. `suspectMs` is the total length of the finished ones. */
   readonly suspects: number;
   readonly suspectMs: number;
-  /** Leaderships that ended, by reason: `resigned` among them. */
+  /** The number of ended grants by reason, including `resigned`. */
   readonly ended: Readonly<Partial<Record<LossReason, number>>>;
   /** Guarded writes that the cluster refused. */
   readonly fencedWrites: number;
   /** Attempts by `schedule()` at a tick that had been started before. */
   readonly duplicateJobAttempts: number;
-  /** The longest that the event loop stood still while a lease was held. */
+  /** The longest event-loop stall while a lease was held. */
   readonly loopLagMaxMs: number;
 }
 
 const HELD: readonly LeadershipState[] = ['leading', 'suspect'];
 
-/** What operators want to see of a client (rule 19). */
 export class Metrics {
   readonly #clock: Clock;
   readonly #held = new Set<Grant>();
   readonly #waiting = new Set<WaitingCampaign>();
   readonly #ended: Partial<Record<LossReason, number>> = {};
-  /** Written as a whole by whoever renews, in this thread or another. */
+  /** Replaced as a whole, possibly with values from the keep-alive thread. */
   renewals: RenewalMetrics = {
     acknowledged: 0,
     missed: 0,
@@ -105,7 +104,7 @@ export class Metrics {
     this.renewals = { ...this.renewals, missed: this.renewals.missed + 1 };
   }
 
-  /** From its beginning to `waited()`. */
+  /** Tracks a campaign until `waited()` is called. */
   wait(campaign: Pick<WaitingCampaign, 'election' | 'candidate'>): WaitingCampaign {
     const sinceMs = this.#clock.monotonicMs();
     const waiting: WaitingCampaign = { ...campaign, sinceMs, place: undefined };
@@ -117,7 +116,7 @@ export class Metrics {
     this.#waiting.delete(waiting);
   }
 
-  /** Elections in whose queues a campaign of this client stands. */
+  /** The elections in which this client is queued. */
   get queues(): ReadonlySet<string> {
     const standing = [...this.#waiting].filter(({ place }) => place !== undefined);
     return new Set(standing.map(({ election }) => election));
@@ -129,12 +128,12 @@ export class Metrics {
       if (waiting.election !== election || place === undefined) continue;
       const { campaignId } = place;
       const position = queue.find((one) => one.campaignId === campaignId)?.position;
-      // Otherwise it has been granted or lost meanwhile, of which others tell.
+      // The campaign may have been granted or withdrawn since the query.
       if (position !== undefined) waiting.place = { ...place, position, queueLength: queue.length };
     }
   }
 
-  /** From the win to the end of a leadership. */
+  /** Tracks a grant until it ends. */
   follow(grant: Grant, acquireMs: number): void {
     this.#acquired += 1;
     this.#acquireMs = acquireMs;
@@ -166,7 +165,7 @@ export class Metrics {
       return { election, candidate, token, state, remainingMs };
     });
     return {
-      // Whoever asked may have been the first to see that one is over.
+      // Reading the state above may have revealed that a grant has expired.
       leaderships: leaderships.filter(({ state }) => HELD.includes(state)),
       campaigns: [...this.#waiting].map(({ election, candidate, sinceMs, place }) => ({
         election,

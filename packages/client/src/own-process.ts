@@ -1,18 +1,14 @@
-/**
- * What the client knows of the process it runs in and does to it: the one file that touches
- * `process` outside of `cli`. A kill switch that has to be handed in is one that nobody has, and
- * `connect()` is where a program begins, as `cli` is.
- */
+/** The only module of the client that uses `process`. */
 
-/** As `raftctl elect` and `lock` end when their grant is lost. */
+/** The same exit code that `raftctl elect` uses for a lost grant. */
 const EXIT_GRANT_LOST = 120;
 
-/** Where the cluster is, for whoever does not say; as `raftctl` has it. */
+/** The default endpoints, from the variable that `raftctl` also reads. */
 export function endpointsOfProcess(): string | undefined {
   return process.env['RAFTD_ENDPOINTS'];
 }
 
-/** A clock that all threads of the process read alike, ms. */
+/** A monotonic clock with the same origin in all threads. */
 export function uptimeMs(): number {
   return Number(process.hrtime.bigint()) / 1_000_000;
 }
@@ -22,7 +18,7 @@ export function killProcess(): void {
   process.kill(process.pid, 'SIGKILL');
 }
 
-/** From the main thread; `exit` listeners still run. */
+/** Call this from the main thread. `exit` listeners still run. */
 export function endProcess(): void {
   process.exit(EXIT_GRANT_LOST);
 }

@@ -1,7 +1,7 @@
 import type { Timers } from './ports.js';
 import { whenAborted } from './when-aborted.js';
 
-/** Until the delay is over or one of the signals aborts; which of them, the caller looks. */
+/** Resolves after the delay or when any signal aborts. It never rejects. */
 export function pause(
   timers: Timers,
   delayMs: number,

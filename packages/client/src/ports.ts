@@ -9,26 +9,23 @@ import type {
   Welcome,
 } from '@raftd/protocol';
 
-/** Everything the client cannot do by itself is handed in; `connect()` wires the real ones. */
+/** The client's external dependencies. `connect()` supplies the real ones. */
 export interface ClientPorts {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** [0, 1): jitter only. */
+  /** Returns a number in [0, 1). Used only for jitter. */
   readonly random: () => number;
-  /** 128 random bits as text: leases, campaigns and sessions are named by it (K-078). */
+  /** Returns 128 random bits as text, for lease, campaign and session ids (K-078). */
   readonly randomId: () => string;
   readonly dial: Dial;
   readonly log: Logger;
-  /**
-   * Ends this process at once, for `onStuck: 'exit'`. Absent where there is none of its own to
-   * end: then that option is refused.
-   */
+  /** Exits the process. Without it, `onStuck: 'exit'` is refused. */
   readonly endProcess?: (() => void) | undefined;
-  /** Starts the thread that renews leases for this one. Absent: this one renews them itself. */
+  /** Starts the keep-alive thread. Without it, `keepAlive: 'worker'` is refused. */
   readonly startKeeper?: StartKeeper | undefined;
 }
 
-/** The keeper as the main thread sees it. Nothing here blocks or throws. */
+/** The main thread's handle for the keep-alive thread. Its methods never block or throw. */
 export interface KeeperThread {
   post(order: KeeperOrder): void;
   stop(): void;
@@ -38,7 +35,7 @@ export type StartKeeper = (
   task: KeeperTask,
   handlers: {
     onReport(report: KeeperReport): void;
-    /** It is gone, unasked; comes last. */
+    /** Called last, if the thread ends unexpectedly. */
     onEnd(error: unknown): void;
   },
 ) => KeeperThread;
@@ -46,33 +43,30 @@ export type StartKeeper = (
 export interface Clock {
   /** Never goes back, unaffected by wall-clock steps. */
   monotonicMs(): number;
-  /** Milliseconds since 1970. It can only shorten what is held, never lengthen it. */
+  /** Milliseconds since 1970. A step of this clock can only shorten a lease. */
   wallMs(): number;
 }
 
 export type Cancel = () => void;
 
-/** What a run time's timers count to; a longer delay fires at once. */
+/** The longest delay of a Node.js timer. A longer one would fire immediately. */
 export const TIMER_MAX_MS: number = 2 ** 31 - 1;
 
-/**
- * The delay of a timer that looks again when it fires: whole milliseconds, so that clocks which
- * disagree by a fraction cannot make it spin, and within what a run time counts (K-066).
- */
+/** Rounds a delay up and clamps it, so that a self-rearming timer cannot spin (K-066). */
 export function timerDelayMs(delayMs: number): number {
   return Math.min(Math.max(Math.ceil(delayMs), 1), TIMER_MAX_MS);
 }
 
 export interface Timers {
-  /** One shot. `ref`: the process stays alive for it; false where nothing is held or pending. */
+  /** Sets a one-shot timer. With `ref`, it keeps the process alive. */
   after(delayMs: number, callback: () => void, options: { readonly ref: boolean }): Cancel;
-  /** Runs once the present turn is over: where batches form. */
+  /** Runs the callback after the current event-loop turn, like `setImmediate`. */
   defer(callback: () => void): void;
 }
 
 /**
- * For whoever gives up on others after a time. When this process has stood still, its timers run
- * before its sockets are read: what came meanwhile is heard first, then `verdict` is called.
+ * A timeout that lets pending socket input be read first. After an event-loop stall, timers run
+ * before I/O, so a plain timer could fire although the reply has arrived.
  */
 export function afterReading(
   timers: Timers,
@@ -91,7 +85,7 @@ export function afterReading(
   };
 }
 
-/** What the transport calls for one connection. `onClose` comes exactly once, last. */
+/** Callbacks for one connection. `onClose` is called exactly once, last. */
 export interface DialHandlers {
   onWelcome(welcome: Welcome): void;
   onReplies(replies: readonly Reply[]): void;
@@ -107,20 +101,20 @@ export interface DialOptions {
   readonly handlers: DialHandlers;
 }
 
-/** One connection as the transport hands it over. Nothing here blocks or throws. */
+/** A transport connection. Its methods never block or throw. */
 export interface Wire {
   send(requests: readonly ClientRequest[]): void;
   close(): void;
-  /** From now on it does not keep the process alive. Absent: it never did. */
+  /** Stops the connection from keeping the process alive. */
   unref?(): void;
   /** Why the connection is not up yet, if the transport knows. */
   waitingFor?(): string | undefined;
 }
 
-/** Starts to connect and returns at once; a failure to connect is an `onClose`. */
+/** Starts connecting and returns immediately. A failure is reported through `onClose`. */
 export type Dial = (options: DialOptions) => Wire;
 
-/** pino's shape. */
+/** A pino-compatible logger. `details.event` is a stable name for each message. */
 export interface Logger {
   debug(details: object, message: string): void;
   info(details: object, message: string): void;

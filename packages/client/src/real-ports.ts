@@ -12,7 +12,7 @@ import {
   type Timers,
 } from './ports.js';
 
-/** The world as it is: clocks, timers, randomness, sockets. */
+/** The real clocks, timers, randomness and sockets. */
 export function realPorts(log: Logger): ClientPorts {
   return {
     clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },

@@ -1,30 +1,30 @@
 import type { ClientPorts, Clock } from './ports.js';
 
-/** One moment, as both clocks together show it. */
+/** A point in time on both the monotonic and the wall clock. */
 export interface Instant {
   readonly monotonicMs: number;
-  /** What the wall clock has leapt ahead of the monotonic one, all leaps together. Never falls. */
+  /** The sum of all forward jumps of the wall clock. It never decreases. */
   readonly asleepMs: number;
-  /** What it is ahead beyond that: resolution and slewing, not added up. */
+  /** The wall clock's current small lead, from resolution and slewing. */
   readonly aheadMs: number;
 }
 
-/** The ports as the parts of one client share them. */
+/** The ports plus the client's combined clock. */
 export interface CorePorts extends ClientPorts {
   readonly time: Timekeeper;
 }
 
-/** Above this a difference of the two clocks is a leap: a suspend, or a step of the wall clock. */
+/** A larger divergence of the two clocks counts as a suspend or a clock step. */
 const LEAP_MS = 5;
 
 /**
- * Reads both clocks at once and remembers every leap of the wall clock, so that setting it back
- * can hide no suspend, before or after: a wall clock can only shorten what is held. What neither
- * clock shows, and a step back and a suspend between two readings, the token alone covers.
+ * Combines the monotonic and wall clocks. Forward jumps of the wall clock count as elapsed time and
+ * backward ones are ignored, so a clock step can only shorten a lease. A suspend that neither clock
+ * shows cannot be detected; only the fencing token protects against it.
  */
 export class Timekeeper {
   readonly #clock: Clock;
-  /** How far the wall clock was ahead of the monotonic one when that was last taken for plain. */
+  /** The wall clock minus the monotonic clock, as of the last jump. */
   #offsetMs: number;
   #asleepMs = 0;
 
@@ -34,11 +34,7 @@ export class Timekeeper {
     this.#offsetMs = clock.wallMs() - monotonicMs;
   }
 
-  /**
-   * A pause between the two readings shows as a leap now and on the monotonic clock from the next
-   * reading on: it counts twice, which can only shorten what is held. It must never count as time
-   * gained (K-063).
-   */
+  /** A pause between the two clock readings counts twice, which is safe (K-063). */
   now(): Instant {
     const monotonicMs = this.#clock.monotonicMs();
     const offsetMs = this.#clock.wallMs() - monotonicMs;
@@ -52,7 +48,7 @@ export class Timekeeper {
   }
 }
 
-/** Milliseconds from one instant to a later one, by the clock that shows more of them. */
+/** The time between two instants, according to whichever clock advanced more. */
 export function elapsedMs(from: Instant, to: Instant): number {
   return to.monotonicMs - from.monotonicMs + to.asleepMs - from.asleepMs + to.aheadMs;
 }

@@ -1,11 +1,11 @@
 import { type TracingChannel, tracingChannel } from 'node:diagnostics_channel';
 
-/** What subscribers see of one operation; names as OpenTelemetry has them. */
+/** The context of a traced operation. The names follow OpenTelemetry. */
 export interface TracedOperation {
   /** `put`, `lease-grant`, `campaign`, … */
   readonly operation: string;
   readonly election?: string;
-  /** Of the node it goes to first, where one is known by then. */
+  /** The node of the first attempt, if known. */
   readonly serverAddress?: string;
   readonly serverPort?: number;
 }
@@ -19,10 +19,7 @@ const CHANNELS: Readonly<Record<TracedPart, TracingChannel>> = {
   election: tracingChannel('raftd:election'),
 };
 
-/**
- * Tells subscribers of `diagnostics_channel` of one operation's start, end and error. Without any,
- * it costs one look.
- */
+/** Traces an operation on `diagnostics_channel` if the channel has subscribers. */
 export function traced<T>(
   part: TracedPart,
   describe: () => TracedOperation,
@@ -33,7 +30,7 @@ export function traced<T>(
   return tracing.tracePromise(work, describe());
 }
 
-/** `HOST:PORT` in its two parts. */
+/** Splits an address into host and port. */
 export function serverOf(
   address: string | undefined,
 ): Pick<TracedOperation, 'serverAddress' | 'serverPort'> {

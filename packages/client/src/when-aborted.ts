@@ -8,10 +8,8 @@ interface Waiting {
 const waitingFor = new WeakMap<AbortSignal, Waiting>();
 
 /**
- * Calls back once the signal aborts, unless what it returns is called before. Callers have one
- * signal for all their elections and calls, and Node.js warns of a leak from the eleventh listener
- * on: so one listener serves them all, and goes with the last. To raise the limit instead would
- * change an object that is the caller's, and hide leaks of his own.
+ * Calls back when the signal aborts, and returns a function that cancels this. All callbacks share
+ * one listener per signal, which avoids Node's leak warning without changing the caller's signal.
  */
 export function whenAborted(signal: AbortSignal | undefined, callback: Callback): Callback {
   if (signal === undefined || signal.aborted) return () => undefined;
@@ -33,7 +31,7 @@ function listen(signal: AbortSignal): Waiting {
       try {
         callback();
       } catch (error) {
-        // As with listeners of their own: the others have to stop all the same.
+        // One failing callback must not prevent the others.
         errors.push(error);
       }
     }

@@ -1,5 +1,5 @@
 export interface BackOffOptions {
-  /** Never less: too fast a retry starves what it waits for (redis/ioredis#1718). */
+  /** The minimum delay, so that retries cannot starve the event loop. */
   readonly floorMs: number;
   readonly baseMs: number;
   readonly capMs: number;
@@ -7,7 +7,7 @@ export interface BackOffOptions {
 
 export const DEFAULT_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 500 };
 
-/** Full jitter between the floor and a doubling ceiling, so that clients never march in step. */
+/** Exponential backoff with full jitter. */
 export function backOffMs(
   failures: number,
   random: () => number,

@@ -13,10 +13,7 @@ import type { Attempt } from '../errors.js';
 import type { Session, WindowShare } from './session.js';
 import type { Instant } from '../timekeeper.js';
 
-/**
- * Two sessions: leases, campaigns and withdrawals never wait behind a window that is full of
- * writes.
- */
+/** Each lane has its own session, so that lease and election commands never wait for writes. */
 export type Lane = 'data' | 'control';
 
 export type CallBody =
@@ -24,10 +21,9 @@ export type CallBody =
   | { readonly type: 'query'; readonly consistency: Consistency; readonly query: Query }
   | { readonly type: 'administration'; readonly request: AdministrationRequest };
 
-/** A request before it has its number. */
 export type Unnumbered<T extends ClientRequest> = T extends unknown ? Omit<T, 'requestId'> : never;
 
-/** What operators ask of the leader: it is not stamped, so a repeated one is a new one. */
+/** An administrative request. It has no session, so retries are not deduplicated. */
 export type AdministrationRequest = Unnumbered<
   Extract<
     ClientRequest,
@@ -47,7 +43,6 @@ export interface CallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** What `Requests` does with what comes for a call. */
 export interface CallOwner {
   onReply(call: Call, body: ReplyBody, from: Connection): void;
   onLost(call: Call, error: ErrorBody, from: Connection): void;
@@ -55,41 +50,40 @@ export interface CallOwner {
 
 const ATTEMPTS_KEPT = 16;
 
-/** One call from its start to its only outcome, over as many attempts as it takes. */
+/** The state of one call across all of its attempts. */
 export class Call implements ReplySink {
   readonly requestId: number;
   readonly body: CallBody;
-  /** What it holds of keys and values. */
+  /** Total size of the keys and values. */
   readonly bytes: number;
   readonly startedAtMs: number;
   readonly deadlineMs: number;
-  /** True: one attempt only; the caller makes a new call for a new one (renewals). */
+  /** Makes one attempt only. The caller decides whether to retry. */
   readonly single: boolean;
-  /** Only this connection can answer: a cursor lives on the node that gave it. */
+  /** Pins the call to a connection, because a cursor exists only on the node that created it. */
   readonly via: Connection | undefined;
-  /** Never refused for what else waits, and before it. */
+  /** Exempt from queue limits and sent first. Used for renewals, releases and session upkeep. */
   readonly vital: boolean;
-  /** The process stays until it is settled. */
+  /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
   readonly #owner: CallOwner;
   readonly #resolve: (answer: Answer) => void;
   readonly #reject: (error: unknown) => void;
 
-  /** Built at the first attempt and the same in every later one. */
+  /** Built for the first attempt and reused for retries. */
   request: ClientRequest | undefined;
   session: Session | undefined;
   sequence = 0;
-  /** On both clocks, before any byte leaves (rule 1). */
+  /** Sampled before the first attempt is sent. */
   firstSentAt: Instant | undefined;
-  /** The only connection that has carried it; undefined: none yet, or several. */
+  /** The connection of the first attempt. Cleared when the call is retried. */
   sentOver: Connection | undefined;
   /** Where the latest attempt went; undefined while the call waits. */
   at: Connection | undefined;
-  /** The latest answer came from there. */
   answeredBy: Connection | undefined;
   /** Earlier attempts that may still be answered. */
   earlier: Connection[] | undefined;
-  /** Attempts sent of which it is not known that they did not happen. */
+  /** The number of attempts that may have been applied. */
   doubts = 0;
   attempts: readonly Attempt[] = [];
   settled = false;
@@ -137,7 +131,7 @@ export class Call implements ReplySink {
     return this.body.type === 'query' && this.body.consistency === 'stale';
   }
 
-  /** Something is to be different after it; so an attempt without an answer leaves a doubt. */
+  /** Whether the call changes state, so that a lost reply leaves its outcome unknown. */
   get changes(): boolean {
     const { body } = this;
     if (body.type !== 'administration') return body.type === 'command';
@@ -149,8 +143,8 @@ export class Call implements ReplySink {
   }
 
   /**
-   * Renewals and the end of a session are run whatever their sequence: for them no window is full.
-   * Leases and campaigns leave half of theirs to releases. Plain writes have one of their own.
+   * Renewals and session closes bypass the session window. Other control commands may use half of
+   * it, which reserves the rest for releases.
    */
   get windowShare(): WindowShare {
     const { body, vital } = this;
@@ -159,7 +153,7 @@ export class Call implements ReplySink {
     return vital || body.lane === 'data' ? 'all' : 'half';
   }
 
-  /** Every copy was turned away before it was logged: it may go out as if it never had. */
+  /** Frees the sequence number. Safe only if every attempt was rejected before it was logged. */
   unstamp(): void {
     this.session?.settled(this.sequence);
     this.session = undefined;
@@ -167,10 +161,10 @@ export class Call implements ReplySink {
     this.firstSentAt = undefined;
   }
 
-  /** Of a call that is not stamped. */
+  /** Builds a request that needs no session. */
   plainRequest(): ClientRequest {
     const { requestId, body } = this;
-    if (body.type === 'command') throw new Error('assertion failed: a command has its stamp');
+    if (body.type === 'command') throw new Error('assertion failed: a command needs a session');
     if (body.type === 'administration') return { ...body.request, requestId };
     return { type: 'query', requestId, consistency: body.consistency, query: body.query };
   }
@@ -188,7 +182,7 @@ export class Call implements ReplySink {
   }
 }
 
-/** What is asked, by the name it has on the wire. */
+/** The wire name of the operation. */
 export function operationOf(body: CallBody): string {
   switch (body.type) {
     case 'command':

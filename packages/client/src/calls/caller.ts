@@ -18,18 +18,15 @@ import { mismatch } from '../keys/keys.js';
 
 export interface SubmitOptions extends CallOptions {
   readonly via?: Connection;
-  /**
-   * What the client owes the cluster: renewals, releases, upkeep of sessions. Not refused where
-   * too many calls wait, and before them.
-   */
+  /** Exempt from queue limits and sent first. Used for renewals, releases and session upkeep. */
   readonly vital?: boolean;
-  /** One attempt: the caller looks around before he makes another. */
+  /** Makes one attempt only. The caller decides whether to retry. */
   readonly single?: boolean;
-  /** False: for an observer, whom the process need not stay for. */
+  /** Whether the pending call keeps the process alive. */
   readonly keepsAlive?: boolean;
 }
 
-/** The way to the leader; `Requests` is it. */
+/** Sends calls to the cluster. Implemented by `Requests`. */
 export interface Caller {
   submit(body: CallBody, options: SubmitOptions): Promise<Answer>;
 }
@@ -43,12 +40,10 @@ type AdministrationAnswerOf<T extends AdministrationAnswer['type']> = Extract<
 >;
 type QueryResultOf<T extends QueryResult['type']> = Extract<QueryResult, { readonly type: T }>;
 
-/** In the lane of plain writes. */
 export function dataCommand(asked: ClientCommand): CommandBody {
   return { type: 'command', lane: 'data', command: asked };
 }
 
-/** In the lane of leases and elections, which no flood of writes holds up. */
 export function controlCommand(asked: ClientCommand): CommandBody {
   return { type: 'command', lane: 'control', command: asked };
 }

@@ -5,50 +5,46 @@ import { invalidArgument, limitExceeded } from '../errors.js';
 import { checkObject, checkText } from '../keys/keys.js';
 
 /**
- * What callers without types may hand over is refused by its name before anything is sent: a frame
- * that holds what the protocol has no form for is lost with every other call in it.
+ * Arguments are validated before sending, because one malformed request would fail its whole frame.
  */
 
-/** The options of any call; each method checks what it has beside them. */
+/** Checks the options that all calls share. */
 export function checkCall(options: unknown): void {
   checkObject('options', options);
   checkSignal((options as { readonly signal?: unknown }).signal);
 }
 
-/** By what it does: one of another realm is no instance of ours. */
+/** Checks the shape, because `instanceof` fails for a signal from another realm. */
 export function checkSignal(signal: unknown): void {
   if (signal === undefined) return;
   const { aborted, addEventListener } = (signal ?? {}) as Partial<AbortSignal>;
   if (typeof aborted === 'boolean' && typeof addEventListener === 'function') return;
-  throw invalidArgument('signal', 'is not an AbortSignal');
+  throw invalidArgument('signal', 'must be an AbortSignal');
 }
 
 const CONSISTENCIES: ReadonlySet<unknown> = new Set<Consistency>(['linearizable', 'stale']);
 
 export function checkConsistency(consistency: unknown): void {
   if (consistency === undefined || CONSISTENCIES.has(consistency)) return;
-  throw invalidArgument('consistency', 'is neither linearizable nor stale');
+  throw invalidArgument('consistency', 'must be linearizable or stale');
 }
 
-/** How many records an answer may have. */
+/** Checks the maximum number of records per reply. */
 export function checkLimit(limit: unknown): void {
   const max = DEFAULT_WIRE_LIMITS.rangeLimitMax;
   if (typeof limit === 'number' && Number.isInteger(limit) && limit >= 1 && limit <= max) return;
-  throw invalidArgument('limit', `is not a whole number from 1 to ${max}`);
+  throw invalidArgument('limit', `must be a whole number from 1 to ${max}`);
 }
 
-/** The beginning of a name: of none, or of all. */
+/** An empty prefix is valid and matches all names. */
 export function checkNamePrefix(prefix: unknown): void {
-  if (typeof prefix !== 'string') throw invalidArgument('prefix', 'is not a text');
+  if (typeof prefix !== 'string') throw invalidArgument('prefix', 'must be a string');
   const limit = DEFAULT_WIRE_LIMITS.nameCharsMax;
   if (prefix.length > limit) throw limitExceeded('prefix', limit);
   checkText('prefix', prefix);
 }
 
-/**
- * What slipped past the checks above, of a request that is no bytes of its own in its frame: it is
- * refused alone, by the name of its field. Undefined: there is nothing.
- */
+/** Returns the name of a query or admin field whose type cannot be encoded, if there is one. */
 export function foreignField(body: CallBody): string | undefined {
   if (body.type === 'command') return undefined;
   const asked = body.type === 'query' ? body.query : body.request;

@@ -3,35 +3,31 @@ import { backOffMs } from './back-off.js';
 import type { Cancel } from '../ports.js';
 import { type CorePorts, elapsedMs, type Instant } from '../timekeeper.js';
 
-/** Cluster time as a Welcome told it, and when that came. */
+/** The cluster time from a Welcome frame, and when it was received. */
 export interface ToldTime {
   readonly timeMs: number;
   readonly at: Instant;
 }
 
 export interface WelcomeSource {
-  /** Fetches a Welcome; `turn` counts from 0, so that each is asked of another node. */
+  /** Requests a new Welcome. Each `turn` selects a different node. */
   ask(turn: number): void;
-  /** Somebody still waits for it. */
+  /** Whether a call is still waiting for the cluster time. */
   wanted(): boolean;
 }
 
-/**
- * Older than this, a Welcome's time opens no session: the time may only be behind the cluster's,
- * and by much less than a session's life, or late duplicates could open it again.
- */
+/** Older samples are not used: a session's start time must be recent relative to its lifetime. */
 const AGE_MAX_MS = 60_000;
 
 /**
- * The cluster time to open sessions with. A node that has not caught up tells none, or one long
- * past, under which a session has expired before it begins: the latest one counts, whoever told
- * it, and where there is none nodes are asked in turn, with pauses.
+ * Tracks the cluster time needed to open a session. A lagging node reports an old time or none, so
+ * this keeps the latest time from any node and polls the nodes if it has none.
  */
 export class ClusterTime {
   readonly #ports: CorePorts;
   readonly #source: WelcomeSource;
   #told: ToldTime | undefined;
-  /** A session opened at this time, hence at any earlier one, has expired. */
+  /** Sessions opened at or before this time have expired. */
   #spentMs = -1;
   #turn = 0;
   #cancelPause: Cancel | undefined;
@@ -51,7 +47,7 @@ export class ClusterTime {
     this.#cancelPause = undefined;
   }
 
-  /** Undefined: none is known now; it is asked for, and a Welcome will bring it. */
+  /** If no recent sample exists, requests one and returns undefined. */
   read(now: Instant): ToldTime | undefined {
     if (this.#told !== undefined && isFresh(this.#told, now)) return this.#told;
     this.#told = undefined;

@@ -12,7 +12,7 @@ import { DEFAULT_WIRE_LIMITS, errorBody } from '@raftd/protocol';
 import { afterReading, type Cancel, timerDelayMs, type Wire } from '../ports.js';
 import type { CorePorts, Instant } from '../timekeeper.js';
 
-/** Who waits for the answer to one request on one connection; exactly one of the two comes. */
+/** Receives the outcome of one request. Exactly one of the methods is called. */
 export interface ReplySink {
   onReply(body: ReplyBody, from: Connection): void;
   onLost(error: ErrorBody, from: Connection): void;
@@ -26,9 +26,9 @@ export interface WatchSink {
 export interface ConnectionEvents {
   onWelcome(connection: Connection, welcome: Welcome): void;
   onClosed(connection: Connection, error: ErrorBody): void;
-  /** A status named them, whoever asked for it. */
+  /** Called with the members in every status reply. */
   onMembers(members: readonly MemberAddress[]): void;
-  /** Nothing came for `silenceMs` though answers are due. */
+  /** Called when requests are pending and nothing has arrived for `silenceMs`. */
   onSilent(connection: Connection): void;
 }
 
@@ -38,7 +38,7 @@ export interface ConnectionOptions {
   /** Asks the node at `address` to relay the connection to this member. */
   readonly relayTo?: MemberAddress['id'] | undefined;
   readonly silenceMs: number;
-  /** A connection that carries only watches is asked for a sign of life this often. */
+  /** Ping interval of a connection that carries only watches. */
   readonly probeMs: number;
   readonly nextRequestId: () => number;
 }
@@ -47,7 +47,7 @@ export interface ConnectionOptions {
 const FRAME_BYTES = DEFAULT_WIRE_LIMITS.frameBytesMax / 4;
 const FRAME_REQUESTS = DEFAULT_WIRE_LIMITS.requestsPerFrameMax;
 
-/** One connection to one node: requests pipelined by id, those of one turn in one frame. */
+/** A connection to one node. Requests are pipelined, and batched per event-loop turn. */
 export class Connection {
   readonly address: string;
   readonly startedAtMs: number;
@@ -67,7 +67,7 @@ export class Connection {
   #heardAtMs: number;
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
-  /** The armed watchdog is about answers that are due, not about idle watches. */
+  /** Whether the watchdog is timing pending requests rather than idle watches. */
   #watchdogStrict = false;
 
   constructor(ports: CorePorts, options: ConnectionOptions, events: ConnectionEvents) {
@@ -114,12 +114,12 @@ export class Connection {
     return this.#closed;
   }
 
-  /** Given up as silent: nothing of it waits any more but for late answers. */
+  /** Whether the connection timed out and stays open only for late replies. */
   get abandoned(): boolean {
     return this.#abandoned;
   }
 
-  /** It was left on purpose: its end is nobody's trouble. */
+  /** Whether the client stopped using the connection, so that its close is not an error. */
   get retired(): boolean {
     return this.#retired;
   }
@@ -133,20 +133,19 @@ export class Connection {
   }
 
   /**
-   * When the last frame left of which it is known that it was answered here: the other end had not
-   * seen this connection close by then. Known of pings and renewals only.
+   * Send time of the last answered ping or renewal. The node still saw the connection open then.
    */
   get answeredAt(): Instant | undefined {
     return this.#answeredAt;
   }
 
-  /** What left at `sentAt`, or later, was answered here. */
+  /** Records a reply to a request that was sent at or after `sentAt`. */
   answered(sentAt: Instant): void {
     const { monotonicMs } = this.#answeredAt ?? { monotonicMs: Number.NEGATIVE_INFINITY };
     if (sentAt.monotonicMs > monotonicMs) this.#answeredAt = sentAt;
   }
 
-  /** Asks for an answer of whatever kind. */
+  /** Sends a status request to check that the connection is alive. */
   ping(): void {
     const sentAt = this.#ports.time.now();
     const onReply = (): void => this.answered(sentAt);
@@ -154,13 +153,13 @@ export class Connection {
     this.send({ type: 'status', requestId }, { onReply, onLost: () => undefined });
   }
 
-  /** How long answers are due and nothing has come, ms. */
+  /** How long the connection has been waiting for a reply without receiving anything. */
   silentMs(nowMs: number): number {
     const due = !this.ready || this.#pending.size > 0;
     return due ? nowMs - this.#heardAtMs : 0;
   }
 
-  /** The answer goes to `sink`, whatever happens to the connection. */
+  /** `sink` is always notified, even if the connection closes. */
   send(request: ClientRequest, sink: ReplySink): void {
     if (this.#closed) {
       const error = errorBody('UNAVAILABLE', `the connection to ${this.address} is closed`);
@@ -173,13 +172,13 @@ export class Connection {
     if (!this.#watchdogStrict) this.#armWatchdog('silence', this.#options.silenceMs);
   }
 
-  /** No longer interested: a late answer is dropped (C16). */
+  /** Drops any later reply to the request. */
   forget(requestId: number): void {
     this.#pending.delete(requestId);
     this.#closeIfDone();
   }
 
-  /** Before the watch request is sent, so that no event can come too early. */
+  /** Call this before sending the watch request, so that no event is missed. */
   addWatch(watchId: number, sink: WatchSink): void {
     this.#watches.set(watchId, sink);
     if (this.#cancelWatchdog === undefined) this.#armWatchdog('probe', this.#options.probeMs);
@@ -190,7 +189,7 @@ export class Connection {
     this.#closeIfDone();
   }
 
-  /** Whoever reads something bit by bit: it stays open between two answers, too. */
+  /** Keeps a retired connection open between the requests of a multi-part read. */
   hold(): Cancel {
     this.#holders += 1;
     return () => {
@@ -199,13 +198,13 @@ export class Connection {
     };
   }
 
-  /** Takes nothing new from now on and closes once its last answer or watch is gone. */
+  /** Closes the connection once it has no pending requests or watches. */
   retire(): void {
     this.#retired = true;
     this.#closeIfDone();
   }
 
-  /** Silent: its watches go elsewhere, late answers to its calls still count. */
+  /** Ends the watches so that they reopen elsewhere, but still accepts late replies. */
   abandon(error: ErrorBody): void {
     this.#abandoned = true;
     const watches = [...this.#watches.values()];
@@ -219,7 +218,6 @@ export class Connection {
     this.#onClose(error);
   }
 
-  /** See `Wire`. */
   unref(): void {
     this.#wire.unref?.();
   }
@@ -231,11 +229,11 @@ export class Connection {
   }
 
   #flush(): void {
-    // Before the Welcome nothing may leave; that flushes what came meanwhile.
+    // Requests are buffered until the Welcome arrives.
     if (!this.ready) return;
     const requests = this.#outgoing;
     this.#outgoing = [];
-    // This process may have stood still before they left: until now nothing was due.
+    // Measure silence from the actual send, because the event loop may have stalled before it.
     if (this.#pending.size <= requests.length) this.#heardAtMs = this.#ports.clock.monotonicMs();
     let start = 0;
     let bytes = 0;
@@ -311,12 +309,12 @@ export class Connection {
     for (const sink of watches) sink.onEnded(error);
   }
 
-  /** One lazy timer a connection: it looks when it fires, rather than being moved on each frame. */
+  /** The timer checks the last activity when it fires, to avoid resetting it for every frame. */
   #armWatchdog(kind: 'silence' | 'probe', delayMs: number): void {
     this.#cancelWatchdog?.();
     this.#watchdogStrict = kind === 'silence';
     const fire = (): void => this.#onWatchdog();
-    // The socket keeps the process alive while anything is due.
+    // The socket already keeps the process alive.
     const delay = timerDelayMs(delayMs);
     this.#cancelWatchdog = afterReading(this.#ports.timers, delay, fire, { ref: false });
   }
@@ -337,13 +335,13 @@ export class Connection {
     }
   }
 
-  /** A cut link stays ESTABLISHED: only a question shows it (kubernetes-client/javascript#596). */
+  /** A broken TCP connection can appear open until something is sent on it. */
   #probe(): void {
     this.send({ type: 'status', requestId: this.#options.nextRequestId() }, IGNORED);
   }
 }
 
-/** What a request holds of keys and values: the rest of it is small. */
+/** Approximates the size of a request by its keys and values. */
 function sizeOf(request: ClientRequest): number {
   if (request.type === 'command') return request.payload.length;
   const asked = request.type === 'query' ? request.query : undefined;

@@ -5,22 +5,18 @@ export interface Expiring {
 }
 
 export interface SweepOptions<T> {
-  /** Those that are watched and not settled. */
+  /** Returns the items that have not settled. */
   readonly live: () => Iterable<T>;
   readonly expire: (item: T) => void;
-  /** The process stays alive for them. */
+  /** Whether the timer keeps the process alive. */
   readonly ref: boolean;
 }
 
-/**
- * One timer for all deadlines instead of one a call: it fires at the earliest deadline known,
- * looks at what is left, and goes to sleep until the next one.
- */
+/** Expires many items with a single timer that is set to the earliest deadline. */
 export class DeadlineSweep<T extends Expiring> {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #options: SweepOptions<T>;
-  /** How many are watched. */
   #count = 0;
   #cancel: Cancel | undefined;
   #atMs = Number.POSITIVE_INFINITY;
@@ -36,7 +32,7 @@ export class DeadlineSweep<T extends Expiring> {
     if (item.deadlineMs < this.#atMs) this.#arm(item.deadlineMs);
   }
 
-  /** One of them; after the last no timer keeps the process alive. */
+  /** Records that an item settled, and cancels the timer after the last one. */
   settled(): void {
     this.#count -= 1;
     if (this.#count === 0) this.#rest();

@@ -21,7 +21,7 @@ export function parseEndpoints(endpoints: string | readonly string[]): readonly 
     .flatMap((text) => text.split(','))
     .map((text) => text.trim())
     .filter((text) => text !== '');
-  if (parts.length === 0) throw invalidArgument('endpoints', 'names no address');
+  if (parts.length === 0) throw invalidArgument('endpoints', 'must contain at least one address');
   return [...new Set(parts.map(parseAddress))];
 }
 
@@ -36,7 +36,7 @@ function parseAddress(text: string): string {
   }
   const address = scheme === undefined || /:\d*$/.test(authority) ? authority : `${authority}:80`;
   if (isAddress(address)) return address + path.replace(/\/+$/, '');
-  throw invalidArgument('endpoints', `is not HOST:PORT or ws://HOST[:PORT][/PATH]: '${text}'`);
+  throw invalidArgument('endpoints', `must be HOST:PORT or ws://HOST[:PORT][/PATH]: '${text}'`);
 }
 
 /** HOST:PORT, with an IPv6 address in brackets. */
@@ -47,24 +47,21 @@ export function isAddress(text: string): boolean {
 
 interface Reached {
   readonly address: string;
-  /** What the cluster said then. Once it says another, the name is that of another machine. */
+  /** The member's advertised address at that time. If it changes, this entry is obsolete. */
   readonly advertised: string;
 }
 
-/**
- * What is known of the cluster: where its nodes are and who leads. A hint is taken only from a
- * newer term, so that a stale node cannot send us back to a deposed leader (K-077).
- */
+/** The known node addresses and leader. Hints from older terms are ignored (K-077). */
 export class Endpoints {
   readonly #seeds: readonly string[];
   #members: readonly MemberAddress[] = [];
-  /** The address at which a node was really reached; it wins over what the node says of itself. */
+  /** The address at which each node answered. It takes precedence over the advertised one. */
   readonly #reached = new Map<NodeId, Reached>();
   /** The addresses that the user gave, and those at which a node has answered. */
   readonly #proven: Set<string>;
   readonly #lastDialFailed = new Set<string>();
   #leader: LeaderHint | undefined;
-  /** The known leader could not be reached, or no longer leads: only news may bring us back. */
+  /** The known leader is unreachable or stepped down, so repeated hints to it are ignored. */
   #leaderFailed = false;
   #lastFailed: string | undefined;
   #position: number;
@@ -83,10 +80,10 @@ export class Endpoints {
     return this.#leader;
   }
 
-  /** Every address to try, those given first. */
+  /** All known addresses, starting with the user's endpoints. */
   get addresses(): readonly string[] {
     const members = this.#members.map((member) => this.#addressOf(member));
-    // Those reached stay: a node that lags behind may name none of who is there by now.
+    // Keep addresses that worked, because a lagging node may report an outdated member list.
     const reached = [...this.#reached].flatMap(([id, { address, advertised }]) => {
       const member = this.#members.find((one) => one.id === id);
       return member === undefined || member.address === advertised ? [address] : [];
@@ -94,7 +91,7 @@ export class Endpoints {
     return [...new Set([...this.#seeds, ...members, ...reached])];
   }
 
-  /** The next address in turn; not the one that has just failed, where there is another. */
+  /** The next address in round-robin order, skipping the last failed one if possible. */
   next(): string {
     const addresses = this.addresses;
     const skipped = addresses.length > 1 ? this.#lastFailed : undefined;
@@ -107,7 +104,7 @@ export class Endpoints {
     }
   }
 
-  /** Which node is at this address, as far as is known. */
+  /** The id of the member at this address, if known. */
   idAt(address: string): NodeId | undefined {
     return this.#members.find((member) => this.#addressOf(member) === address)?.id;
   }
@@ -131,13 +128,13 @@ export class Endpoints {
     return this.#members.filter((member) => member.address === address).length === 1;
   }
 
-  /** Who is in the cluster now: a client may outlive all the nodes that it first knew. */
+  /** Updates the member list. */
   learned(members: readonly MemberAddress[]): void {
-    // A node that is yet to join knows of nobody.
+    // A node that has not joined yet reports no members.
     if (members.length > 0) this.#members = members;
   }
 
-  /** All of it was told by nodes of another cluster. */
+  /** Discards everything that was learned from the nodes. */
   forget(): void {
     this.#members = [];
     this.#reached.clear();
@@ -160,12 +157,12 @@ export class Endpoints {
     if (welcome.leader !== undefined) this.noteLeader(welcome.leader, welcome.nodeId);
   }
 
-  /** Takes a hint given by `source`; false: it is not news, or of a term that is over. */
+  /** Records a leader hint from `source`. Returns whether the hint is worth following. */
   noteLeader(hint: LeaderHint, source: NodeId | undefined): boolean {
     const known = this.#leader;
     if (known !== undefined && hint.term < known.term) return false;
     if (known !== undefined && hint.term === known.term) {
-      // The same leader; a node may always speak for itself, others only of one not yet tried.
+      // After a failure, only the leader itself can confirm that it still leads this term.
       if (hint.id === source) this.#leaderFailed = false;
       return !this.#leaderFailed;
     }
@@ -174,12 +171,12 @@ export class Endpoints {
     return true;
   }
 
-  /** This node, it is believed, leads. */
+  /** Whether this node is believed to be the leader. */
   isLeader(id: NodeId): boolean {
     return this.#leader?.id === id && !this.#leaderFailed;
   }
 
-  /** Where the leader is, unless it has failed since it was named. */
+  /** The leader's address, unless the last attempt there failed. */
   leaderAddress(): string | undefined {
     if (this.#leader === undefined || this.#leaderFailed) return undefined;
     return this.#addressOf(this.#leader);

@@ -3,7 +3,7 @@ import type { Call } from './call.js';
 import type { NodeId, Term } from './endpoints.js';
 import { type Attempt, fromBody, RaftdError } from '../errors.js';
 
-/** After these the same request is sent again, here or at another node, until its deadline. */
+/** Errors after which the request is retried until its deadline. */
 const TRIED_AGAIN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'NOT_LEADER',
   'UNAVAILABLE',
@@ -27,12 +27,12 @@ export function isTriedAgain(code: ErrorCode): boolean {
   return TRIED_AGAIN.has(code);
 }
 
-/** The node leads but has too much at hand: the same node, after a pause. */
+/** Whether the leader is busy, so that the retry should go to the same node after a delay. */
 export function isCongestion(code: ErrorCode): boolean {
   return CONGESTION.has(code);
 }
 
-/** The leader named in a NOT_LEADER, if one is. */
+/** The leader hint in a NOT_LEADER error, if any. */
 export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
   const { term, id, address } = details;
   if (typeof term !== 'number' || typeof id !== 'string' || typeof address !== 'string') {
@@ -42,8 +42,8 @@ export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
 }
 
 /**
- * This copy of a request was turned away without a trace, by the node or by the exactly-once check
- * itself: another copy may still run. What the state machine refused, every copy is refused.
+ * Whether the error rejects only this attempt, so that another attempt may still be applied. Other
+ * state-machine refusals are cached in the session and apply to all attempts.
  */
 function isOfOneCopy({ code, details }: ErrorBody): boolean {
   if (code === 'SESSION_EXPIRED') return true;
@@ -51,26 +51,26 @@ function isOfOneCopy({ code, details }: ErrorBody): boolean {
   return !isRefusalCode(code);
 }
 
-/** The error of a call that this answer ends. */
+/** Converts an error that is not retried into the call's error. */
 export function finalError(call: Call, body: ErrorBody): RaftdError {
   const { attempts } = call;
   const isSole = !call.changes || call.doubts <= 1;
   if (isOfOneCopy(body) && !isSole) {
     return fromBody(body, { attempts, class: 'indeterminate', retryable: false });
   }
-  // A sole attempt cannot have been applied before or after.
+  // This was the only attempt, so the command was not applied.
   const isUnapplied = body.code === 'SESSION_EXPIRED';
   return fromBody(body, { attempts, ...(isUnapplied && { class: 'rejected', retryable: true }) });
 }
 
-/** A single attempt whose connection was lost, or which a node turned away. */
+/** The error for a failed single-attempt call. */
 export function attemptError(call: Call, body: ErrorBody): RaftdError {
   const inDoubt = call.changes && call.doubts > 0;
   if (!inDoubt) return fromBody(body, { attempts: call.attempts });
   return fromBody(body, { attempts: call.attempts, class: 'indeterminate' });
 }
 
-/** The time limit has passed: what may be concluded depends on what was sent. */
+/** The error for a call that timed out. It is indeterminate if a write may have been applied. */
 export function timeoutError(call: Call, troubles: readonly Attempt[]): RaftdError {
   const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
   const attempts = call.attempts.length > 0 ? call.attempts : troubles;

@@ -3,13 +3,13 @@ import { invalidArgument, RaftdError } from '../errors.js';
 import { afterReading, TIMER_MAX_MS } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
-/** Until when a campaign goes on without a grant. */
+/** Limits how long a campaign waits for a grant. */
 export interface Patience {
-  /** Aborts for the caller's signal, the client's own end, and the wait limit. */
+  /** Aborts on the caller's signal, on client shutdown or at the timeout. */
   readonly signal: AbortSignal;
-  /** What `signal` aborts with when it is the wait limit. */
+  /** The abort reason that is used for the timeout. */
   readonly late: RaftdError;
-  /** The campaign has got a place in line: whoever does not wait at all gives it up. */
+  /** Call when the campaign is queued. Aborts if the timeout is 0. */
   onQueued(): void;
   unlink(): void;
 }
@@ -19,7 +19,7 @@ export interface PatienceOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** Throws INVALID_ARGUMENT for what no timer can count. */
+/** Throws INVALID_ARGUMENT if the duration is outside the range of a timer. */
 export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): void {
   if (waitMs === undefined) return;
   if (typeof waitMs === 'number' && waitMs >= minMs && waitMs <= TIMER_MAX_MS) return;
@@ -41,7 +41,7 @@ export function patience(
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onCaller);
   core.closing.addEventListener('abort', onClosing, { once: true });
-  // Without any wait the answer decides, not the clock: a vacant election is won however slowly.
+  // A timeout of 0 needs no timer: it waits for the first reply, however long that takes.
   const { timers } = core.ports;
   const cancel = timeoutMs ? afterReading(timers, timeoutMs, onLate, { ref: true }) : undefined;
   return {

@@ -1,40 +1,38 @@
-/** So long on end: what lasts no longer may be a name that is being moved, ms. */
+/** How long most addresses must answer as another cluster. This tolerates brief DNS changes. */
 const MOST_FOR_MS = 5_000;
-/** The same of a single node, which may as well be a mistake in an outage, ms. */
+/** How long a single former member must answer as another cluster. */
 const ONE_FOR_MS = 600_000;
-/** With a longer gap between two answers nobody knows what was there meanwhile, ms. */
+/** A longer gap between two replies from an address restarts its measurement. */
 const GAP_MAX_MS = 60_000;
 
 export interface Surroundings {
-  /** All addresses that the client knows. */
   readonly addresses: readonly string[];
   /** Whether a node of the client's own cluster is, or was, at this address. */
   isOurs(address: string): boolean;
 }
 
 /**
- * Tells a cluster that was replaced, which never comes back, from one that is away for a while. It
- * was where most of the addresses belong to another one by now, so that no quorum can be left, or
- * where its one survivor does and none of the others has been heard of for long. An endpoint that
- * was another cluster's all along proves nothing.
+ * Distinguishes a replaced cluster from an outage. The cluster counts as replaced if most known
+ * addresses belong to another cluster, or if one former member does and no other has answered for a
+ * long time.
  */
 export class Replacement {
   readonly #foreign = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();
   #oursAtMs = Number.NEGATIVE_INFINITY;
 
-  /** A leader of ours is known: whoever else is out there, the cluster lives. */
+  /** Records that the client's own cluster has a leader. */
   led(nowMs: number): void {
     this.#foreign.clear();
     this.#oursAtMs = nowMs;
   }
 
-  /** A node of ours is there, though without a leader. */
+  /** Records a reply from a node of the client's own cluster. */
   ours(address: string, nowMs: number): void {
     this.#foreign.delete(address);
     this.#oursAtMs = nowMs;
   }
 
-  /** Whoever is there belongs to another cluster. True: ours was replaced. */
+  /** Records a reply from another cluster. Returns true if the own cluster was replaced. */
   foreign(address: string, nowMs: number, { addresses, isOurs }: Surroundings): boolean {
     const known = this.#foreign.get(address);
     const isOnEnd = known !== undefined && nowMs - known.lastMs <= GAP_MAX_MS;

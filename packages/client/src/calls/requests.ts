@@ -26,14 +26,14 @@ import { WaitingCalls } from './waiting-calls.js';
 import { whenAborted } from '../when-aborted.js';
 
 export interface RequestsOptions {
-  /** For calls that name no `timeoutMs`, ms. */
+  /** The default timeout of a call. */
   readonly timeoutMs: number;
   /** Calls that may wait for a connection or for room in the session's window. */
   readonly waitingMax: number;
   readonly pendingBytesMax: number;
   readonly nextRequestId: () => number;
   readonly clusterTime: ClusterTime;
-  /** The error of a call that the client's end cuts off, or that comes after it. */
+  /** The error for calls that are interrupted by, or made after, client shutdown. */
   readonly ended: (inDoubt: boolean) => RaftdError;
 }
 
@@ -44,10 +44,7 @@ export interface StartOptions extends SubmitOptions {
 
 const TROUBLES_KEPT = 8;
 
-/**
- * Every call that goes to the leader: stamps it, sends it, sends the same bytes again wherever it
- * takes until its deadline, and settles it exactly once (C12, C15).
- */
+/** Sends calls, retries them unchanged until their deadline, and settles each exactly once. */
 export class Requests implements CallOwner, Caller {
   readonly #ports: CorePorts;
   readonly #router: Router;
@@ -55,14 +52,13 @@ export class Requests implements CallOwner, Caller {
   readonly #sessions: Sessions;
   readonly #upkeep: SessionUpkeep;
   readonly #sweep: DeadlineSweep<Call>;
-  /** Of calls that keep nothing alive. */
   readonly #idleSweep: DeadlineSweep<Call>;
   readonly #live = new Set<Call>();
   #liveBytes = 0;
   readonly #waiting = new WaitingCalls();
   #troubles: readonly Attempt[] = [];
   #pumpScheduled = false;
-  /** The sessions are at their end: what still comes would find none. */
+  /** The sessions are being closed, so new calls are refused. */
   #ending = false;
   #closed = false;
 
@@ -90,7 +86,7 @@ export class Requests implements CallOwner, Caller {
     return this.#waiting.size > 0;
   }
 
-  /** Commands wait, for a leader or for a session. */
+  /** Whether any command is waiting for a leader or a session. */
   get commandsWait(): boolean {
     return this.#waiting.unsent;
   }
@@ -107,7 +103,7 @@ export class Requests implements CallOwner, Caller {
     return traced('command', () => this.#describe(body), answered);
   }
 
-  /** Tells the connection that answered as well. */
+  /** Like `submit`, but also returns the connection that answered. */
   submitTraced(
     body: CallBody,
     options: SubmitOptions,
@@ -121,7 +117,7 @@ export class Requests implements CallOwner, Caller {
     });
   }
 
-  /** Without a promise, for loops that want to know when their attempt left. */
+  /** The callback form of `submit`, for callers that need the send time. */
   start(body: CallBody, options: StartOptions): Call {
     const startedAtMs = this.#ports.clock.monotonicMs();
     this.#router.used(startedAtMs);
@@ -152,12 +148,12 @@ export class Requests implements CallOwner, Caller {
     return call;
   }
 
-  /** No longer wanted: its answer, if any comes, is dropped. */
+  /** Cancels the call without invoking its callbacks. */
   abandon(call: Call): void {
     if (!call.settled) this.#settle(call);
   }
 
-  /** A connection is ready, or the window has room again. */
+  /** Sends waiting calls. Called when a connection is ready or a session window has room. */
   pump(): void {
     if (this.#waiting.size === 0 || this.#closed) return;
     const leader = this.#router.leader();
@@ -175,7 +171,7 @@ export class Requests implements CallOwner, Caller {
     if (this.#waiting.size > 0 && this.#router.leader() === undefined) this.#router.need();
   }
 
-  /** A connection closed or fell silent. What is there goes elsewhere; late answers still count. */
+  /** Records a connection failure, and retries the calls of a silent connection elsewhere. */
   trouble(connection: Connection, error: ErrorBody): void {
     const durationMs = this.#ports.clock.monotonicMs() - connection.startedAtMs;
     const { code, message } = error;
@@ -221,13 +217,13 @@ export class Requests implements CallOwner, Caller {
       return;
     }
     if (call.via !== undefined) {
-      const message = `the node that kept the pages, ${from.address}, is gone`;
+      const message = `lost the connection to ${from.address} during a range read; start it again`;
       return this.#fail(call, new RaftdError('CURSOR_EXPIRED', message));
     }
     this.#tryAgain(call, error, from);
   }
 
-  /** Ends the sessions, as far as a leader is at hand. */
+  /** Closes the sessions if the leader is connected. */
   async closeSessions(timeoutMs: number): Promise<void> {
     this.#ending = true;
     if (this.#router.leader() !== undefined) await this.#upkeep.closeAll(timeoutMs);
@@ -263,14 +259,14 @@ export class Requests implements CallOwner, Caller {
     }
     const foreign = foreignField(call.body);
     if (foreign !== undefined) {
-      return { reason: invalidArgument(foreign, 'is of a kind that no request can carry') };
+      return { reason: invalidArgument(foreign, 'must be a string, number or boolean') };
     }
-    // However many calls wait: leases are renewed, candidacies are withdrawn.
+    // Renewals and releases are exempt from the queue limits.
     if (call.vital) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
-    if (this.#waiting.size >= waitingMax) return { reason: tooMany('calls wait', waitingMax) };
+    if (this.#waiting.size >= waitingMax) return { reason: tooMany('waiting calls', waitingMax) };
     if (this.#liveBytes + call.bytes > pendingBytesMax) {
-      return { reason: tooMany('bytes are pending', pendingBytesMax) };
+      return { reason: tooMany('pending bytes', pendingBytesMax) };
     }
     return undefined;
   }
@@ -280,7 +276,7 @@ export class Requests implements CallOwner, Caller {
     call.unlisten = whenAborted(signal, onAbort);
   }
 
-  /** The way of nearly every call: straight to the leader, if nothing waits before it. */
+  /** The fast path: sends the call at once if none is queued ahead of it. */
   #sendNow(call: Call): boolean {
     if (call.via !== undefined) return this.#send(call, call.via);
     const { body, stale } = call;
@@ -301,10 +297,10 @@ export class Requests implements CallOwner, Caller {
   #sendStamped(call: Call, leader: Connection): boolean {
     const { body, windowShare } = call;
     if (body.type !== 'command') return false;
-    // Sampled before the bytes leave: a deadline may only be too early (rule 1).
+    // Sample the time before sending, so that lease deadlines can only be too early.
     const now = this.#ports.time.now();
     const session = this.#sessions.acquire(body.lane, now);
-    // Whatever opens a session may leave this connection for a fresher one.
+    // Opening a session may have replaced this connection.
     if (session === undefined || !session.hasRoom(windowShare) || !leader.ready) return false;
     const stamp = session.stamp(windowShare);
     call.firstSentAt = now;
@@ -317,7 +313,7 @@ export class Requests implements CallOwner, Caller {
       const { requestId } = call;
       call.request = { type: 'command', requestId, payload, logged: { stamp, command } };
     } catch (error) {
-      // It fails alone: others are sent by the same turn.
+      // An encoding error must not affect the other calls in this batch.
       this.#fail(call, error);
       return true;
     }
@@ -327,7 +323,7 @@ export class Requests implements CallOwner, Caller {
   #send(call: Call, connection: Connection): boolean {
     if (!connection.ready) {
       if (call.via === undefined) return false;
-      this.#fail(call, new RaftdError('CURSOR_EXPIRED', 'the node that kept the pages is gone'));
+      this.#fail(call, new RaftdError('CURSOR_EXPIRED', 'the connection of this range read was lost'));
       return true;
     }
     call.request ??= call.plainRequest();
@@ -349,7 +345,7 @@ export class Requests implements CallOwner, Caller {
     this.#onError(call, refusalBody(result.refusal), from);
   }
 
-  /** A renewal keeps a session that is open; it opens none, whatever its answer. */
+  /** A renewal refreshes an open session, but does not open one. */
   #noteApplied({ body, session, firstSentAt }: Call): void {
     if (session === undefined || firstSentAt === undefined) return;
     const opens = body.type === 'command' && body.command.type !== 'lease-renew';
@@ -387,7 +383,7 @@ export class Requests implements CallOwner, Caller {
     call.at = undefined;
     if (call.single) return this.#fail(call, attemptError(call, error));
     call.sentOver = undefined;
-    // Else what a busy leader turns away would fill the window for as long as it waits.
+    // Free the window slot while the rejected call waits to be retried.
     if (isCongestion(code) && call.doubts === 0) call.unstamp();
     const refused = from.ready && call.stale;
     if (refused || isCongestion(code)) return this.#pauseThenWait(call);
@@ -395,7 +391,7 @@ export class Requests implements CallOwner, Caller {
     this.#schedulePump();
   }
 
-  /** Many calls come back in one turn: one look for where they go. */
+  /** Coalesces the retries of one event-loop turn. */
   #schedulePump(): void {
     if (this.#pumpScheduled) return;
     this.#pumpScheduled = true;
@@ -444,6 +440,6 @@ export class Requests implements CallOwner, Caller {
 }
 
 function tooMany(what: string, limit: number): RaftdError {
-  const message = `as many ${what} as the limit of ${limit} allows`;
+  const message = `the client has reached its limit of ${limit} ${what}`;
   return new RaftdError('TOO_MANY_REQUESTS', message, { details: { limit } });
 }

@@ -14,37 +14,31 @@ export interface RouterOptions {
   readonly idle: Idle;
 }
 
-/**
- * Whether the process stays for a client of which nobody awaits an answer: for its connections, for
- * a watch that waits for a node. Calls, and what is held, have timers of their own.
- */
+/** Whether idle connections and watches keep the process alive. Calls and leases always do. */
 export interface Idle {
   readonly ref: boolean;
 }
 
 export interface RouterEvents {
   onWelcome(welcome: Welcome, at: Instant): void;
-  /** A node that is believed to lead, or any node at all, can take requests now. */
+  /** Called when a connection becomes ready or the leader is found. */
   onReady(): void;
-  /** Gone, or silent though answers are due: what waits there should go elsewhere. */
+  /** Called when a connection closes unexpectedly or stops answering. */
   onTrouble(connection: Connection, error: ErrorBody): void;
-  /** Our cluster is gone for good, and another one in its place. */
+  /** Called when another cluster has permanently replaced the client's cluster. */
   onReplaced(error: ErrorBody): void;
-  /** Somebody waits for a connection: whether to go on looking after a failure. */
+  /** Whether anything is waiting for a connection, so that the search should continue. */
   wanted(): boolean;
 }
 
-/**
- * While an election runs, ask often: it takes a few hundred milliseconds, and every pause beyond
- * that is time without a leader. A longer outage is asked about less and less.
- */
+/** The first retries are quick, because a Raft election takes a few hundred milliseconds. */
 const SEEK_OFTEN: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 100 };
 const SEEK_OFTEN_TIMES = 16;
 
-/** Redirects followed without a pause; more of them in a row are two nodes that disagree. */
+/** Consecutive redirects that are followed before backing off. */
 const REDIRECTS_MAX = 4;
 
-/** A client in use asks its leader for the members so often, ms. */
+/** How often an active client refreshes the member list. */
 const MEMBERS_EVERY_MS = 10_000;
 
 /**
@@ -82,7 +76,7 @@ export class Router {
   #redirects = 0;
   #cancelBackOff: Cancel | undefined;
   #membersAtMs = 0;
-  /** Of the node that welcomed us first, until one names a leader: from then on it is final. */
+  /** Provisional until a node names a leader, and fixed from then on. */
   #clusterId: string | undefined;
   #isLed = false;
   readonly #replacement = new Replacement();
@@ -104,12 +98,12 @@ export class Router {
     return this.#clusterId;
   }
 
-  /** The connection for what only the leader answers; undefined: none yet, `need()` one. */
+  /** The connection to the leader. If there is none, `need()` starts a search. */
   leader(): Connection | undefined {
     return this.#phase === 'leader' && this.#target?.ready ? this.#target : undefined;
   }
 
-  /** Any node's connection, the leader's first: watches, stale reads. */
+  /** Any ready connection, preferably the leader's. Used for watches and stale reads. */
   any(): Connection | undefined {
     if (this.#target?.ready) return this.#target;
     for (const connection of this.#connections.values()) if (connection.ready) return connection;
@@ -120,10 +114,7 @@ export class Router {
     if (this.#phase === 'idle' && !this.#closed) this.#seek();
   }
 
-  /**
-   * With every call. Who is in the cluster changes, and a client that stays with one node for long
-   * would know of none of the others once that one is gone.
-   */
+  /** Called for every call, to refresh the member list periodically. */
   used(nowMs: number): void {
     const leader = nowMs - this.#membersAtMs < MEMBERS_EVERY_MS ? undefined : this.leader();
     if (leader === undefined) return;
@@ -131,7 +122,7 @@ export class Router {
     this.#askStatus(leader, () => undefined);
   }
 
-  /** A connection to one given node, for questions that only it can answer. */
+  /** Returns a connection to this address, opening one if necessary. */
   connectionTo(address: string): Connection {
     return this.#connections.get(address) ?? this.#open(address);
   }
@@ -142,7 +133,7 @@ export class Router {
     return via && this.#open(via.address, id);
   }
 
-  /** `from` says that it does not lead. */
+  /** Handles a NOT_LEADER reply. */
   notLeader(from: Connection, hint: LeaderHint | undefined): void {
     const news = hint !== undefined && this.#endpoints.noteLeader(hint, from.welcome?.nodeId);
     this.#noteReferral(from, hint);
@@ -155,14 +146,14 @@ export class Router {
     this.#backOff();
   }
 
-  /** `from` cannot serve now: another node, after a pause. */
+  /** Tries another node after a delay, because `from` cannot serve requests. */
   unavailable(from: Connection): void {
     if (from !== this.#target || this.#phase !== 'leader') return;
     this.#endpoints.failed(from.address);
     this.#backOff();
   }
 
-  /** Nothing heard for that long though something is due: try another node (K-065). */
+  /** Tries another node if the current one has not answered for `silenceMs` (K-065). */
   suspect(silenceMs: number): void {
     const target = this.#target;
     if (target === undefined || this.#phase === 'backing-off') return;
@@ -170,7 +161,7 @@ export class Router {
     this.#abandon(target, `no answer for ${Math.round(silenceMs)} ms`);
   }
 
-  /** This node has nothing to tell for now: what asks next is led to another one. */
+  /** Stops using this connection, so that the next request goes to another node. */
   leave(connection: Connection): void {
     if (!this.#unlist(connection) && connection !== this.#target) return;
     this.#endpoints.failed(connection.address);
@@ -180,10 +171,7 @@ export class Router {
     if (wasTarget && this.#phase !== 'backing-off') this.#retarget();
   }
 
-  /**
-   * A fresh Welcome, each turn of another node: first of the leader if it knew the cluster's time
-   * before, otherwise of the others.
-   */
+  /** Reconnects to get a new Welcome. Starts with the leader if it has reported the time before. */
   welcomeAgain(turn: number): void {
     if (this.#closed) return;
     const target = this.#target?.ready ? this.#target : undefined;
@@ -198,7 +186,7 @@ export class Router {
     else if (known.ready) this.#renew(known);
   }
 
-  /** A new connection to the same node in place of this one, which ends with its last answer. */
+  /** Replaces a connection with a new one. The old one closes after its last reply. */
   #renew(connection: Connection): void {
     this.#connections.delete(connection.address);
     if (this.#target === connection) this.#aim(connection.address);
@@ -206,7 +194,7 @@ export class Router {
     connection.retire();
   }
 
-  /** Of the connections there are; later ones go by `idle`. */
+  /** Applies to existing connections. New ones follow `options.idle`. */
   unref(): void {
     for (const connection of this.#all) connection.unref();
   }
@@ -336,8 +324,8 @@ export class Router {
   }
 
   /**
-   * What we were welcomed to has no leader, and this node's cluster has one: the others were left
-   * over from before it began anew, and have nothing of ours, as only leaders take commands.
+   * Switches from a leaderless cluster to one with a leader. This is safe because only a leader
+   * could have accepted commands from this client.
    */
   #leaveCluster(newcomer: Connection, clusterId: string): void {
     this.#endpoints.forget();
@@ -347,7 +335,7 @@ export class Router {
     }
   }
 
-  /** The target has just told what it knows: stay, follow, or ask around. */
+  /** Uses the target if it leads, follows its leader hint, or backs off. */
   #examine(connection: Connection): void {
     if (this.#leads(connection)) return this.#found();
     const address = this.#endpoints.leaderAddress();
@@ -363,7 +351,7 @@ export class Router {
     this.#events.onReady();
   }
 
-  /** At once, but not for ever. */
+  /** Follows a leader hint immediately, up to REDIRECTS_MAX times in a row. */
   #redirect(address: string): void {
     this.#redirects += 1;
     if (this.#redirects > REDIRECTS_MAX) return this.#backOff();
@@ -372,7 +360,7 @@ export class Router {
     this.#aim(address);
   }
 
-  /** A node that was welcomed a while ago: who leads now? */
+  /** Asks a connected node for the current leader. */
   #ask(connection: Connection): void {
     this.#askStatus(connection, (status) => {
       if (connection !== this.#target || this.#phase !== 'seeking') return;
@@ -410,15 +398,15 @@ export class Router {
   }
 
   #onSilent(connection: Connection): void {
-    // One that takes nothing new may still carry watches: they would stand still for ever.
+    // Retired connections are abandoned too, because they may still carry watches.
     if (!connection.abandoned) {
       this.#abandon(connection, `no answer for ${this.#options.silenceMs} ms`);
     }
   }
 
-  /** Keeps listening for late answers, sends nothing more there. */
+  /** Stops sending on a connection, but still accepts late replies. */
   #abandon(connection: Connection, message: string): void {
-    this.#ports.log.warn({ address: connection.address }, message);
+    this.#ports.log.warn({ event: 'node-silent', address: connection.address }, message);
     this.#unlist(connection);
     this.#endpoints.failed(connection.address);
     const wasTarget = this.#target === connection;
@@ -446,7 +434,7 @@ export class Router {
     if (this.#phase !== 'backing-off') this.#backOff();
   }
 
-  /** It was refused by, or has refused, a node of another cluster. */
+  /** Records a WRONG_CLUSTER failure, and returns whether the cluster was replaced. */
   #isReplacedBy({ address }: Connection): boolean {
     if (!this.#isLed) return false;
     const nowMs = this.#ports.clock.monotonicMs();
@@ -459,14 +447,14 @@ export class Router {
     });
   }
 
-  /** The target fell silent: the pause was long enough already. */
+  /** Continues the search without a backoff, because the timeout has already delayed it. */
   #retarget(): void {
     this.#phase = 'idle';
     if (this.#events.wanted() && !this.#closed) this.#seek();
   }
 }
 
-/** We belong to the cluster `expected`, this node does not. */
+/** Closes a connection to a node of another cluster. */
 function foreign(connection: Connection, expected: string): void {
   const { address, welcome } = connection;
   const details = { expected, found: welcome?.clusterId ?? 'unknown' };
@@ -476,7 +464,7 @@ function foreign(connection: Connection, expected: string): void {
 
 function replaced({ address }: Connection, clusterId: string | undefined): ErrorBody {
   const message =
-    `the cluster of this client was replaced by another one, which now has ${address}: ` +
-    'restart this process, or connect anew';
+    `this client's cluster was replaced, and ${address} belongs to the new one: ` +
+    'restart this process, or create a new client';
   return { code: 'WRONG_CLUSTER', message, details: { expected: clusterId ?? 'unknown', address } };
 }

@@ -4,7 +4,7 @@ import type { Cancel, Timers } from '../ports.js';
 import { SESSION_TOUCH_MS } from './session.js';
 import type { Sessions } from './sessions.js';
 
-/** Sends one command in a lane; settles when it is answered or given up. */
+/** Sends a command, and resolves when it succeeds or fails. */
 export type SendInLane = (
   lane: Lane,
   command: ClientCommand,
@@ -25,7 +25,7 @@ export class SessionUpkeep {
     this.#send = send;
   }
 
-  /** Once there is a session to keep; it is never a reason for the process to stay. */
+  /** Starts the upkeep timer, which does not keep the process alive. */
   arm(): void {
     if (this.#cancelTouch !== undefined || this.#ended) return;
     const touch = (): void => this.#touch();

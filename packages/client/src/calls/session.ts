@@ -5,45 +5,41 @@ import { elapsedMs, type Instant } from '../timekeeper.js';
 export const SESSION_WINDOW: number = 1_024;
 
 /**
- * How far into the window a command may go. `half`: the rest is kept for releases, which have to
- * come by the session that owns what they release. `none`: it takes no place there, as the state
- * machine runs it whatever its sequence.
+ * How much of the session window a command may use. `half` reserves room for releases. `none` is
+ * for commands that the state machine does not deduplicate.
  */
 export type WindowShare = 'all' | 'half' | 'none';
 
-/** The sequences of those that take no place: unique like all others, and no window gets there. */
+/** Commands that bypass the window take their sequence numbers from this separate range. */
 const BEYOND_WINDOWS = 2 ** 52;
 
 /** Idle sessions are touched this often; the cluster forgets one after 10 minutes. */
 export const SESSION_TOUCH_MS: number = 3 * 60_000;
 
-/** Not acknowledged for this long, a session is not trusted to live: the next call opens anew. */
+/** A session without an acknowledgement for this long may have expired and is replaced. */
 const SESSION_DOUBT_MS = 9 * 60_000;
 
-/**
- * The exactly-once identity of this client's commands (dissertation §6.3). Every command has a
- * sequence of its own; a retry has the very same bytes, so that it gets the first answer (K-027).
- */
+/** Numbers commands so that the cluster can deduplicate retries (dissertation §6.3, K-027). */
 export class Session {
   readonly id: SessionId;
   /** Cluster time of the Welcome that it was opened with. */
   readonly openedAtMs: number;
   #next = 1;
   #nextBeyond = BEYOND_WINDOWS;
-  /** Lowest sequence still waited for; those answered above it. */
+  /** The lowest sequence number that has not settled. */
   #mark = 1;
   readonly #answered = new Set<number>();
   #livedAt: Instant;
   #opened = false;
 
-  /** `now`: when the Welcome came. */
+  /** `now` is when the Welcome was received. */
   constructor(id: SessionId, openedAtMs: number, now: Instant) {
     this.id = id;
     this.openedAtMs = openedAtMs;
     this.#livedAt = now;
   }
 
-  /** Some command of it was answered: the state machine knows it. */
+  /** Whether the state machine has applied a command of this session. */
   get opened(): boolean {
     return this.#opened;
   }
@@ -68,7 +64,7 @@ export class Session {
     return { session: this.id, openedAtMs: this.openedAtMs, sequence, mark: this.#mark };
   }
 
-  /** Answered, or given up, which counts the same: no retry of it can be applied any more. */
+  /** Records that a command was answered or abandoned and will not be retried. */
   settled(sequence: number): void {
     if (sequence >= BEYOND_WINDOWS) return;
     if (sequence !== this.#mark) {

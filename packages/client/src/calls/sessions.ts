@@ -4,7 +4,6 @@ import type { ClusterTime } from './cluster-time.js';
 import { Session } from './session.js';
 import type { CorePorts, Instant } from '../timekeeper.js';
 
-/** The present session of each lane. */
 export class Sessions {
   readonly #ports: CorePorts;
   readonly #clusterTime: ClusterTime;
@@ -15,10 +14,10 @@ export class Sessions {
     this.#clusterTime = clusterTime;
   }
 
-  /** Undefined: none can be opened before a Welcome has told the cluster's time. */
+  /** Returns the lane's session, or undefined if it needs a cluster time to open one. */
   acquire(lane: Lane, now: Instant): Session | undefined {
     const present = this.#present.get(lane);
-    // Checked per call: after a suspend the session may be gone though nothing told us.
+    // Checked for each call, because the session may have expired during a suspend.
     if (present !== undefined && !present.doubtful(now)) return present;
     const told = this.#clusterTime.read(now);
     if (told === undefined) return undefined;
@@ -27,7 +26,7 @@ export class Sessions {
     return session;
   }
 
-  /** The cluster does not know it any more; what comes next opens another, at a later time. */
+  /** Discards an expired session. The next one opens with a later cluster time. */
   expired(session: Session): void {
     this.#clusterTime.spend(session.openedAtMs);
     for (const [lane, present] of this.#present) {

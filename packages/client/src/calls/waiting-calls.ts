@@ -1,13 +1,12 @@
 import type { Call, Lane } from './call.js';
 
 /**
- * `again`: sent before, to be sent anew with the same bytes; `query`: without a stamp, for the
- * leader; `windowless`: waits for a leader only, never behind what waits for the window. The rest
- * never left, or was turned away without a trace.
+ * `again` holds retries that keep their sequence number. `windowless` holds commands that bypass
+ * the session window. `vital` and the lanes hold commands that still need a number.
  */
 type Line = 'again' | 'query' | 'stale' | 'windowless' | 'vital' | Lane;
 
-/** Calls without a connection to go to, in the order in which they came. */
+/** FIFO queues of calls that cannot be sent yet. */
 export class WaitingCalls {
   readonly #lines: Readonly<Record<Line, Set<Call>>> = {
     again: new Set(),
@@ -24,7 +23,7 @@ export class WaitingCalls {
     return again.size + query.size + stale.size + this.#unstamped;
   }
 
-  /** Commands without a stamp: they wait for a leader or for a session. */
+  /** Whether any command is still waiting for a sequence number. */
   get unsent(): boolean {
     return this.#unstamped > 0;
   }
@@ -34,7 +33,7 @@ export class WaitingCalls {
     return windowless.size + vital.size + control.size + data.size;
   }
 
-  /** Others wait where this one would. */
+  /** Whether other calls are in the queue that this call would join. */
   hasBefore(call: Call): boolean {
     return this.#lines[lineOf(call)].size > 0;
   }
@@ -47,7 +46,7 @@ export class WaitingCalls {
     this.#lines[lineOf(call)].delete(call);
   }
 
-  /** In order, until `send` says that it could not. */
+  /** Sends the calls in order until `send` returns false. */
   drain(line: Line, send: (call: Call) => boolean): void {
     const calls = this.#lines[line];
     for (const call of calls) {

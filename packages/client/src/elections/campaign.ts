@@ -27,28 +27,20 @@ export interface CampaignOptions extends HealthOptions {
    * grant then lasts until it is resigned or the lease ends. A lease takes 10,000 campaigns in all.
    */
   readonly onLease?: Lease | undefined;
-  /**
-   * How long leadership outlives its last renewal, whole ms; default 10,000. From 500 to a day,
-   * unless the cluster is set otherwise.
-   */
+  /** How long leadership lasts after the last renewal, from 500 ms to 24 h. Default: 10,000. */
   readonly ttlMs?: number | undefined;
   /**
-   * Ends the lease so long after the cluster saw its connection close, instead of after the TTL:
-   * for a fast fail-over when a process dies. From 200 whole ms to below the TTL; default: none.
-   * The holder then also loses the lease when its node is silent for that long and no other one
-   * renews it: with less than a Raft fail-over takes, a second or so, it does not outlive one.
+   * Ends the lease this long after its connection closes, for fast failover after a crash. The
+   * holder also loses the lease if no node answers for this long, so use 2,000 or more to survive a
+   * Raft failover. From 200 to below the TTL. Default: none.
    */
   readonly graceMs?: number | undefined;
   readonly metadata?: Metadata | undefined;
-  /**
-   * The higher, the earlier its turn among those who wait; first come, first served within one.
-   * An integer from 0, the default, to 1,000,000. Nobody loses a grant over it.
-   */
+  /** A higher priority queues first, but never ends a grant. From 0 (default) to 1,000,000. */
   readonly priority?: number | undefined;
   /**
-   * Called with the place in line, 1 for the next one, once the cluster has given one, and again
-   * where it is another one after a reconnect. Not called at every step ahead. What it throws ends
-   * the campaign.
+   * Called with the initial queue position (1 is next), and after a reconnect if the position has
+   * changed. If it throws, the campaign fails.
    */
   readonly onQueued?: ((position: number) => void) | undefined;
   /**
@@ -57,27 +49,21 @@ export interface CampaignOptions extends HealthOptions {
    */
   readonly onSuspect?: SuspectPolicy | undefined;
   /**
-   * For a connection that comes and goes: the third doubt to begin within twice this time lasts
-   * until there was none for so long, ms, instead of until the next renewal, so that work is not
-   * started and stopped each time. The lease ends no later for it. Default: the TTL, which is what
-   * a fail-over would cost; 0: never.
+   * Prevents flapping: if leadership becomes suspect three times within twice this period, it stays
+   * suspect until renewals have been stable for this long. 0 disables it. Default: the TTL.
    */
   readonly calmMs?: number | undefined;
-  /** Ends the campaign, which is then withdrawn; a leadership already won stops its work. */
+  /** Withdraws the campaign. If it has already won, the leadership's signal aborts. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * Longest wait, ms; default: none, waiting is what a candidate does. 0 asks once: won at once or
-   * not at all. Then the candidacy is withdrawn, for which `releaseTimeoutMs` more may pass, and
-   * TIMEOUT tells by its class whether that is known: `rejected`, or `indeterminate`: it may stand
-   * until its lease ends. UNAVAILABLE instead: no leader answered, so nobody may be before it.
+   * The maximum wait; 0 tries once. Default: none. The campaign is then withdrawn, which can take
+   * `releaseTimeoutMs` longer, and fails with TIMEOUT, or UNAVAILABLE if the cluster did not
+   * answer. The error is `indeterminate` if the withdrawal was not confirmed.
    */
   readonly timeoutMs?: number | undefined;
 }
 
-/**
- * What is not for every caller. A grant to be held beside others of its kind is a lock's affair:
- * nobody leads by it. To take a grant back is that of `run`, which knows that its work has ended.
- */
+/** Internal options: locks set `shared`, and `run` sets `reclaims` after its body has settled. */
 export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
   readonly reclaims?: Grant | undefined;
@@ -89,7 +75,7 @@ const SUSPECT_POLICIES: ReadonlySet<SuspectPolicy> = new Set<SuspectPolicy>([
   'abort',
 ]);
 
-/** What can never be right is refused before anything is created; of limits the cluster judges. */
+/** Validates the arguments. The cluster checks the limits that it can configure. */
 export function checkCampaign(core: ClientCore, election: string, options: CampaignOptions): void {
   checkCall(options);
   const { onQueued, onSuspect = 'pause', candidate = core.options.label, onLease } = options;
@@ -101,7 +87,7 @@ export function checkCampaign(core: ClientCore, election: string, options: Campa
   checkCallback('onQueued', onQueued);
   if (!SUSPECT_POLICIES.has(onSuspect)) {
     const policies = [...SUSPECT_POLICIES].join(', ');
-    throw invalidArgument('onSuspect', `is none of ${policies}: ${String(onSuspect)}`);
+    throw invalidArgument('onSuspect', `must be one of ${policies}, not ${String(onSuspect)}`);
   }
   for (const [field, name] of Object.entries({ election, candidate })) {
     checkName(field, name);
@@ -113,13 +99,12 @@ export function checkCampaign(core: ClientCore, election: string, options: Campa
   if (options.graceMs !== undefined) checkGrace(core, options.graceMs, ttlMs);
   encodeMetadata(options.metadata);
   if (Number.isSafeInteger(priority) && priority >= 0) return;
-  throw invalidArgument('priority', 'is not an integer from 0');
+  throw invalidArgument('priority', 'must be an integer from 0');
 }
 
 /**
- * Waits in line until the state machine grants leadership. Once it has stood there it goes on
- * through outages until it is told to stop (C23): where its lease did not outlive one it stands
- * anew, with another lease under another id (K-044).
+ * Waits until the state machine grants leadership. Once queued, the campaign survives outages: if
+ * its lease expires, it queues again with a new lease and id (K-044).
  */
 export function campaign(
   core: ClientCore,
@@ -159,7 +144,7 @@ async function untilGranted(
   try {
     for (let failures = 0; ; failures += 1) {
       try {
-        // Without it nothing is put off: what is asked first goes out first.
+        // Avoid an await without a health check, so that campaigns are sent in call order.
         if (options.health !== undefined) await untilHealthy(core, options, line);
         const grant = await stand(core, line, who);
         void keepHealthy(core, options, {
@@ -175,8 +160,8 @@ async function untilGranted(
         if (stop.signal.aborted || !line.stood || !isOutage(error)) throw error;
         if (isLeaseSpent(options, error)) throw error;
         core.ports.log.warn(
-          { err: error, election },
-          'the place in line is lost: campaigning anew',
+          { event: 'queue-position-lost', err: error, election },
+          'lost the queue position; campaigning again',
         );
         await pauseAfter(core, error, failures, stop.signal);
         stop.signal.throwIfAborted();
@@ -197,18 +182,15 @@ interface Line {
   readonly onQueued: CampaignOptions['onQueued'];
   readonly onLease: Lease | undefined;
   readonly waiting: WaitingCampaign;
-  /** The cluster has had a candidacy of this campaign in its queue. */
+  /** Whether this campaign has ever been queued. */
   stood: boolean;
-  /** It was asked for a place, and has not answered yet. */
+  /** Whether the current attempt is still waiting for its first reply. */
   isUnanswered: boolean;
-  /** Withdrawals not known to be done; undefined: tried in vain. */
+  /** Unconfirmed withdrawals. The value is undefined if the last attempt failed. */
   readonly owed: Map<CandidacyName, Promise<void> | undefined>;
 }
 
-/**
- * One candidacy. However it ends without a grant it is withdrawn, also when nobody knows whether
- * it was ever created (K-051, K-053).
- */
+/** Makes one attempt, and withdraws it on any failure, even an unknown outcome (K-051, K-053). */
 async function stand(
   core: ClientCore,
   line: Line,
@@ -248,7 +230,7 @@ async function stand(
   } catch (error) {
     lease.lose('resigned');
     const name = { election, lease: lease.id, campaignId };
-    // The withdrawal first: it beats a campaign in flight.
+    // Withdraw first, because that also cancels a campaign command that is still in flight.
     core.background(afterWithdrawal(core, lease, name, giveBack(core, line, name)));
     throw error;
   } finally {
@@ -270,22 +252,19 @@ function giveBack(core: ClientCore, line: Line, name: CandidacyName): Promise<vo
   return withdrawal;
 }
 
-/**
- * Whether a wait that is over can still end in a grant, only the cluster can tell. Where it never
- * said that others are before this one, nobody may take the outage for a lock that is held.
- */
+/** Builds the error for a timed-out campaign, distinguishing a held lock from an outage. */
 async function notGranted(core: ClientCore, line: Line, late: RaftdError): Promise<RaftdError> {
   const withdrawals = [...line.owed].map(([name, under]) => under ?? giveBack(core, line, name));
   await Promise.allSettled(withdrawals);
   const isWithdrawn = line.owed.size === 0;
   const end = isWithdrawn
     ? 'the request was withdrawn'
-    : 'the withdrawal is not confirmed, it may yet be granted until its lease ends';
+    : 'the withdrawal is not confirmed, so it may still be granted until its lease ends';
   const options = { class: isWithdrawn ? 'rejected' : 'indeterminate' } as const;
-  const why = line.stood ? ' because it is held, paused or being handed over' : '';
+  const why = line.stood ? ' because it is held, paused or changing holders' : '';
   if (!line.isUnanswered)
     return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
-  const message = `${late.message}, and no leader told who has it: ${end}`;
+  const message = `${late.message} because no Raft leader answered: ${end}`;
   const { troubles } = core.requests;
   return new RaftdError('UNAVAILABLE', message, { ...options, attempts: troubles });
 }
@@ -299,17 +278,17 @@ export function isLeaseSpent(
   return onLease !== undefined && (isFull || !onLease.held);
 }
 
-/** Time alone may mend it; nobody meant this candidate to go. */
+/** Whether the failure is temporary, rather than a deliberate withdrawal or revocation. */
 function isOutage(error: unknown): boolean {
   if (!(error instanceof RaftdError) || error.code === 'CLIENT_CLOSED') return false;
   if (error.code === 'LEASE_LOST') return error.details['reason'] === 'expired';
   return error.code === 'LEASE_NOT_FOUND' || error.retryable || error.class === 'indeterminate';
 }
 
-/** A full queue empties slowly, and every try is four entries of the log. */
+/** The backoff for a full queue is long, because each attempt costs four log entries. */
 const CROWDED: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
 
-/** The pause before the next try, cut short by the signal and by the client's end. */
+/** Waits before a retry. Returns early if the signal aborts or the client closes. */
 export function pauseAfter(
   core: ClientCore,
   error: unknown,

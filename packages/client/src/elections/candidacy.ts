@@ -21,16 +21,15 @@ export interface CandidacyFacts {
   readonly candidate: string;
   readonly campaignId: CampaignId;
   readonly metadata: Uint8Array;
-  /** Beside others that share, not alone. */
   readonly shared: boolean;
   readonly priority: number;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
-  /** A grant that this client has given up, whose place it would have back. Its work has ended. */
+  /** A grant that this client lost locally and wants back. Its work has ended. */
   readonly reclaims: Grant | undefined;
 }
 
-/** After pushes that failed: a node that has no room for them gets none soon. Renewals go on. */
+/** Backoff for reopening a failed watch. Renewal replies still report grants meanwhile. */
 const WITHOUT_PUSHES: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 10_000 };
 
 interface Standing {
@@ -40,16 +39,13 @@ interface Standing {
 
 export interface CandidacyPorts {
   readonly lease: HeldLease;
-  /**
-   * The cluster has it in its queue; comes again when it is asked again. Without a position where
-   * the cluster did not answer.
-   */
+  /** Called whenever the campaign is seen in the queue. The position may be unknown. */
   onQueued(position?: number): void;
 }
 
 /**
- * One candidacy from its command to its grant. The grant may be learnt in three ways, and whichever
- * comes first counts: the reply, a push, a renewal that names it. Never by inference (rule 14).
+ * Follows one campaign until it is granted. Only the state machine can confirm the grant: in the
+ * command's reply, a watch event or a renewal reply.
  */
 export class Candidacy {
   readonly #core: ClientCore;
@@ -57,11 +53,10 @@ export class Candidacy {
   readonly #lease: HeldLease;
   readonly #onQueued: (position?: number) => void;
   readonly #settle: (outcome: Grant | { readonly error: unknown }) => void;
-  /** The only outcome. */
   readonly outcome: Promise<Grant>;
   #stream: WatchStream | undefined;
   #opened = 0;
-  /** Streams in a row that failed for good. */
+  /** Consecutive watch failures. */
   #failures = 0;
   #cancelPause: Cancel | undefined;
   #grant: Grant | undefined;
@@ -94,7 +89,7 @@ export class Candidacy {
       const { revision, state } = (await this.#reclaim(signal)) ?? (await this.#campaign(signal));
       this.#onState(state, revision);
     } catch (error) {
-      // Applied, only the answer is gone: where it stands can still be asked.
+      // The command was applied but its reply was dropped, so query the campaign's state.
       if (error instanceof RaftdError && error.code === 'REPLY_DROPPED') this.#ask();
       else this.fail(error);
     }
@@ -107,7 +102,7 @@ export class Candidacy {
     return command(this.#core.requests, 'campaign', asked, { signal });
   }
 
-  /** Undefined: there is nothing to take back, and the queue is for everybody. */
+  /** Returns undefined if no grant can be reclaimed. */
   async #reclaim(signal: AbortSignal): Promise<Standing | undefined> {
     const { election, campaignId, reclaims } = this.#facts;
     if (reclaims === undefined) return undefined;
@@ -119,7 +114,7 @@ export class Candidacy {
       if (mayHaveHappened(error)) throw error;
       return undefined;
     } finally {
-      // Whatever may still stand of it: nobody shall wait for that.
+      // Release what remains of the old grant, so that no successor waits for it.
       reclaims.releaseInBackground();
     }
   }
@@ -131,7 +126,7 @@ export class Candidacy {
     this.#settle({ error });
   }
 
-  /** Where the candidacy stands as of `revision`; what follows is pushed. */
+  /** Handles the campaign's state at `revision`. Later changes arrive through the watch. */
   #onState(state: CampaignState, revision: Revision): void {
     if (this.#over) return;
     switch (state.state) {
@@ -141,14 +136,14 @@ export class Candidacy {
         this.#onQueued(state.position);
         return this.#follow(((revision as number) + 1) as Revision);
       case 'absent':
-        // Withdrawn or without a lease: the present state does not tell. The latter is likelier.
+        // The campaign was withdrawn or its lease expired. Assume the more likely expiry.
         return this.#fallen('expired');
       default:
         return state satisfies never;
     }
   }
 
-  /** Only what concerns this campaign is pushed: one waiter wakes, not the herd. */
+  /** Watches only this campaign, so that a release wakes one candidate instead of all. */
   #follow(fromRevision: Revision | undefined): void {
     const endedInVain = this.#over && this.#grant === undefined;
     if (endedInVain || this.#stream !== undefined) return;
@@ -159,11 +154,11 @@ export class Candidacy {
       onOpened: () => {
         this.#opened += 1;
         this.#failures = 0;
-        // After a reconnect the place in the line is asked for, not assumed (K-049).
+        // Query the queue position again after a reconnect (K-049).
         if (this.#opened > 1 && !this.#over) this.#ask();
       },
       onFailed: () => {
-        // Too far behind to resume, or no room for it: the present state, then what follows.
+        // The watch cannot resume, so query the state and open a new one.
         this.#stream = undefined;
         this.#askLater();
       },
@@ -183,14 +178,13 @@ export class Candidacy {
   }
 
   #ask(): void {
-    // Of a grant every renewal tells; pushes are on top of that.
+    // Once granted, renewal replies report the state, so only the watch is needed.
     if (this.#over) return this.#follow(undefined);
     const { election, campaignId } = this.#facts;
     const asked = { type: 'campaign-show', election, campaignId } as const;
     query(this.#core.requests, 'campaign-show', asked, {}).then(
       ({ state, revision }) => this.#onState(state, revision),
-      // No answer is no news: renewals and pushes go on, and end it if they must. But it stands:
-      // only what the cluster has applied is ever asked for.
+      // The campaign is known to exist, so keep waiting for renewal replies and watch events.
       () => {
         if (this.#over) return;
         this.#onQueued();
@@ -225,7 +219,7 @@ export class Candidacy {
         return this.#fallen('revoked');
       case 'user': {
         const { campaignId } = this.#facts;
-        const message = `somebody withdrew campaign ${campaignId}`;
+        const message = `campaign ${campaignId} was withdrawn`;
         return this.fail(
           new RaftdError('CAMPAIGN_WITHDRAWN', message, { details: { campaignId } }),
         );
@@ -237,13 +231,13 @@ export class Candidacy {
 
   #fallen(reason: 'expired' | 'revoked'): void {
     const { election } = this.#facts;
-    const message = `this campaign no longer stands in ${election}`;
+    const message = `this campaign is no longer queued in ${election}`;
     this.fail(new RaftdError('LEASE_LOST', message, { details: { election, reason } }));
   }
 
   #win(token: FencingToken, revision: Revision | undefined, ending: boolean): void {
     if (this.#over) return;
-    // A grant that came too late, or is already being ended, is given back (K-052, K-054).
+    // Do not use a grant that is already ending or whose lease has run out (K-052, K-054).
     if (ending) return this.#fallen('revoked');
     if (!this.#lease.check()) return;
     this.#over = true;
@@ -252,7 +246,7 @@ export class Candidacy {
     const stopPushes = (): void => this.#unfollow();
     const options = { onSuspect, calmMs, stopPushes };
     this.#grant = new Grant(this.#core, facts, this.#lease, options);
-    // From the grant's revision, `+ 1` included: its end cannot slip by.
+    // Watch from the revision after the grant, so that its end cannot be missed.
     this.#follow(revision === undefined ? undefined : (((revision as number) + 1) as Revision));
     this.#settle(this.#grant);
   }

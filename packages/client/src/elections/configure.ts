@@ -5,19 +5,16 @@ import { invalidArgument } from '../errors.js';
 import { type Bytes, checkName, checkObject, toKey } from '../keys/keys.js';
 
 export interface ElectionOptions extends CallOptions {
-  /**
-   * How many may share it at once; 0: any number, which is the default. More of them wake who
-   * waits; fewer end nobody.
-   */
+  /** The maximum number of shared holders, or 0 (default) for no limit. Never ends a grant. */
   readonly permits?: number | undefined;
   /**
-   * How long nobody follows a holder that neither released its grant nor acknowledged its end, ms;
-   * default: 0. For resources that check no token: long enough for the last write to arrive there.
+   * Delays the next grant after a holder fails without releasing, so that its last writes can reach
+   * resources that check no token. Default: 0.
    */
   readonly lockDelayMs?: number | undefined;
 }
 
-/** From now on, or no longer, writes under the prefix have to name a grant of this election. */
+/** Adds or removes the rule that writes under the prefix need a guard of this election. */
 export async function bind(
   core: ClientCore,
   name: string,
@@ -45,7 +42,7 @@ export async function configure(
   const election = checkName('election', name);
   for (const [field, value] of Object.entries({ permits, lockDelayMs })) {
     if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) continue;
-    throw invalidArgument(field, 'is not an integer from 0');
+    throw invalidArgument(field, 'must be an integer from 0');
   }
   const asked = { type: 'election-configure', election, permits, lockDelayMs } as const;
   await command(core.requests, 'done', controlCommand(asked), options);

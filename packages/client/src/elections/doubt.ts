@@ -1,36 +1,35 @@
-/** So many doubts in a row are one that comes and goes. */
+/** This many suspect periods in quick succession count as flapping. */
 const DOUBTS = 3;
 
 /**
- * Doubt about a grant, damped like Curator's circuit breaker: a connection that flaps would have
- * work started and stopped each time. The third doubt to begin within twice `calmMs` lasts until
- * there was no cause for any for `calmMs`. So one that comes back within `calmMs`, again and again,
- * is one doubt. It only holds work back: the deadline of the lease knows nothing of it.
+ * Damps the suspect state, so that a flapping connection does not repeatedly start and stop work.
+ * After three suspect periods within twice `calmMs`, the grant stays suspect until renewals have
+ * been stable for `calmMs`. The lease deadline is not affected.
  */
 export class Doubt {
   readonly #calmMs: number;
-  /** When the last ones began, the oldest first. */
+  /** Start times of the latest suspect periods, oldest first. */
   #begunAtMs: readonly number[] = [];
   #endedAtMs = Number.NEGATIVE_INFINITY;
   #hasCause = false;
   #isDamped = false;
 
-  /** 0: each doubt ends with its cause. */
+  /** A `calmMs` of 0 disables damping. */
   constructor(calmMs: number) {
     this.#calmMs = calmMs;
   }
 
-  /** As of the last look. */
+  /** Whether the grant was suspect at the last update. */
   get stands(): boolean {
     return this.#hasCause || this.#isDamped;
   }
 
-  /** When it ends by itself, if no cause comes before; undefined: nothing of the kind is ahead. */
+  /** When damping will end if renewals stay stable. Undefined if no end is scheduled. */
   get calmAtMs(): number | undefined {
     return this.#isDamped && !this.#hasCause ? this.#endedAtMs + this.#calmMs : undefined;
   }
 
-  /** `hasCause`: renewals are not acknowledged now. */
+  /** `hasCause` is true while renewals are not acknowledged. */
   look(hasCause: boolean, nowMs: number): void {
     if (hasCause && !this.#hasCause) this.#begin(nowMs);
     if (!hasCause && this.#hasCause) this.#endedAtMs = nowMs;

@@ -26,7 +26,7 @@ import { serializable } from '../serializable.js';
 import { checked, checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
-/** One named election. The handle holds nothing: every campaign is its own. */
+/** A handle for a named election. Each campaign on it is independent. */
 export class Election {
   readonly name: string;
   readonly #core: ClientCore;
@@ -37,15 +37,18 @@ export class Election {
   }
 
   /**
-   * Waits in line until leadership is granted. An abort of the signal, an error and the client's
-   * end withdraw the candidacy. Whoever wins resigns in the end, or lets `await using` do it.
+   * Waits until leadership is granted. An abort, an error or closing the client withdraws the
+   * campaign. The caller must resign the leadership, for example with `await using`.
    */
   async campaign(options: CampaignOptions = {}): Promise<Leadership> {
     checkOptions(this.#core, shapes.CAMPAIGN, options);
     return new Leadership(this.#core, await win(this.#core, this.name, options));
   }
 
-  /** Leads whenever it can, until the signal aborts. See `RunOptions` and the README. */
+  /**
+   * Runs the body while leading, and campaigns again after a loss. Resolves when `signal` aborts or
+   * the body returns while still leading. Rejects if the body throws its own error.
+   */
   run(body: RunBody): Promise<void>;
   run(options: RunOptions, body: RunBody): Promise<void>;
   run(...args: RunArguments<RunOptions, RunBody>): Promise<void> {
@@ -55,13 +58,13 @@ export class Election {
     );
   }
 
-  /** Who leads: now, and at every change. */
+  /** Yields the current leader or vacancy, and then every change. */
   observe(options: ObserveOptions = {}): Subscription<ElectionView> {
     checkOptions(this.#core, shapes.SIGNAL, options);
     return observe(this.#core, this.name, options);
   }
 
-  /** Who holds and who waits; undefined: nobody ever campaigned here, or long ago. */
+  /** Returns the holders and the queue, or undefined if the election does not exist. */
   async show(options: ReadOptions = {}): Promise<ElectionRecord | undefined> {
     checkOptions(this.#core, shapes.READ, options);
     const asked = { type: 'election-show', election: checkName('election', this.name) } as const;
@@ -70,35 +73,32 @@ export class Election {
   }
 
   /**
-   * Ends exactly the grant that the operator saw, whoever holds it. Its holder is told; the next
-   * candidate leads once the holder has said that it stopped, or after `waitMs`.
+   * Ends the grant with `expectToken`. The next candidate leads once the holder confirms that it
+   * has stopped, or after the returned `waitMs`.
    */
   evict(options: EvictOptions): Promise<Intervened> {
     return checked(this.#core, shapes.EVICT, options, () => evict(this.#core, this.name, options));
   }
 
-  /** The same, and the candidate named is next, whatever the order. */
+  /** Ends the current grant and moves the named candidate to the front of the queue. */
   transfer(options: MoveOptions): Promise<Intervened> {
     return checked(this.#core, shapes.MOVE, options, () => move(this.#core, this.name, options));
   }
 
-  /**
-   * The kill switch: after `waitMs` nobody leads, until `resume`. Candidates go on waiting. Also
-   * for an election that does not exist yet.
-   */
+  /** Ends the current grant and makes no more until `resume()`. The election need not exist yet. */
   pause(options: InterventionOptions = {}): Promise<Intervened> {
     return checked(this.#core, shapes.PAUSE, options, () =>
       setPaused(this.#core, this.name, 'election-pause', options),
     );
   }
 
-  /** The next candidate leads at once, or when the last holder must have stopped. */
+  /** Ends a pause. The next candidate leads as soon as the last holder must have stopped. */
   async resume(options: InterventionOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.PAUSE, options);
     await setPaused(this.#core, this.name, 'election-resume', options);
   }
 
-  /** What holds for all its candidates from now on; what is left out stays as it is. */
+  /** Changes the election's settings. Omitted settings keep their values. */
   configure(options: ElectionOptions): Promise<void> {
     return checked(this.#core, shapes.CONFIGURE, options, () =>
       configure(this.#core, this.name, options),
@@ -106,9 +106,8 @@ export class Election {
   }
 
   /**
-   * Keys that begin with `prefix` belong to whoever leads here: the cluster refuses to write them
-   * without `leadership.guard`, with GUARD_REQUIRED. So a worker that forgets its guard is found
-   * out at once. Keys still go with their leases.
+   * Makes writes under `prefix` fail with GUARD_REQUIRED unless they have a guard of this election.
+   * Keys still expire with their leases.
    */
   bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
     return checked(this.#core, shapes.CALL, options, () =>
@@ -122,14 +121,14 @@ export class Election {
     );
   }
 
-  /** Who led, until when, and why it changed. Undefined: there is no such election. */
+  /** Returns past leaders and the reason for each change, or undefined for an unknown election. */
   history(options: HistoryOptions = {}): Promise<ElectionHistory | undefined> {
     return checked(this.#core, shapes.LIST, options, () =>
       history(this.#core, this.name, options).then(serializable),
     );
   }
 
-  /** Ends one candidacy or grant by its full name; for tools that hold no handle. */
+  /** Ends a campaign or grant by its lease and holder id, for tools that have no handle. */
   async withdraw(
     lease: string,
     holder: string,
@@ -143,7 +142,7 @@ export class Election {
     };
     checkCall(options);
     this.#core.keepAlive.loseBefore(name.lease);
-    // It may be a grant of this client, whose work is yet to stop.
+    // Even if this client holds the grant, its work may not have stopped, so successors must wait.
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
   }
 }

@@ -17,9 +17,8 @@ export type LeadershipState = 'leading' | 'suspect' | 'resigning' | 'resigned' |
 
 export interface GrantTerms {
   readonly onSuspect: SuspectPolicy;
-  /** See `Doubt`, ms. */
   readonly calmMs: number;
-  /** There is nothing more to be told about it. */
+  /** Closes the campaign's watch. */
   readonly stopPushes: () => void;
 }
 
@@ -27,15 +26,12 @@ export interface GrantFacts {
   readonly election: string;
   readonly candidate: string;
   readonly campaignId: CampaignId;
-  /** As the state machine gave it: leadership starts on nothing less (rule 14). */
+  /** The token that the state machine issued. */
   readonly token: FencingToken;
   readonly metadata: Uint8Array;
 }
 
-/**
- * One grant from its first moment to its end, which is final: a new win is a new grant with a new
- * token (C16). Every question reads the clocks.
- */
+/** The local state of one grant. Its end is final, and every accessor checks the clocks. */
 export class Grant {
   readonly facts: GrantFacts;
   readonly lease: HeldLease;
@@ -63,7 +59,7 @@ export class Grant {
     this.#onSuspect = options.onSuspect;
     this.#doubt = new Doubt(options.calmMs);
     this.#stopPushes = options.stopPushes;
-    // In this order: whatever is renewed after these attempts, for this very grant.
+    // Register the token first, so that all later renewal attempts check for this grant.
     lease.relyOn(facts.token);
     this.#knownAtAttempt = lease.attempt;
     this.#unlisten = lease.listen({
@@ -74,7 +70,7 @@ export class Grant {
   }
 
   get signal(): AbortSignal {
-    // Whoever asks after a blocked event loop sees the loss on the very next line (K-062).
+    // Check now, so that a loss during a blocked event loop is seen immediately (K-062).
     this.#check();
     return this.#controller.signal;
   }
@@ -85,7 +81,7 @@ export class Grant {
     return this.#doubt.stands ? 'suspect' : 'leading';
   }
 
-  /** Until work must stop, ms; 0 once it must have. */
+  /** Time until work must stop, or 0 if the grant has ended. */
   get remainingMs(): number {
     return this.#check() ? this.lease.remainingMs : 0;
   }
@@ -94,7 +90,7 @@ export class Grant {
     return this.#check();
   }
 
-  /** Why it ended; undefined while it is held. */
+  /** Why the grant ended, or undefined while it is held. */
   get loss(): LeadershipLostError | undefined {
     this.#check();
     return this.#loss;
@@ -104,10 +100,7 @@ export class Grant {
     if (!this.#check()) throw this.#loss ?? this.#lossError('expired');
   }
 
-  /**
-   * Nothing new may begin once it is over, but work that was told to stop may write down how far it
-   * has come: until renewing stops the grant is current, and of a guarded write the cluster judges.
-   */
+  /** Also passes during shutdown while the lease is renewed, to allow a final guarded write. */
   assertWritable(): void {
     if (this.#end !== 'resigning' || !this.lease.check()) this.assertAlive();
   }
@@ -118,7 +111,7 @@ export class Grant {
     return this.#writing.signal;
   }
 
-  /** Held, but in a doubt over which work is to pause. */
+  /** Whether the grant is held but suspect, and the policy is to pause. */
   get isPaused(): boolean {
     return this.#check() && this.#onSuspect === 'pause' && this.#doubt.stands;
   }
@@ -128,7 +121,7 @@ export class Grant {
     const { remainingMs } = this.lease;
     if (!this.isPaused && remainingMs >= minRemainingMs) return;
     const { election, token } = this.facts;
-    const message = `the grant of ${election} is in doubt: ${Math.floor(remainingMs)} ms left`;
+    const message = `leadership of ${election} is suspect: ${Math.floor(remainingMs)} ms left`;
     const details = { election, token: token.toString(), remainingMs: Math.floor(remainingMs) };
     throw new RaftdError('LEADERSHIP_SUSPECT', message, { details });
   }
@@ -138,7 +131,7 @@ export class Grant {
     return () => this.#listeners.delete(listener);
   }
 
-  /** A push about this campaign. It can only shorten what is held. */
+  /** Handles a watch event. An event can end the grant but never extend it. */
   onPush(event: ChangeEvent): void {
     if (event.type === 'ending' && event.leader.holder === this.facts.campaignId) {
       this.lose('revoked');
@@ -147,14 +140,14 @@ export class Grant {
     }
   }
 
-  /** A guarded write was refused: grants never come back, so this one is over. */
+  /** Ends the grant after a guarded write was refused. */
   onFenced(): void {
     this.lose('fenced');
   }
 
   /**
-   * Order on loss: the state, then the signal, then who listens. Never a release (rule 7). Where
-   * work winds up already, its time runs from here: the successor waits for the lease as it stood.
+   * Updates the state, aborts the signal and notifies listeners, in that order. It stops renewals
+   * but does not release the grant, because work may still be running.
    */
   lose(reason: LossReason, cause?: unknown): void {
     if (this.#end !== 'none') return this.#stopRenewing();
@@ -164,10 +157,7 @@ export class Grant {
     this.#notify();
   }
 
-  /**
-   * The flag is down and work should settle; the grant is still ours, and renewed until it has
-   * settled where `renew` says so.
-   */
+  /** Tells the work to stop. With `renew`, the lease is renewed until the work has settled. */
   stop(reason: LossReason, options: { readonly renew: boolean; readonly cause?: unknown }): void {
     if (this.#end === 'none') {
       this.#end = 'resigning';
@@ -177,10 +167,7 @@ export class Grant {
     if (!options.renew) this.#stopRenewing();
   }
 
-  /**
-   * Work begins that the process may not outlive the grant for: until the returned function is
-   * called, nobody's `resign()` lets a successor in.
-   */
+  /** Keeps `resign()` from releasing the grant until the returned function is called. */
   bind(): Cancel {
     this.#isBound = true;
     return () => {
@@ -188,11 +175,11 @@ export class Grant {
     };
   }
 
-  /** Confirmed by the cluster when it resolves; where it fails, it can be called again (K-069). */
+  /** Resolves once the cluster confirms. It can be called again after a failure (K-069). */
   async resign(options: CallOptions = {}): Promise<void> {
     this.#check();
     if (this.#end === 'resigned') return;
-    // Whoever runs the work resigns again once it has settled.
+    // `work()` calls resign() again after the body has settled.
     if (this.#isBound) return this.stop('resigned', { renew: false });
     if (this.#end === 'lost') return this.releaseInBackground();
     this.stop('resigned', { renew: false });
@@ -204,10 +191,7 @@ export class Grant {
     await this.#resigning;
   }
 
-  /**
-   * After a loss, once work has stopped: what may still stand under this campaign goes, so that
-   * the successor need not wait. Conditional on lease and campaign id: never another's.
-   */
+  /** Releases a lost grant after its work has stopped, so that the successor need not wait. */
   releaseInBackground(): void {
     if (this.#released) return;
     this.#released = true;
@@ -240,7 +224,7 @@ export class Grant {
     return { election, lease: this.lease.id, campaignId };
   }
 
-  /** Every question and every change comes by here, so that no doubt is overlooked. */
+  /** Updates the state from the clocks, and returns whether the grant is held. */
   #check(): boolean {
     if (this.#end !== 'none') return false;
     this.#core.loop.look();
@@ -257,7 +241,7 @@ export class Grant {
     return false;
   }
 
-  /** Nothing else happens when a damped doubt ends: whoever waits for it is told by a timer. */
+  /** Sets a timer to notify listeners when damping ends. */
   #awaitCalm(nowMs: number): void {
     const { calmAtMs } = this.#doubt;
     if (calmAtMs === undefined || this.#cancelCalm !== undefined) return;
@@ -273,8 +257,8 @@ export class Grant {
   #onGrants(grants: readonly LiveGrant[], attempt: number): void {
     const { campaignId, token } = this.facts;
     const mine = grants.find((live) => live.campaignId === campaignId && live.token === token);
-    // An attempt built before the grant was known may have been applied before it was made: that
-    // it does not name it says nothing. That it is ending is true whatever the attempt.
+    // An earlier renewal may have been applied before the grant was made, so only a later one
+    // proves that the grant is gone.
     const isGone = mine === undefined && attempt > this.#knownAtAttempt;
     if (isGone || mine?.ending === true) this.lose('revoked');
   }
@@ -293,7 +277,7 @@ export class Grant {
     this.#controller.abort(loss);
   }
 
-  /** Until here the cluster may still tell that somebody ends it, also while work winds up. */
+  /** Stops renewals, the campaign's watch and guarded writes. */
   #stopRenewing(): void {
     this.#unlisten();
     this.#stopPushes();

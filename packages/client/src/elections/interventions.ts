@@ -8,38 +8,35 @@ import { checkFlag, checkName, checkObject, checkText } from '../keys/keys.js';
 import { toToken } from '../keys/guards.js';
 import type { ReadOptions } from '../keys/kv.js';
 
-/** What an operator does to somebody else's leadership is kept in the election's history. */
+/** Options of operator commands, which are recorded in the election's history. */
 export interface InterventionOptions extends CallOptions {
-  /** Why: for whoever looks at the history. At most 1,024 characters. */
+  /** A note for the history, of at most 1,024 characters. */
   readonly reason?: string | undefined;
 }
 
 export interface EvictOptions extends InterventionOptions {
-  /** The token of the grant to end. Another one is current: FENCED, and nothing is changed. */
+  /** The token of the grant to end. Fails with FENCED if that grant is not current. */
   readonly expectToken: bigint;
-  /**
-   * Default: false. True: the successor does not wait until the holder must have stopped, so that
-   * for `overlapMs` both may act; what is guarded refuses the old one all the same.
-   */
+  /** Elects the successor immediately, so both may act for `overlapMs`. Default: false. */
   readonly now?: boolean | undefined;
 }
 
 export interface MoveOptions extends Omit<EvictOptions, 'expectToken'> {
-  /** The name of a candidate that waits, or its campaign id where several have that name. */
+  /** The name of a waiting candidate, or its campaign id if the name is not unique. */
   readonly to: string;
-  /** Default: whoever leads. */
+  /** Default: the current leader's token. */
   readonly expectToken?: bigint | undefined;
 }
 
 export interface Intervened {
-  /** After this many ms nobody holds the ended grant any more; at most so long nobody follows. */
+  /** The longest time until the old holder has stopped and a successor can lead. */
   readonly waitMs: number;
-  /** For so long the last holder may still believe that it leads, beside its successor. */
+  /** How long the old holder may still act after its successor was elected. */
   readonly overlapMs: number;
 }
 
 export interface HistoryOptions extends ReadOptions {
-  /** The last so many hand-overs. Default: 1,000. */
+  /** How many of the latest changes to return. Default: 1,000. */
   readonly limit?: number | undefined;
 }
 
@@ -59,7 +56,7 @@ async function intervene(
 }
 
 function toReason({ reason = '' }: InterventionOptions): string {
-  if (typeof reason !== 'string') throw invalidArgument('reason', 'is not a text');
+  if (typeof reason !== 'string') throw invalidArgument('reason', 'must be a string');
   const limit = DEFAULT_WIRE_LIMITS.reasonCharsMax;
   if (reason.length > limit) throw limitExceeded('reason', limit);
   checkText('reason', reason);

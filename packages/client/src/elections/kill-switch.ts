@@ -4,28 +4,28 @@ import type { Grant } from './grant.js';
 import { checkWait } from '../calls/patience.js';
 import { type Cancel, timerDelayMs } from '../ports.js';
 
-/** What becomes of a body that works on after its grant is over. */
+/** What to do if a body keeps running after its grant has ended. */
 export type StuckPolicy = 'leave-to-expire' | 'exit';
 
 export interface KillSwitchOptions {
   /**
-   * `leave-to-expire` (default): the body may outlive the lease; guards and `assertHeld()` refuse
-   * it. `exit`: the process may not. It ends, with code 120, when the lease may be another's and
-   * the body has not settled. A blocked event loop ends late, unless with `keepAlive: 'worker'`.
+   * `leave-to-expire` (default) lets the body outlive the lease. `exit` exits the process with code
+   * 120 when the lease may have expired. A blocked event loop delays the exit, unless the client
+   * uses `keepAlive: 'worker'`.
    */
   readonly onStuck?: StuckPolicy | undefined;
-  /** With `exit`: how long the process may outlive the lease, ms; default 0. */
+  /** With `exit`, how long the process may outlive the lease. Default: 0. */
   readonly exitAfterMs?: number | undefined;
 }
 
-/** Looks within one TTL: a clock that leaps, as after a suspend, shortens a lease unannounced. */
+/** Checks per TTL. Polling is needed because a clock step shortens the lease without an event. */
 const LOOKS = 20;
 
-/** Throws INVALID_ARGUMENT before anybody campaigns for what could not be kept. */
+/** Throws INVALID_ARGUMENT if this client cannot enforce the policy. */
 export function checkKillSwitch(core: ClientCore, options: KillSwitchOptions): void {
   const { onStuck = 'leave-to-expire', exitAfterMs } = options;
   if (onStuck !== 'leave-to-expire' && onStuck !== 'exit') {
-    throw invalidArgument('onStuck', `is neither leave-to-expire nor exit: ${String(onStuck)}`);
+    throw invalidArgument('onStuck', `must be leave-to-expire or exit, not ${String(onStuck)}`);
   }
   checkWait('exitAfterMs', exitAfterMs);
   if (onStuck === 'exit' && core.ports.endProcess === undefined) {
@@ -40,7 +40,7 @@ export function checkKillSwitch(core: ClientCore, options: KillSwitchOptions): v
   }
 }
 
-/** Armed while a body works; returns how to disarm it once that has settled (rule 18). */
+/** Arms the kill switch, and returns a function that disarms it. */
 export function armKillSwitch(core: ClientCore, grant: Grant, options: KillSwitchOptions): Cancel {
   const { onStuck, exitAfterMs = 0 } = options;
   const { endProcess, log, timers } = core.ports;
@@ -53,7 +53,7 @@ export function armKillSwitch(core: ClientCore, grant: Grant, options: KillSwitc
       return;
     }
     const { election, token } = grant.facts;
-    log.error({ election, token: token.toString() }, 'work outlives its lease: the process ends');
+    log.error({ event: 'kill-switch', election, token: token.toString() }, 'the work is still running after its lease expired; exiting');
     endProcess();
   };
   let cancel: Cancel = () => undefined;

@@ -25,8 +25,8 @@ import { toGuards } from '../keys/guards.js';
 import { put } from '../keys/put.js';
 
 /**
- * Writes that commit only while this grant is current; FENCED otherwise, and it is lost. A body of
- * `run` that was told to stop may still write, until it has settled: a last checkpoint, say.
+ * Writes that commit only while this grant is current, and fail with FENCED otherwise. A `run` body
+ * that was told to stop can still use them until it settles.
  */
 export interface LeadershipGuard {
   put(key: Bytes, value: Bytes, options?: PutOptions): Promise<PutResult>;
@@ -36,16 +36,13 @@ export interface LeadershipGuard {
 }
 
 export interface LeadershipEvents {
-  /** Each change of `state`, with the new one. */
+  /** Emitted with the new state on each change. */
   readonly state: LeadershipState;
-  /** The grant is lost, not resigned; `reason` says why. Once at most. */
+  /** Emitted once if the grant is lost rather than resigned. */
   readonly lost: LeadershipLostError;
 }
 
-/**
- * One grant of leadership. It ends once and for ever: lost, or resigned; a new win is a new
- * handle with a new token.
- */
+/** One grant of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
   readonly #core: ClientCore;
   readonly #grant: Grant;
@@ -86,7 +83,7 @@ export class Leadership {
     return this.#grant.facts.token;
   }
 
-  /** The campaign id, by which the cluster and guards know this one holder. */
+  /** The campaign id, which identifies this holder to the cluster and to guards. */
   get holder(): CampaignId {
     return this.#grant.facts.campaignId;
   }
@@ -104,60 +101,59 @@ export class Leadership {
   }
 
   /**
-   * Aborts with a LEADERSHIP_LOST error before the lease can pass on. A blocked event loop aborts
-   * late: then only `assertHeld()` and the guards hold.
+   * Aborts with LEADERSHIP_LOST before the lease can expire. A blocked event loop delays the abort,
+   * but not `assertHeld()` or the guards.
    */
   get signal(): AbortSignal {
     return this.#grant.signal;
   }
 
-  /** Read from both clocks at every access, as everything below. */
+  /** The current state, computed from the clocks on each access. */
   get state(): LeadershipState {
     return this.#grant.state;
   }
 
-  /** The deadline is ahead: `leading` or `suspect`. */
+  /** True in the states `leading` and `suspect`. */
   get held(): boolean {
     return this.#grant.held;
   }
 
-  /** Until work must have stopped, ms; 0 once it is lost. */
+  /** Time until work must stop, or 0 if the grant has ended. */
   get remainingMs(): number {
     return this.#grant.remainingMs;
   }
 
-  /** How long after `remainingMs` has run out the lease may pass on, ms: the time to stop in. */
+  /** The time available for stopping: from when `remainingMs` is 0 until the lease may expire. */
   get stopBudgetMs(): number {
     const { grace, ttlMs } = this.#grant.lease;
     return stopBudgetMs(grace?.ms ?? ttlMs);
   }
 
-  /** Why it ended; undefined while it is held. */
+  /** Why the grant ended, or undefined while it is held. */
   get loss(): LeadershipLostError | undefined {
     return this.#grant.loss;
   }
 
   /**
-   * Throws LEADERSHIP_LOST once the grant is over, and the retryable LEADERSHIP_SUSPECT while
-   * renewals are not acknowledged (under `onSuspect: 'pause'`) or less than `minRemainingMs` is
-   * left. Call it right before anything that only a leader may do. INVALID_ARGUMENT for more than
-   * the TTL, or the grace, can ever leave.
+   * Throws LEADERSHIP_LOST if the grant has ended. Throws the retryable LEADERSHIP_SUSPECT while
+   * renewals fail (with `onSuspect: 'pause'`) or less than `minRemainingMs` is left. Throws
+   * INVALID_ARGUMENT if the TTL or grace period can never leave `minRemainingMs`.
    */
   assertHeld(minRemainingMs = 0): void {
-    if (!(minRemainingMs >= 0)) throw invalidArgument('minRemainingMs', 'is not from 0');
+    if (!(minRemainingMs >= 0)) throw invalidArgument('minRemainingMs', 'must be at least 0');
     const { grace, ttlMs } = this.#grant.lease;
     const spanMs = grace?.ms ?? ttlMs;
     if (minRemainingMs >= workMs(spanMs)) {
       const span = grace === undefined ? 'TTL' : 'grace';
       const most = `${Math.floor(workMs(spanMs))}, the most that a ${span} of ${spanMs} ms leaves`;
-      throw invalidArgument('minRemainingMs', `is not below ${most}`);
+      throw invalidArgument('minRemainingMs', `must be below ${most}`);
     }
     this.#grant.assertHeld(minRemainingMs);
   }
 
   /**
-   * Resolves when `assertHeld()` passes again; rejects with LEADERSHIP_LOST. Either comes within
-   * the TTL, unless doubt comes and goes (`calmMs`); TIMEOUT after `timeoutMs`, if given.
+   * Waits while the grant is suspect. Rejects with LEADERSHIP_LOST, or with TIMEOUT after
+   * `timeoutMs`. It settles within one TTL unless the connection flaps (see `calmMs`).
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -166,10 +162,7 @@ export class Leadership {
     return untilHeld(this.#core, this.#grant, options);
   }
 
-  /**
-   * Where the leaders before this one have got to in their work, and how to go on from there:
-   * `T` is what they gave to `checkpoint()`. Ask first, then work.
-   */
+  /** Reads the election's last checkpoint. Call it before you start working. */
   async resume<T>(options: CallOptions = {}): Promise<Progress<T>> {
     checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);
@@ -184,8 +177,8 @@ export class Leadership {
   }
 
   /**
-   * Tells of what has changed by then: `state` and `held` already say so. Returns how to stop that.
-   * Nothing comes of a grant that was over before: see `loss`. A listener that throws is logged.
+   * Adds a listener for future events, and returns a function that removes it. Errors from the
+   * listener are logged.
    */
   on<T extends keyof LeadershipEvents>(
     event: T,
@@ -206,18 +199,17 @@ export class Leadership {
     });
   }
 
-  /** Called after the deadline moved or the state changed; returns how to stop that. */
+  /** Calls `listener` when the deadline or state changes. Returns a function that removes it. */
   onChange(listener: () => void): () => void {
     checkListener(listener);
     return this.#grant.onChange(listener);
   }
 
   /**
-   * Gives leadership back once work has stopped: here at once, in the cluster when this resolves.
-   * Idempotent; where it fails it can be called again. After a loss it returns at once and
-   * releases what may be left in the background. `timeoutMs`: default `releaseTimeoutMs`; an abort
-   * of `signal` gives up the confirmation, not the resignation. In a body that runs under `onStuck:
-   * 'exit'` it resolves at once, and the cluster hears of it when the body has settled.
+   * Gives up leadership, and resolves once the cluster confirms. Call it after work has stopped; it
+   * can be repeated. `timeoutMs` (default `releaseTimeoutMs`) and `signal` limit only the wait. It
+   * returns immediately after a loss, and inside a body with `onStuck: 'exit'`, where the release
+   * follows when the body settles.
    */
   async resign(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -228,7 +220,7 @@ export class Leadership {
   async [Symbol.asyncDispose](): Promise<void> {
     const { election } = this;
     await this.resign().catch((error: unknown) => {
-      this.#core.ports.log.warn({ err: error, election }, 'the grant is left to expire');
+      this.#core.ports.log.warn({ event: 'resign-failed', err: error, election }, 'could not resign; the grant will expire');
     });
   }
 
@@ -261,5 +253,5 @@ export class Leadership {
 }
 
 function checkListener(listener: unknown): void {
-  if (typeof listener !== 'function') throw invalidArgument('listener', 'is not a function');
+  if (typeof listener !== 'function') throw invalidArgument('listener', 'must be a function');
 }

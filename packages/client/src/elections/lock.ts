@@ -19,17 +19,11 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
-  /**
-   * Default: false, nobody else holds it. True: to read what the others only read, beside them.
-   * Nobody overtakes the first in line, so that whoever wants it alone gets his turn.
-   */
+  /** Takes a read lock, which does not overtake a waiting writer. Default: false. */
   readonly shared?: boolean | undefined;
-  /**
-   * Longest wait, ms; default: as long as it takes. 0 asks once and does not wait. Then the place
-   * in line is withdrawn, and the call rejects with TIMEOUT: see `CampaignOptions.timeoutMs`.
-   */
+  /** The maximum wait before failing with TIMEOUT; 0 tries once. Default: no limit. */
   readonly waitMs?: number | undefined;
-  /** Who holds it or waits for it, for people; default: the client's `label`. */
+  /** A display name. Default: the client's `label`. */
   readonly candidate?: string | undefined;
 }
 
@@ -37,25 +31,15 @@ export interface LockRunOptions extends LockOptions, WorkOptions {}
 
 export type LockBody<T> = (lock: HeldLock) => Promise<T> | T;
 
-/**
- * A lock as long as it is held: a leadership, by the word that fits a job. Once lost or released it
- * is over for ever; acquiring again gives another one, with a greater token.
- */
+/** An acquired lock. Once lost or released, it never becomes valid again. */
 export class HeldLock extends Leadership {
-  /**
-   * Gives the lock back once work has stopped: here at once, in the cluster when this resolves.
-   * Idempotent; where it fails it can be called again. Releasing a lost lock is no error.
-   */
+  /** Releases the lock. It can be repeated, and releasing a lost lock is not an error. */
   release(options: CallOptions = {}): Promise<void> {
     return this.resign(options);
   }
 }
 
-/**
- * One named lock: to the cluster it is the election of that name, with its queue, tokens, guards.
- * The handle holds nothing: every acquire is its own, also of the same client. So nothing is
- * reentrant: hand the held lock on to whom it shall cover.
- */
+/** A handle for a lock, which is the election of the same name. Locks are not reentrant. */
 export class Lock {
   readonly name: string;
   readonly #core: ClientCore;
@@ -65,7 +49,7 @@ export class Lock {
     this.name = name;
   }
 
-  /** Waits in line until the lock is ours. `await using` releases it at the end of the block. */
+  /** Waits for the lock. `await using` releases it at the end of the block. */
   async acquire(options: LockOptions = {}): Promise<HeldLock> {
     checkOptions(this.#core, shapes.ACQUIRE, options);
     const core = this.#core;
@@ -73,15 +57,14 @@ export class Lock {
   }
 
   /**
-   * Acquires, runs the body once, and releases when it has settled, also after an abort or a loss.
-   * Resolves with the body's value if the lock was held to its end, and rejects otherwise: with
-   * what the body threw, with `signal.reason` after an abort, with LEADERSHIP_LOST after a loss.
+   * Acquires the lock, runs the body once, and releases the lock after the body settles. Resolves
+   * with the body's value, or rejects with its error, `signal.reason` or LEADERSHIP_LOST.
    */
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
     const running = this.#run(...optionsAndBody(args));
-    // `close()` waits for the body to settle and for the release; who called hears of errors.
+    // Make `close()` wait for the body and the release. Errors go to the caller.
     this.#core.background(running.catch(() => undefined));
     return running;
   }

@@ -2,7 +2,7 @@ import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { invalidArgument, limitExceeded } from '../errors.js';
 import { textOf } from '../keys/keys.js';
 
-/** Whatever the winner wants to tell about itself: bytes, text, or an object that becomes JSON. */
+/** Data that a candidate publishes: bytes, a string, or an object that is stored as JSON. */
 export type Metadata = Uint8Array | string | Readonly<Record<string, unknown>>;
 
 export function encodeMetadata(metadata: Metadata | undefined): Uint8Array {
@@ -17,18 +17,18 @@ export function encodeMetadata(metadata: Metadata | undefined): Uint8Array {
   return bytes;
 }
 
-/** Throws INVALID_ARGUMENT for what has no JSON: a cycle, a bigint, a function. */
+/** Throws INVALID_ARGUMENT if the value cannot be serialized. */
 export function toJson(field: string, value: unknown): string {
   try {
     const json: unknown = JSON.stringify(value);
     if (typeof json === 'string') return json;
   } catch {
-    // Told below, by the name of the field.
+    // Reported below with the field name.
   }
-  throw invalidArgument(field, 'does not become JSON');
+  throw invalidArgument(field, 'cannot be serialized as JSON');
 }
 
-/** Metadata as it was given: the object if it is JSON, the text otherwise; undefined if empty. */
+/** Returns metadata as parsed JSON if possible, otherwise as a string; undefined if empty. */
 export function decodeMetadata(metadata: Uint8Array): unknown {
   if (metadata.length === 0) return undefined;
   const text = textOf(metadata);

@@ -9,11 +9,11 @@ import { type Sink, Subscription } from '../watches/subscription.js';
 const PAGE_ELECTIONS = 1_000;
 
 export interface ObserveManyOptions extends ObserveOptions {
-  /** Of the elections' names; default: all. */
+  /** Selects elections by name. Default: all. */
   readonly prefix?: string | undefined;
 }
 
-/** All leaders at once, then every hand-over and every vacancy of each election (C14). */
+/** Yields the leaders of all elections with a name prefix, and then every change. */
 export function observeMany(
   core: ClientCore,
   options: ObserveManyOptions,
@@ -26,17 +26,17 @@ export function observeMany(
   });
 }
 
-/** What the cluster said of all names after the page before, up to the last one here. */
+/** One page of the election list. */
 interface Page {
   readonly elections: readonly ElectionRecord[];
-  /** Undefined: there is none after this page. */
+  /** Undefined on the last page. */
   readonly lastName: string | undefined;
   readonly revision: Revision;
 }
 
 /**
- * Each page is of a revision of its own, and the watch begins after the first one's: what it shows
- * counts where it is newer than the page that covers its election.
+ * Each page has its own revision, and the watch starts after the first. An event is applied only if
+ * it is newer than the page that covers its election.
  */
 class ObservedElections implements Observed<readonly Page[]> {
   readonly target: WatchTarget;
@@ -72,7 +72,7 @@ class ObservedElections implements Observed<readonly Page[]> {
     return { revision, elections, lastName: more ? elections.at(-1)?.election : undefined };
   }
 
-  /** Of a list that is not the first, what differs is told. */
+  /** Emits the differences between the list and the known leaders. */
   onListed({ state: pages }: Listed<readonly Page[]>): void {
     const gone = new Set(this.#leaders.keys());
     for (const { elections, revision } of pages) {

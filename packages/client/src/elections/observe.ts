@@ -9,19 +9,16 @@ export interface ObserveOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/**
- * Who leads as of a revision. `leader` undefined: vacant, which is an item like any other. Those
- * who share a lock do not lead: `show()` lists them.
- */
+/** The leader at a revision, or undefined if vacant. Shared holders appear only in `show()`. */
 export interface ElectionView {
   readonly election: string;
   readonly revision: Revision;
   readonly leader: LeaderRecord | undefined;
-  /** The leader's; undefined while vacant. */
+  /** The leader's token, or undefined if vacant. */
   readonly token: FencingToken | undefined;
 }
 
-/** The present state at once, then every hand-over and every vacancy, in token order (C14). */
+/** Yields the current leader or vacancy, and then every change. */
 export function observe(
   core: ClientCore,
   election: string,
@@ -67,7 +64,7 @@ class ObservedElection implements Observed<LeaderRecord | undefined> {
     this.#sink.end({ error });
   }
 
-  /** Of a vacancy, too, if it is the first that is known. */
+  /** Emits the first state, and then only changes. */
   #tell(leader: LeaderRecord | undefined, revision: Revision): void {
     if (this.#told && isSameGrant(leader, this.#leader)) return;
     this.#told = true;
@@ -76,10 +73,7 @@ class ObservedElection implements Observed<LeaderRecord | undefined> {
   }
 }
 
-/**
- * Who leads each election that these events touch. One revision is one transition: what holds at
- * its end counts (K-034). Who shares a lock does not lead.
- */
+/** The exclusive holder of each affected election at the end of one revision (K-034). */
 export function leadersAfter(
   { events }: Changes,
   before: (election: string) => LeaderRecord | undefined,
@@ -97,7 +91,7 @@ export function leadersAfter(
   return leaders;
 }
 
-/** Nothing about it has changed that an observer is told of. */
+/** Whether an observer would see no difference between the two records. */
 export function isSameGrant(
   one: LeaderRecord | undefined,
   other: LeaderRecord | undefined,

@@ -15,31 +15,24 @@ import { checkOptions, isHandle } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface CheckpointOptions extends WriteOptions {
-  /**
-   * What is done in the cluster's own store, at most 126 operations: committed together with the
-   * checkpoint, or not at all. So it happens exactly once, whoever leads.
-   */
+  /** Up to 126 operations that commit atomically with the checkpoint. */
   readonly then?: readonly TxnOperation[] | undefined;
 }
 
-/** What progress needs of the leadership that it belongs to. */
 export interface ProgressPorts {
   readonly election: string;
   readonly guard: LeadershipGuard;
-  /** Nobody waits for an answer longer than the guard writes: the next leader reads the outcome. */
+  /** Aborts pending calls when guarded writes are no longer allowed. */
   readonly signal: AbortSignal;
   readonly log?: Logger;
 }
 
 const NOT_WRITTEN = 0 as Revision;
 
-/** The checkpoint takes two of a transaction's: its comparison and its write. */
+/** The checkpoint itself uses one comparison and one write. */
 const OPERATIONS_MAX: number = DEFAULT_WIRE_LIMITS.txnOperationsMax - 2;
 
-/**
- * How far the work of an election has come: one record, which every leader takes over from the one
- * before. It is the key `checkpoint/ELECTION`, JSON, for people to read with `raftctl get`.
- */
+/** An election's checkpoint, which is stored as JSON in the key `checkpoint/ELECTION`. */
 export class Progress<T> {
   readonly #ports: ProgressPorts;
   #last: T | undefined;
@@ -51,17 +44,15 @@ export class Progress<T> {
     this.#revision = record?.modRevision ?? NOT_WRITTEN;
   }
 
-  /** The last checkpoint, of this leader or one before; undefined: nothing was done yet. */
+  /** The last checkpoint of any leader, or undefined if there is none. */
   get last(): T | undefined {
     return this.#last;
   }
 
   /**
-   * Commits that the work has come so far, one call after the other. `value` is anything that
-   * becomes JSON, of at most 1 MiB; else INVALID_ARGUMENT, LIMIT_EXCEEDED. FENCED, LEADERSHIP_LOST:
-   * somebody else may lead; the latter is indeterminate where it came while the call was under way.
-   * CHECKPOINT_MOVED: the record is not the one that this handle knows, as after a call whose
-   * outcome was unknown; `resume()` tells how far the work really is.
+   * Commits a JSON value of up to 1 MiB. Await each call before the next. Fails with FENCED or
+   * LEADERSHIP_LOST if the grant has ended; the latter can be indeterminate. After CHECKPOINT_MOVED
+   * or an unknown outcome, call `resume()` again.
    */
   async checkpoint(value: T, given: CheckpointOptions = {}): Promise<void> {
     checkCall(given);
@@ -69,10 +60,9 @@ export class Progress<T> {
     checkOptions({ ports: { log } }, shapes.CHECKPOINT, given);
     const { then = [], ...options } = isHandle(given) ? {} : given;
     const key = checkpointKey(election);
-    if (!Array.isArray(then)) throw invalidArgument('then', 'is not a list of operations');
+    if (!Array.isArray(then)) throw invalidArgument('then', 'must be an array');
     if (then.length > OPERATIONS_MAX) throw limitExceeded('then', OPERATIONS_MAX, 'operations');
-    // The guard stops earlier leaders. The comparison stops what this one has given up and tried
-    // anew: its first attempt may still be on the way.
+    // The guard rejects earlier leaders. The comparison rejects this leader's own delayed calls.
     const operand = this.#revision;
     const asked: Txn = {
       compare: [{ key, target: 'mod-revision', operator: '=', operand }],
@@ -86,7 +76,7 @@ export class Progress<T> {
     });
     const { succeeded, revision } = await committing;
     if (!succeeded) {
-      const message = `${key} was written since it was read at revision ${operand}: resume anew`;
+      const message = `${key} has changed since revision ${operand}; call resume() again`;
       throw new RaftdError('CHECKPOINT_MOVED', message, { details: { key, revision: operand } });
     }
     this.#revision = revision;
@@ -94,7 +84,7 @@ export class Progress<T> {
   }
 }
 
-/** Linearizable, and asked under the grant: no earlier leader can change any more what it gives. */
+/** Reads the checkpoint linearizably. Earlier leaders can no longer change it. */
 export async function resume<T>(
   caller: Caller,
   ports: ProgressPorts,
@@ -107,7 +97,7 @@ export async function resume<T>(
   );
 }
 
-/** Nobody waits for the answer any more, but the request may have left: it may still commit. */
+/** The error is indeterminate because the request may still commit. */
 function lostUnderWay(election: string, loss: unknown): RaftdError {
   const message = `the grant of ${election} was lost before its checkpoint was answered`;
   return new RaftdError('LEADERSHIP_LOST', message, { class: 'indeterminate', cause: loss });
@@ -129,6 +119,6 @@ function parse<T>({ keyText, valueText }: KeyValue): T {
   try {
     return JSON.parse(valueText) as T;
   } catch {
-    throw invalidArgument(keyText, 'holds no JSON: somebody else has written it');
+    throw invalidArgument(keyText, 'does not contain a JSON checkpoint');
   }
 }

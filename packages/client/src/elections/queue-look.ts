@@ -1,14 +1,10 @@
 import { query } from '../calls/caller.js';
 import type { ClientCore } from '../core.js';
 
-/** What is known of the queues is as old at most, if somebody asks so often, ms. */
+/** The minimum time between two refreshes. */
 const LOOK_EVERY_MS = 5_000;
 
-/**
- * Looks up the queues in which this client's campaigns stand, for its metrics. A candidate is told
- * only of what becomes of itself, so that a step ahead wakes no herd; where it stands by now has to
- * be asked. Whoever wants no metrics asks nothing.
- */
+/** Fetches queue positions for `metrics()` on demand, because the cluster does not push them. */
 export class QueueLook {
   readonly #core: ClientCore;
   #lastAtMs = Number.NEGATIVE_INFINITY;
@@ -17,7 +13,7 @@ export class QueueLook {
     this.#core = core;
   }
 
-  /** Returns at once. */
+  /** Starts a refresh in the background. */
   renew(): void {
     const { metrics, ports, requests, closing } = this.#core;
     const nowMs = ports.clock.monotonicMs();
@@ -28,7 +24,7 @@ export class QueueLook {
       const asked = { type: 'election-show', election } as const;
       query(requests, 'election-show', asked, { consistency: 'stale' }).then(
         (shown) => metrics.onQueue(election, shown.election?.queue ?? []),
-        // The next look may fare better.
+        // The next refresh tries again.
         () => undefined,
       );
     }

@@ -25,15 +25,14 @@ export interface RunOptions
     WorkOptions,
     ReclaimOptions {}
 
-/** Between leaderships that end soon, one after the other: each is entries of the log, a token. */
+/** Backoff between consecutive short leaderships, each of which costs log entries. */
 const SHORT_LIVED: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 5_000 };
 
 export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
 /**
- * Campaigns, runs the body while leading, and campaigns again after a loss, until the signal
- * aborts (then it resolves), the body returns while still leading, or the body throws an error of
- * its own (then it rejects with that very error).
+ * Runs the body while leading, and campaigns again after a loss. Resolves when `signal` aborts or
+ * the body returns while still leading. Rejects if the body throws its own error.
  */
 export function run(
   core: ClientCore,
@@ -42,7 +41,7 @@ export function run(
   body: RunBody,
 ): Promise<void> {
   const running = runLoop(core, election, options, body);
-  // `close()` waits for the body to settle and for the release; who called hears of errors.
+  // Make `close()` wait for the body and the release. Errors go to the caller.
   core.background(running.catch(() => undefined));
   return running;
 }
@@ -56,7 +55,7 @@ async function runLoop(
   checkCampaign(core, election, options);
   checkBody(body);
   checkWork(core, options);
-  /** Given up by this process alone; its body has settled. */
+  /** A grant that was lost only locally, and whose body has settled. */
   let reclaims: Grant | undefined;
   /** Leaderships in a row that did not last for a TTL. */
   let shortLived = 0;
@@ -69,7 +68,7 @@ async function runLoop(
       } catch (error) {
         if (options.signal?.aborted) return;
         if (!worthAnother(error) || isLeaseSpent(options, error)) throw error;
-        core.ports.log.warn({ err: error, election }, 'the campaign failed and is tried again');
+        core.ports.log.warn({ event: 'campaign-retry', err: error, election }, 'campaign failed; retrying');
         await pauseAfter(core, error, failures, options.signal);
         failures += 1;
         continue;
@@ -79,22 +78,22 @@ async function runLoop(
       const end = await work(core, grant, options, () => body(new Leadership(core, grant)));
       reclaims = end.reclaimable;
       if (end.type === 'threw' && !isExcused(end.error, end.loss)) throw end.error;
-      // Returned while leading: there is nothing more to do.
+      // The body returned while leading, so the work is complete.
       if (end.type === 'returned' && end.loss === undefined) return;
       const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
       shortLived = lastedMs < grant.lease.ttlMs ? shortLived + 1 : 0;
-      // The first may be chance. What ends a second one as soon is likely to end the next, too.
+      // Back off only from the second short leadership in a row.
       if (shortLived < 2) continue;
       const delayMs = backOffMs(shortLived - 2, core.ports.random, SHORT_LIVED);
       await pause(core.ports.timers, delayMs, [options.signal, core.closing]);
     }
   } finally {
-    // Nobody takes it back any more, or it was taken: once is enough.
+    // Release a grant that was not reclaimed. This is idempotent.
     reclaims?.releaseInBackground();
   }
 }
 
-/** The body ended because leadership did, or may: no error of its own. */
+/** Whether the body's error was caused by lost or suspect leadership. */
 function isExcused(error: unknown, loss: LeadershipLostError | undefined): boolean {
   const inDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
   return inDoubt || isEndedBy(loss, error);

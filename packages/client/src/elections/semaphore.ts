@@ -18,8 +18,8 @@ import * as shapes from '../options/shapes.js';
 
 export interface SemaphoreOptions {
   /**
-   * How many may hold it at once, from 1. The first acquire of each handle sees to it that the
-   * cluster knows: the last word counts, for all. Default: as it was configured.
+   * The maximum number of holders. The first acquire on this handle stores it in the cluster, where
+   * it applies to all clients. Default: the stored value.
    */
   readonly permits?: number | undefined;
 }
@@ -27,16 +27,13 @@ export interface SemaphoreOptions {
 export type SemaphoreAcquireOptions = Omit<LockOptions, 'shared'>;
 export type SemaphoreRunOptions = Omit<LockRunOptions, 'shared'>;
 
-/**
- * One named semaphore: a lock that a limited number of holders share. Each has a lease of its own,
- * so that its permit comes back however it ends.
- */
+/** A handle for a lock that a limited number of holders can share. */
 export class Semaphore {
   readonly name: string;
   readonly #election: Election;
   readonly #lock: Lock;
   readonly #core: ClientCore;
-  /** Undefined once the cluster has them, or if they are its own affair. */
+  /** Undefined if no value was given or it has been stored. */
   #permits: number | undefined;
 
   /** Throws INVALID_ARGUMENT. */
@@ -44,7 +41,7 @@ export class Semaphore {
     checkObject('options', options);
     const { permits } = options;
     if (permits !== undefined && !(Number.isSafeInteger(permits) && permits > 0)) {
-      throw invalidArgument('permits', 'is not an integer from 1');
+      throw invalidArgument('permits', 'must be an integer from 1');
     }
     this.name = name;
     this.#core = core;
@@ -53,7 +50,7 @@ export class Semaphore {
     this.#permits = permits;
   }
 
-  /** Waits in line until a permit is ours. `await using` gives it back at the end of the block. */
+  /** Waits for a permit. `await using` releases it at the end of the block. */
   async acquire(options: SemaphoreAcquireOptions = {}): Promise<HeldLock> {
     checkOptions(this.#core, shapes.ACQUIRE, options);
     const waitMs = await this.#configure(options);
@@ -79,14 +76,14 @@ export class Semaphore {
     return this.#lock.run({ ...options, waitMs, shared: true }, body);
   }
 
-  /** Resolves with what is left of the wait. Asks first: where all agree, nothing is logged. */
+  /** Stores `permits` if the cluster's value differs, and returns the remaining wait time. */
   async #configure(options: SemaphoreRunOptions): Promise<number | undefined> {
     const core = this.#core;
     checkCall(options);
     const { signal, waitMs } = options;
     const permits = this.#permits;
     if (permits === undefined) return waitMs;
-    // They are for everybody: whoever cannot acquire any does not change them.
+    // Validate first, so that an invalid call cannot change the shared setting.
     checkLock(core, this.name, options);
     const startedAtMs = core.ports.clock.monotonicMs();
     const stop = patience(core, this.name, { signal, timeoutMs: waitMs });
@@ -97,13 +94,13 @@ export class Semaphore {
       }
     } catch (error) {
       if (error !== stop.late) throw error;
-      // No candidacy of ours has ever stood.
+      // No campaign was sent yet, so the outcome is known.
       throw new RaftdError('TIMEOUT', stop.late.message, { class: 'rejected' });
     } finally {
       stop.unlink();
     }
     this.#permits = undefined;
-    // Not down to 0, which is to ask without any wait.
+    // Keep at least 1 ms, because 0 means "try once".
     return waitMs && Math.max(1, waitMs - (core.ports.clock.monotonicMs() - startedAtMs));
   }
 }

@@ -5,7 +5,7 @@ import type { Grant } from './grant.js';
 import { afterReading } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
-/** Until nothing about a grant holds work back any more, or the grant is over. */
+/** Resolves when the grant is not paused, and rejects when it ends. */
 export function untilHeld(
   core: ClientCore,
   grant: Grant,
@@ -25,7 +25,7 @@ export function untilHeld(
     };
     const onAbort = (): void => finish(() => reject(signal?.reason));
     const onTimeout = (): void => {
-      const message = `the grant of ${grant.facts.election} is in doubt for ${timeoutMs} ms`;
+      const message = `${grant.facts.election} is still suspect after ${timeoutMs} ms`;
       finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
     };
     const unlisten = grant.onChange(look);

@@ -3,10 +3,7 @@ import type { ClientCore } from '../core.js';
 import type { Grant } from './grant.js';
 import { whenAborted } from '../when-aborted.js';
 
-/**
- * Campaigns for a grant that is the caller's own from then on: his signal and the client's end stop
- * the work, the release stays his (rule 7).
- */
+/** Campaigns for a grant that the caller must release. An abort only signals the work to stop. */
 export function win(core: ClientCore, election: string, options: GrantOptions): Promise<Grant> {
   return core.untilClosed(won(core, election, options));
 }

@@ -9,21 +9,19 @@ import { checkWait } from '../calls/patience.js';
 import { whenAborted } from '../when-aborted.js';
 
 export interface WorkOptions extends KillSwitchOptions {
-  /** Its abort tells the body to stop; the grant is renewed until it has. */
+  /** Tells the body to stop. The lease is renewed until the body has settled. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * How long after the abort of its grant's signal the body may take to return, ms; default 30,000.
-   * After that the grant is left to expire, never released under running work, and the call rejects
-   * with LEADERSHIP_LOST, reason `stuck`. See `onStuck` for what ends the body.
+   * How long the body may take to stop after its signal aborts. The call then rejects with
+   * LEADERSHIP_LOST (reason `stuck`) and the grant is left to expire. Default: 30,000.
    */
   readonly stuckAfterMs?: number | undefined;
 }
 
 export interface ReclaimOptions {
   /**
-   * After a freeze or an outage in which leadership was given up, but has not passed on: take it
-   * back, with a new token and before whoever waits. Default: false, it stands at the end of the
-   * line again. Wherever somebody else leads by then, or an operator ended it, it does so as well.
+   * After a freeze or an outage, asks for leadership back, with a new token and ahead of the queue.
+   * This works only if the cluster has not ended the old grant. Default: false.
    */
   readonly reclaim?: boolean | undefined;
 }
@@ -34,10 +32,10 @@ type Settled<T> =
   | { readonly type: 'returned'; readonly value: T }
   | { readonly type: 'threw'; readonly error: unknown };
 
-/** How a body ended. `loss`: it was no longer entitled to work by then; undefined: it was. */
+/** The result of a body. `loss` is set if the grant ended before the body settled. */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
-  /** Not released: the caller takes it back, or releases it. */
+  /** A grant that was not released. The caller must reclaim or release it. */
   readonly reclaimable: Grant | undefined;
 };
 
@@ -48,12 +46,10 @@ export function optionsAndBody<Options, Body>(args: RunArguments<Options, Body>)
   return (args.length === 1 ? [{}, ...args] : args) as [Options, Body];
 }
 
-/** Throws INVALID_ARGUMENT: a grant without any work would be won for nothing. */
 export function checkBody(body: unknown): void {
-  if (typeof body !== 'function') throw invalidArgument('body', 'is not a function');
+  if (typeof body !== 'function') throw invalidArgument('body', 'must be a function');
 }
 
-/** Throws INVALID_ARGUMENT before anybody campaigns for work that could not be ended. */
 export function checkWork(core: ClientCore, options: WorkOptions & ReclaimOptions): void {
   checkObject('options', options);
   checkKillSwitch(core, options);
@@ -61,10 +57,7 @@ export function checkWork(core: ClientCore, options: WorkOptions & ReclaimOption
   checkFlag('reclaim', options.reclaim);
 }
 
-/**
- * Runs the work of one grant, and releases the grant once the work has settled (rule 7). The one
- * place that knows this order: state, signal, body, release.
- */
+/** Runs the body under a grant, and releases the grant only after the body has settled. */
 export async function work<T>(
   core: ClientCore,
   grant: Grant,
@@ -82,17 +75,19 @@ export async function work<T>(
   const { loss } = grant;
   if (options.reclaim === true && isOwnVerdict(loss)) return { ...end, loss, reclaimable: grant };
   await grant.resign().catch((error: unknown) => {
-    core.ports.log.warn({ err: error, election }, 'the grant is left to expire');
+    core.ports.log.warn({ event: 'resign-failed', err: error, election }, 'could not resign; the grant will expire');
   });
   return { ...end, loss, reclaimable: undefined };
 }
 
-/** This process went by its clocks; nobody has told it that the grant is over. */
+/**
+ * Whether the loss was decided by the local clocks, so that the cluster may still have the grant.
+ */
 function isOwnVerdict(loss: LeadershipLostError | undefined): boolean {
   return loss?.reason === 'expired' || loss?.reason === 'suspect';
 }
 
-/** The body threw because of the loss: no error of its own. */
+/** Whether the body's error was caused by the loss. */
 export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown): boolean {
   if (loss === undefined || !(error instanceof Error)) return false;
   if (error === loss || error.cause === loss) return true;
@@ -101,7 +96,7 @@ export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown)
   return code === 'LEADERSHIP_LOST' || code === 'FENCED';
 }
 
-/** The caller's abort, or the client's end, lowers the flag; renewals go on until work settled. */
+/** Stops the work on an abort or client shutdown. Renewals continue until the work settles. */
 function stopWith(core: ClientCore, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
   const onClosing = (): void => grant.stop('closed', { renew: true });
@@ -122,7 +117,7 @@ function settled<T>(
   body: () => Promise<T> | T,
 ): Promise<Settled<T> | 'stuck'> {
   const { stuckAfterMs = STUCK_AFTER_MS } = options;
-  // Stays armed when the body is given up as stuck: it still works.
+  // The kill switch stays armed if the body is stuck, because it is still running.
   const disarm = armKillSwitch(core, grant, options);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;
@@ -138,7 +133,7 @@ function settled<T>(
     if (grant.signal.aborted) onAbort();
     else grant.signal.addEventListener('abort', onAbort, { once: true });
     const working = async (): Promise<T> => {
-      // It may be over since it was won: an abort, a loss, in the turns between.
+      // The grant may have ended between the win and this call.
       grant.assertAlive();
       return body();
     };

@@ -11,16 +11,13 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface EnterOptions extends JoinOptions {
-  /** Longest wait for the others, ms; default: as long as it takes. 0: only if all are there. */
+  /** The maximum wait for the other parties; 0 does not wait. Default: no limit. */
   readonly timeoutMs?: number | undefined;
 }
 
 /**
- * A double barrier: nobody begins before all parties are there, nobody is done before all are. Its
- * parties are the members of the group of its name, which also tells those inside who is left.
- *
- * For another round take another name, or let everybody wait for `leave()`: who skips that may find
- * somebody of the round before, and take him for one who waits.
+ * A double barrier, whose parties are the members of the group with the same name. Before reusing
+ * the name, all parties must await `leave()`, or earlier parties may be counted again.
  */
 export class Barrier {
   readonly name: string;
@@ -29,7 +26,7 @@ export class Barrier {
 
   constructor(core: ClientCore, name: string, parties: number) {
     if (!Number.isSafeInteger(parties) || parties < 1) {
-      throw invalidArgument('parties', 'is not a whole number from 1');
+      throw invalidArgument('parties', 'must be a whole number from 1');
     }
     this.name = name;
     this.parties = parties;
@@ -37,16 +34,12 @@ export class Barrier {
   }
 
   /**
-   * Resolves once there was a moment, the same for all, at which all parties were there and waited.
-   * That is all it says of the others: any of them may have died since, or may die as it begins,
-   * which no barrier can prevent.
+   * Resolves when all parties were waiting at the same revision. Any of them may fail afterwards.
    *
-   * Who does not wait for longer than `timeoutMs` leaves nobody alone: either this party is in with
-   * the others, or it rejects with TIMEOUT and none of them has counted on it. That is agreed on
-   * through the cluster, for which `releaseTimeoutMs` more may pass; class `indeterminate`: it was
-   * not to be had. An abort of the signal, a lost lease and the client's end do not ask: to the
-   * others they are a death, before that moment or after it. OUTCOME_UNKNOWN: it was cut off for so
-   * long that the others may have begun and ended without it.
+   * After `timeoutMs`, this party either enters with the others or rejects with TIMEOUT without
+   * having been counted. Deciding that can take `releaseTimeoutMs` longer, and the error is
+   * `indeterminate` if it fails. To the others, an abort, a lost lease or closing the client looks
+   * like a crash. OUTCOME_UNKNOWN means that the barrier may have opened during a disconnection.
    */
   async enter(options: EnterOptions = {}): Promise<Entered> {
     checkOptions(this.#core, shapes.JOIN, options);
@@ -59,7 +52,7 @@ export class Barrier {
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {
-      // Once the others may count on this party it has to take leave of them.
+      // Once this party is visible, a timeout must be recorded in the cluster instead.
       if (!isCounted || stop.signal.reason !== stop.late) gone.abort(stop.signal.reason);
     };
     if (stop.signal.aborted) onStop();
@@ -76,8 +69,7 @@ export class Barrier {
           return { parties: toParties(prefix, records), hasGap };
         },
       );
-      // What was there before, first: then no state with this party in it can be missed, also not
-      // one that a quick party has left again.
+      // Start observing before joining, so that no state that includes this party is missed.
       await states.next();
       membership = await enlist(core, this.name, { ...join, signal }, () => {
         signal.throwIfAborted();
@@ -110,7 +102,7 @@ export class Barrier {
     const onLate = (): void => {
       if (own === undefined || stop.signal.reason !== stop.late) return;
       renouncing ??= renounce(this.#core, own.record).catch((error: unknown) => {
-        failure = new RaftdError('TIMEOUT', `${stop.late.message}: others may count on it`, {
+        failure = new RaftdError('TIMEOUT', `${stop.late.message}; withdrawal unconfirmed`, {
           cause: error,
         });
         void states.return();
@@ -126,7 +118,7 @@ export class Barrier {
         const { parties, hasGap } = state;
         own = parties.find(({ id }) => id === membership.id);
         if (own === undefined) continue;
-        // All see the same states in the same order: whoever was let in before this one, with it.
+        // All parties see the same sequence of states, so they reach the same decision.
         const waiting = parties.filter(({ hasRenounced }) => !hasRenounced);
         if (!own.hasRenounced && waiting.length >= this.parties) return waiting;
         if (hasGap) throw missed(this.name);
@@ -146,13 +138,13 @@ export class Barrier {
 interface Party {
   readonly id: string;
   readonly record: KeyValue;
-  /** Waits no more. It may be inside, but nobody is let in by counting on it. */
+  /** The party has timed out and no longer counts toward opening the barrier. */
   readonly hasRenounced: boolean;
 }
 
 type States = Subscription<{ readonly parties: readonly Party[]; readonly hasGap: boolean }>;
 
-/** It would wait for those who have been and gone. */
+/** Fails the wait, because the other parties may already have entered and left. */
 function missed(barrier: string): RaftdError {
   const message = `barrier ${barrier} may have opened while this client was cut off from it`;
   return new RaftdError('OUTCOME_UNKNOWN', message, { details: { barrier } });
@@ -166,7 +158,7 @@ function toParties(prefix: string, records: Iterable<KeyValue>): readonly Party[
   }));
 }
 
-/** Writes the party's key a second time, which nothing else does. */
+/** Marks the party as timed out by writing its key a second time. */
 async function renounce(core: ClientCore, { key, value, lease }: KeyValue): Promise<void> {
   const isThere = { key, target: 'version', operator: '=', operand: 1 } as const;
   const leased = lease === undefined ? {} : { lease };
@@ -174,12 +166,12 @@ async function renounce(core: ClientCore, { key, value, lease }: KeyValue): Prom
   await txn(core, asked, { timeoutMs: core.options.releaseTimeoutMs });
 }
 
-/** Inside the barrier, all together. */
+/** A barrier that all parties have entered. */
 export class Entered {
   readonly #core: ClientCore;
   readonly #prefix: string;
   readonly #membership: Membership;
-  /** By the revision that made each a party: an id may come again. */
+  /** The parties by creation revision, because ids can be reused. */
   readonly #present: ReadonlySet<number>;
   #isOver = false;
 
@@ -196,10 +188,8 @@ export class Entered {
   }
 
   /**
-   * Goes out, and resolves once everybody who was in is out: each has said so, or has died, which
-   * shows when its lease ends. So it does not say that all have done their part: have each write
-   * that down. The signal ends the waiting, not the going. Idempotent; where it fails it can be
-   * called again.
+   * Leaves, and resolves when all other parties have left or their leases have expired. That does
+   * not prove that they finished their work. `signal` cancels only the wait. It can be repeated.
    */
   async leave(options: ObserveOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.SIGNAL, options);
@@ -219,7 +209,7 @@ export class Entered {
     throw this.#core.ended(false);
   }
 
-  /** Goes out without waiting for the others. */
+  /** Leaves without waiting for the others. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.#membership[Symbol.asyncDispose]();
   }

@@ -38,7 +38,7 @@ const ID_CHECK_EVERY_MS = 100;
 /** `run` logs a warning this often while its id is taken. */
 const RUN_WAIT_MS = 30_000;
 
-/** Who is there. In the order of `joinedAt`, which no two members share. */
+/** A live member. Lists are sorted by `joinedAt`, which is unique. */
 export interface GroupMember {
   readonly id: string;
   readonly metadata: Uint8Array;
@@ -46,10 +46,7 @@ export interface GroupMember {
   readonly joinedAt: number;
 }
 
-/**
- * Who is alive, each with what it says about itself. A member is the key `NAME/ID`, which ends with
- * its lease: within `ttlMs` after its process has died nobody counts on it any more.
- */
+/** A set of live processes. Each member is the key `NAME/ID`, which is deleted with its lease. */
 export class Group {
   readonly name: string;
   readonly #core: ClientCore;
@@ -111,7 +108,7 @@ export class Group {
     );
   }
 
-  /** All members at once, then again after every change. */
+  /** Yields the list of members now and after every change. */
   observe(options: ObserveOptions = {}): Subscription<readonly GroupMember[]> {
     checkOptions(this.#core, shapes.SIGNAL, options);
     const prefix = prefixOf(this.name);
@@ -142,7 +139,9 @@ export function observeRecords<T>(
   return observeView(core, { range: { prefix }, filter, show, keepsAlive }, options);
 }
 
-/** `beforeCounted` is called right before the others can see the member: how to ask for that. */
+/**
+ * `beforeCounted` runs just before the member's key is written, and returns that call's options.
+ */
 export function enlist(
   core: ClientCore,
   group: string,
@@ -171,13 +170,13 @@ async function enlisted(
     if (succeeded) return new Membership(id, revision, held);
     throw taken(group, id);
   } catch (error) {
-    // With the lease goes the key, also one that nobody knows to be there.
+    // Revoking the lease also deletes the key if it was written.
     core.background(held.revoke());
     throw error;
   }
 }
 
-/** As long as this process is there and says so. */
+/** This process's membership in a group. */
 export class Membership {
   readonly id: string;
   readonly joinedAt: number;
@@ -190,9 +189,8 @@ export class Membership {
   }
 
   /**
-   * Aborts with LEASE_LOST before the others can see this member gone; where somebody else revoked
-   * its lease, or deleted its key, they see that first: the signal hears of a lease at its next
-   * renewal, and of a deleted key never.
+   * Aborts with LEASE_LOST before the lease can expire. A revocation by another client is noticed
+   * at the next renewal. Deletion of the member's key is not noticed.
    */
   get signal(): AbortSignal {
     return this.#lease.signal;
@@ -203,12 +201,12 @@ export class Membership {
     return this.#lease;
   }
 
-  /** Reads both clocks at every access. */
+  /** Whether the lease is still held, computed from the clocks on each access. */
   get held(): boolean {
     return this.#lease.held;
   }
 
-  /** The others know when this resolves. Idempotent; where it fails it can be called again. */
+  /** Leaves the group, and resolves once the cluster confirms. It can be repeated. */
   leave(): Promise<void> {
     return this.#lease.revoke();
   }
@@ -220,7 +218,7 @@ export class Membership {
 
 /** With a slash, `a` in the group `b/c` and `c/a` in the group `b` would be one key. */
 function checkId(id: string): string {
-  if (checkName('id', id).includes('/')) throw invalidArgument('id', 'has a slash');
+  if (checkName('id', id).includes('/')) throw invalidArgument('id', 'must not contain a slash');
   return id;
 }
 

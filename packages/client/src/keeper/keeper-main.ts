@@ -6,7 +6,7 @@ import { isInitProcess, killProcess, uptimeMs } from '../own-process.js';
 import { SILENT } from '../ports.js';
 import { realPorts } from '../real-ports.js';
 
-/** The program of the keep-alive thread: a `Keeper`, on the monotonic clock of the main thread. */
+/** The entry point of the keep-alive thread. It uses the main thread's monotonic clock. */
 const { task, originMs } = workerData as KeeperStart;
 const ports = realPorts(SILENT);
 const keeper = new Keeper(

@@ -3,14 +3,13 @@ import type { KeeperOrder, KeeperReport, KeeperTask } from './keeper.js';
 import { uptimeMs } from '../own-process.js';
 import type { StartKeeper } from '../ports.js';
 
-/** What the thread is started with. */
 export interface KeeperStart {
   readonly task: KeeperTask;
   /** `uptimeMs()` at the zero of the main thread's monotonic clock. */
   readonly originMs: number;
 }
 
-/** Starts `keeper-main` as a worker thread of this process. */
+/** Starts the keep-alive thread. */
 export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   let worker: Worker | undefined;
   let ended = false;
@@ -42,7 +41,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
 
 function createWorker(source: string, task: KeeperTask): Worker {
   if (source === '') throw new Error('its program is not built: run node scripts/setup.mjs');
-  // In this order: what lies between the two only makes a send seem earlier.
+  // In this order, a delay between the readings can only make send times appear earlier.
   const nowMs = performance.now();
   const workerData: KeeperStart = { task, originMs: uptimeMs() - nowMs };
   // Flags of the main program, such as --input-type, do not apply to this one.

@@ -9,33 +9,33 @@ import { type ClientPorts, timerDelayMs } from '../ports.js';
 import { Pulse } from './pulse.js';
 import type { CorePorts, Instant } from '../timekeeper.js';
 
-/** What the keeper needs to know before its first lease. All of it can be copied to a thread. */
+/** The start-up data of the keep-alive thread. It must be cloneable. */
 export interface KeeperTask {
   /** HOST:PORT */
   readonly addresses: readonly string[];
   readonly options: CoreOptions;
-  /** Renewals go out while the main thread's last heartbeat is younger, ms. */
+  /** Renewals stop when the main thread's last heartbeat is older than this. */
   readonly blockedMaxMs: number;
   readonly pulse: SharedArrayBuffer;
 }
 
-/** From the main thread to the keeper. */
+/** A message from the main thread to the keep-alive thread. */
 export type KeeperOrder =
   | {
       readonly type: 'keep';
       readonly lease: LeaseId;
       readonly ttlMs: number;
-      /** Of the grant's first attempt, on the main thread's monotonic clock. */
+      /** Send time of the first grant attempt, on the main thread's monotonic clock. */
       readonly sentAtMs: number;
       readonly memory: SharedArrayBuffer;
     }
   | { readonly type: 'drop'; readonly lease: LeaseId }
-  /** Work begins that the process must not outlive the lease for. */
+  /** Arms the kill switch for this lease. */
   | { readonly type: 'guard'; readonly lease: LeaseId };
 
-/** From the keeper to the main thread. */
+/** A message from the keep-alive thread to the main thread. */
 export type KeeperReport =
-  /** It is connected, for the first time. */
+  /** The thread has connected. */
   | { readonly type: 'ready'; readonly canKill?: boolean }
   | {
       readonly type: 'renewed';
@@ -43,7 +43,7 @@ export type KeeperReport =
       readonly sentAt: Instant;
       readonly renewals: RenewalMetrics;
     }
-  /** Its connection is gone: doubt, until a renewal is acknowledged. */
+  /** The connection was lost, so the lease is suspect until the next renewal. */
   | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };
 
 export interface KeeperPorts extends ClientPorts {
@@ -52,13 +52,12 @@ export interface KeeperPorts extends ClientPorts {
   readonly killProcess: (() => void) | undefined;
 }
 
-/** Later than the main thread's own kill switch, whose end is cleaner; within the margin. */
+/** Lets the main thread exit cleanly first. The delay is within the deadline's safety margin. */
 const KILL_DELAY_MS = 10;
 
 /**
- * Renews the leases of a client from a thread of its own, over its own connection (rule 10), and
- * only for a main thread that has shown a sign of life of late. It decides nothing: it tells what
- * the cluster answered, and the main thread's clocks judge.
+ * Renews leases from a worker thread while the main thread's heartbeat is recent. It only reports
+ * the results; the main thread computes its own deadlines.
  */
 export class Keeper {
   readonly #ports: KeeperPorts;
@@ -122,7 +121,7 @@ export class Keeper {
     return silentMs <= this.#task.blockedMaxMs;
   }
 
-  /** Looks when the lease may be another's, until the work has settled (rule 18). */
+  /** Kills the process if the work is still running when the lease may have expired. */
   #guard(lease: KeptLease): void {
     const { working } = lease.shared;
     if (working === undefined) return;
@@ -135,7 +134,7 @@ export class Keeper {
 }
 
 interface MainThread {
-  /** What its wall clock had leapt at its last heartbeat, ms. */
+  /** The main thread's `asleepMs` at its last heartbeat. */
   asleepMs(): number;
   isAlive(): boolean;
   onRenewed(result: RenewalResult, sentAt: Instant): void;
@@ -153,7 +152,7 @@ interface KeptLeaseFacts {
 class KeptLease extends HeldLease {
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
-  /** By attempt: what the main thread's wall clock had leapt before it was sent, or less. */
+  /** For each attempt, a lower bound of the main thread's `asleepMs` at its send time. */
   readonly #asleepMs = new Map<number, number>();
 
   constructor(ports: CorePorts, { id, ttlMs, sentAt, memory }: KeptLeaseFacts, main: MainThread) {
@@ -190,8 +189,8 @@ class KeptLease extends HeldLease {
   }
 
   /**
-   * Only then may the main thread's deadline move while it hears nothing else: a grant that
-   * somebody is ending passes on when the lease would have expired without this renewal.
+   * Whether the renewal may extend a blocked main thread's deadline. It may not if the grant is
+   * ending, because the successor then waits only for the previous deadline.
    */
   #isGoodNews(result: RenewalResult): boolean {
     if (result.outcome === 'not-found' || !result.applied || result.ending) return false;

@@ -1,17 +1,17 @@
 import type { Instant } from '../timekeeper.js';
 
-/** One 64-bit integer each, times in microseconds; each has one thread that writes it. */
+/** Each cell is a 64-bit integer with a single writer. Times are in microseconds. */
 const CELLS = {
-  /** Keeper: the last renewal attempt that was built. */
+  /** Written by the worker: the latest renewal attempt number. */
   attempt: 0,
-  /** Keeper: the send of the last acknowledged attempt, on both clocks. */
+  /** Written by the worker: the send time of the last acknowledged attempt, on both clocks. */
   sentAt: 1,
   asleepAtSend: 2,
-  /** Main: the grant that stands on the lease; 0: none can; NOTHING: one may yet be made. */
+  /** Written by the main thread: the grant's token, 0 for a plain lease, or NOTHING if queued. */
   token: 3,
-  /** Main: work goes on that the process may outlive the lease by so much for; or NOTHING. */
+  /** Written by the main thread: `exitAfterMs` while the kill switch is armed, or NOTHING. */
   exitAfter: 4,
-  /** Main: the send that its own deadline counted from when that work began. */
+  /** Written by the main thread: its last acknowledged send time when the work began. */
   workSentAt: 5,
 } as const;
 
@@ -20,17 +20,14 @@ type Cell = keyof typeof CELLS;
 const NOTHING = -1n;
 
 /**
- * What two threads know of one lease: the main thread, which works under it, and the keeper, which
- * renews it. Readable also while the other one stands still.
- *
- * `sentAt` and `asleepAtSend` are two cells, and a reader may find one old and one new. Either only
- * grows, and an older one only makes the lease end sooner: no lock is needed.
+ * Lease state that the main and keep-alive threads share. It needs no lock: `sentAt` and
+ * `asleepAtSend` only increase, and reading an older value can only shorten the lease.
  */
 export class LeaseMemory {
   readonly buffer: SharedArrayBuffer;
   readonly #cells: BigInt64Array;
 
-  /** Without a buffer: of a new lease. */
+  /** Omit the buffer to create the state of a new lease. */
   constructor(buffer?: SharedArrayBuffer) {
     const isNew = buffer === undefined;
     this.buffer = buffer ?? new SharedArrayBuffer(Object.keys(CELLS).length * 8);
@@ -47,14 +44,14 @@ export class LeaseMemory {
     this.#set('attempt', BigInt(attempt));
   }
 
-  /** As the clocks of the main thread show it; undefined: nothing was acknowledged here. */
+  /** Send time of the last acknowledged renewal on the main thread's clocks, if any. */
   get acknowledgedAt(): Instant | undefined {
     const sentAt = this.#get('sentAt');
     if (sentAt === NOTHING) return undefined;
     return { monotonicMs: toMs(sentAt), asleepMs: toMs(this.#get('asleepAtSend')), aheadMs: 0 };
   }
 
-  /** Nothing, where a later one was acknowledged already. */
+  /** Has no effect if a later renewal was already acknowledged. */
   acknowledge({ monotonicMs, asleepMs }: Instant): void {
     const sentAt = toMicroseconds(monotonicMs);
     if (sentAt <= this.#get('sentAt')) return;
@@ -62,7 +59,7 @@ export class LeaseMemory {
     this.#set('sentAt', sentAt);
   }
 
-  /** The grant that the main thread relies on; 0: the lease itself. Undefined: on nothing yet. */
+  /** The grant's token, 0 for a plain lease, or undefined while a campaign is queued. */
   get token(): bigint | undefined {
     const token = this.#get('token');
     return token === NOTHING ? undefined : token;
@@ -72,7 +69,7 @@ export class LeaseMemory {
     this.#set('token', token);
   }
 
-  /** From here to `settle()` the process is to end so long after the lease. */
+  /** Arms the kill switch until `settle()` is called. */
   work(exitAfterMs: number, sentAtMs: number): void {
     this.#set('workSentAt', toMicroseconds(sentAtMs));
     this.#set('exitAfter', toMicroseconds(exitAfterMs));
@@ -82,7 +79,7 @@ export class LeaseMemory {
     this.#set('exitAfter', NOTHING);
   }
 
-  /** While such work goes on: what the lease counts from, and how much later the process ends. */
+  /** The kill switch's parameters while it is armed. */
   get working(): { readonly sentAtMs: number; readonly exitAfterMs: number } | undefined {
     const exitAfter = this.#get('exitAfter');
     if (exitAfter === NOTHING) return undefined;
@@ -99,7 +96,7 @@ export class LeaseMemory {
   }
 }
 
-/** Rounded down: a send may only seem to be earlier. */
+/** Rounds down, which can only shorten a lease. */
 function toMicroseconds(ms: number): bigint {
   return BigInt(Math.floor(ms * 1_000));
 }

@@ -1,9 +1,6 @@
 import type { Instant } from '../timekeeper.js';
 
-/**
- * The main thread's heartbeat in shared memory: when it was last seen alive, and how much its wall
- * clock had leapt by then. Whoever renews for a thread that no longer lives keeps a zombie's lease.
- */
+/** The main thread's heartbeat in shared memory. It keeps a hung process from holding leases. */
 export class Pulse {
   readonly buffer: SharedArrayBuffer;
   readonly #cells: BigInt64Array;
@@ -13,7 +10,7 @@ export class Pulse {
     this.#cells = new BigInt64Array(buffer);
   }
 
-  /** Rounded down, as either may only make a lease end sooner. */
+  /** Rounds down, which can only shorten a lease. */
   beat({ monotonicMs, asleepMs }: Instant): void {
     Atomics.store(this.#cells, 1, BigInt(Math.floor(asleepMs * 1_000)));
     Atomics.store(this.#cells, 0, BigInt(Math.floor(monotonicMs * 1_000)));

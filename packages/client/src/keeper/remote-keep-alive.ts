@@ -11,7 +11,7 @@ import type { Cancel, KeeperThread, StartKeeper } from '../ports.js';
 import { Pulse } from './pulse.js';
 import type { CorePorts } from '../timekeeper.js';
 
-/** Heartbeats within the time that the keeper renews without one. */
+/** Heartbeats per `blockedMaxMs`. */
 const BEATS = 4;
 
 export interface RemoteOptions {
@@ -22,10 +22,7 @@ export interface RemoteOptions {
   readonly onStartFailed: (error: RaftdError) => void;
 }
 
-/**
- * The main thread's side of `keepAlive: 'worker'`: hands leases to the keeper, shows it that it
- * lives, and takes over where the keeper fails.
- */
+/** The main thread's side of `keepAlive: 'worker'`. It takes over renewals if the thread fails. */
 export class RemoteKeepAlive implements Renewals {
   readonly #ports: CorePorts;
   readonly #own: Renewals;
@@ -35,7 +32,7 @@ export class RemoteKeepAlive implements Renewals {
   readonly #leases = new Map<LeaseId, HeldLease>();
   #keeper: KeeperThread | undefined;
   #cancelBeat: Cancel | undefined;
-  /** Undefined: nothing is waited for any more. */
+  /** Callbacks that wait for the thread. Undefined once it is ready. */
   #onceReady: (() => void)[] | undefined = [];
   #canKill = true;
 
@@ -83,7 +80,7 @@ export class RemoteKeepAlive implements Renewals {
     this.#own.loseAll(cause);
   }
 
-  /** Leases hang on the keeper's connection, not on this thread's. */
+  /** Affects only leases that the main thread renews. The worker has its own connection. */
   trouble(connection: Connection): void {
     this.#own.trouble(connection);
   }
@@ -96,7 +93,7 @@ export class RemoteKeepAlive implements Renewals {
     return () => memory.settle();
   }
 
-  /** The keeper is connected: a block right after the first grant has to be survived. */
+  /** Waits for the thread to connect, so that it can renew the very first lease. */
   whenReady(then: () => void): void {
     if (this.#onceReady === undefined) then();
     else this.#onceReady.push(then);
@@ -139,7 +136,7 @@ export class RemoteKeepAlive implements Renewals {
       return;
     }
     const lease = this.#leases.get(report.lease);
-    // What was acknowledged since is known already, by the memory.
+    // Ignore the report if shared memory already shows a later renewal.
     if (lease !== undefined && lease.acknowledgedAtMs < report.atMs) lease.shake();
   }
 
@@ -147,7 +144,7 @@ export class RemoteKeepAlive implements Renewals {
     this.#keeper = undefined;
     const leases = [...this.#leases.values()];
     const message = 'the keep-alive thread ended: the main thread renews from now on';
-    this.#ports.log.error({ err: error, leases: leases.length }, message);
+    this.#ports.log.error({ event: 'keep-alive-ended', err: error, leases: leases.length }, message);
     const effect = "While it is blocked, leases are not renewed and onStuck: 'exit' cannot act";
     warnProcess('RAFTD_KEEP_ALIVE_ENDED', `${message}. ${effect}. Cause: ${String(error)}`);
     this.#leases.clear();

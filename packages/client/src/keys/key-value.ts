@@ -15,7 +15,7 @@ export interface KeyValueJson {
   readonly lease: LeaseId | undefined;
 }
 
-/** One key as it stood at some revision. */
+/** A key and its value at one revision. */
 export class KeyValue {
   readonly #key: ByteString;
   readonly value: Uint8Array;
@@ -23,7 +23,7 @@ export class KeyValue {
   readonly modRevision: Revision;
   /** 1 at creation, +1 at each put. */
   readonly version: number;
-  /** The key goes when this lease ends. */
+  /** The key is deleted when this lease ends. */
   readonly lease: LeaseId | undefined;
 
   constructor(record: KeyRecord) {

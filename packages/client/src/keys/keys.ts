@@ -8,7 +8,7 @@ import {
 } from '@raftd/protocol';
 import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
 
-/** A key or a value: text stands for its UTF-8 bytes. */
+/** A key or a value. Strings are encoded as UTF-8. */
 export type Bytes = string | Uint8Array;
 
 /** Keys from `start` up to, not including, `end`; without `end` to the last key. */
@@ -21,33 +21,31 @@ export interface ByteRange {
   readonly end: ByteString | undefined;
 }
 
-/** A surrogate on its own has no UTF-8: all of them would become one and the same character. */
+/** UTF-8 would encode all lone surrogates as the same replacement character. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/** Throws INVALID_ARGUMENT where text would not come back as it is. */
+/** Throws INVALID_ARGUMENT if the text cannot be encoded losslessly. */
 export function checkText(field: string, text: string): void {
   if (LONE_SURROGATE.test(text)) throw invalidArgument(field, 'has a lone surrogate');
 }
 
-/** Callers without types may leave out what has to be there. */
+/** Throws INVALID_ARGUMENT unless the value is an object. */
 export function checkObject(field: string, value: unknown, expected = 'an object'): void {
   if (typeof value === 'object' && value !== null) return;
   throw invalidArgument(field, `must be ${expected}`);
 }
 
-/** A function, where one is given. */
 export function checkCallback(field: string, value: unknown): void {
   if (value === undefined || typeof value === 'function') return;
-  throw invalidArgument(field, 'is not a function');
+  throw invalidArgument(field, 'must be a function');
 }
 
-/** True or false, where it is given: 'false' would count as true. */
+/** Accepts only booleans and undefined, because the string 'false' would be truthy. */
 export function checkFlag(field: string, value: unknown): void {
   if (value === undefined || typeof value === 'boolean') return;
-  throw invalidArgument(field, 'is neither true nor false');
+  throw invalidArgument(field, 'must be true or false');
 }
 
-/** A name as it travels: of an election or of a protected resource. */
 export function checkName(field: string, name: unknown): string {
   if (name === undefined) throw invalidArgument(field, 'is required');
   if (typeof name !== 'string' || name === '') {
@@ -59,7 +57,6 @@ export function checkName(field: string, name: unknown): string {
   return name;
 }
 
-/** Whether the caller's value is text or bytes is not known before this, whatever its type. */
 function checkBytes(field: string, bytes: unknown): void {
   if (typeof bytes === 'string') checkText(field, bytes);
   else if (!(bytes instanceof Uint8Array)) {
@@ -82,8 +79,7 @@ function toByteString(key: Bytes): ByteString {
 
 export function toValue(value: Bytes): Uint8Array {
   checkBytes('value', value);
-  // A copy: the caller may go on writing to its buffer while ours waits to be sent. Small ones
-  // share Node's pool: an ArrayBuffer of its own for each costs more than the rest of the call.
+  // Copy, because the caller may change its buffer. Buffer.from() uses a fast pool if it can.
   const bytes = typeof value === 'string' ? Buffer.from(value, 'utf8') : Buffer.from(value);
   const limit = DEFAULT_WIRE_LIMITS.valueBytesMax;
   if (bytes.length > limit) throw limitExceeded('value', limit, 'bytes');
@@ -117,7 +113,7 @@ export function textOf(bytes: Uint8Array): string {
   return Buffer.from(buffer, byteOffset, byteLength).toString('utf8');
 }
 
-/** A reply that does not fit its request is the node's fault, not the caller's. */
+/** The error for a reply whose type does not match the request. */
 export function mismatch(asked: string, answered: string): RaftdError {
-  return new RaftdError('MALFORMED_FRAME', `asked for ${asked}, answered ${answered}`);
+  return new RaftdError('MALFORMED_FRAME', `expected a ${asked} reply, got ${answered}`);
 }

@@ -33,7 +33,7 @@ export interface PutOptions extends WriteOptions {
 }
 
 export interface ReadOptions extends CallOptions {
-  /** `linearizable` (default): as of the call or later. `stale`: what any one node has. */
+  /** `linearizable` (default) sees all completed writes. `stale` reads any node's local state. */
   readonly consistency?: Consistency | undefined;
 }
 
@@ -48,26 +48,25 @@ export interface PutResult {
 
 export interface DeleteResult {
   readonly revision: Revision;
-  /** How many keys there were to delete. */
+  /** The number of keys deleted. */
   readonly deleted: number;
 }
 
 export interface DeleteRangeResult extends DeleteResult {
-  /** One entry's limit of keys was reached: call again for the rest. */
+  /** True if the limit per call was reached. Call again to delete the rest. */
   readonly more: boolean;
 }
 
-/** The id of a lease, as it travels. */
 export function checkLeaseId(field: string, id: unknown): LeaseId {
   return checkName(field, id) as LeaseId;
 }
 
-/** What is no lease is refused: the key would be written all the same, and outlive its writer. */
+/** Refuses anything but a lease or its id, because the key would otherwise never expire. */
 export function toLeaseId(lease: LeaseRef | undefined): LeaseId | undefined {
   if (lease === undefined) return undefined;
   const id: unknown = typeof lease === 'object' && lease !== null ? lease.id : lease;
   if (typeof id === 'string') return checkLeaseId('lease', id);
-  throw invalidArgument('lease', 'is neither a lease nor the id of one');
+  throw invalidArgument('lease', 'must be a lease or a lease id');
 }
 
 export type PutCommand = Extract<ClientCommand, { readonly type: 'put' }>;

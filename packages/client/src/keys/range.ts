@@ -10,17 +10,17 @@ import { readGuard } from './guards.js';
 import type { GetOptions } from './kv.js';
 
 export interface RangeOptions extends GetOptions {
-  /** Records a page, 1 to 10,000; default 1,000. */
+  /** Records per page, from 1 to 10,000. Default: 1,000. */
   readonly limit?: number | undefined;
 }
 
 export interface RangePage {
-  /** The same on every page: all of them show one state. */
+  /** The same for all pages of a read. */
   readonly revision: Revision;
   readonly records: readonly KeyValue[];
 }
 
-/** As `Caller`, and tells who answered: the cursor lives there. */
+/** A `Caller` that also reports the answering connection, which is needed for cursors. */
 export interface TracedCaller extends Caller {
   submitTraced(
     body: CallBody,
@@ -31,10 +31,7 @@ export interface TracedCaller extends Caller {
 const LIMIT_DEFAULT = 1_000;
 const RESTARTS_MAX = 3;
 
-/**
- * Pages of one revision, in byte order. The node that gave the first page keeps the state of the
- * rest: if it goes, the iteration ends with CURSOR_EXPIRED and must start again.
- */
+/** Yields pages of one revision. Fails with CURSOR_EXPIRED if the serving node is lost. */
 export async function* range(
   caller: TracedCaller,
   keys: KeyRange,
@@ -57,7 +54,6 @@ export async function* range(
   }
 }
 
-/** Every record of the range at one revision. */
 export async function rangeAll(
   caller: TracedCaller,
   keys: KeyRange,
@@ -88,7 +84,7 @@ async function nextPage(
   options: CallOptions,
 ): Promise<Page> {
   const pinned = via === undefined ? {} : { via };
-  // What is pinned does not change, so any node's word is good; only that node has it.
+  // The cursor's snapshot is immutable, so later pages need no quorum check.
   const query = { type: 'range-next', cursor } as const;
   const body = { type: 'query', consistency: 'stale', query } as const;
   return expectPage(await caller.submit(body, { ...options, ...pinned }));
@@ -97,7 +93,7 @@ async function nextPage(
 function expectPage(answer: { readonly type: string }): Page {
   if (answer.type === 'range') return answer as Page;
   if (answer.type !== 'cursor-expired') throw mismatch('range', answer.type);
-  throw new RaftdError('CURSOR_EXPIRED', 'the pages of this range are no longer pinned');
+  throw new RaftdError('CURSOR_EXPIRED', 'the cursor has expired; read the range again');
 }
 
 function toKeyValue(record: KeyRecord): KeyValue {

@@ -38,7 +38,7 @@ export type TxnOperation =
   | { readonly type: 'delete'; readonly key: Bytes }
   | ({ readonly type: 'delete-range' } & KeyRange);
 
-/** All of `then` if every comparison holds, else all of `else`: one revision either way. */
+/** Runs `then` if all comparisons hold, and `else` otherwise, atomically. */
 export interface Txn extends Guarded {
   readonly compare?: readonly TxnCompare[];
   readonly then?: readonly TxnOperation[];
@@ -51,7 +51,7 @@ export type TxnOperationResult =
 
 export interface TxnResult {
   readonly revision: Revision;
-  /** Every comparison held: `then` was done; otherwise `else`. */
+  /** True if `then` ran, and false if `else` ran. */
   readonly succeeded: boolean;
   /** One for each operation that was done, in order. */
   readonly results: readonly TxnOperationResult[];
@@ -80,7 +80,7 @@ export function guardPlaces(asked: Txn): readonly object[] {
 }
 
 function listOf<T>(field: string, list: readonly T[] = []): readonly T[] {
-  if (!Array.isArray(list)) throw invalidArgument(field, 'is not a list');
+  if (!Array.isArray(list)) throw invalidArgument(field, 'must be an array');
   for (const one of list) checkObject(field, one);
   return list;
 }
@@ -107,7 +107,7 @@ function toCompare(core: ClientCore, compare: TxnCompare): Compare {
     return { target: 'value', key, operator, operand: toValue(compare.operand) };
   }
   if (!Number.isSafeInteger(compare.operand) || compare.operand < 0) {
-    throw invalidArgument('compare', `${compare.target} is not a number from 0`);
+    throw invalidArgument('compare', `${compare.target} must be a number from 0`);
   }
   return { target: compare.target, key, operator, operand: compare.operand };
 }

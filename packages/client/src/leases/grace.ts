@@ -5,17 +5,16 @@ import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 import { invalidArgument } from '../errors.js';
 import { elapsedMs, type Instant } from '../timekeeper.js';
 
-/** One attempt at a lease: when and over which connection it went out, once it has. */
+/** When and on which connection a grant or renewal attempt was sent. */
 export type Sending = Pick<Call, 'firstSentAt' | 'sentOver'>;
 
-/** Throws INVALID_ARGUMENT for a grace that makes no sense, or that nobody here could keep. */
+/** Throws INVALID_ARGUMENT if the grace period is out of range or unsupported. */
 export function checkGrace(core: ClientCore, graceMs: number, ttlMs: number): void {
   if (core.ports.startKeeper !== undefined) {
-    // That thread renews by a session of its own, and the cluster lets a grace hang on no
-    // connection but the owner's: it would have none from the first renewal on.
+    // The thread renews from another session, and such a renewal disables the grace period.
     throw invalidArgument(
       'graceMs',
-      "cannot be had with keepAlive: 'worker'; leave one of them out",
+      "cannot be combined with keepAlive: 'worker'",
     );
   }
   checkSpan('graceMs', graceMs);
@@ -24,15 +23,14 @@ export function checkGrace(core: ClientCore, graceMs: number, ttlMs: number): vo
 }
 
 /**
- * The second end of a lease with a grace. The cluster ends it so long after it saw the connection
- * close that carried the last renewal it applied. Which one that is, nobody here knows for sure: it
- * may be any that carried an attempt from the last acknowledged one on. When it closed, nobody here
- * knows either; but a connection was open when it took a frame, and it took each that was answered
- * after it was sent. So the grace counts from the earliest such send of all these connections.
+ * The second deadline of a lease with a grace period. The cluster starts the period when the
+ * connection of the last applied renewal closes. Any attempt since the last acknowledged one may be
+ * that renewal, so the client takes the last time at which each of their connections was known to
+ * be open, and counts from the earliest.
  */
 export class Grace {
   readonly ms: number;
-  /** From the last acknowledged attempt on. */
+  /** The last acknowledged attempt and all later ones. */
   #sendings: readonly { readonly attempt: number; readonly sending: Sending }[];
 
   /** `granted`: the call that granted the lease, which counts as attempt 0. */
@@ -41,26 +39,23 @@ export class Grace {
     this.#sendings = [{ attempt: 0, sending: granted }];
   }
 
-  /** May not have left yet: it counts from when it does. */
+  /** Registers an attempt. It affects the deadline once it is actually sent. */
   sent(attempt: number, sending: Sending): void {
     this.#sendings = [...this.#sendings, { attempt, sending }];
   }
 
-  /** It was applied: none before it can be the last one any more. */
+  /** Forgets all attempts before an applied one. */
   acknowledged(attempt: number): void {
     this.#sendings = this.#sendings.filter((one) => one.attempt >= attempt);
   }
 
-  /**
-   * Whose answers the lease hangs on. Undefined among them: it hangs on something that can give
-   * none any more.
-   */
+  /** The connections that must stay open. Includes undefined if one of them is unknown. */
   get connections(): ReadonlySet<Connection | undefined> {
     const sent = this.#sendings.filter(({ sending }) => sending.firstSentAt !== undefined);
     return new Set(sent.map(({ sending }) => sending.sentOver));
   }
 
-  /** Until the lease may be another's, ms; ≤ 0: it may be now. Never moves back. */
+  /** Time until the cluster may expire the lease. Negative once that has passed. */
   remainingMs(now: Instant): number {
     let sinceMs = 0;
     for (const { sending } of this.#sendings) {
@@ -70,13 +65,13 @@ export class Grace {
     return holdMs(this.ms) - sinceMs;
   }
 
-  /** Until work must stop, ms. */
+  /** Time until work must stop. */
   untilStopMs(now: Instant): number {
     return this.remainingMs(now) - stopBudgetMs(this.ms);
   }
 }
 
-/** The cluster has not seen the connection of this attempt close before; undefined: not sent. */
+/** The last time at which the attempt's connection was known to be open; undefined if not sent. */
 function lastKnownOpen({ firstSentAt, sentOver }: Sending): Instant | undefined {
   const answeredAt = sentOver?.answeredAt;
   if (firstSentAt === undefined || answeredAt === undefined) return firstSentAt;

@@ -16,10 +16,7 @@ export interface GrantOptions extends CallOptions {
   readonly id?: LeaseId | undefined;
 }
 
-/**
- * Grants a lease and keeps it alive. It counts from the send of the *first* attempt: a retried
- * grant returns the first outcome. One that took longer than it is worth is given back (K-054).
- */
+/** Creates a lease and starts renewing it. Revokes it if the reply comes too late (K-054). */
 export function grantLease(core: ClientCore, options: GrantOptions): Promise<HeldLease> {
   return traced(
     'lease',
@@ -46,7 +43,7 @@ async function granted(core: ClientCore, options: GrantOptions): Promise<HeldLea
         if (answer.type !== 'lease-grant' || call === undefined || firstSentAt === undefined) {
           return reject(mismatch('lease-grant', answer.type));
         }
-        // What was granted counts, not what was asked for (K-011).
+        // Use the granted TTL, which may differ from the requested one (K-011).
         const grace = graceMs === undefined ? undefined : new Grace(graceMs, call);
         const lease = new HeldLease(ports, id, answer.ttlMs, firstSentAt, grace);
         if (!lease.check()) {
@@ -63,7 +60,7 @@ async function granted(core: ClientCore, options: GrantOptions): Promise<HeldLea
       );
     });
   } catch (error) {
-    // Whoever chose the id may still want the lease; nobody else can know a random one.
+    // Revoke only a random id. A caller that chose the id may still want the lease.
     const sent = granting?.firstSentAt !== undefined;
     const isClosing = error === core.closing.reason;
     if (options.id === undefined && sent && (isClosing || mayHaveHappened(error))) {

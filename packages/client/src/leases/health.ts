@@ -5,35 +5,31 @@ import { checkCallback } from '../keys/keys.js';
 import { pause } from '../pause.js';
 import { afterReading, timerDelayMs } from '../ports.js';
 
-/** Healthy unless it gives false, throws, or gives nothing in time; then `signal` aborts. */
+/** The check fails if it returns false, throws or times out. `signal` aborts on a timeout. */
 export type HealthCheck = (options: {
   readonly signal: AbortSignal;
 }) => Promise<boolean | void> | boolean | void;
 
 export interface HealthOptions {
   /**
-   * Whether this process can do the work that stands on its lease: asked before it stands in line
-   * or has a lease, and every quarter of the TTL while it is held. A process whose renewals go well
-   * while its disk hangs would hold it for ever. At the first no, renewals stop and what is held is
-   * given up as after an abort: signal, work, release; `run` of an election campaigns again once it
-   * is healthy.
+   * Checks that this process can do its work, before it gets a lease and then every quarter TTL. On
+   * the first failure, renewals stop and the signal aborts. `election.run()` campaigns again once
+   * the check passes.
    */
   readonly health?: HealthCheck | undefined;
-  /** Longest wait for an answer of `health`, ms; default a quarter of the TTL. */
+  /** Timeout of each health check. Default: a quarter of the TTL. */
   readonly healthTimeoutMs?: number | undefined;
 }
 
-/** What is given up when its holder is not healthy. */
+/** A lease or grant that is given up if the health check fails. */
 export interface Examined {
-  /** For the log. */
   readonly name: string;
   readonly ttlMs: number;
-  /** Aborts once it is over. */
+  /** Aborts when the lease or grant ends. */
   readonly signal: AbortSignal;
   giveUp(trouble: unknown): void;
 }
 
-/** Throws INVALID_ARGUMENT. */
 export function checkHealth({ health, healthTimeoutMs }: HealthOptions): void {
   checkCallback('health', health);
   checkWait('healthTimeoutMs', healthTimeoutMs);
@@ -42,11 +38,11 @@ export function checkHealth({ health, healthTimeoutMs }: HealthOptions): void {
 interface Examination {
   readonly check: HealthCheck;
   readonly timeoutMs: number;
-  /** Nobody wants to know any more: nothing is found. */
+  /** Cancels the check without reporting a failure. */
   readonly ended: AbortSignal;
 }
 
-/** Whoever could not do the work does not ask for it: it would win only to give up. */
+/** Waits until the health check passes. */
 export async function untilHealthy(
   core: ClientCore,
   { health: check, healthTimeoutMs }: HealthOptions,
@@ -59,15 +55,15 @@ export async function untilHealthy(
     const trouble = await examine(core, { check, timeoutMs, ended });
     ended.throwIfAborted();
     if (trouble === undefined) return;
-    core.ports.log.warn({ err: trouble }, 'not healthy: nothing is asked for until it is');
-    // As a place in line: whoever does not wait at all gives up.
+    core.ports.log.warn({ event: 'waiting-for-health', err: trouble }, 'health check failed; waiting');
+    // This counts as waiting, so a call with a timeout of 0 ends here.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
     ended.throwIfAborted();
   }
 }
 
-/** Until it is over; ends it as soon as something is wrong. Never rejects. */
+/** Repeats the health check until it fails or the signal aborts. Never rejects. */
 export async function keepHealthy(
   core: ClientCore,
   { health: check, healthTimeoutMs }: HealthOptions,
@@ -78,14 +74,14 @@ export async function keepHealthy(
   while (!ended.aborted) {
     const trouble = await examine(core, { check, timeoutMs, ended });
     if (trouble !== undefined) {
-      core.ports.log.warn({ err: trouble, name }, 'not healthy: what is held is given up');
+      core.ports.log.warn({ event: 'unhealthy', err: trouble, name }, 'health check failed; giving up the lease');
       return giveUp(trouble);
     }
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
   }
 }
 
-/** Resolves with what is wrong, undefined if nothing is. */
+/** Runs one check. Resolves with its error, or undefined if it passed. */
 function examine(core: ClientCore, { check, timeoutMs, ended }: Examination): Promise<unknown> {
   return new Promise((resolve) => {
     const controller = new AbortController();
@@ -107,8 +103,8 @@ function examine(core: ClientCore, { check, timeoutMs, ended }: Examination): Pr
     ended.addEventListener('abort', onEnded, { once: true });
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(
-      (healthy) => finish(healthy === false ? new Error('health answered false') : undefined),
-      (error: unknown) => finish(error ?? new Error('health threw nothing')),
+      (healthy) => finish(healthy === false ? new Error('health returned false') : undefined),
+      (error: unknown) => finish(error ?? new Error('the health check failed')),
     );
   });
 }

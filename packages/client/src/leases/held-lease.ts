@@ -13,26 +13,26 @@ export interface LeaseListener {
   onRenewed?(result: RenewalResult, sentAt: Instant): void;
   /** The connection of the last renewal was lost. */
   onShaken?(): void;
-  /** The deadline moved, or doubt began or ended. */
+  /** The deadline moved or the suspect state changed. */
   onChange?(): void;
-  /** Last call. */
+  /** No listener is called after this. */
   onLost?(reason: LossReason, cause?: unknown): void;
 }
 
 const SHORT_TTL_MS = 3_000;
 
 export function warnIfShort(ttlMs: number, log: Logger): void {
-  if (ttlMs < SHORT_TTL_MS) log.warn({ ttlMs }, 'the TTL may not outlive a Raft fail-over');
+  if (ttlMs < SHORT_TTL_MS) log.warn({ event: 'short-ttl', ttlMs }, 'a lease with this TTL may expire during a Raft failover');
 }
 
 /**
- * A lease this process holds, as far as it may believe. Everything is decided by reading both
- * clocks now; the timer only announces (rule 5). Once lost it is lost for ever (C16).
+ * The local state of a lease. Every check reads the clocks, and the timer only notifies listeners.
+ * A lost lease never becomes held again.
  */
 export class HeldLease {
   readonly id: LeaseId;
   readonly ttlMs: number;
-  /** Undefined: only the TTL ends it. */
+  /** Undefined if the lease has no grace period. */
   readonly grace: Grace | undefined;
   readonly #ports: CorePorts;
   readonly #deadline: Deadline;
@@ -42,7 +42,7 @@ export class HeldLease {
   /** The connection of the last acknowledgement is gone. */
   #shaken = false;
   #cancelTimer: Cancel | undefined;
-  /** Where another thread renews it. */
+  /** Set if the keep-alive thread renews this lease. */
   #memory: LeaseMemory | undefined;
 
   constructor(ports: CorePorts, id: LeaseId, ttlMs: number, sentAt: Instant, grace?: Grace) {
@@ -58,22 +58,22 @@ export class HeldLease {
     return this.#lost;
   }
 
-  /** Number of the last renewal attempt that was built, or that somebody else made. */
+  /** The highest known renewal attempt number, from any client. */
   get attempt(): number {
     return Math.max(this.#attempt, this.#memory?.attempt ?? 0);
   }
 
-  /** What is shared with the thread that renews it; undefined: this one does. */
+  /** Set if the keep-alive thread renews this lease. */
   get memory(): LeaseMemory | undefined {
     return this.#memory;
   }
 
-  /** False: for the time being no renewal may go out. */
+  /** Whether renewals may currently be sent. */
   get renewable(): boolean {
     return true;
   }
 
-  /** Reads both clocks; from the end of the hold less the stop budget on it is false for ever. */
+  /** Returns whether work may continue, and marks the lease as lost if not. */
   check(): boolean {
     if (this.#lost !== undefined) return false;
     if (this.#untilStopMs(this.#now()) > 0) return true;
@@ -81,12 +81,12 @@ export class HeldLease {
     return false;
   }
 
-  /** Until work must stop, ms; 0 once lost. */
+  /** Time until work must stop, or 0 if the lease is lost. */
   get remainingMs(): number {
     return this.check() ? this.#untilStopMs(this.#now()) : 0;
   }
 
-  /** The send that the deadline counts from, on the monotonic clock. */
+  /** The send time that the deadline counts from, on the monotonic clock. */
   get acknowledgedAtMs(): number {
     return this.#standing().sentAtMs;
   }
@@ -96,7 +96,7 @@ export class HeldLease {
     return this.#standing().sentAt;
   }
 
-  /** Until it may be another's, ms, whether or not it is lost here; ≤ 0: it may be now. */
+  /** Time until the cluster may expire the lease. Negative once that has passed. */
   get untilPassedMs(): number {
     const now = this.#now();
     const byGraceMs = this.grace?.remainingMs(now) ?? Number.POSITIVE_INFINITY;
@@ -114,12 +114,12 @@ export class HeldLease {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Another thread renews it from now on; what that learns counts here at every reading. */
+  /** Reads renewals from the keep-alive thread's shared memory from now on. */
   follow(memory: LeaseMemory): void {
     this.#memory = memory;
   }
 
-  /** What stands on this lease from now on: a grant by its token, or nothing but the lease. */
+  /** Tells the keep-alive thread which grant depends on the lease; 0 for none. */
   relyOn(token: bigint): void {
     this.#memory?.relyOn(token);
   }
@@ -129,27 +129,24 @@ export class HeldLease {
     return this.#attempt;
   }
 
-  /** Attempt `attempt` leaves by this call, now or later. */
+  /** Records the call that carries a renewal attempt. */
   sent(attempt: number, sending: Sending): void {
     this.grace?.sent(attempt, sending);
   }
 
   /**
-   * The answer to one attempt, by that attempt's own send time, however late it comes. Only what
-   * moved the cluster's deadline may move ours: an attempt that a later one overtook did not, be
-   * that ours or another holder's of this id. True: the latest attempt was overtaken, so that it
-   * was somebody else's, and a new one, above theirs, is due.
+   * Handles a renewal result. The deadline moves only if the cluster applied the attempt. Returns
+   * true if another client's higher attempt number superseded it, so that it must be repeated.
    */
   renewed(result: RenewalResult, sentAt: Instant): boolean {
     if (!this.check()) return false;
     if (result.outcome === 'not-found') return this.#lostBy('expired');
-    // Above the greatest number no attempt is left to us.
+    // The attempt numbers are exhausted, so the lease cannot be renewed again.
     const spent = result.lastAttempt >= Number.MAX_SAFE_INTEGER;
     if (result.ending || spent) return this.#lostBy('revoked');
     const overtaken = !result.applied && result.attempt === this.#attempt;
     this.#attempt = Math.max(this.#attempt, result.lastAttempt);
-    // Before the deadline moves: a grant that somebody is ending passes on when the lease would
-    // have ended without this renewal, and who holds it gives the lease up here.
+    // Notify before moving the deadline: a grant that is ending must keep its old deadline.
     for (const listener of [...this.#listeners]) {
       listener.onGrants?.(result.grants, result.attempt);
       listener.onRenewed?.(result, sentAt);
@@ -168,10 +165,7 @@ export class HeldLease {
     this.#changed();
   }
 
-  /**
-   * The event loop stood still for so long. For a quarter of the TTL, in which a renewal was due,
-   * that is doubt, unless one was sent and acknowledged meanwhile.
-   */
+  /** Makes the lease suspect after an event-loop stall of a quarter TTL without a renewal. */
   stoodStill(ms: number): void {
     const sinceMs = this.#standing().sinceAcknowledgedMs(this.#now());
     if (ms >= this.ttlMs / 4 && sinceMs >= ms) this.shake();
@@ -191,7 +185,7 @@ export class HeldLease {
     return false;
   }
 
-  /** The deadline with all that is known of it by now. */
+  /** The deadline, including renewals from the keep-alive thread. */
   #standing(): Deadline {
     const sentAt = this.#memory?.acknowledgedAt;
     if (sentAt !== undefined && this.#deadline.acknowledge(sentAt)) this.#shaken = false;
@@ -211,7 +205,7 @@ export class HeldLease {
     for (const listener of [...this.#listeners]) listener.onChange?.();
   }
 
-  /** One shot, ref'd, re-armed by what it finds: renewals need not touch it. */
+  /** The timer re-arms itself when it fires, so renewals need not reset it. */
   #arm(): void {
     const now = this.#now();
     const untilStopMs = this.#untilStopMs(now);
@@ -222,7 +216,7 @@ export class HeldLease {
   }
 
   #onTimer(): void {
-    // The end waits for nothing; only doubt may be gone once an acknowledgement has been read.
+    // Expire immediately, but read pending replies before reporting the lease as suspect.
     if (!this.check()) return;
     if (this.suspect) this.#ports.timers.defer(() => this.#onDoubt());
     this.#arm();

@@ -16,58 +16,49 @@ import {
 import type { StartOptions } from '../calls/requests.js';
 import { SignsOfLife } from './signs-of-life.js';
 
-/** What renewals need of the client. */
 export interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
-  /** Nothing heard for that long: look for another node. */
+  /** Tries another node if the current one has not answered for this long. */
   suspect(silenceMs: number): void;
   readonly metrics: Pick<Metrics, 'renewed' | 'missed'>;
 }
 
-/** Who renews the leases of a client. */
+/** Renews a client's leases. */
 export interface Renewals {
-  /** Renewed from now on, until it is lost. `granted`: the call that granted it. */
+  /** Renews the lease until it is lost. `granted` is the call that created it. */
   add(lease: HeldLease, granted: Granted): void;
-  /** The caller is about to end this lease by its name: whatever here stands on it ends first. */
+  /** Marks the lease as lost locally, before the caller revokes it by id. */
   loseBefore(id: LeaseId): void;
-  /** There is nobody left to renew them with. */
+  /** Marks all leases as lost because the cluster was replaced. */
   loseAll(cause: RaftdError): void;
   /** A connection is gone or silent. */
   trouble(connection: Connection): void;
-  /**
-   * Work begins that the process may outlive the lease for by so much: whoever can tell while this
-   * thread stands still ends it then. Returns how to say that the work has settled.
-   */
+  /** Arms the keep-alive thread's kill switch, and returns a function that disarms it. */
   guard(lease: HeldLease, exitAfterMs: number): Cancel;
-  /** Calls back, once, when whoever renews could do so now. */
+  /** Calls back once renewals can be sent. */
   whenReady(then: () => void): void;
   close(): void;
 }
 
 export type Granted = Pick<Call, 'answeredBy' | 'firstSentAt'>;
 
-/** One attempt at some leases, usually all: as few commands as the limit of renewals allows. */
+/** One renewal attempt for a set of leases, split into commands by the wire limit. */
 interface Round {
   readonly calls: Call[];
   unanswered: number;
   failed: boolean;
-  /** Those whose attempt somebody else's renewals overtook. */
+  /** Leases whose attempt was superseded by another client's renewal. */
   readonly overtaken: HeldLease[];
 }
 
 const JITTER = 0.1;
 
-/**
- * A slow disk is no reason to leave a leader: looking around would cost a lease of a short TTL
- * more than waiting. Its next attempts go over the same connection meanwhile.
- */
+/** The minimum wait before trying another node, so that a slow disk causes no leader search. */
 const SILENCE_MIN_MS = 300;
 
 /**
- * One loop renews the leases of a client: every quarter of the shortest TTL ± 10 % all those that
- * could not wait for the next time, each attempt with its own number and send time. An attempt
- * without an answer for a sixth of the TTL is followed by another, by another way if the connection
- * is silent; until the deadline (rule 11).
+ * Renews all leases of a client in one loop, every quarter of the shortest TTL with 10% jitter. An
+ * attempt that gets no reply within a sixth of the TTL is followed by a new one.
  */
 export class KeepAlive implements Renewals {
   readonly #ports: ClientPorts;
@@ -76,7 +67,7 @@ export class KeepAlive implements Renewals {
   readonly #signs: SignsOfLife;
   #latest: Round | undefined;
   #failures = 0;
-  /** Rounds in a row that found attempts overtaken. */
+  /** Consecutive rounds with superseded attempts. */
   #overtakes = 0;
   #carrier: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -114,24 +105,24 @@ export class KeepAlive implements Renewals {
     if (this.#leases.size === 0) this.#rest();
   }
 
-  /** If it carried the leases they are in doubt: ask at once. */
+  /** If the last renewal used this connection, marks the leases as suspect and renews them now. */
   trouble(connection: Connection): void {
     if (connection !== this.#carrier) return;
     this.#carrier = undefined;
     for (const lease of [...this.#leases.values()]) lease.shake();
     if (this.#leases.size === 0) return;
     const latest = this.#latest;
-    // A renewal that waits, or is under way elsewhere, is as good as a new one.
+    // No new round is needed if one is queued or in flight on another connection.
     const carried = latest?.calls.some((call) => !call.settled && call.at === connection) ?? true;
     if (carried || latest?.unanswered === 0) this.#startRound();
   }
 
-  /** Nobody here can tell: this is the thread that would stand still. */
+  /** Does nothing, because the main thread cannot act while it is blocked. */
   guard(): Cancel {
     return () => undefined;
   }
 
-  /** The client's own connections carry it. */
+  /** Always ready, because it uses the client's own connections. */
   whenReady(then: () => void): void {
     then();
   }
@@ -152,7 +143,7 @@ export class KeepAlive implements Renewals {
     this.#carrier = undefined;
   }
 
-  /** One that waits, or is under way by a connection that is open, is as good as a new one. */
+  /** Starts a round unless one is queued or in flight on an open connection. */
   #renewElsewhere(): void {
     const isOpen = ({ settled, at }: Call): boolean => !settled && at?.closed !== true;
     if (this.#latest?.calls.some(isOpen) !== true) this.#startRound();
@@ -162,7 +153,7 @@ export class KeepAlive implements Renewals {
     this.#send([...this.#leases.values()]);
   }
 
-  /** One short lease is no reason to renew a thousand long ones at its pace. */
+  /** The leases that cannot wait for the next round. Long TTLs are renewed less often. */
   #due(): readonly HeldLease[] {
     const nextAtMs = this.#nowMs() + (this.#shortestTtlMs() / 4) * (1 + JITTER);
     return [...this.#leases.values()].filter(
@@ -219,7 +210,7 @@ export class KeepAlive implements Renewals {
     this.#scheduleAt(firstSentAt.monotonicMs + this.#jittered(this.#shortestTtlMs() / 4));
   }
 
-  /** At once, above the other's numbers; if it goes on in between, not without a pause. */
+  /** Retries immediately with higher attempt numbers, and backs off if the conflict repeats. */
   #renewAgain(overtaken: readonly HeldLease[]): void {
     this.#overtakes += 1;
     if (this.#overtakes === 1) return this.#send(overtaken);
@@ -227,7 +218,7 @@ export class KeepAlive implements Renewals {
     this.#scheduleAt(this.#nowMs() + Math.min(delayMs, this.#shortestTtlMs() / 6));
   }
 
-  /** Whatever it was, it says nothing about the leases: only time does (rule 11, K-064). */
+  /** A failed renewal never ends a lease. Only its deadline does (K-064). */
   #onFailure(round: Round, error: unknown): void {
     round.unanswered -= 1;
     round.failed = true;
@@ -235,7 +226,7 @@ export class KeepAlive implements Renewals {
     const code = error instanceof RaftdError ? error.code : undefined;
     if (code === 'CLIENT_CLOSED') return;
     this.#path.metrics.missed();
-    // A new attempt waits by itself until a leader is found: no pause is needed on top.
+    // The leader search has its own backoff.
     const elsewhere = code === 'NOT_LEADER' || code === 'UNAVAILABLE';
     const delayMs = elsewhere ? 0 : backOffMs(this.#failures, this.#ports.random);
     this.#failures += 1;
@@ -252,7 +243,7 @@ export class KeepAlive implements Renewals {
     if (latest !== undefined && latest.unanswered > 0) {
       const timeoutMs = this.#shortestTtlMs() / 6;
       this.#path.suspect(Math.max(timeoutMs, SILENCE_MIN_MS));
-      // Not yet sent: its send time will be as fresh as that of any newer one.
+      // The last round is still queued, so a new one would not be sent any sooner.
       if (latest.calls.some(({ firstSentAt }) => firstSentAt === undefined)) {
         this.#scheduleAt(this.#nowMs() + timeoutMs);
         return;

@@ -18,7 +18,7 @@ export interface GrantedLease {
 }
 
 export interface RenewedLease extends GrantedLease {
-  /** Somebody else revoked it: this renewal moved nothing. */
+  /** True if another client revoked the lease, so that this renewal had no effect. */
   readonly ending: boolean;
   readonly grants: readonly LiveGrant[];
 }
@@ -26,9 +26,9 @@ export interface RenewedLease extends GrantedLease {
 export async function grant(core: ClientCore, options: GrantOptions): Promise<GrantedLease> {
   checkCall(options);
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
-  // Of what is too short or too long the cluster judges.
+  // The cluster checks the configured TTL range.
   if (!Number.isSafeInteger(askedMs) || askedMs < 1) {
-    throw invalidArgument('ttlMs', 'is not a whole number of ms from 1');
+    throw invalidArgument('ttlMs', 'must be a whole number of ms from 1');
   }
   const id = checkLeaseId('id', name);
   const asked = controlCommand({ type: 'lease-grant', lease: id, ttlMs: askedMs });
@@ -42,13 +42,11 @@ export async function renew(
   options: CallOptions,
 ): Promise<RenewedLease> {
   const lease = checkLeaseId('id', id);
-  // Attempts of one lease count up whoever makes them; one not above the last changes nothing, but
-  // then another one did since it was shown: either way the lease was renewed during this call.
+  // If this attempt number is superseded, another client renewed the lease during this call.
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Not by the session that holds leases: a grace hangs on the connections of the holder's own
-  // renewals, and he knows nothing of this one.
+  // Use the data session, so that this renewal does not rebind a grace period to its connection.
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

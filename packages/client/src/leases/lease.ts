@@ -14,16 +14,11 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface LeaseOptions extends CallOptions, HealthOptions {
-  /** Whole milliseconds, from 500 to a day unless the cluster is set otherwise; default 10,000. */
+  /** From 500 ms to 24 h, unless the cluster has other limits. Default: 10,000. */
   readonly ttlMs?: number | undefined;
-  /**
-   * Ends the lease so long after the cluster saw its connection close, instead of after the TTL:
-   * for a fast fail-over when a process dies. From 200 whole ms to below the TTL; default: none.
-   * The holder then also loses the lease when its node is silent for that long and no other one
-   * renews it: with less than a Raft fail-over takes, a second or so, it does not outlive one.
-   */
+  /** Ends the lease this long after its connection closes. See `CampaignOptions.graceMs`. */
   readonly graceMs?: number | undefined;
-  /** Default: random. Never one that was used before. */
+  /** Must never be reused. Default: a random id. */
   readonly id?: string | undefined;
 }
 
@@ -64,28 +59,25 @@ export class Lease {
   }
 
   /**
-   * Aborts with a LEASE_LOST error before the lease can have run out for others. Where somebody
-   * else revokes it, with the next renewal: others see that first, unless a grant stands on it.
+   * Aborts with LEASE_LOST before the lease can expire. A revocation by another client is noticed
+   * at the next renewal.
    */
   get signal(): AbortSignal {
     this.#held.check();
     return this.#controller.signal;
   }
 
-  /** Reads both clocks at every access. */
+  /** Whether the lease is still held, computed from the clocks on each access. */
   get held(): boolean {
     return this.#held.check();
   }
 
-  /** Until what stands on the lease must stop, ms; 0 once it is lost. */
+  /** Time until work must stop, or 0 if the lease is lost. */
   get remainingMs(): number {
     return this.#held.remainingMs;
   }
 
-  /**
-   * Ends the lease: here at once, in the cluster when this resolves. Idempotent; where it fails
-   * it can be called again, and otherwise the lease ends by itself.
-   */
+  /** Ends the lease, and resolves once the cluster confirms. It can be repeated after a failure. */
   async revoke(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);
@@ -100,7 +92,7 @@ export class Lease {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.revoke().catch((error: unknown) => {
-      this.#core.ports.log.warn({ err: error, lease: this.id }, 'the lease is left to expire');
+      this.#core.ports.log.warn({ event: 'revoke-failed', err: error, lease: this.id }, 'could not revoke the lease; it will expire');
     });
   }
 
@@ -156,7 +148,7 @@ async function leased(
   }
 }
 
-/** What was granted while the client began to close is nobody's any more. */
+/** Wraps the lease, or revokes it if the client started closing in the meantime. */
 function own(core: ClientCore, held: HeldLease, revokedMessage: string | undefined): Lease {
   if (!core.closing.aborted) return new Lease(core, held, revokedMessage);
   held.lose('closed');

@@ -5,9 +5,8 @@ import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 const TICKS = 20;
 
 /**
- * Notices that the event loop stood still (rule 8): a tick every twentieth of the shortest TTL
- * compares when it came with when it should have. Whoever asks about a grant looks first, so that
- * what was queued meanwhile finds it in doubt, though it runs before the tick.
+ * Detects event-loop stalls by how late a periodic timer is. Grant accessors also check it, so that
+ * code that runs before the timer already sees the stall.
  */
 export class LoopWatch {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
@@ -20,12 +19,12 @@ export class LoopWatch {
     this.#ports = ports;
   }
 
-  /** The longest that a tick came late, ms. Measured only while a lease is held. */
+  /** The longest stall so far. It is measured only while a lease is held. */
   get lagMaxMs(): number {
     return this.#lagMaxMs;
   }
 
-  /** Until it is lost. */
+  /** Monitors the lease until it is lost. */
   watch(lease: HeldLease): void {
     this.#leases.add(lease);
     lease.listen({

@@ -14,45 +14,39 @@ export interface CandidacyName {
 }
 
 export interface WithdrawResult {
-  /** `ending`: refused from now on; the successor waits at most `waitMs` for the holder. */
+  /** With `ending`, guards already fail, and a successor waits up to `waitMs` for the holder. */
   readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
   readonly waitMs: number;
 }
 
 /**
- * Whose word an end is to the cluster. By the holder's, of whom it takes it that the work has
- * stopped, the successor leads at once; by anybody's it waits for that word, or for the lease.
+ * Who ends a grant. The holder confirms that its work has stopped, so a successor leads at once.
+ * Otherwise the successor waits for that confirmation or for the lease to expire.
  */
 export type Speaker = 'holder' | 'anybody';
 
-/** A lease belongs to the session that it was granted in: that of the control lane. */
+/** The cluster recognizes the holder by the control session, which created the lease. */
 const SAID_BY = { holder: controlCommand, anybody: dataCommand } as const;
 
 export interface RevokedLease {
-  /** `ending`: its grants are refused from now on; successors wait at most `waitMs`. */
+  /** With `ending`, guards already fail, and a successor waits up to `waitMs` for the holder. */
   readonly outcome: 'revoked' | 'ending';
   readonly waitMs: number;
 }
 
-/**
- * Answers to a repeated or late release that mean: there is nothing left to release. Also
- * REPLY_DROPPED: it was applied, only its answer is gone.
- */
+/** Whether the error means that nothing is left to release. */
 function isGone(error: unknown): boolean {
   if (!(error instanceof RaftdError)) return false;
   const { code } = error;
   return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
 }
 
-/** How a client gives back what it holds, unless its caller says otherwise (rule 17). */
+/** The default call options for releases. */
 export function own(core: ClientCore, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
   return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, vital: true };
 }
 
-/**
- * Takes a candidacy back, whatever it has come to: queued, granted, ending or still in flight.
- * Has a deadline of its own: the caller's signal may be the reason why we are here (rule 17).
- */
+/** Withdraws a campaign in any state. It has its own timeout, as the caller may have aborted. */
 export async function withdraw(
   core: ClientCore,
   name: CandidacyName,
@@ -69,7 +63,7 @@ export async function withdraw(
   }
 }
 
-/** Rejects with LEASE_NOT_FOUND where there is none. */
+/** Rejects with LEASE_NOT_FOUND if the lease does not exist. */
 export async function revokeLease(
   core: ClientCore,
   lease: LeaseId,
@@ -81,7 +75,7 @@ export async function revokeLease(
   return { outcome, waitMs };
 }
 
-/** As above, where there may be nothing to revoke. */
+/** Revokes a lease if it still exists. */
 export async function revoke(
   core: ClientCore,
   lease: LeaseId,

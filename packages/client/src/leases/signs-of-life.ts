@@ -1,20 +1,17 @@
 import type { HeldLease } from './held-lease.js';
 import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 
-/** Signs of life within the shortest grace. */
+/** Pings per shortest grace period. */
 const SIGNS = 4;
 
 export interface SignsOptions {
-  /** A connection that a lease hangs on is gone: only a renewal by another one helps. */
+  /** Renews on another connection, because one that a lease depends on has closed. */
   renew(): void;
-  /** Nothing heard for that long: look for another node. */
+  /** Tries another node if the current one has not answered for this long. */
   suspect(silenceMs: number): void;
 }
 
-/**
- * Leases with a grace last as long as the connections that renewed them are known to be open. So
- * those are asked for an answer several times a grace: of a node's state, which costs no entry.
- */
+/** Pings the connections that grace periods depend on. Pings are not written to the log. */
 export class SignsOfLife {
   readonly #ports: ClientPorts;
   readonly #options: SignsOptions;
@@ -26,7 +23,7 @@ export class SignsOfLife {
     this.#options = options;
   }
 
-  /** Until it is lost. */
+  /** Monitors the lease until it is lost. */
   add(lease: HeldLease): void {
     this.#leases.add(lease);
     lease.listen({ onLost: () => this.#remove(lease) });

@@ -12,10 +12,7 @@ export interface AskOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/**
- * One question to one node, whoever leads: asked once. Rejects with what the node refused it for,
- * or with UNAVAILABLE where no answer came.
- */
+/** Sends one request to one node without retries. Fails with UNAVAILABLE if no reply arrives. */
 export function ask(
   core: ClientCore,
   connection: Connection,

@@ -15,14 +15,13 @@ import { checkFlag, checkName, checkObject } from '../keys/keys.js';
 import { checked, checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
-/** Who is in the cluster, as its leader knows it. */
+/** The cluster's membership according to its leader. */
 export interface MemberList {
-  /** The cluster's id. */
   readonly cluster: string;
-  /** Who formed it: together with the id, what a node that joins has to remember. */
+  /** The initial members. With the cluster id, they form the identity that a new node stores. */
   readonly founders: ClusterIdentity['members'];
   readonly members: readonly ConfigurationMember[];
-  /** False while a change is under way: it may still be undone. */
+  /** False while a change is uncommitted and may still be rolled back. */
   readonly settled: boolean;
 }
 
@@ -33,17 +32,13 @@ export interface NewMember {
 }
 
 export interface JoiningNode extends NewMember {
-  /** Of its data directory: the random id that it drew when the directory was new. */
+  /** The random id of the node's data directory. */
   readonly incarnation: string;
-  /** It was a member with another data directory, which is gone for good. */
+  /** True if the node was a member with a data directory that has been discarded. */
   readonly rejoin?: boolean | undefined;
 }
 
-/**
- * The members of the cluster and their changes, each answered once it is committed. A change that
- * finds another one under way waits for it. One whose answer was lost is asked for again: where the
- * members are as asked by then, that is its success.
- */
+/** Lists and changes members. Each change waits for earlier ones and resolves once committed. */
 export class Members {
   readonly #core: ClientCore;
 
@@ -51,7 +46,7 @@ export class Members {
     this.#core = core;
   }
 
-  /** As the last node that welcomed this client told; asks nobody. */
+  /** The cached member list. Makes no request. */
   get known(): readonly MemberAddress[] {
     return this.#core.endpoints.members;
   }
@@ -62,23 +57,20 @@ export class Members {
     );
   }
 
-  /**
-   * Announces a node. It gets the log once it was started with `--join`, and votes as soon as it
-   * has caught up.
-   */
+  /** Adds a node, which must then start with `--join`. It becomes a voter once it has caught up. */
   async add(member: NewMember, options: CallOptions = {}): Promise<MemberList> {
     checkOptions(this.#core, shapes.CALL, options);
     return this.#change({ type: 'add', ...toMember(member), replaces: undefined }, options);
   }
 
-  /** As `add`, and in the moment in which the new one begins to vote, the old one is removed. */
+  /** Like `add`, but also removes the old member when the new one becomes a voter. */
   async replace(old: string, member: NewMember, options: CallOptions = {}): Promise<MemberList> {
     checkOptions(this.#core, shapes.CALL, options);
     const replaces = checkName('old', old) as NodeId;
     return this.#change({ type: 'add', ...toMember(member), replaces }, options);
   }
 
-  /** QUORUM_AT_RISK where too few of the others answer; `force` does it all the same. */
+  /** Fails with QUORUM_AT_RISK if too few other members are reachable, unless `force` is set. */
   async remove(
     id: string,
     options: CallOptions & { readonly force?: boolean | undefined } = {},
@@ -90,13 +82,13 @@ export class Members {
     return this.#change({ type: 'remove', id: checkName('id', id) as NodeId, force }, options);
   }
 
-  /** Makes a learner a voter now. Those that have caught up become one by themselves. */
+  /** Promotes a caught-up learner to voter. This normally happens automatically. */
   async promote(id: string, options: CallOptions = {}): Promise<MemberList> {
     checkOptions(this.#core, shapes.CALL, options);
     return this.#change({ type: 'promote', id: checkName('id', id) as NodeId }, options);
   }
 
-  /** What a node that starts asks for itself: `raftd --join`. */
+  /** The request that `raftd --join` sends for its own node. */
   async join(node: JoiningNode, options: CallOptions = {}): Promise<MemberList> {
     checkOptions(this.#core, shapes.CALL, options);
     checkObject('member', node);
@@ -110,7 +102,7 @@ export class Members {
     try {
       return await this.#ask({ type: 'member-change', change }, options);
     } catch (error) {
-      // Perhaps it is refused only because an earlier copy of this very request has done it.
+      // An earlier attempt whose reply was lost may already have made this change.
       const isRepeated = error instanceof RaftdError && error.attempts.length > 0;
       if (!isRepeated || !ECHOES.has(error.code)) throw error;
       const list = await this.#ask({ type: 'member-list' }, options);
@@ -138,7 +130,7 @@ function isAsAsked({ members }: MemberList, change: MemberChange): boolean {
   const member = members.find(({ id }) => id === change.id);
   switch (change.type) {
     case 'add': {
-      // Whom it replaces is forgotten once he is gone.
+      // `replaces` is cleared once the old member has been removed.
       const isReplacing = member?.replaces === change.replaces;
       const hasReplaced = !members.some(({ id }) => id === change.replaces);
       return member?.address === change.address && (isReplacing || hasReplaced);
@@ -156,7 +148,7 @@ function toMember(member: NewMember): { readonly id: NodeId; readonly address: s
   checkObject('member', member);
   const { id, address } = member;
   if (typeof address !== 'string' || !isAddress(address)) {
-    throw invalidArgument('address', `is not HOST:PORT: '${String(address)}'`);
+    throw invalidArgument('address', `must be HOST:PORT: '${String(address)}'`);
   }
   return { id: checkName('id', id) as NodeId, address };
 }

@@ -11,11 +11,11 @@ import { mismatch } from '../keys/keys.js';
 import { checkWait } from '../calls/patience.js';
 import { pause } from '../pause.js';
 
-/** Of which state it is a copy, and where it comes from. */
+/** Identifies a backup's state and the node that serves it. */
 export interface SnapshotSource extends Snapshot {
   readonly cluster: string;
   readonly node: NodeId;
-  /** Roughly what all parts take; undefined where the node cannot tell. */
+  /** The approximate total size, if known. */
   readonly sizeBytes: number | undefined;
 }
 
@@ -24,25 +24,21 @@ export interface SnapshotPart {
   readonly source: SnapshotSource;
   /** From 0. */
   readonly part: number;
-  /** To be kept as they are: what they hold is for `raftctl snapshot restore`. */
+  /** Opaque data for `raftctl snapshot restore`. */
   readonly bytes: Uint8Array;
-  /**
-   * CRC-32 of this part, seeded with that of the part before. With the last one it names the state:
-   * nodes with equal states have equal ones.
-   */
+  /** CRC-32, seeded with that of the previous part. The last one identifies the whole state. */
   readonly checksum: number;
   readonly last: boolean;
 }
 
 type BackupPart = Extract<ReplyBody, { readonly type: 'backup-part' }>;
 
-/** Asked for before the first of them is taken: a part is 64 KiB, a round trip long. */
+/** The number of 64 KiB parts requested in advance, to hide the round-trip time. */
 const AHEAD = 8;
 
 /**
- * The whole state as it was at one moment after this call, part by part; the cluster goes on
- * meanwhile. The node that leads keeps it for as long as it is read: where that node is lost, the
- * iteration ends with SNAPSHOT_GONE and must start again. `timeoutMs` is for each part.
+ * Streams a backup from the leader. Fails with SNAPSHOT_GONE if that node is lost. `timeoutMs`
+ * applies to each part.
  */
 export async function* snapshot(
   core: ClientCore,
@@ -62,7 +58,7 @@ export async function* snapshot(
       isComplete = last;
       while (!last && asked.length < AHEAD) {
         const next = askPart(core, connection, first.id, part + 1 + asked.length, options);
-        // Beyond the last part there is nothing, and nobody waits for it.
+        // Requests beyond the last part fail and are never awaited.
         next.catch(() => undefined);
         asked.push(next);
       }
@@ -75,7 +71,7 @@ export async function* snapshot(
     throw isComplete || signal?.aborted ? error : gone(connection, error);
   } finally {
     release();
-    // The node keeps what was not read to its end until this connection closes.
+    // Close the connection so that the node frees the unfinished snapshot.
     if (!isComplete) core.leave(connection);
   }
 }
@@ -86,7 +82,7 @@ interface Begun {
   readonly first: BackupPart;
 }
 
-/** Any node will do as long as nothing was handed out. */
+/** Fetches the first part. Until it is yielded, a retry may use another node. */
 async function begin(core: ClientCore, options: AskOptions): Promise<Begun> {
   const deadlineMs = core.ports.clock.monotonicMs() + options.timeoutMs;
   for (let failures = 0; ; failures += 1) {
@@ -101,15 +97,15 @@ async function begin(core: ClientCore, options: AskOptions): Promise<Begun> {
 }
 
 async function beginOnce(core: ClientCore, options: AskOptions): Promise<Begun> {
-  // Whoever answers a read of the latest has applied all that was acknowledged before.
+  // A node that answers a linearizable read has applied all acknowledged writes.
   const query = { type: 'lease-list', limit: 1 } as const;
   const read = { type: 'query', consistency: 'linearizable', query } as const;
   const { from } = await core.requests.submitTraced(read, options);
-  if (from === undefined) throw new Error('assertion failed: somebody answered');
+  if (from === undefined) throw new Error('assertion failed: a reply has a connection');
   const first = await askPart(core, from, undefined, 0, options);
   const told = await ask(core, from, { type: 'status' }, options);
   if (told.type !== 'status') throw mismatch('status', told.type);
-  if (first.snapshot === undefined) throw mismatch('a snapshot', 'a part alone');
+  if (first.snapshot === undefined) throw mismatch('snapshot', 'backup-part');
   const { clusterId: cluster, id: node, stateBytes: sizeBytes } = told.status;
   return { connection: from, source: { ...first.snapshot, cluster, node, sizeBytes }, first };
 }

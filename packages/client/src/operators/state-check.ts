@@ -12,25 +12,24 @@ import { checkWait } from '../calls/patience.js';
 import { pause } from '../pause.js';
 
 export interface CheckedNode {
-  /** Undefined where only the address is known. */
+  /** Undefined if only the address is known. */
   readonly id: NodeId | undefined;
   readonly address: string;
-  /** Of its whole state; undefined: it did not tell. */
+  /** The checksum of the node's state, or undefined if it reported none. */
   readonly checksum: number | undefined;
-  /** Why it did not. */
+  /** Why there is no checksum. */
   readonly error: RaftdError | undefined;
 }
 
-/** The states of all nodes at one entry of the log, side by side. */
+/** The checksums of all nodes' states at one log entry. */
 export interface ClusterCheck {
-  /** Of that entry; undefined: no node told its state. */
+  /** The index of that entry, or undefined if no common checksum was reported. */
   readonly index: number | undefined;
-  /** False: nodes that should have the same state have not. */
+  /** False if the reported checksums differ. */
   readonly agree: boolean;
   readonly nodes: readonly CheckedNode[];
 }
 
-/** Between two rounds of questions, ms. */
 const ROUND_MS = 50;
 const NODE_TIMEOUT_MS = 2_000;
 
@@ -41,10 +40,7 @@ interface Told {
   readonly error: RaftdError | undefined;
 }
 
-/**
- * Has all members work out the checksum of their state at one new entry, and asks each for it until
- * all that answer have it, or until the deadline.
- */
+/** Starts a state check, and polls the members until all reachable ones have a checksum. */
 export async function checkState(core: ClientCore, options: CallOptions): Promise<ClusterCheck> {
   checkCall(options);
   const { signal, timeoutMs = core.options.timeoutMs } = options;
@@ -72,10 +68,10 @@ async function askAll(core: ClientCore, signal: AbortSignal | undefined): Promis
   const relayed = await askThroughRelays(core, answered, (relay, member) =>
     askOne(core, relay, signal, member),
   );
-  // A node known under two addresses is asked under both: one answer is enough.
+  // Report a node only once, even if it has two addresses.
   const named = new Map<string, Told>();
   for (const one of [...told, ...relayed]) {
-    // An address given once, of a machine that was replaced since: it has no state to compare.
+    // Skip unreachable endpoints that are no longer members.
     const isMember = members.some(({ id }) => id === one.id);
     if (one.error !== undefined && !isMember && members.length > 0) continue;
     const name = one.id ?? one.address;
@@ -134,6 +130,6 @@ function nameOf({ id, address }: Told): string {
 
 const BEHIND = {
   code: 'UNAVAILABLE',
-  message: 'it has not worked out the checksum in time; it may be far behind',
+  message: 'the node did not report a checksum in time; it may be far behind',
   details: {},
 } as const;

@@ -24,14 +24,14 @@ export interface ReachableNode {
   readonly lag: number;
   readonly revision: NodeStatus['revision'];
   readonly version: string;
-  // Undefined: the node cannot tell, or is of an older version.
-  /** Last entry of its latest snapshot; 0: it has none yet. */
+  // The fields below are undefined if the node does not report them.
+  /** The last index in the node's snapshot, or 0 if it has none. */
   readonly snapshotIndex: number | undefined;
-  /** Its log since then. */
+  /** The size of the log since that snapshot. */
   readonly logBytes: number | undefined;
-  /** What its state takes in a snapshot, roughly. */
+  /** The approximate size of the state in a snapshot. */
   readonly stateBytes: number | undefined;
-  /** Left on the disk of its data directory. */
+  /** Free space on the data directory's disk. */
   readonly freeBytes: number | undefined;
   /** The estimated memory use of the state, which counts against `quotaBytes`. */
   readonly quotaUsedBytes?: number | undefined;
@@ -43,17 +43,17 @@ export interface ReachableNode {
 
 export interface UnreachableNode {
   readonly reachable: false;
-  /** Undefined where only the address is known. */
+  /** Undefined if only the address is known. */
   readonly id: NodeId | undefined;
   readonly address: string;
-  /** WRONG_CLUSTER: it answers, and belongs to another one. */
+  /** WRONG_CLUSTER if the node answered but belongs to another cluster. */
   readonly error: RaftdError;
 }
 
-/** Every node asked by itself: what each believes, side by side. */
+/** The status that each node reports about itself. */
 export interface ClusterStatus {
   readonly cluster: string | undefined;
-  /** Of the highest term that any node reports; undefined: nobody leads, as far as can be seen. */
+  /** The reachable leader with the highest term, if any. */
   readonly leader: NodeId | undefined;
   readonly nodes: readonly NodeReport[];
 }
@@ -73,7 +73,7 @@ export async function clusterStatus(
   checkWait('timeoutMs', options.timeoutMs, 1);
   options.signal?.throwIfAborted();
   const answers = new Map<string, Answer>();
-  // Those asked first may name members of which only they know.
+  // Repeat, because replies may name members that were not known before.
   for (;;) {
     const unasked = core.endpoints.addresses.filter((address) => !answers.has(address));
     if (unasked.length === 0) break;
@@ -102,7 +102,7 @@ function summary(core: ClientCore, given: readonly Answer[]): ClusterStatus {
   const leaders = statuses.filter(({ role }) => role === 'leader');
   leaders.sort((one, other) => other.term - one.term);
   const nodes: NodeReport[] = statuses.map((status) => toReport(status, furthest));
-  // A node known under two addresses is reached under one of them: that is enough.
+  // Report a node only once, even if it has two addresses.
   const named = new Set<NodeId>(reached.keys());
   for (const answer of answers) {
     if (answer.reachable || (answer.id !== undefined && named.has(answer.id))) continue;
@@ -113,11 +113,11 @@ function summary(core: ClientCore, given: readonly Answer[]): ClusterStatus {
   return { cluster: core.router.clusterId, leader: leaders[0]?.id, nodes };
 }
 
-/** Asked before we knew which cluster is ours, a node of another one answers as well. */
+/** Reports a node of another cluster as unreachable with WRONG_CLUSTER. */
 function ownOrForeign(answer: Answer, expected: string | undefined): Answer {
   if (!answer.reachable || expected === undefined) return answer;
   const { address, status } = answer;
-  // One that waits for its peers to form a cluster has none yet.
+  // A node has no cluster id until the cluster has formed.
   if (status.clusterId === '' || status.clusterId === expected) return answer;
   const details = { expected, found: status.clusterId };
   const message = `${address} belongs to another cluster`;

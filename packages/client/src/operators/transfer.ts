@@ -10,7 +10,7 @@ import { checkWait } from '../calls/patience.js';
 import { pause } from '../pause.js';
 
 export interface TransferOptions extends CallOptions {
-  /** Default: whoever is best placed. */
+  /** The node to transfer to. Default: the leader chooses. */
   readonly to?: string | undefined;
 }
 
@@ -19,10 +19,7 @@ interface Leader {
   readonly members: readonly ConfigurationMember[];
 }
 
-/**
- * Another node leads once this resolves: `to`, if it is named. An attempt whose outcome is unknown
- * is not repeated before it is known who leads now, or the leadership could come back again.
- */
+/** Looks up the leader before each retry, so that a lost reply cannot cause a second transfer. */
 export async function transferLeadership(
   core: ClientCore,
   options: TransferOptions,
@@ -56,7 +53,7 @@ export async function transferLeadership(
   }
 }
 
-/** The node that answers as leader, and whom it leads. */
+/** Returns the leader's id and member list. */
 async function findLeader(core: ClientCore, options: CallOptions): Promise<Leader> {
   const body = { type: 'administration', request: { type: 'member-list' } } as const;
   const { answer, from } = await core.requests.submitTraced(body, options);
@@ -68,11 +65,11 @@ async function findLeader(core: ClientCore, options: CallOptions): Promise<Leade
 function assertSuccessor({ id, members }: Leader, to: string | undefined): void {
   const others = members.filter((member) => member.role === 'voter' && member.id !== id);
   if (others.length === 0) {
-    const message = `${id} is the only voter: nobody could take over`;
+    const message = `${id} is the only voter, so leadership cannot be transferred`;
     throw new RaftdError('TRANSFER_FAILED', message, { retryable: false });
   }
   if (to === undefined || others.some((member) => member.id === to)) return;
   const names = others.map((member) => member.id).join(', ');
-  const message = `${to} is none of the other voters, ${names}`;
+  const message = `${to} is not a voter; choose one of ${names}`;
   throw new RaftdError('MEMBER_UNKNOWN', message, { details: { id: to } });
 }

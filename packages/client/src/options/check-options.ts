@@ -96,7 +96,7 @@ export function warnIgnored(log: Logger, option: string, hint: string): void {
   const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
   const names = logged.get(log) ?? new Set();
   logged.set(log, names);
-  if (addNew(names, option)) log.warn({ option }, message);
+  if (addNew(names, option)) log.warn({ event: 'option-ignored', option }, message);
   if (addNew(printed, option)) warnProcess('RAFTD_IGNORED_OPTION', message);
 }
 

@@ -2,17 +2,14 @@ import type { ClientCore } from '../core.js';
 import type { Cancel } from '../ports.js';
 import { type Sink, type Source, Subscription } from './subscription.js';
 
-/**
- * `ready`: some node is connected. `reconnecting`: none is, and one is looked for. `closed`: the
- * client is, for ever.
- */
+/** `ready` while any node is connected, and `reconnecting` while none is. `closed` is final. */
 export type ConnectionState = 'ready' | 'reconnecting' | 'closed';
 
 export interface StatesOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The present state at once, then each change; the last one is `closed`. */
+/** Yields the current state and then each change, ending with `closed`. */
 export function connectionStates(
   core: ClientCore,
   options: StatesOptions,
@@ -36,7 +33,7 @@ class States implements Source {
     this.#look();
   }
 
-  /** For a reader that is behind, only what holds when he is back counts. */
+  /** A slow reader skips intermediate states. */
   pause(): void {
     this.#paused = true;
   }
@@ -60,7 +57,7 @@ class States implements Source {
     if (!this.#paused) this.#tell(isReady ? 'ready' : 'reconnecting');
   }
 
-  /** Also while nobody has a call to make: whoever asks for the state wants it to be `ready`. */
+  /** Reconnects even if no call is pending. */
   #waitForNode(): void {
     this.#cancelWait ??= this.#core.whenReady(() => {
       this.#cancelWait = undefined;

@@ -1,4 +1,4 @@
-/** Between a pushing source and one reader: keeps order, ends once, tells when it runs full. */
+/** A FIFO queue between a source and an async reader, with backpressure callbacks. */
 export class ItemQueue<T> {
   readonly #capacity: number;
   readonly #onFull: () => void;
@@ -34,7 +34,7 @@ export class ItemQueue<T> {
     this.#onFull();
   }
 
-  /** What was pushed before is still read. */
+  /** Buffered items are still delivered. */
   end(error?: { readonly error: unknown }): void {
     if (this.#ended !== undefined) return;
     this.#ended = error ?? 'done';
@@ -43,7 +43,7 @@ export class ItemQueue<T> {
     for (const waiter of waiters) this.#settleEnded(waiter);
   }
 
-  /** Forgets what was not read. */
+  /** Drops the buffered items. */
   discard(): void {
     this.#items.length = 0;
     this.#head = 0;
@@ -82,7 +82,7 @@ export class ItemQueue<T> {
     const ended = this.#ended;
     if (ended === 'done' || ended === undefined) waiter.resolve({ value: undefined, done: true });
     else {
-      // Told once: an iterator that threw is done afterwards.
+      // The iterator throws once and is done afterwards.
       this.#ended = 'done';
       waiter.reject(ended.error);
     }

@@ -8,27 +8,24 @@ import { WatchStream } from './watch-stream.js';
 
 export interface Listed<T> {
   readonly state: T;
-  /** All of the state is as of this revision, or of a later one. */
+  /** No part of the state is older than this revision. */
   readonly revision: Revision;
 }
 
-/** Some part of the cluster's state, and who keeps up with it. */
+/** A consumer that lists part of the state and then follows its changes. */
 export interface Observed<T> {
-  /** What changes that part. */
+  /** The watch that reports those changes. */
   readonly target: WatchTarget;
   list(): Promise<Listed<T>>;
-  /** The state as a whole: at first, and again where changes are gone that were not told. */
+  /** Receives the full state at the start, and again if changes were missed. */
   onListed(listed: Listed<T>): void;
-  /** In order, without a gap, from the revision after the listed one on. */
+  /** Receives each revision after the listed one, in order. */
   onChanges(changes: Changes): void;
-  /** Last call. */
+  /** No method is called after this. */
   onFailed(error: unknown): void;
 }
 
-/**
- * The list at revision R, then the watch from R + 1: nothing between the two can be missed. Too far
- * behind for that watch to be resumed, it lists anew.
- */
+/** Lists at revision R and watches from R + 1. Lists again if the watch falls too far behind. */
 export class StateStream<T> implements Source {
   readonly #core: ClientCore;
   readonly #observed: Observed<T>;
@@ -88,14 +85,14 @@ export class StateStream<T> implements Source {
     this.#cancelRetry = this.#core.ports.timers.after(delayMs, again, this.#core.idle);
   }
 
-  /** Who begins to observe is answered as by any call; later it is an outage to sit out. */
+  /** Only the first list has a timeout. Later ones are retried through outages. */
   #isOverdue(): boolean {
     const { ports, options } = this.#core;
     return !this.#hasListed && ports.clock.monotonicMs() - this.#startedAtMs >= options.timeoutMs;
   }
 
   #follow(fromRevision: Revision): void {
-    // Whoever was told of the list may have had enough.
+    // The consumer may have closed the stream in `onListed`.
     if (this.#closed) return;
     this.#stream = new WatchStream(this.#core, this.#observed.target, fromRevision, {
       onChanges: (changes) => this.#observed.onChanges(changes),
@@ -103,7 +100,7 @@ export class StateStream<T> implements Source {
         this.#hasFollowed = true;
       },
       onFailed: (error) => {
-        // Nobody who has followed is sent away for want of room: each try takes its time.
+        // An established stream keeps retrying if the node has too many watches.
         const isCrowded = error.code === 'TOO_MANY_WATCHES' && this.#hasFollowed;
         if (error.code === 'COMPACTED' || isCrowded) this.#list();
         else this.#observed.onFailed(error);

@@ -3,7 +3,7 @@ import type { ClientCore } from '../core.js';
 import { ItemQueue } from './item-queue.js';
 import { whenAborted } from '../when-aborted.js';
 
-/** What feeds a subscription; stopped while its reader is behind. */
+/** Produces a subscription's items. It is paused while the buffer is full. */
 export interface Source {
   pause(): void;
   resume(): void;
@@ -12,14 +12,14 @@ export interface Source {
 
 export interface Sink<T> {
   push(item: T): void;
-  /** After what was pushed: done, or the error thrown to the reader. */
+  /** Ends the iteration after the buffered items, optionally with an error. */
   end(error?: { readonly error: unknown }): void;
 }
 
-/** Items that wait for the reader before the source is asked to pause: nothing is dropped. */
+/** The source is paused when this many items are buffered. None are dropped. */
 const BUFFER_ITEMS = 1_000;
 
-/** An async iterable that is fed: ends on `return()`, disposal, abort, or with its client. */
+/** An async iterator that ends on `return()`, disposal, abort or client shutdown. */
 export class Subscription<T> implements AsyncIterableIterator<T> {
   readonly #queue: ItemQueue<T>;
   readonly #source: Source;

@@ -14,34 +14,29 @@ import type { Idle } from '../calls/router.js';
 import { fromBody, type RaftdError } from '../errors.js';
 import type { Cancel, ClientPorts } from '../ports.js';
 
-/** What a stream needs of the client. */
 export interface WatchHost {
   readonly ports: ClientPorts;
   readonly options: { readonly timeoutMs: number };
   readonly idle: Idle;
   nextRequestId(): number;
   nextWatchId(): number;
-  /** Any node's connection; undefined: there is none now. */
   connection(): Connection | undefined;
-  /** Once, as soon as there is a connection. */
+  /** Calls `waiter` once, when a connection is ready. */
   whenReady(waiter: () => void): Cancel;
-  /** This node serves no watches for now: the next connection should be another one. */
+  /** Stops using this connection, so that the watch reopens on another node. */
   leave(connection: Connection): void;
 }
 
 export interface WatchHandlers {
-  /** Whole revisions, ordered and gapless. Without events: there was nothing up to this one. */
+  /** Receives whole revisions in order. One without events is a progress notification. */
   onChanges(changes: Changes): void;
-  /** The watch stands, for the first time or again; `from`: the first revision that it shows. */
+  /** Called each time the watch opens, with its first revision. */
   onOpened?(from: Revision): void;
-  /**
-   * It cannot be resumed: COMPACTED, or a request that will never be accepted. Or it never stood,
-   * as no node had room for it within the time of a call. Last call.
-   */
+  /** Called last, if the watch cannot resume or hit the node's watch limit until its timeout. */
   onFailed(error: RaftdError): void;
 }
 
-/** Errors that a resume by revision does not mend. */
+/** Errors after which the watch cannot resume. */
 const FINAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'COMPACTED',
   'INVALID_ARGUMENT',
@@ -49,26 +44,23 @@ const FINAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'UNKNOWN_REQUEST',
 ]);
 
-/** Where there are too many watches, room comes as others end theirs. */
+/** Backoff after TOO_MANY_WATCHES. */
 const CROWDED: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
 
-/** The node is cut off from a leader, or going down. */
+/** Errors after which the watch moves to another node. */
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'WATCH_INTERRUPTED',
   'SHUTTING_DOWN',
   'UNAVAILABLE',
 ]);
 
-/**
- * One watch over as many connections as it takes. It resumes from the revision after the last
- * complete one, so that nothing is lost or told twice (C13).
- */
+/** A watch that resumes after the last complete revision, so no event is lost or repeated. */
 export class WatchStream {
   readonly #host: WatchHost;
   readonly #target: WatchTarget;
   readonly #view: WatchView | undefined;
   readonly #handlers: WatchHandlers;
-  /** The first revision not yet delivered; undefined until the first watch stands. */
+  /** The next revision to deliver. It may be unknown until the watch first opens. */
   #from: Revision | undefined;
   #parts: ChangeEvent[] = [];
   #connection: Connection | undefined;
@@ -96,7 +88,7 @@ export class WatchStream {
     this.#open();
   }
 
-  /** The consumer is behind: stop the flow at the node, keep the place. */
+  /** Cancels the watch on the node, but remembers where to resume. */
   pause(): void {
     if (this.#paused || this.#closed) return;
     this.#paused = true;
@@ -123,7 +115,7 @@ export class WatchStream {
       this.#cancelWait = this.#host.whenReady(() => this.#open());
       return;
     }
-    // Each opening has an id of its own: what still comes for an older one is dropped (C16).
+    // Use a new id each time, so that late frames of an earlier watch are dropped.
     const watchId = this.#host.nextWatchId();
     this.#watchId = watchId;
     this.#connection = connection;
@@ -168,7 +160,7 @@ export class WatchStream {
 
   #onEvents(frame: readonly (Changes & { readonly more: boolean })[]): void {
     for (const { revision, events, more } of frame) {
-      // Below the start: what this stream already has (K-038, K-043).
+      // Skip revisions that were already delivered (K-038, K-043).
       if (this.#from !== undefined && revision < this.#from) continue;
       if (more || this.#parts.length > 0) {
         for (const event of events) this.#parts.push(event);
@@ -201,13 +193,13 @@ export class WatchStream {
     this.#cancelWait = this.#host.ports.timers.after(delayMs, again, this.#host.idle);
   }
 
-  /** Who begins is answered as by any call; what has worked waits until it does again. */
+  /** Only a watch that has never opened can time out. */
   #isOverdue(): boolean {
     const { ports, options } = this.#host;
     return !this.#hasStood && ports.clock.monotonicMs() - this.#startedAtMs >= options.timeoutMs;
   }
 
-  /** Ends the watch at the node, if it stands there. */
+  /** Cancels the watch on the node, if it is open. */
   #leave(): void {
     this.#cancelWait?.();
     this.#cancelWait = undefined;

@@ -28,32 +28,29 @@ import { type WatchHandlers, WatchStream } from './watch-stream.js';
 export type WatchScope = { readonly key: Bytes } | { readonly range: KeyRange } | KeyRange;
 
 export interface WatchOptions {
-  /** First revision wanted; default: the next one. Below what is kept: COMPACTED. */
+  /** The first revision to deliver; fails with COMPACTED if too old. Default: the next one. */
   readonly fromRevision?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Shows only these changes; default: both. */
   readonly only?: 'put' | 'delete' | undefined;
-  /** With what each key held before its change. */
+  /** Includes each key's previous record. */
   readonly previous?: boolean | undefined;
-  /**
-   * Called once, as soon as the watch stands: the first revision that it shows. Nothing that
-   * happens from then on can be missed.
-   */
+  /** Called once when the watch is established, with its first revision. */
   readonly onOpened?: ((from: Revision) => void) | undefined;
 }
 
 export interface WatchProgressOptions extends WatchOptions {
-  /** Also `WatchProgress` items. */
+  /** Also yields `WatchProgress` items. */
   readonly progress: boolean;
 }
 
-/** One change of one key. Several events may share a revision: one transaction's. */
+/** A change to one key. The events of a transaction share a revision. */
 export type WatchEvent =
   | {
       readonly type: 'put';
       readonly revision: Revision;
       readonly record: KeyValue;
-      /** With `previous` only; undefined: there was no such key. */
+      /** Set with the `previous` option, if the key existed. */
       readonly previous: KeyValue | undefined;
       /** The last event of its revision: resume from `revision + 1`. */
       readonly last: boolean;
@@ -65,24 +62,18 @@ export type WatchEvent =
       /** The key read as UTF-8. */
       readonly keyText: string;
       readonly reason: EndReason;
-      /** With `previous` only. */
+      /** Set with the `previous` option. */
       readonly previous: KeyValue | undefined;
       readonly last: boolean;
     };
 
-/**
- * Nothing that this watch shows is missing up to `revision`: resume from the one after it. Comes
- * about every ten seconds while others are written, after all events up to there.
- */
+/** All events up to `revision` were delivered. Sent about every 10 s while other keys change. */
 export interface WatchProgress {
   readonly type: 'progress';
   readonly revision: Revision;
 }
 
-/**
- * Changes of keys: ordered, gapless, over reconnects. Ends with the signal's reason on abort, with
- * COMPACTED where the window has moved on.
- */
+/** Yields key changes. Throws `signal.reason` on abort, and COMPACTED if the history is gone. */
 export function watch(
   core: ClientCore,
   scope: WatchScope,
@@ -163,10 +154,10 @@ function toKeyValue(record: KeyRecord | undefined): KeyValue | undefined {
   return record === undefined ? undefined : new KeyValue(record);
 }
 
-/** Undefined where nothing special is asked for: any node understands that. */
+/** Returns undefined for the default view, which older nodes also accept. */
 function toView({ only, previous = false }: WatchOptions): WatchView | undefined {
   if (only !== undefined && only !== 'put' && only !== 'delete') {
-    throw invalidArgument('only', "is neither 'put' nor 'delete'");
+    throw invalidArgument('only', "must be 'put' or 'delete'");
   }
   checkFlag('previous', previous);
   return only === undefined && !previous ? undefined : { only, previous };
@@ -181,7 +172,7 @@ function toScope(scope: WatchScope): ReturnType<typeof toRange> {
 function toRevision(revision: number | undefined): Revision | undefined {
   if (revision === undefined) return undefined;
   if (!Number.isSafeInteger(revision) || revision < 1) {
-    throw invalidArgument('fromRevision', 'is not a whole number from 1');
+    throw invalidArgument('fromRevision', 'must be a whole number from 1');
   }
   return revision as Revision;
 }
