@@ -17,7 +17,7 @@ import { Members } from './operators/members.js';
 import type { ClientMetrics } from './metrics.js';
 import type { ElectionView, ObserveOptions } from './elections/observe.js';
 import { observeMany, type ObserveManyOptions } from './elections/observe-many.js';
-import { QueueLook } from './elections/queue-look.js';
+import { QueuePositions } from './elections/queue-positions.js';
 import { type RangeOptions, type RangePage, range, rangeAll } from './keys/range.js';
 import { type RevokedLease, revokeLease } from './leases/release.js';
 import { Semaphore, type SemaphoreOptions } from './elections/semaphore.js';
@@ -61,7 +61,7 @@ export interface ListOptions extends CallOptions {
  */
 export class Client {
   readonly #core: ClientCore;
-  readonly #queueLook: QueueLook;
+  readonly #queuePositions: QueuePositions;
   /** Lists and changes the cluster's members. */
   readonly members: Members;
   /** Resolves once the client is closed; never rejects. */
@@ -71,7 +71,7 @@ export class Client {
 
   constructor(core: ClientCore) {
     this.#core = core;
-    this.#queueLook = new QueueLook(core);
+    this.#queuePositions = new QueuePositions(core);
     this.members = new Members(core);
     let onClosed = (): void => undefined;
     this.closed = new Promise((resolve) => {
@@ -297,7 +297,7 @@ export class Client {
    * call refreshes them in the background, at most every 5 s.
    */
   metrics(): ClientMetrics {
-    this.#queueLook.renew();
+    this.#queuePositions.renew();
     return serializable(this.#core.metrics.snapshot(this.#core.loop.lagMaxMs));
   }
 

@@ -1,11 +1,12 @@
 import { hostname } from 'node:os';
 import { checkCall } from './calls/check-call.js';
 import { Client } from './client.js';
-import { ClientCore, type CoreOptions, DEFAULT_CORE_OPTIONS } from './core.js';
+import { ClientCore } from './core.js';
+import { type CoreOptions, DEFAULT_CORE_OPTIONS } from './core-options.js';
 import { Endpoints, parseEndpoints } from './calls/endpoints.js';
 import { invalidArgument } from './errors.js';
 import { checkName } from './keys/keys.js';
-import { checkWait } from './calls/patience.js';
+import { checkWait } from './calls/wait-limit.js';
 import { type ClientPorts, type Logger, SILENT } from './ports.js';
 import { endpointsOfProcess } from './own-process.js';
 import { realPorts } from './real-ports.js';

@@ -8,46 +8,16 @@ import { KeepAlive, type Renewals } from './leases/keep-alive.js';
 import { LoopWatch } from './leases/loop-watch.js';
 import { Metrics } from './metrics.js';
 import { afterReading, type Cancel, type ClientPorts } from './ports.js';
-import { RemoteKeepAlive } from './keeper/remote-keep-alive.js';
+import { RemoteKeepAlive } from './keep-alive-thread/remote-keep-alive.js';
 import { Requests } from './calls/requests.js';
 import { Router } from './calls/router.js';
 import { type CorePorts, Timekeeper } from './timekeeper.js';
-import type { WatchHost } from './watches/watch-stream.js';
+import type { Closable, LeaseContext, OperatorContext } from './contexts.js';
+import type { CoreOptions } from './core-options.js';
 import { whenAborted } from './when-aborted.js';
 
-export interface CoreOptions {
-  /** The default timeout of a call. */
-  readonly timeoutMs: number;
-  readonly connectTimeoutMs: number;
-  readonly silenceMs: number;
-  readonly probeMs: number;
-  readonly releaseTimeoutMs: number;
-  readonly waitingMax: number;
-  readonly pendingBytesMax: number;
-  readonly blockedMaxMs: number;
-  readonly label: string;
-}
-
-export const DEFAULT_CORE_OPTIONS: CoreOptions = {
-  timeoutMs: 10_000,
-  connectTimeoutMs: 2_000,
-  silenceMs: 1_500,
-  probeMs: 5_000,
-  releaseTimeoutMs: 3_000,
-  waitingMax: 10_000,
-  pendingBytesMax: 128 * 1024 * 1024,
-  blockedMaxMs: 5_000,
-  label: 'client',
-};
-
-/** A resource that is closed with the client. */
-export interface Closable {
-  /** `error` is set if the client closed because its cluster was replaced. */
-  close(error?: RaftdError): void;
-}
-
 /** Creates and connects the components of a client, and manages their shutdown. */
-export class ClientCore implements WatchHost {
+export class ClientCore implements LeaseContext, OperatorContext {
   readonly ports: CorePorts;
   readonly options: CoreOptions;
   readonly endpoints: Endpoints;
@@ -55,7 +25,7 @@ export class ClientCore implements WatchHost {
   readonly requests: Requests;
   readonly keepAlive: Renewals;
   /** Set with `keepAlive: 'worker'`. */
-  readonly keeper: RemoteKeepAlive | undefined;
+  readonly worker: RemoteKeepAlive | undefined;
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
   readonly idle = { ref: true };
@@ -64,7 +34,7 @@ export class ClientCore implements WatchHost {
   readonly #background = new Set<Promise<void>>();
   readonly #closing = new AbortController();
   readonly #onHandshakeRefused = new Set<(error: RaftdError) => void>();
-  readonly #onTroubled = new Set<() => void>();
+  readonly #connectionErrorListeners = new Set<() => void>();
   #lastRequestId = 0;
   #lastWatchId = 0;
   /** Set if the client's cluster was replaced. */
@@ -91,7 +61,7 @@ export class ClientCore implements WatchHost {
       {
         onWelcome: (welcome, at) => clusterTime.onWelcome(welcome, at),
         onReady: () => this.#onReady(),
-        onTrouble: (connection, error) => this.#onTrouble(connection, error),
+        onConnectionError: (connection, error) => this.#onConnectionError(connection, error),
         onReplaced: (error) => this.#onReplaced(error),
         wanted: () => this.requests.waiting || this.#waiters.size > 0,
       },
@@ -111,8 +81,8 @@ export class ClientCore implements WatchHost {
     const task = { addresses: endpoints.addresses, options, blockedMaxMs: options.blockedMaxMs };
     const onStartFailed = (error: RaftdError): void => this.#failConnect(error);
     const remote = { task, metrics: this.metrics, onStartFailed };
-    this.keeper = start && new RemoteKeepAlive(ports, keepAlive, { start, ...remote });
-    this.keepAlive = this.keeper ?? keepAlive;
+    this.worker = start && new RemoteKeepAlive(ports, keepAlive, { start, ...remote });
+    this.keepAlive = this.worker ?? keepAlive;
   }
 
   /** Aborts when the client starts closing. Nothing new is created after that (K-050). */
@@ -151,9 +121,9 @@ export class ClientCore implements WatchHost {
   }
 
   /** Calls `listener` when any connection fails or stops answering. */
-  onTrouble(listener: () => void): Cancel {
-    this.#onTroubled.add(listener);
-    return () => this.#onTroubled.delete(listener);
+  onConnectionError(listener: () => void): Cancel {
+    this.#connectionErrorListeners.add(listener);
+    return () => this.#connectionErrorListeners.delete(listener);
   }
 
   leave(connection: Connection): void {
@@ -176,7 +146,8 @@ export class ClientCore implements WatchHost {
   background(work: Promise<unknown>): void {
     const settled: Promise<void> = work.then(
       () => undefined,
-      (error: unknown) => this.ports.log.warn({ event: 'cleanup-failed', err: error }, 'background clean-up failed'),
+      (error: unknown) =>
+        this.ports.log.warn({ event: 'cleanup_failed', err: error }, 'background clean-up failed'),
     );
     this.#background.add(settled);
     void settled.then(() => this.#background.delete(settled));
@@ -238,7 +209,7 @@ export class ClientCore implements WatchHost {
   /** Fails all work with WRONG_CLUSTER. Nothing is released, because the old cluster is gone. */
   #onReplaced(error: ErrorBody): void {
     this.#replaced = error;
-    this.ports.log.error({ event: 'cluster-replaced', ...error.details }, error.message);
+    this.ports.log.error({ event: 'cluster_replaced', ...error.details }, error.message);
     const cause = this.ended(false);
     this.requests.close();
     this.keepAlive.loseAll(cause);
@@ -257,12 +228,12 @@ export class ClientCore implements WatchHost {
     for (const waiter of waiters) waiter();
   }
 
-  #onTrouble(connection: Connection, error: ErrorBody): void {
-    this.requests.trouble(connection, error);
-    this.keepAlive.trouble(connection);
-    for (const listener of [...this.#onTroubled]) listener();
+  #onConnectionError(connection: Connection, error: ErrorBody): void {
+    this.requests.connectionFailed(connection, error);
+    this.keepAlive.connectionFailed(connection);
+    for (const listener of [...this.#connectionErrorListeners]) listener();
     const final = error.code === 'WRONG_CLUSTER' || error.code === 'UNSUPPORTED_VERSION';
-    if (final) this.#failConnect(fromBody(error, { attempts: this.requests.troubles }));
+    if (final) this.#failConnect(fromBody(error, { attempts: this.requests.connectionErrors }));
   }
 
   #failConnect(error: RaftdError): void {
@@ -270,16 +241,16 @@ export class ClientCore implements WatchHost {
   }
 
   #unreachable(timeoutMs: number): RaftdError {
-    const { troubles } = this.requests;
+    const { connectionErrors } = this.requests;
     const addresses = this.endpoints.addresses.join(', ');
-    const waitsForThread = this.keeper !== undefined && this.router.any() !== undefined;
+    const waitsForThread = this.worker !== undefined && this.router.any() !== undefined;
     const message = waitsForThread
       ? `the keep-alive thread did not connect to ${addresses} within ${timeoutMs} ms`
       : `none of ${addresses} answered within ${timeoutMs} ms`;
     return new RaftdError('UNAVAILABLE', message, {
       details: { timeoutMs },
-      attempts: troubles,
-      cause: troubles.at(-1),
+      attempts: connectionErrors,
+      cause: connectionErrors.at(-1),
     });
   }
 }

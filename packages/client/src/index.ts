@@ -31,18 +31,16 @@ export { Client } from './client.js';
 export type { ConnectOptions, ConnectTarget } from './connect.js';
 export { connect, connectWith } from './connect.js';
 export { currentLeadership, currentToken } from './elections/context.js';
-export { CLOCK_RATE_BOUND, holdMs, stopBudgetMs } from './leases/deadline.js';
 export type { ElectionOptions } from './elections/configure.js';
 export { Election } from './elections/election.js';
 export type { NodeId } from './calls/endpoints.js';
 export { parseEndpoints } from './calls/endpoints.js';
 export type { Attempt, LossReason, RaftdErrorOptions } from './errors.js';
 export { LeadershipLostError, LeaseLostError, RaftdError } from './errors.js';
-export type { LeadershipState, SuspectPolicy } from './elections/grant.js';
+export type { SuspectPolicy } from './elections/grant.js';
+export type { LeadershipState } from './elections/leadership-state.js';
 export type { GroupMember, JoinOptions, JoinWaitOptions, MemberBody } from './groups/group.js';
 export { Group, Membership } from './groups/group.js';
-export type { LeaseListener } from './leases/held-lease.js';
-export { HeldLease } from './leases/held-lease.js';
 export type {
   EvictOptions,
   HistoryOptions,
@@ -66,9 +64,9 @@ export type {
   ReadOptions,
   WriteOptions,
 } from './keys/kv.js';
-export type { LeadershipEvents, LeadershipGuard } from './elections/leadership.js';
+export type { LeadershipEvents } from './elections/leadership.js';
+export type { LeadershipGuard } from './elections/leadership-guard.js';
 export { Leadership } from './elections/leadership.js';
-export type { KeeperOrder, KeeperReport, KeeperTask } from './keeper/keeper.js';
 export type { LeaseOptions } from './leases/lease.js';
 export { Lease } from './leases/lease.js';
 export type { GrantedLease, GrantOptions, RenewedLease } from './leases/lease-commands.js';
@@ -78,12 +76,8 @@ export type { JoiningNode, MemberList, NewMember } from './operators/members.js'
 export { Members } from './operators/members.js';
 export type { Metadata } from './elections/metadata.js';
 export { decodeMetadata } from './elections/metadata.js';
-export type {
-  CampaignMetrics,
-  ClientMetrics,
-  LeadershipMetrics,
-  RenewalMetrics,
-} from './metrics.js';
+export type { CampaignMetrics, ClientMetrics, LeadershipMetrics } from './metrics.js';
+export type { RenewalMetrics } from './leases/renewal-metrics.js';
 export type { ElectionView, ObserveOptions } from './elections/observe.js';
 export type { ObserveManyOptions } from './elections/observe-many.js';
 export type {
@@ -120,8 +114,6 @@ export type {
 } from './operators/status.js';
 export type { ConnectionState, StatesOptions } from './watches/connection-states.js';
 export { Subscription } from './watches/subscription.js';
-export type { CorePorts, Instant } from './timekeeper.js';
-export { Timekeeper } from './timekeeper.js';
 export type { TracedOperation } from './tracing.js';
 export type { TransferOptions } from './operators/transfer.js';
 export type {
@@ -142,3 +134,27 @@ export type { ReclaimOptions, WorkOptions } from './elections/work.js';
 export type { Job, MissedPolicy, ScheduleOptions, Tick } from './recipes/schedule.js';
 export type { ScheduleState } from './recipes/schedule-record.js';
 export type { ShardBody, ShardOptions } from './recipes/shards.js';
+export {
+  /** @deprecated Use `HeldLease` from `@raftd/client/internal`. */
+  HeldLease,
+  /** @deprecated Use `Timekeeper` from `@raftd/client/internal`. */
+  Timekeeper,
+  /** @deprecated Use `CLOCK_RATE_BOUND` from `@raftd/client/internal`. */
+  CLOCK_RATE_BOUND,
+  /** @deprecated Use `holdMs` from `@raftd/client/internal`. */
+  holdMs,
+  /** @deprecated Use `stopBudgetMs` from `@raftd/client/internal`. */
+  stopBudgetMs,
+  /** @deprecated Use `LeaseListener` from `@raftd/client/internal`. */
+  type LeaseListener,
+  /** @deprecated Use `CorePorts` from `@raftd/client/internal`. */
+  type CorePorts,
+  /** @deprecated Use `Instant` from `@raftd/client/internal`. */
+  type Instant,
+  /** @deprecated Use `WorkerCommand` from `@raftd/client/internal`. */
+  type WorkerCommand as KeeperOrder,
+  /** @deprecated Use `WorkerReport` from `@raftd/client/internal`. */
+  type WorkerReport as KeeperReport,
+  /** @deprecated Use `WorkerTask` from `@raftd/client/internal`. */
+  type WorkerTask as KeeperTask,
+} from './internal.js';

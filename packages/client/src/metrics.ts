@@ -1,17 +1,8 @@
 import type { CampaignId, FencingToken, QueuedCandidate } from '@raftd/protocol';
 import type { LossReason } from './errors.js';
-import type { Grant, LeadershipState } from './elections/grant.js';
+import type { RenewalMetrics } from './leases/renewal-metrics.js';
+import type { LeadershipState } from './elections/leadership-state.js';
 import type { Clock } from './ports.js';
-
-/** Renewals of all leases of a client; one attempt renews them together. */
-export interface RenewalMetrics {
-  readonly acknowledged: number;
-  /** Attempts that failed or got no reply within a sixth of the TTL. */
-  readonly missed: number;
-  /** Round-trip time of the last acknowledged attempt, if any. */
-  readonly roundTripMs: number | undefined;
-  readonly roundTripMaxMs: number;
-}
 
 /** One leadership or lock that is held. */
 export interface LeadershipMetrics {
@@ -66,6 +57,12 @@ export interface ClientMetrics {
   readonly duplicateJobAttempts: number;
   /** The longest event-loop stall while a lease was held. */
   readonly loopLagMaxMs: number;
+}
+
+interface Grant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
+  readonly facts: Pick<LeadershipMetrics, 'election' | 'candidate' | 'token'>;
+  readonly loss: { readonly reason: LossReason } | undefined;
+  onChange(listener: () => void): () => void;
 }
 
 const HELD: readonly LeadershipState[] = ['leading', 'suspect'];
@@ -140,7 +137,7 @@ export class Metrics {
     this.#held.add(grant);
     let last: LeadershipState = 'leading';
     let sinceMs = this.#clock.monotonicMs();
-    const look = (): void => {
+    const refresh = (): void => {
       const { state } = grant;
       if (state === last) return;
       const nowMs = this.#clock.monotonicMs();
@@ -154,8 +151,8 @@ export class Metrics {
       const reason = grant.loss?.reason ?? 'resigned';
       this.#ended[reason] = (this.#ended[reason] ?? 0) + 1;
     };
-    const stop = grant.onChange(look);
-    look();
+    const stop = grant.onChange(refresh);
+    refresh();
   }
 
   snapshot(loopLagMaxMs: number): ClientMetrics {

@@ -1,4 +1,4 @@
-import type { KeeperOrder, KeeperReport, KeeperTask } from './keeper/keeper.js';
+import type { WorkerCommand, WorkerReport, WorkerTask } from './keep-alive-thread/messages.js';
 import type {
   ClientHello,
   ClientRequest,
@@ -27,14 +27,14 @@ export interface ClientPorts {
 
 /** The main thread's handle for the keep-alive thread. Its methods never block or throw. */
 export interface KeeperThread {
-  post(order: KeeperOrder): void;
+  post(order: WorkerCommand): void;
   stop(): void;
 }
 
 export type StartKeeper = (
-  task: KeeperTask,
+  task: WorkerTask,
   handlers: {
-    onReport(report: KeeperReport): void;
+    onReport(report: WorkerReport): void;
     /** Called last, if the thread ends unexpectedly. */
     onEnd(error: unknown): void;
   },

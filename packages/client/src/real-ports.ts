@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { DEFAULT_TRANSPORT_SETTINGS, dialClient } from '@raftd/transport';
-import { startKeeper } from './keeper/keeper-thread.js';
+import { startKeeper } from './keep-alive-thread/start-worker.js';
 import { endProcess } from './own-process.js';
 import {
   afterReading,

@@ -1,13 +1,5 @@
+import type { Instant } from './instant.js';
 import type { ClientPorts, Clock } from './ports.js';
-
-/** A point in time on both the monotonic and the wall clock. */
-export interface Instant {
-  readonly monotonicMs: number;
-  /** The sum of all forward jumps of the wall clock. It never decreases. */
-  readonly asleepMs: number;
-  /** The wall clock's current small lead, from resolution and slewing. */
-  readonly aheadMs: number;
-}
 
 /** The ports plus the client's combined clock. */
 export interface CorePorts extends ClientPorts {

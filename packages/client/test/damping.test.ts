@@ -37,7 +37,9 @@ describe('doubt that comes and goes', () => {
     const seen = statesOf(leadership);
     await flap(20, 2_000);
     expect(seen).toEqual(['suspect', 'leading', 'suspect', 'leading', 'suspect']);
-    expect(() => leadership.assertHeld()).toThrow('in doubt');
+    expect(() => leadership.assertHeld()).toThrow(
+      expect.objectContaining({ code: 'LEADERSHIP_SUSPECT' }),
+    );
     const calm = watchOutcome(leadership.untilHeld());
     await world.advance(TTL - 2_000 - 100);
     expect([leadership.state, calm.now.state]).toEqual(['suspect', 'pending']);

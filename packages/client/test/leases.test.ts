@@ -300,7 +300,7 @@ describe('a lease', () => {
   it('warns when its TTL may not outlive a Raft fail-over', async () => {
     await grant({ ttlMs: 2_000 });
     expect(world.logged.map(({ message }) => message)).toContain(
-      'the TTL may not outlive a Raft fail-over',
+      'a lease with this TTL may expire during a Raft failover',
     );
   });
 

@@ -6,7 +6,7 @@ import { TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-const BECAUSE = 'because it is held, paused or being handed over: the request was withdrawn';
+const BECAUSE = 'because it is held, paused or changing holders: the request was withdrawn';
 
 let world: World;
 let cluster: FakeCluster;

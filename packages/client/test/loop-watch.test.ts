@@ -23,7 +23,9 @@ describe('rule 8: an event loop that stood still', () => {
     world.block(TTL * 0.35);
     // Nothing has run yet: whoever asks first finds it so.
     expect(leadership.state).toBe('suspect');
-    expect(() => leadership.assertHeld()).toThrow(/in doubt/);
+    expect(() => leadership.assertHeld()).toThrow(
+      expect.objectContaining({ code: 'LEADERSHIP_SUSPECT' }),
+    );
     await world.advance(100);
     expect(leadership.state).toBe('leading');
     expect(seen).toEqual(['suspect', 'leading']);

@@ -17,7 +17,11 @@ const RARELY_USED =
 const SEPARATE = [
   { name: 'coordinator', specifier: '@raftd/coordinator', entry: 'coordinator/dist/index.js' },
   { name: 'storage', specifier: '@raftd/storage', entry: 'storage/dist/index.js' },
-  { name: 'keeper', specifier: './keeper-source.js', entry: 'client/dist/keeper/keeper-source.js' },
+  {
+    name: 'keep-alive-thread',
+    specifier: './worker-source.js',
+    entry: 'client/dist/keep-alive-thread/worker-source.js',
+  },
 ];
 
 /**

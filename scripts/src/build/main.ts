@@ -3,10 +3,10 @@
 import { fileURLToPath } from 'node:url';
 import { assemblePackage } from './assemble-package.js';
 import { bundleRaftctl } from './bundle-raftctl.js';
-import { inlineKeeper } from './inline-keeper.js';
+import { inlineWorker } from './inline-worker.js';
 
 const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
-  inlineKeeper,
+  inlineWorker,
   bundleRaftctl,
   assemblePackage,
 ];

@@ -32,7 +32,7 @@ export function readPackages(root: string): Packages {
 export function derivedFields(packages: Packages): Record<string, unknown> {
   const entries = Object.entries(PUBLIC).flatMap(([name, prefix]) =>
     Object.entries(packages.get(name)?.exports ?? {}).flatMap(([subpath, target]) => {
-      if (typeof target === 'string') return [];
+      if (typeof target === 'string' || subpath === './internal') return [];
       const files = { types: copyOf(name, target.types), default: copyOf(name, target.default) };
       return [[prefix + subpath.slice(1), files] as const];
     }),

@@ -1,4 +1,4 @@
-import { CLOCK_RATE_BOUND as BOUND_OF_CLIENTS } from '@raftd/client';
+import { CLOCK_RATE_BOUND as BOUND_OF_CLIENTS } from '@raftd/client/internal';
 import { expect, it } from 'vitest';
 import { CLOCK_RATE_BOUND } from '../../src/world/clock-rate-bound.js';
 

@@ -11,7 +11,7 @@ import type {
 import type { Connection, ReplySink } from './connection.js';
 import type { Attempt } from '../errors.js';
 import type { Session, WindowShare } from './session.js';
-import type { Instant } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** Each lane has its own session, so that lease and election commands never wait for writes. */
 export type Lane = 'data' | 'control';

@@ -1,10 +1,11 @@
 import type { Welcome } from '@raftd/protocol';
 import { backOffMs } from './back-off.js';
 import type { Cancel } from '../ports.js';
-import { type CorePorts, elapsedMs, type Instant } from '../timekeeper.js';
+import { type CorePorts, elapsedMs } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** The cluster time from a Welcome frame, and when it was received. */
-export interface ToldTime {
+export interface TimeSample {
   readonly timeMs: number;
   readonly at: Instant;
 }
@@ -26,7 +27,7 @@ const AGE_MAX_MS = 60_000;
 export class ClusterTime {
   readonly #ports: CorePorts;
   readonly #source: WelcomeSource;
-  #told: ToldTime | undefined;
+  #reported: TimeSample | undefined;
   /** Sessions opened at or before this time have expired. */
   #spentMs = -1;
   #turn = 0;
@@ -39,25 +40,26 @@ export class ClusterTime {
 
   onWelcome({ clusterTimeMs: timeMs }: Welcome, at: Instant): void {
     if (timeMs === undefined || timeMs <= this.#spentMs) return;
-    const told = this.#told;
-    if (told !== undefined && timeMs < told.timeMs && isFresh(told, at)) return;
-    this.#told = { timeMs, at };
+    const reported = this.#reported;
+    if (reported !== undefined && timeMs < reported.timeMs && isFresh(reported, at)) return;
+    this.#reported = { timeMs, at };
     this.#turn = 0;
     this.#cancelPause?.();
     this.#cancelPause = undefined;
   }
 
   /** If no recent sample exists, requests one and returns undefined. */
-  read(now: Instant): ToldTime | undefined {
-    if (this.#told !== undefined && isFresh(this.#told, now)) return this.#told;
-    this.#told = undefined;
+  read(now: Instant): TimeSample | undefined {
+    if (this.#reported !== undefined && isFresh(this.#reported, now)) return this.#reported;
+    this.#reported = undefined;
     this.#ask();
     return undefined;
   }
 
   spend(timeMs: number): void {
     this.#spentMs = Math.max(this.#spentMs, timeMs);
-    if (this.#told !== undefined && this.#told.timeMs <= this.#spentMs) this.#told = undefined;
+    if (this.#reported !== undefined && this.#reported.timeMs <= this.#spentMs)
+      this.#reported = undefined;
   }
 
   #ask(): void {
@@ -73,6 +75,6 @@ export class ClusterTime {
   }
 }
 
-function isFresh(told: ToldTime, now: Instant): boolean {
-  return elapsedMs(told.at, now) <= AGE_MAX_MS;
+function isFresh(reported: TimeSample, now: Instant): boolean {
+  return elapsedMs(reported.at, now) <= AGE_MAX_MS;
 }

@@ -10,7 +10,8 @@ import type {
 } from '@raftd/protocol';
 import { DEFAULT_WIRE_LIMITS, errorBody } from '@raftd/protocol';
 import { afterReading, type Cancel, timerDelayMs, type Wire } from '../ports.js';
-import type { CorePorts, Instant } from '../timekeeper.js';
+import type { CorePorts } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** Receives the outcome of one request. Exactly one of the methods is called. */
 export interface ReplySink {

@@ -71,9 +71,9 @@ export function attemptError(call: Call, body: ErrorBody): RaftdError {
 }
 
 /** The error for a call that timed out. It is indeterminate if a write may have been applied. */
-export function timeoutError(call: Call, troubles: readonly Attempt[]): RaftdError {
+export function timeoutError(call: Call, connectionErrors: readonly Attempt[]): RaftdError {
   const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
-  const attempts = call.attempts.length > 0 ? call.attempts : troubles;
+  const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
   if (call.changes && call.doubts > 0) {
     const message = `no answer within ${waitedMs} ms: the command may have been applied`;

@@ -5,7 +5,7 @@ const ONE_FOR_MS = 600_000;
 /** A longer gap between two replies from an address restarts its measurement. */
 const GAP_MAX_MS = 60_000;
 
-export interface Surroundings {
+export interface KnownAddresses {
   readonly addresses: readonly string[];
   /** Whether a node of the client's own cluster is, or was, at this address. */
   isOurs(address: string): boolean;
@@ -33,10 +33,10 @@ export class Replacement {
   }
 
   /** Records a reply from another cluster. Returns true if the own cluster was replaced. */
-  foreign(address: string, nowMs: number, { addresses, isOurs }: Surroundings): boolean {
+  foreign(address: string, nowMs: number, { addresses, isOurs }: KnownAddresses): boolean {
     const known = this.#foreign.get(address);
-    const isOnEnd = known !== undefined && nowMs - known.lastMs <= GAP_MAX_MS;
-    this.#foreign.set(address, { sinceMs: isOnEnd ? known.sinceMs : nowMs, lastMs: nowMs });
+    const isContinuous = known !== undefined && nowMs - known.lastMs <= GAP_MAX_MS;
+    this.#foreign.set(address, { sinceMs: isContinuous ? known.sinceMs : nowMs, lastMs: nowMs });
     const lasting = (one: string): number => {
       const { sinceMs, lastMs } = this.#foreign.get(one) ?? { sinceMs: nowMs, lastMs: nowMs };
       return nowMs - lastMs <= GAP_MAX_MS ? lastMs - sinceMs : 0;

@@ -42,7 +42,7 @@ export interface StartOptions extends SubmitOptions {
   readonly reject: (error: unknown) => void;
 }
 
-const TROUBLES_KEPT = 8;
+const CONNECTION_ERRORS_KEPT = 8;
 
 /** Sends calls, retries them unchanged until their deadline, and settles each exactly once. */
 export class Requests implements CallOwner, Caller {
@@ -56,7 +56,7 @@ export class Requests implements CallOwner, Caller {
   readonly #live = new Set<Call>();
   #liveBytes = 0;
   readonly #waiting = new WaitingCalls();
-  #troubles: readonly Attempt[] = [];
+  #connectionErrors: readonly Attempt[] = [];
   #pumpScheduled = false;
   /** The sessions are being closed, so new calls are refused. */
   #ending = false;
@@ -73,7 +73,8 @@ export class Requests implements CallOwner, Caller {
         () => undefined,
       ),
     );
-    const expire = (call: Call): void => this.#fail(call, timeoutError(call, this.#troubles));
+    const expire = (call: Call): void =>
+      this.#fail(call, timeoutError(call, this.#connectionErrors));
     const sweep = (ref: boolean): DeadlineSweep<Call> => {
       const live = (): Call[] => [...this.#live].filter(({ keepsAlive }) => keepsAlive === ref);
       return new DeadlineSweep(ports, { live, expire, ref });
@@ -91,8 +92,8 @@ export class Requests implements CallOwner, Caller {
     return this.#waiting.unsent;
   }
 
-  get troubles(): readonly Attempt[] {
-    return this.#troubles;
+  get connectionErrors(): readonly Attempt[] {
+    return this.#connectionErrors;
   }
 
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
@@ -172,11 +173,11 @@ export class Requests implements CallOwner, Caller {
   }
 
   /** Records a connection failure, and retries the calls of a silent connection elsewhere. */
-  trouble(connection: Connection, error: ErrorBody): void {
+  connectionFailed(connection: Connection, error: ErrorBody): void {
     const durationMs = this.#ports.clock.monotonicMs() - connection.startedAtMs;
     const { code, message } = error;
     const attempt = { address: connection.address, durationMs, code, message };
-    this.#troubles = [...this.#troubles.slice(1 - TROUBLES_KEPT), attempt];
+    this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
     if (connection.closed) return;
     for (const call of this.#live) {
       if (call.at !== connection || call.single || call.via !== undefined) continue;
@@ -323,7 +324,10 @@ export class Requests implements CallOwner, Caller {
   #send(call: Call, connection: Connection): boolean {
     if (!connection.ready) {
       if (call.via === undefined) return false;
-      this.#fail(call, new RaftdError('CURSOR_EXPIRED', 'the connection of this range read was lost'));
+      this.#fail(
+        call,
+        new RaftdError('CURSOR_EXPIRED', 'the connection of this range read was lost'),
+      );
       return true;
     }
     call.request ??= call.plainRequest();

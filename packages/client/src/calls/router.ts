@@ -4,7 +4,8 @@ import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';
 import { Replacement } from './replacement.js';
 import { afterReading, type Cancel } from '../ports.js';
-import type { CorePorts, Instant } from '../timekeeper.js';
+import type { CorePorts } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 export interface RouterOptions {
   readonly connectTimeoutMs: number;
@@ -24,7 +25,7 @@ export interface RouterEvents {
   /** Called when a connection becomes ready or the leader is found. */
   onReady(): void;
   /** Called when a connection closes unexpectedly or stops answering. */
-  onTrouble(connection: Connection, error: ErrorBody): void;
+  onConnectionError(connection: Connection, error: ErrorBody): void;
   /** Called when another cluster has permanently replaced the client's cluster. */
   onReplaced(error: ErrorBody): void;
   /** Whether anything is waiting for a connection, so that the search should continue. */
@@ -177,8 +178,8 @@ export class Router {
     const target = this.#target?.ready ? this.#target : undefined;
     const first = target === undefined ? [] : [target.address];
     const others = this.#endpoints.addresses.filter((address) => address !== target?.address);
-    const told = target?.welcome?.clusterTimeMs !== undefined;
-    const order = told ? [...first, ...others] : [...others, ...first];
+    const reported = target?.welcome?.clusterTimeMs !== undefined;
+    const order = reported ? [...first, ...others] : [...others, ...first];
     const address = order[turn % order.length];
     if (address === undefined) return;
     const known = this.#connections.get(address);
@@ -406,14 +407,14 @@ export class Router {
 
   /** Stops sending on a connection, but still accepts late replies. */
   #abandon(connection: Connection, message: string): void {
-    this.#ports.log.warn({ event: 'node-silent', address: connection.address }, message);
+    this.#ports.log.warn({ event: 'node_silent', address: connection.address }, message);
     this.#unlist(connection);
     this.#endpoints.failed(connection.address);
     const wasTarget = this.#target === connection;
     if (wasTarget) this.#target = undefined;
     const error: ErrorBody = { code: 'UNAVAILABLE', message, details: {} };
     if (!connection.ready) connection.close(error);
-    else this.#events.onTrouble(connection, error);
+    else this.#events.onConnectionError(connection, error);
     connection.abandon(error);
     if (wasTarget) this.#retarget();
   }
@@ -423,7 +424,7 @@ export class Router {
     const isFailedDial = connection.welcome === undefined && connection.relayTo === undefined;
     if (isFailedDial) this.#endpoints.dialFailed(connection.address);
     this.#unlist(connection);
-    if (!connection.retired) this.#events.onTrouble(connection, error);
+    if (!connection.retired) this.#events.onConnectionError(connection, error);
     if (this.#closed) return;
     if (error.code === 'WRONG_CLUSTER' && this.#isReplacedBy(connection)) {
       return this.#events.onReplaced(replaced(connection, this.#clusterId));

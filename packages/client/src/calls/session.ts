@@ -1,5 +1,6 @@
 import type { SessionId, Stamp } from '@raftd/protocol';
-import { elapsedMs, type Instant } from '../timekeeper.js';
+import { elapsedMs } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** The state machine keeps this many outcomes above the lowest unanswered sequence. */
 export const SESSION_WINDOW: number = 1_024;

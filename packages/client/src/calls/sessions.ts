@@ -2,7 +2,8 @@ import type { SessionId } from '@raftd/protocol';
 import type { Lane } from './call.js';
 import type { ClusterTime } from './cluster-time.js';
 import { Session } from './session.js';
-import type { CorePorts, Instant } from '../timekeeper.js';
+import type { CorePorts } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 export class Sessions {
   readonly #ports: CorePorts;
@@ -19,9 +20,9 @@ export class Sessions {
     const present = this.#present.get(lane);
     // Checked for each call, because the session may have expired during a suspend.
     if (present !== undefined && !present.doubtful(now)) return present;
-    const told = this.#clusterTime.read(now);
-    if (told === undefined) return undefined;
-    const session = new Session(this.#ports.randomId() as SessionId, told.timeMs, told.at);
+    const reported = this.#clusterTime.read(now);
+    if (reported === undefined) return undefined;
+    const session = new Session(this.#ports.randomId() as SessionId, reported.timeMs, reported.at);
     this.#present.set(lane, session);
     return session;
   }

@@ -2,7 +2,7 @@ import type { CampaignId } from '@raftd/protocol';
 import { type BackOffOptions, backOffMs, DEFAULT_BACK_OFF } from '../calls/back-off.js';
 import { Candidacy, type CandidacyFacts } from './candidacy.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { checkGrace } from '../leases/grace.js';
 import type { Grant, SuspectPolicy } from './grant.js';
@@ -14,7 +14,7 @@ import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import { LeaseShare } from '../leases/lease-share.js';
 import { encodeMetadata, type Metadata } from './metadata.js';
 import type { WaitingCampaign } from '../metrics.js';
-import { checkWait, type Patience, patience } from '../calls/patience.js';
+import { checkWait, type WaitLimit, waitLimit } from '../calls/wait-limit.js';
 import { pause } from '../pause.js';
 import { afterWithdrawal, type CandidacyName, withdraw } from '../leases/release.js';
 import { traced, type TracedOperation } from '../tracing.js';
@@ -76,7 +76,11 @@ const SUSPECT_POLICIES: ReadonlySet<SuspectPolicy> = new Set<SuspectPolicy>([
 ]);
 
 /** Validates the arguments. The cluster checks the limits that it can configure. */
-export function checkCampaign(core: ClientCore, election: string, options: CampaignOptions): void {
+export function checkCampaign(
+  core: LeaseContext,
+  election: string,
+  options: CampaignOptions,
+): void {
   checkCall(options);
   const { onQueued, onSuspect = 'pause', candidate = core.options.label, onLease } = options;
   if (onLease !== undefined) heldLeaseOf(core, onLease);
@@ -107,7 +111,7 @@ export function checkCampaign(core: ClientCore, election: string, options: Campa
  * its lease expires, it queues again with a new lease and id (K-044).
  */
 export function campaign(
-  core: ClientCore,
+  core: LeaseContext,
   election: string,
   options: GrantOptions,
 ): Promise<Grant> {
@@ -116,7 +120,7 @@ export function campaign(
 }
 
 async function untilGranted(
-  core: ClientCore,
+  core: LeaseContext,
   election: string,
   options: GrantOptions,
 ): Promise<Grant> {
@@ -128,7 +132,7 @@ async function untilGranted(
   const metadata = encodeMetadata(options.metadata);
   const who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
   const startedAtMs = core.ports.clock.monotonicMs();
-  const stop = patience(core, election, options);
+  const stop = waitLimit(core, election, options);
   const waiting = core.metrics.wait({ election, candidate });
   const line: Line = {
     stop,
@@ -137,7 +141,7 @@ async function untilGranted(
     onQueued,
     onLease,
     waiting,
-    stood: false,
+    wasQueued: false,
     isUnanswered: false,
     owed: new Map(),
   };
@@ -146,7 +150,7 @@ async function untilGranted(
       try {
         // Avoid an await without a health check, so that campaigns are sent in call order.
         if (options.health !== undefined) await untilHealthy(core, options, line);
-        const grant = await stand(core, line, who);
+        const grant = await campaignOnce(core, line, who);
         void keepHealthy(core, options, {
           name: election,
           ttlMs: grant.lease.ttlMs,
@@ -157,10 +161,10 @@ async function untilGranted(
         return grant;
       } catch (error) {
         if (core.closing.aborted) throw core.closing.reason;
-        if (stop.signal.aborted || !line.stood || !isOutage(error)) throw error;
+        if (stop.signal.aborted || !line.wasQueued || !isOutage(error)) throw error;
         if (isLeaseSpent(options, error)) throw error;
         core.ports.log.warn(
-          { event: 'queue-position-lost', err: error, election },
+          { event: 'queue_position_lost', err: error, election },
           'lost the queue position; campaigning again',
         );
         await pauseAfter(core, error, failures, stop.signal);
@@ -176,14 +180,14 @@ async function untilGranted(
 }
 
 interface Line {
-  readonly stop: Patience;
+  readonly stop: WaitLimit;
   readonly ttlMs: number;
   readonly graceMs: number | undefined;
   readonly onQueued: CampaignOptions['onQueued'];
   readonly onLease: Lease | undefined;
   readonly waiting: WaitingCampaign;
   /** Whether this campaign has ever been queued. */
-  stood: boolean;
+  wasQueued: boolean;
   /** Whether the current attempt is still waiting for its first reply. */
   isUnanswered: boolean;
   /** Unconfirmed withdrawals. The value is undefined if the last attempt failed. */
@@ -191,8 +195,8 @@ interface Line {
 }
 
 /** Makes one attempt, and withdraws it on any failure, even an unknown outcome (K-051, K-053). */
-async function stand(
-  core: ClientCore,
+async function campaignOnce(
+  core: LeaseContext,
   line: Line,
   who: Omit<CandidacyFacts, 'campaignId'>,
 ): Promise<Grant> {
@@ -207,14 +211,14 @@ async function stand(
       ? await grantLease(core, { ttlMs, graceMs, signal })
       : new LeaseShare(core.ports, heldLeaseOf(core, line.onLease));
   const campaignId = core.ports.randomId() as CampaignId;
-  let told: number | undefined;
+  let reported: number | undefined;
   const onQueued = (position?: number): void => {
-    line.stood = true;
+    line.wasQueued = true;
     line.isUnanswered = false;
     if (position !== undefined) line.waiting.place = { campaignId, position };
     line.stop.onQueued();
-    if (position === undefined || position === told || signal.aborted) return;
-    told = position;
+    if (position === undefined || position === reported || signal.aborted) return;
+    reported = position;
     try {
       line.onQueued?.(position);
     } catch (error) {
@@ -231,14 +235,14 @@ async function stand(
     lease.lose('resigned');
     const name = { election, lease: lease.id, campaignId };
     // Withdraw first, because that also cancels a campaign command that is still in flight.
-    core.background(afterWithdrawal(core, lease, name, giveBack(core, line, name)));
+    core.background(afterWithdrawal(core, lease, name, startWithdrawal(core, line, name)));
     throw error;
   } finally {
     signal.removeEventListener('abort', onAbort);
   }
 }
 
-function giveBack(core: ClientCore, line: Line, name: CandidacyName): Promise<void> {
+function startWithdrawal(core: LeaseContext, line: Line, name: CandidacyName): Promise<void> {
   const withdrawal = withdraw(core, name).then(
     () => {
       line.owed.delete(name);
@@ -253,20 +257,22 @@ function giveBack(core: ClientCore, line: Line, name: CandidacyName): Promise<vo
 }
 
 /** Builds the error for a timed-out campaign, distinguishing a held lock from an outage. */
-async function notGranted(core: ClientCore, line: Line, late: RaftdError): Promise<RaftdError> {
-  const withdrawals = [...line.owed].map(([name, under]) => under ?? giveBack(core, line, name));
+async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Promise<RaftdError> {
+  const withdrawals = [...line.owed].map(
+    ([name, under]) => under ?? startWithdrawal(core, line, name),
+  );
   await Promise.allSettled(withdrawals);
   const isWithdrawn = line.owed.size === 0;
   const end = isWithdrawn
     ? 'the request was withdrawn'
     : 'the withdrawal is not confirmed, so it may still be granted until its lease ends';
   const options = { class: isWithdrawn ? 'rejected' : 'indeterminate' } as const;
-  const why = line.stood ? ' because it is held, paused or changing holders' : '';
+  const why = line.wasQueued ? ' because it is held, paused or changing holders' : '';
   if (!line.isUnanswered)
     return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
   const message = `${late.message} because no Raft leader answered: ${end}`;
-  const { troubles } = core.requests;
-  return new RaftdError('UNAVAILABLE', message, { ...options, attempts: troubles });
+  const { connectionErrors } = core.requests;
+  return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });
 }
 
 /** Whether the caller's own lease can take no further campaign, so that retrying is useless. */
@@ -290,7 +296,7 @@ const CROWDED: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
 
 /** Waits before a retry. Returns early if the signal aborts or the client closes. */
 export function pauseAfter(
-  core: ClientCore,
+  core: LeaseContext,
   error: unknown,
   failures: number,
   signal: AbortSignal | undefined,

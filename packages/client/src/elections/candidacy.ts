@@ -9,7 +9,7 @@ import type {
 } from '@raftd/protocol';
 import { type BackOffOptions, backOffMs } from '../calls/back-off.js';
 import { command, controlCommand, query } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { mayHaveHappened, RaftdError } from '../errors.js';
 import { Grant, type SuspectPolicy } from './grant.js';
 import type { HeldLease } from '../leases/held-lease.js';
@@ -48,7 +48,7 @@ export interface CandidacyPorts {
  * command's reply, a watch event or a renewal reply.
  */
 export class Candidacy {
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
   readonly #facts: CandidacyFacts;
   readonly #lease: HeldLease;
   readonly #onQueued: (position?: number) => void;
@@ -62,7 +62,7 @@ export class Candidacy {
   #grant: Grant | undefined;
   #over = false;
 
-  constructor(core: ClientCore, facts: CandidacyFacts, { lease, onQueued }: CandidacyPorts) {
+  constructor(core: LeaseContext, facts: CandidacyFacts, { lease, onQueued }: CandidacyPorts) {
     this.#core = core;
     this.#facts = facts;
     this.#lease = lease;
@@ -137,7 +137,7 @@ export class Candidacy {
         return this.#follow(((revision as number) + 1) as Revision);
       case 'absent':
         // The campaign was withdrawn or its lease expired. Assume the more likely expiry.
-        return this.#fallen('expired');
+        return this.#failAsLost('expired');
       default:
         return state satisfies never;
     }
@@ -145,8 +145,8 @@ export class Candidacy {
 
   /** Watches only this campaign, so that a release wakes one candidate instead of all. */
   #follow(fromRevision: Revision | undefined): void {
-    const endedInVain = this.#over && this.#grant === undefined;
-    if (endedInVain || this.#stream !== undefined) return;
+    const hasFailed = this.#over && this.#grant === undefined;
+    if (hasFailed || this.#stream !== undefined) return;
     const { election, campaignId } = this.#facts;
     const target = { type: 'campaign', election, campaignId } as const;
     this.#stream = new WatchStream(this.#core, target, fromRevision, {
@@ -214,9 +214,9 @@ export class Candidacy {
   #onLeft(reason: EndReason): void {
     switch (reason) {
       case 'lease-expired':
-        return this.#fallen('expired');
+        return this.#failAsLost('expired');
       case 'lease-revoked':
-        return this.#fallen('revoked');
+        return this.#failAsLost('revoked');
       case 'user': {
         const { campaignId } = this.#facts;
         const message = `campaign ${campaignId} was withdrawn`;
@@ -229,7 +229,7 @@ export class Candidacy {
     }
   }
 
-  #fallen(reason: 'expired' | 'revoked'): void {
+  #failAsLost(reason: 'expired' | 'revoked'): void {
     const { election } = this.#facts;
     const message = `this campaign is no longer queued in ${election}`;
     this.fail(new RaftdError('LEASE_LOST', message, { details: { election, reason } }));
@@ -238,7 +238,7 @@ export class Candidacy {
   #win(token: FencingToken, revision: Revision | undefined, ending: boolean): void {
     if (this.#over) return;
     // Do not use a grant that is already ending or whose lease has run out (K-052, K-054).
-    if (ending) return this.#fallen('revoked');
+    if (ending) return this.#failAsLost('revoked');
     if (!this.#lease.check()) return;
     this.#over = true;
     const { election, candidate, campaignId, metadata, onSuspect, calmMs } = this.#facts;

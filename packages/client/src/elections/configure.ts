@@ -1,6 +1,6 @@
 import type { CallOptions } from '../calls/call.js';
 import { command, controlCommand } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { invalidArgument } from '../errors.js';
 import { type Bytes, checkName, checkObject, toKey } from '../keys/keys.js';
 
@@ -16,7 +16,7 @@ export interface ElectionOptions extends CallOptions {
 
 /** Adds or removes the rule that writes under the prefix need a guard of this election. */
 export async function bind(
-  core: ClientCore,
+  core: CallContext,
   name: string,
   { prefix, bound }: { readonly prefix: Bytes; readonly bound: boolean },
   options: CallOptions,
@@ -33,7 +33,7 @@ export async function bind(
 
 /** Throws INVALID_ARGUMENT before anything is sent. */
 export async function configure(
-  core: ClientCore,
+  core: CallContext,
   name: string,
   settings: ElectionOptions,
 ): Promise<void> {

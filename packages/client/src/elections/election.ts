@@ -3,7 +3,7 @@ import type { CallOptions } from '../calls/call.js';
 import type { CampaignOptions } from './campaign.js';
 import { query } from '../calls/caller.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { bind, configure, type ElectionOptions } from './configure.js';
 import { evict, history, move, setPaused } from './interventions.js';
 import type {
@@ -29,9 +29,9 @@ import * as shapes from '../options/shapes.js';
 /** A handle for a named election. Each campaign on it is independent. */
 export class Election {
   readonly name: string;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
 
-  constructor(core: ClientCore, name: string) {
+  constructor(core: LeaseContext, name: string) {
     this.#core = core;
     this.name = name;
   }

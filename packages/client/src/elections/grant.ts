@@ -1,19 +1,18 @@
+import type { LeadershipState } from './leadership-state.js';
 import type { CampaignId, ChangeEvent, FencingToken, LiveGrant } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
-import type { ClientCore } from '../core.js';
-import { Doubt } from './doubt.js';
+import type { LeaseContext } from '../contexts.js';
+import { SuspectState } from './suspect-state.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { afterReading, type Cancel, timerDelayMs } from '../ports.js';
 import { LeaseShare } from '../leases/lease-share.js';
 import { afterWithdrawal, own, revoke, withdraw } from '../leases/release.js';
-import { tell } from '../tell.js';
+import { callListener } from '../call-listener.js';
 import { traced, type TracedOperation } from '../tracing.js';
 
 /** What the client does while no renewal is acknowledged but the deadline is still ahead. */
 export type SuspectPolicy = 'pause' | 'continue-fenced' | 'abort';
-
-export type LeadershipState = 'leading' | 'suspect' | 'resigning' | 'resigned' | 'lost';
 
 export interface GrantTerms {
   readonly onSuspect: SuspectPolicy;
@@ -35,9 +34,9 @@ export interface GrantFacts {
 export class Grant {
   readonly facts: GrantFacts;
   readonly lease: HeldLease;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
-  readonly #doubt: Doubt;
+  readonly #suspect: SuspectState;
   /** The last renewal attempt that was built before the grant was known. */
   readonly #knownAtAttempt: number;
   readonly #controller = new AbortController();
@@ -52,12 +51,12 @@ export class Grant {
   #isBound = false;
   #cancelCalm: Cancel | undefined;
 
-  constructor(core: ClientCore, facts: GrantFacts, lease: HeldLease, options: GrantTerms) {
+  constructor(core: LeaseContext, facts: GrantFacts, lease: HeldLease, options: GrantTerms) {
     this.facts = facts;
     this.lease = lease;
     this.#core = core;
     this.#onSuspect = options.onSuspect;
-    this.#doubt = new Doubt(options.calmMs);
+    this.#suspect = new SuspectState(options.calmMs);
     this.#stopPushes = options.stopPushes;
     // Register the token first, so that all later renewal attempts check for this grant.
     lease.relyOn(facts.token);
@@ -78,7 +77,7 @@ export class Grant {
   get state(): LeadershipState {
     this.#check();
     if (this.#end !== 'none') return this.#end;
-    return this.#doubt.stands ? 'suspect' : 'leading';
+    return this.#suspect.active ? 'suspect' : 'leading';
   }
 
   /** Time until work must stop, or 0 if the grant has ended. */
@@ -113,7 +112,7 @@ export class Grant {
 
   /** Whether the grant is held but suspect, and the policy is to pause. */
   get isPaused(): boolean {
-    return this.#check() && this.#onSuspect === 'pause' && this.#doubt.stands;
+    return this.#check() && this.#onSuspect === 'pause' && this.#suspect.active;
   }
 
   assertHeld(minRemainingMs: number): void {
@@ -227,14 +226,14 @@ export class Grant {
   /** Updates the state from the clocks, and returns whether the grant is held. */
   #check(): boolean {
     if (this.#end !== 'none') return false;
-    this.#core.loop.look();
+    this.#core.loop.refresh();
     if (!this.lease.check()) {
       this.lose(this.lease.lost ?? 'expired');
       return false;
     }
     const { suspect } = this.lease;
     const nowMs = this.#core.ports.clock.monotonicMs();
-    this.#doubt.look(suspect, nowMs);
+    this.#suspect.refresh(suspect, nowMs);
     this.#awaitCalm(nowMs);
     if (this.#onSuspect !== 'abort' || !suspect) return true;
     this.lose('suspect');
@@ -243,15 +242,15 @@ export class Grant {
 
   /** Sets a timer to notify listeners when damping ends. */
   #awaitCalm(nowMs: number): void {
-    const { calmAtMs } = this.#doubt;
+    const { calmAtMs } = this.#suspect;
     if (calmAtMs === undefined || this.#cancelCalm !== undefined) return;
-    const look = (): void => {
+    const refresh = (): void => {
       this.#cancelCalm = undefined;
       this.#onChange();
     };
     const { timers } = this.#core.ports;
     const delayMs = timerDelayMs(calmAtMs - nowMs);
-    this.#cancelCalm = afterReading(timers, delayMs, look, { ref: false });
+    this.#cancelCalm = afterReading(timers, delayMs, refresh, { ref: false });
   }
 
   #onGrants(grants: readonly LiveGrant[], attempt: number): void {
@@ -286,6 +285,6 @@ export class Grant {
   }
 
   #notify(): void {
-    for (const listener of [...this.#listeners]) tell(this.#core.ports.log, listener);
+    for (const listener of [...this.#listeners]) callListener(this.#core.ports.log, listener);
   }
 }

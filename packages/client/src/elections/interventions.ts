@@ -2,7 +2,7 @@ import { type ClientCommand, DEFAULT_WIRE_LIMITS, type ElectionHistory } from '@
 import type { CallOptions } from '../calls/call.js';
 import { checkCall, checkLimit } from '../calls/check-call.js';
 import { command, controlCommand, query } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { invalidArgument, limitExceeded } from '../errors.js';
 import { checkFlag, checkName, checkObject, checkText } from '../keys/keys.js';
 import { toToken } from '../keys/guards.js';
@@ -46,7 +46,7 @@ type Intervention = Extract<
 >;
 
 async function intervene(
-  core: ClientCore,
+  core: CallContext,
   asked: Intervention,
   options: CallOptions,
 ): Promise<Intervened> {
@@ -64,7 +64,7 @@ function toReason({ reason = '' }: InterventionOptions): string {
 }
 
 export async function evict(
-  core: ClientCore,
+  core: CallContext,
   name: string,
   options: EvictOptions,
 ): Promise<Intervened> {
@@ -77,7 +77,7 @@ export async function evict(
 }
 
 export async function move(
-  core: ClientCore,
+  core: CallContext,
   name: string,
   options: MoveOptions,
 ): Promise<Intervened> {
@@ -92,7 +92,7 @@ export async function move(
 }
 
 export async function setPaused(
-  core: ClientCore,
+  core: CallContext,
   name: string,
   type: 'election-pause' | 'election-resume',
   options: InterventionOptions,
@@ -103,7 +103,7 @@ export async function setPaused(
 }
 
 export async function history(
-  core: ClientCore,
+  core: CallContext,
   name: string,
   options: HistoryOptions,
 ): Promise<ElectionHistory | undefined> {

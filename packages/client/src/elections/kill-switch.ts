@@ -1,7 +1,7 @@
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { invalidArgument } from '../errors.js';
 import type { Grant } from './grant.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { type Cancel, timerDelayMs } from '../ports.js';
 
 /** What to do if a body keeps running after its grant has ended. */
@@ -19,10 +19,10 @@ export interface KillSwitchOptions {
 }
 
 /** Checks per TTL. Polling is needed because a clock step shortens the lease without an event. */
-const LOOKS = 20;
+const CHECKS_PER_TTL = 20;
 
 /** Throws INVALID_ARGUMENT if this client cannot enforce the policy. */
-export function checkKillSwitch(core: ClientCore, options: KillSwitchOptions): void {
+export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions): void {
   const { onStuck = 'leave-to-expire', exitAfterMs } = options;
   if (onStuck !== 'leave-to-expire' && onStuck !== 'exit') {
     throw invalidArgument('onStuck', `must be leave-to-expire or exit, not ${String(onStuck)}`);
@@ -31,33 +31,40 @@ export function checkKillSwitch(core: ClientCore, options: KillSwitchOptions): v
   if (onStuck === 'exit' && core.ports.endProcess === undefined) {
     throw invalidArgument('onStuck', 'cannot be exit: the ports of this client have no endProcess');
   }
-  if (onStuck === 'exit' && core.keeper !== undefined && 'onLease' in options && options.onLease) {
+  if (onStuck === 'exit' && core.worker !== undefined && 'onLease' in options && options.onLease) {
     throw invalidArgument('onStuck', "cannot be exit on a shared lease with keepAlive: 'worker'");
   }
-  if (onStuck === 'exit' && core.keeper?.canKill === false) {
+  if (onStuck === 'exit' && core.worker?.canKill === false) {
     const remedy = 'start the program under an init process, such as docker run --init';
     throw invalidArgument('onStuck', `cannot be exit as PID 1 on this runtime: ${remedy}`);
   }
 }
 
 /** Arms the kill switch, and returns a function that disarms it. */
-export function armKillSwitch(core: ClientCore, grant: Grant, options: KillSwitchOptions): Cancel {
+export function armKillSwitch(
+  core: LeaseContext,
+  grant: Grant,
+  options: KillSwitchOptions,
+): Cancel {
   const { onStuck, exitAfterMs = 0 } = options;
   const { endProcess, log, timers } = core.ports;
   if (onStuck !== 'exit' || endProcess === undefined) return () => undefined;
-  const look = (): void => {
+  const refresh = (): void => {
     const untilExitMs = grant.lease.untilPassedMs + exitAfterMs;
     if (untilExitMs > 0) {
-      const delayMs = Math.min(untilExitMs, grant.lease.ttlMs / LOOKS);
-      cancel = timers.after(timerDelayMs(delayMs), look, { ref: true });
+      const delayMs = Math.min(untilExitMs, grant.lease.ttlMs / CHECKS_PER_TTL);
+      cancel = timers.after(timerDelayMs(delayMs), refresh, { ref: true });
       return;
     }
     const { election, token } = grant.facts;
-    log.error({ event: 'kill-switch', election, token: token.toString() }, 'the work is still running after its lease expired; exiting');
+    log.error(
+      { event: 'kill_switch', election, token: token.toString() },
+      'the work is still running after its lease expired; exiting',
+    );
     endProcess();
   };
   let cancel: Cancel = () => undefined;
-  look();
+  refresh();
   const unguard = core.keepAlive.guard(grant.lease, exitAfterMs);
   const unbind = grant.bind();
   return () => {

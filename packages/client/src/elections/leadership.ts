@@ -1,11 +1,13 @@
+import type { LeadershipGuard } from './leadership-guard.js';
 import type { CampaignId, FencingToken, LeaseId } from '@raftd/protocol';
 import type { Bytes, KeyRange } from '../keys/keys.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../errors.js';
-import type { Grant, LeadershipState } from './grant.js';
+import type { Grant } from './grant.js';
+import type { LeadershipState } from './leadership-state.js';
 import {
   type DeleteRangeResult,
   type DeleteResult,
@@ -15,7 +17,7 @@ import {
   type PutResult,
   type WriteOptions,
 } from '../keys/kv.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { type Progress, resume } from './progress.js';
 import { guardPlaces, type Txn, type TxnResult, txn } from '../keys/txn.js';
 import { untilHeld } from './until-held.js';
@@ -23,17 +25,6 @@ import { checkOptions, isHandle } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 import { toGuards } from '../keys/guards.js';
 import { put } from '../keys/put.js';
-
-/**
- * Writes that commit only while this grant is current, and fail with FENCED otherwise. A `run` body
- * that was told to stop can still use them until it settles.
- */
-export interface LeadershipGuard {
-  put(key: Bytes, value: Bytes, options?: PutOptions): Promise<PutResult>;
-  delete(key: Bytes, options?: WriteOptions): Promise<DeleteResult>;
-  deleteRange(range: KeyRange, options?: WriteOptions): Promise<DeleteRangeResult>;
-  txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
-}
 
 export interface LeadershipEvents {
   /** Emitted with the new state on each change. */
@@ -44,11 +35,11 @@ export interface LeadershipEvents {
 
 /** One grant of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
   readonly #grant: Grant;
   readonly guard: LeadershipGuard;
 
-  constructor(core: ClientCore, grant: Grant) {
+  constructor(core: LeaseContext, grant: Grant) {
     this.#core = core;
     this.#grant = grant;
     this.guard = {
@@ -220,7 +211,10 @@ export class Leadership {
   async [Symbol.asyncDispose](): Promise<void> {
     const { election } = this;
     await this.resign().catch((error: unknown) => {
-      this.#core.ports.log.warn({ event: 'resign-failed', err: error, election }, 'could not resign; the grant will expire');
+      this.#core.ports.log.warn(
+        { event: 'resign_failed', err: error, election },
+        'could not resign; the grant will expire',
+      );
     });
   }
 

@@ -1,10 +1,10 @@
 import type { CallOptions } from '../calls/call.js';
 import { type CampaignOptions, campaign, checkCampaign, type GrantOptions } from './campaign.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { checkFlag, checkName } from '../keys/keys.js';
 import { Leadership } from './leadership.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { win } from './win.js';
 import {
   checkBody,
@@ -42,9 +42,9 @@ export class HeldLock extends Leadership {
 /** A handle for a lock, which is the election of the same name. Locks are not reentrant. */
 export class Lock {
   readonly name: string;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
 
-  constructor(core: ClientCore, name: string) {
+  constructor(core: LeaseContext, name: string) {
     this.#core = core;
     this.name = name;
   }
@@ -85,12 +85,12 @@ export class Lock {
 }
 
 /** Throws INVALID_ARGUMENT or LIMIT_EXCEEDED for what `acquire` or `run` would refuse. */
-export function checkLock(core: ClientCore, name: string, options: LockRunOptions): void {
+export function checkLock(core: LeaseContext, name: string, options: LockRunOptions): void {
   checkWork(core, options);
   checkCampaign(core, name, toCampaign(core, name, options));
 }
 
-function toCampaign(core: ClientCore, name: string, options: LockOptions): GrantOptions {
+function toCampaign(core: LeaseContext, name: string, options: LockOptions): GrantOptions {
   checkCall(options);
   const { waitMs, candidate, ...rest } = options;
   checkName('lock', name);

@@ -1,6 +1,6 @@
 import type { Changes, ElectionRecord, LeaderRecord, Revision, WatchTarget } from '@raftd/protocol';
 import { query } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import { checkCall, checkNamePrefix } from '../calls/check-call.js';
 import { type ElectionView, isSameGrant, leadersAfter, type ObserveOptions } from './observe.js';
 import { type Listed, type Observed, StateStream } from '../watches/state-stream.js';
@@ -15,7 +15,7 @@ export interface ObserveManyOptions extends ObserveOptions {
 
 /** Yields the leaders of all elections with a name prefix, and then every change. */
 export function observeMany(
-  core: ClientCore,
+  core: WatchContext,
   options: ObserveManyOptions,
 ): Subscription<ElectionView> {
   checkCall(options);
@@ -40,13 +40,13 @@ interface Page {
  */
 class ObservedElections implements Observed<readonly Page[]> {
   readonly target: WatchTarget;
-  readonly #core: ClientCore;
+  readonly #core: WatchContext;
   readonly #prefix: string;
   readonly #sink: Sink<ElectionView>;
   readonly #leaders = new Map<string, LeaderRecord>();
   #pages: readonly Omit<Page, 'elections'>[] = [];
 
-  constructor(core: ClientCore, prefix: string, sink: Sink<ElectionView>) {
+  constructor(core: WatchContext, prefix: string, sink: Sink<ElectionView>) {
     this.target = { type: 'elections', prefix };
     this.#core = core;
     this.#prefix = prefix;
@@ -78,17 +78,17 @@ class ObservedElections implements Observed<readonly Page[]> {
     for (const { elections, revision } of pages) {
       for (const { election, leader } of elections) {
         gone.delete(election);
-        this.#tell(election, leader, revision);
+        this.#emit(election, leader, revision);
       }
     }
     this.#pages = pages.map(({ lastName, revision }) => ({ lastName, revision }));
-    for (const name of gone) this.#tell(name, undefined, this.#listedAt(name));
+    for (const name of gone) this.#emit(name, undefined, this.#listedAt(name));
   }
 
   onChanges(changes: Changes): void {
     const { revision } = changes;
     for (const [election, leader] of leadersAfter(changes, (name) => this.#leaders.get(name))) {
-      if (revision > this.#listedAt(election)) this.#tell(election, leader, revision);
+      if (revision > this.#listedAt(election)) this.#emit(election, leader, revision);
     }
   }
 
@@ -102,7 +102,7 @@ class ObservedElections implements Observed<readonly Page[]> {
     return page.revision;
   }
 
-  #tell(election: string, leader: LeaderRecord | undefined, revision: Revision): void {
+  #emit(election: string, leader: LeaderRecord | undefined, revision: Revision): void {
     if (isSameGrant(leader, this.#leaders.get(election))) return;
     if (leader === undefined) this.#leaders.delete(election);
     else this.#leaders.set(election, leader);

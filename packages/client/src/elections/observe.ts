@@ -1,6 +1,6 @@
 import type { Changes, FencingToken, LeaderRecord, Revision, WatchTarget } from '@raftd/protocol';
 import { query } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import { checkName } from '../keys/keys.js';
 import { type Listed, type Observed, StateStream } from '../watches/state-stream.js';
 import { type Sink, Subscription } from '../watches/subscription.js';
@@ -20,7 +20,7 @@ export interface ElectionView {
 
 /** Yields the current leader or vacancy, and then every change. */
 export function observe(
-  core: ClientCore,
+  core: WatchContext,
   election: string,
   options: ObserveOptions,
 ): Subscription<ElectionView> {
@@ -32,13 +32,13 @@ export function observe(
 
 class ObservedElection implements Observed<LeaderRecord | undefined> {
   readonly target: WatchTarget;
-  readonly #core: ClientCore;
+  readonly #core: WatchContext;
   readonly #election: string;
   readonly #sink: Sink<ElectionView>;
   #leader: LeaderRecord | undefined;
-  #told = false;
+  #reported = false;
 
-  constructor(core: ClientCore, election: string, sink: Sink<ElectionView>) {
+  constructor(core: WatchContext, election: string, sink: Sink<ElectionView>) {
     this.target = { type: 'election', election };
     this.#core = core;
     this.#election = election;
@@ -52,12 +52,12 @@ class ObservedElection implements Observed<LeaderRecord | undefined> {
   }
 
   onListed({ state, revision }: Listed<LeaderRecord | undefined>): void {
-    this.#tell(state, revision);
+    this.#emit(state, revision);
   }
 
   onChanges(changes: Changes): void {
     const leaders = leadersAfter(changes, () => this.#leader);
-    for (const leader of leaders.values()) this.#tell(leader, changes.revision);
+    for (const leader of leaders.values()) this.#emit(leader, changes.revision);
   }
 
   onFailed(error: unknown): void {
@@ -65,9 +65,9 @@ class ObservedElection implements Observed<LeaderRecord | undefined> {
   }
 
   /** Emits the first state, and then only changes. */
-  #tell(leader: LeaderRecord | undefined, revision: Revision): void {
-    if (this.#told && isSameGrant(leader, this.#leader)) return;
-    this.#told = true;
+  #emit(leader: LeaderRecord | undefined, revision: Revision): void {
+    if (this.#reported && isSameGrant(leader, this.#leader)) return;
+    this.#reported = true;
     this.#leader = leader;
     this.#sink.push({ election: this.#election, revision, leader, token: leader?.token });
   }

@@ -5,7 +5,7 @@ import type { Caller } from '../calls/caller.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { get, type WriteOptions } from '../keys/kv.js';
-import type { LeadershipGuard } from './leadership.js';
+import type { LeadershipGuard } from './leadership-guard.js';
 import { toJson } from './metadata.js';
 import type { Txn, TxnOperation } from '../keys/txn.js';
 import { toGuards } from '../keys/guards.js';

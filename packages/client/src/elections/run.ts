@@ -6,7 +6,7 @@ import {
   isLeaseSpent,
   pauseAfter,
 } from './campaign.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { type LeadershipLostError, RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
 import { Leadership } from './leadership.js';
@@ -35,7 +35,7 @@ export type RunBody = (leadership: Leadership) => Promise<void> | void;
  * the body returns while still leading. Rejects if the body throws its own error.
  */
 export function run(
-  core: ClientCore,
+  core: LeaseContext,
   election: string,
   options: RunOptions,
   body: RunBody,
@@ -47,7 +47,7 @@ export function run(
 }
 
 async function runLoop(
-  core: ClientCore,
+  core: LeaseContext,
   election: string,
   options: RunOptions,
   body: RunBody,
@@ -67,8 +67,11 @@ async function runLoop(
         grant = await campaign(core, election, { ...options, reclaims });
       } catch (error) {
         if (options.signal?.aborted) return;
-        if (!worthAnother(error) || isLeaseSpent(options, error)) throw error;
-        core.ports.log.warn({ event: 'campaign-retry', err: error, election }, 'campaign failed; retrying');
+        if (!isRetryable(error) || isLeaseSpent(options, error)) throw error;
+        core.ports.log.warn(
+          { event: 'campaign_retry', err: error, election },
+          'campaign failed; retrying',
+        );
         await pauseAfter(core, error, failures, options.signal);
         failures += 1;
         continue;
@@ -99,6 +102,6 @@ function isExcused(error: unknown, loss: LeadershipLostError | undefined): boole
   return inDoubt || isEndedBy(loss, error);
 }
 
-function worthAnother(error: unknown): boolean {
+function isRetryable(error: unknown): boolean {
   return error instanceof RaftdError && error.class !== 'invalid' && error.code !== 'CLIENT_CLOSED';
 }

@@ -1,5 +1,5 @@
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { Election } from './election.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import {
@@ -11,7 +11,7 @@ import {
   type LockRunOptions,
 } from './lock.js';
 import { checkObject } from '../keys/keys.js';
-import { patience } from '../calls/patience.js';
+import { waitLimit } from '../calls/wait-limit.js';
 import { checkBody, optionsAndBody, type RunArguments } from './work.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
@@ -32,12 +32,12 @@ export class Semaphore {
   readonly name: string;
   readonly #election: Election;
   readonly #lock: Lock;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
   /** Undefined if no value was given or it has been stored. */
   #permits: number | undefined;
 
   /** Throws INVALID_ARGUMENT. */
-  constructor(core: ClientCore, name: string, options: SemaphoreOptions) {
+  constructor(core: LeaseContext, name: string, options: SemaphoreOptions) {
     checkObject('options', options);
     const { permits } = options;
     if (permits !== undefined && !(Number.isSafeInteger(permits) && permits > 0)) {
@@ -86,7 +86,7 @@ export class Semaphore {
     // Validate first, so that an invalid call cannot change the shared setting.
     checkLock(core, this.name, options);
     const startedAtMs = core.ports.clock.monotonicMs();
-    const stop = patience(core, this.name, { signal, timeoutMs: waitMs });
+    const stop = waitLimit(core, this.name, { signal, timeoutMs: waitMs });
     try {
       const record = await this.#election.show({ signal: stop.signal });
       if (record?.settings.permits !== permits) {

@@ -1,5 +1,5 @@
 import type { CallOptions } from '../calls/call.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
 import { afterReading } from '../ports.js';
@@ -7,7 +7,7 @@ import { whenAborted } from '../when-aborted.js';
 
 /** Resolves when the grant is not paused, and rejects when it ends. */
 export function untilHeld(
-  core: ClientCore,
+  core: CallContext,
   grant: Grant,
   { signal, timeoutMs }: CallOptions,
 ): Promise<void> {
@@ -18,7 +18,7 @@ export function untilHeld(
       unlistenAbort();
       settle();
     };
-    const look = (): void => {
+    const refresh = (): void => {
       const { loss } = grant;
       if (loss !== undefined) finish(() => reject(loss));
       else if (!grant.isPaused) finish(resolve);
@@ -28,7 +28,7 @@ export function untilHeld(
       const message = `${grant.facts.election} is still suspect after ${timeoutMs} ms`;
       finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
     };
-    const unlisten = grant.onChange(look);
+    const unlisten = grant.onChange(refresh);
     const { timers } = core.ports;
     const cancel =
       timeoutMs === undefined
@@ -36,6 +36,6 @@ export function untilHeld(
         : afterReading(timers, timeoutMs, onTimeout, { ref: true });
     const unlistenAbort = whenAborted(signal, onAbort);
     if (signal?.aborted) onAbort();
-    else look();
+    else refresh();
   });
 }

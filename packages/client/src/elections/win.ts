@@ -1,14 +1,14 @@
 import { campaign, type GrantOptions } from './campaign.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import type { Grant } from './grant.js';
 import { whenAborted } from '../when-aborted.js';
 
 /** Campaigns for a grant that the caller must release. An abort only signals the work to stop. */
-export function win(core: ClientCore, election: string, options: GrantOptions): Promise<Grant> {
+export function win(core: LeaseContext, election: string, options: GrantOptions): Promise<Grant> {
   return core.untilClosed(won(core, election, options));
 }
 
-async function won(core: ClientCore, election: string, options: GrantOptions): Promise<Grant> {
+async function won(core: LeaseContext, election: string, options: GrantOptions): Promise<Grant> {
   const grant = await campaign(core, election, options);
   const { signal } = options;
   if (core.closing.aborted) {
@@ -25,7 +25,7 @@ async function won(core: ClientCore, election: string, options: GrantOptions): P
   return grant;
 }
 
-function bind(core: ClientCore, grant: Grant, signal: AbortSignal | undefined): void {
+function bind(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): void {
   const onAbort = (): void => grant.stop('aborted', { renew: false, cause: signal?.reason });
   const unlisten = whenAborted(signal, onAbort);
   const untrack = core.track({ close: () => grant.lose('closed') });

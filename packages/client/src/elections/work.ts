@@ -1,11 +1,11 @@
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { within } from './context.js';
 import { invalidArgument, LeadershipLostError, RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
 import { armKillSwitch, checkKillSwitch, type KillSwitchOptions } from './kill-switch.js';
 import { checkFlag, checkObject } from '../keys/keys.js';
 import { Leadership } from './leadership.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { whenAborted } from '../when-aborted.js';
 
 export interface WorkOptions extends KillSwitchOptions {
@@ -50,7 +50,7 @@ export function checkBody(body: unknown): void {
   if (typeof body !== 'function') throw invalidArgument('body', 'must be a function');
 }
 
-export function checkWork(core: ClientCore, options: WorkOptions & ReclaimOptions): void {
+export function checkWork(core: LeaseContext, options: WorkOptions & ReclaimOptions): void {
   checkObject('options', options);
   checkKillSwitch(core, options);
   checkWait('stuckAfterMs', options.stuckAfterMs);
@@ -59,7 +59,7 @@ export function checkWork(core: ClientCore, options: WorkOptions & ReclaimOption
 
 /** Runs the body under a grant, and releases the grant only after the body has settled. */
 export async function work<T>(
-  core: ClientCore,
+  core: LeaseContext,
   grant: Grant,
   options: WorkOptions & ReclaimOptions,
   body: () => Promise<T> | T,
@@ -73,9 +73,12 @@ export async function work<T>(
     throw new LeadershipLostError(election, token, 'stuck', grant.loss);
   }
   const { loss } = grant;
-  if (options.reclaim === true && isOwnVerdict(loss)) return { ...end, loss, reclaimable: grant };
+  if (options.reclaim === true && isLocalLoss(loss)) return { ...end, loss, reclaimable: grant };
   await grant.resign().catch((error: unknown) => {
-    core.ports.log.warn({ event: 'resign-failed', err: error, election }, 'could not resign; the grant will expire');
+    core.ports.log.warn(
+      { event: 'resign_failed', err: error, election },
+      'could not resign; the grant will expire',
+    );
   });
   return { ...end, loss, reclaimable: undefined };
 }
@@ -83,7 +86,7 @@ export async function work<T>(
 /**
  * Whether the loss was decided by the local clocks, so that the cluster may still have the grant.
  */
-function isOwnVerdict(loss: LeadershipLostError | undefined): boolean {
+function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
   return loss?.reason === 'expired' || loss?.reason === 'suspect';
 }
 
@@ -97,7 +100,7 @@ export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown)
 }
 
 /** Stops the work on an abort or client shutdown. Renewals continue until the work settles. */
-function stopWith(core: ClientCore, grant: Grant, signal: AbortSignal | undefined): () => void {
+function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
   const onClosing = (): void => grant.stop('closed', { renew: true });
   if (signal?.aborted) onAbort();
@@ -111,7 +114,7 @@ function stopWith(core: ClientCore, grant: Grant, signal: AbortSignal | undefine
 }
 
 function settled<T>(
-  core: ClientCore,
+  core: LeaseContext,
   grant: Grant,
   options: WorkOptions,
   body: () => Promise<T> | T,

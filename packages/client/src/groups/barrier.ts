@@ -1,10 +1,10 @@
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { enlist, type JoinOptions, type Membership, observeRecords, prefixOf } from './group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { ObserveOptions } from '../elections/observe.js';
-import { checkWait, type Patience, patience } from '../calls/patience.js';
+import { checkWait, type WaitLimit, waitLimit } from '../calls/wait-limit.js';
 import type { Subscription } from '../watches/subscription.js';
 import { txn } from '../keys/txn.js';
 import { checkOptions } from '../options/check-options.js';
@@ -22,9 +22,9 @@ export interface EnterOptions extends JoinOptions {
 export class Barrier {
   readonly name: string;
   readonly parties: number;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
 
-  constructor(core: ClientCore, name: string, parties: number) {
+  constructor(core: LeaseContext, name: string, parties: number) {
     if (!Number.isSafeInteger(parties) || parties < 1) {
       throw invalidArgument('parties', 'must be a whole number from 1');
     }
@@ -48,7 +48,7 @@ export class Barrier {
     const { timeoutMs, ...join } = options;
     checkWait('timeoutMs', timeoutMs);
     const prefix = prefixOf(this.name);
-    const stop = patience(core, `barrier ${this.name}`, options);
+    const stop = waitLimit(core, `barrier ${this.name}`, options);
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {
@@ -92,7 +92,7 @@ export class Barrier {
   async #untilFull(
     states: States,
     membership: Membership,
-    stop: Patience,
+    stop: WaitLimit,
   ): Promise<readonly Party[]> {
     const { signal } = membership;
     let own: Party | undefined;
@@ -159,7 +159,7 @@ function toParties(prefix: string, records: Iterable<KeyValue>): readonly Party[
 }
 
 /** Marks the party as timed out by writing its key a second time. */
-async function renounce(core: ClientCore, { key, value, lease }: KeyValue): Promise<void> {
+async function renounce(core: LeaseContext, { key, value, lease }: KeyValue): Promise<void> {
   const isThere = { key, target: 'version', operator: '=', operand: 1 } as const;
   const leased = lease === undefined ? {} : { lease };
   const asked = { compare: [isThere], then: [{ type: 'put', key, value, ...leased }] } as const;
@@ -168,14 +168,19 @@ async function renounce(core: ClientCore, { key, value, lease }: KeyValue): Prom
 
 /** A barrier that all parties have entered. */
 export class Entered {
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
   readonly #prefix: string;
   readonly #membership: Membership;
   /** The parties by creation revision, because ids can be reused. */
   readonly #present: ReadonlySet<number>;
   #isOver = false;
 
-  constructor(core: ClientCore, prefix: string, membership: Membership, present: readonly Party[]) {
+  constructor(
+    core: LeaseContext,
+    prefix: string,
+    membership: Membership,
+    present: readonly Party[],
+  ) {
     this.#core = core;
     this.#prefix = prefix;
     this.#membership = membership;
@@ -201,8 +206,8 @@ export class Entered {
       return Array.from(records).some((record) => this.#present.has(record.createRevision));
     };
     const observing = { options: { signal }, keepsAlive: true };
-    for await (const isAnybodyIn of observeRecords(this.#core, this.#prefix, observing, show)) {
-      if (isAnybodyIn) continue;
+    for await (const isOccupied of observeRecords(this.#core, this.#prefix, observing, show)) {
+      if (isOccupied) continue;
       this.#isOver = true;
       return;
     }

@@ -1,6 +1,6 @@
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { stayJoined } from './rejoin.js';
 import { checkBody } from '../elections/work.js';
@@ -10,7 +10,7 @@ import { withEitherSignal } from '../when-aborted.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { checkName } from '../keys/keys.js';
 import { type Lease, lease, type LeaseOptions } from '../leases/lease.js';
-import { checkWait, patience } from '../calls/patience.js';
+import { checkWait, waitLimit } from '../calls/wait-limit.js';
 import { encodeMetadata, type Metadata } from '../elections/metadata.js';
 import type { ObserveOptions } from '../elections/observe.js';
 import { rangeAll } from '../keys/range.js';
@@ -49,9 +49,9 @@ export interface GroupMember {
 /** A set of live processes. Each member is the key `NAME/ID`, which is deleted with its lease. */
 export class Group {
   readonly name: string;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
 
-  constructor(core: ClientCore, name: string) {
+  constructor(core: LeaseContext, name: string) {
     this.#core = core;
     this.name = name;
   }
@@ -62,7 +62,7 @@ export class Group {
     checkCall(options);
     const { id, timeoutMs, waitMs = 0 } = options;
     checkWait('waitMs', waitMs);
-    const stop = patience(this.#core, `group ${this.name}`, { signal: options.signal });
+    const stop = waitLimit(this.#core, `group ${this.name}`, { signal: options.signal });
     const { signal } = stop;
     try {
       if (id !== undefined && waitMs > 0) await this.#untilFree(id, waitMs, { signal, timeoutMs });
@@ -130,7 +130,7 @@ export function isMember(prefix: string, { keyText, lease }: KeyValue): boolean 
 
 /** Observes the members' keys through `show`. */
 export function observeRecords<T>(
-  core: ClientCore,
+  core: LeaseContext,
   prefix: string,
   { options, keepsAlive }: { readonly options: ObserveOptions; readonly keepsAlive: boolean },
   show: (records: Iterable<KeyValue>, hasGap: boolean) => T,
@@ -143,7 +143,7 @@ export function observeRecords<T>(
  * `beforeCounted` runs just before the member's key is written, and returns that call's options.
  */
 export function enlist(
-  core: ClientCore,
+  core: LeaseContext,
   group: string,
   options: JoinOptions,
   beforeCounted: () => CallOptions,
@@ -152,7 +152,7 @@ export function enlist(
 }
 
 async function enlisted(
-  core: ClientCore,
+  core: LeaseContext,
   group: string,
   options: JoinOptions,
   beforeCounted: () => CallOptions,

@@ -22,7 +22,7 @@ export async function stayJoined<M extends Member>(
     } catch (error) {
       if (stop.aborted) return;
       if (!mayJoinLater(error)) throw error;
-      log.warn({ event: 'join-retry', err: error }, 'could not join the group; retrying');
+      log.warn({ event: 'join_retry', err: error }, 'could not join the group; retrying');
       await pause(timers, backOffMs(failures++, random), [stop]);
       continue;
     }

@@ -13,7 +13,7 @@ import {
   toRange,
   toValue,
 } from './keys.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { type Guarded, readGuard, toGuards } from './guards.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
@@ -95,7 +95,7 @@ export async function get(
 }
 
 export async function deleteKey(
-  core: ClientCore,
+  core: CallContext,
   key: Bytes,
   options: WriteOptions,
 ): Promise<DeleteResult> {
@@ -107,7 +107,7 @@ export async function deleteKey(
 }
 
 export async function deleteRange(
-  core: ClientCore,
+  core: CallContext,
   range: KeyRange,
   options: WriteOptions,
 ): Promise<DeleteRangeResult> {
@@ -121,7 +121,7 @@ export async function deleteRange(
 }
 
 /** Ignoring a bound would delete more keys than the caller named. */
-export function toDeletedRange(core: ClientCore, range: KeyRange): ByteRange {
+export function toDeletedRange(core: CallContext, range: KeyRange): ByteRange {
   checkOptions(core, shapes.DELETED_BOUNDS, range);
   const bounds = toRange(range);
   const { start, end } = range as { readonly start?: Bytes; readonly end?: Bytes };

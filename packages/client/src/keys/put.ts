@@ -2,7 +2,7 @@ import type { LeaseId } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand } from '../calls/caller.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { invalidArgument, mayHaveHappened } from '../errors.js';
 import { type Bytes, checkFlag } from './keys.js';
 import { type PutCommand, type PutOptions, type PutResult, toPut } from './kv.js';
@@ -11,7 +11,7 @@ import { checkOptions, isHandle, warnIgnored } from '../options/check-options.js
 import * as shapes from '../options/shapes.js';
 
 export async function put(
-  core: ClientCore,
+  core: CallContext,
   key: Bytes,
   value: Bytes,
   options: PutOptions,
@@ -57,7 +57,7 @@ async function putIfAbsent(
 
 /** Grants a lease and writes under it, within one deadline. An unused lease is revoked. */
 async function withTtl(
-  core: ClientCore,
+  core: CallContext,
   ttlMs: number,
   { signal, timeoutMs = core.options.timeoutMs }: CallOptions,
   write: (lease: LeaseId, call: CallOptions) => Promise<PutResult>,

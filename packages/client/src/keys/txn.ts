@@ -12,7 +12,7 @@ import { invalidArgument, limitExceeded } from '../errors.js';
 import { KeyValue } from './key-value.js';
 import { type Bytes, checkObject, type KeyRange, toKey, toValue } from './keys.js';
 import { type LeaseRef, toDeletedRange, toLeaseId, type WriteOptions } from './kv.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { type Guarded, toGuards } from './guards.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
@@ -57,7 +57,11 @@ export interface TxnResult {
   readonly results: readonly TxnOperationResult[];
 }
 
-export async function txn(core: ClientCore, asked: Txn, options: WriteOptions): Promise<TxnResult> {
+export async function txn(
+  core: CallContext,
+  asked: Txn,
+  options: WriteOptions,
+): Promise<TxnResult> {
   checkObject('txn', asked);
   checkCall(options);
   checkOptions(core, shapes.TXN, asked);
@@ -93,7 +97,7 @@ const TARGETS: ReadonlySet<unknown> = new Set<TxnCompare['target']>([
   'mod-revision',
 ]);
 
-function toCompare(core: ClientCore, compare: TxnCompare): Compare {
+function toCompare(core: CallContext, compare: TxnCompare): Compare {
   checkOptions(core, shapes.COMPARISON, compare);
   const key = toKey(compare.key);
   const { operator, target } = compare;
@@ -116,7 +120,7 @@ function unknownChoice(field: string, value: unknown, choices: ReadonlySet<unkno
   return `has an unknown ${field}: ${String(value)}; use one of ${[...choices].join(', ')}`;
 }
 
-function toOperation(core: ClientCore, field: string, operation: TxnOperation): Operation {
+function toOperation(core: CallContext, field: string, operation: TxnOperation): Operation {
   switch (operation.type) {
     case 'put': {
       checkOptions(core, shapes.PUT_OPERATION, operation);

@@ -1,21 +1,23 @@
 import type { Call } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
-import type { ClientCore } from '../core.js';
+import type { ClientPorts } from '../ports.js';
 import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 import { invalidArgument } from '../errors.js';
-import { elapsedMs, type Instant } from '../timekeeper.js';
+import { elapsedMs } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** When and on which connection a grant or renewal attempt was sent. */
 export type Sending = Pick<Call, 'firstSentAt' | 'sentOver'>;
 
 /** Throws INVALID_ARGUMENT if the grace period is out of range or unsupported. */
-export function checkGrace(core: ClientCore, graceMs: number, ttlMs: number): void {
+export function checkGrace(
+  core: { readonly ports: ClientPorts },
+  graceMs: number,
+  ttlMs: number,
+): void {
   if (core.ports.startKeeper !== undefined) {
     // The thread renews from another session, and such a renewal disables the grace period.
-    throw invalidArgument(
-      'graceMs',
-      "cannot be combined with keepAlive: 'worker'",
-    );
+    throw invalidArgument('graceMs', "cannot be combined with keepAlive: 'worker'");
   }
   checkSpan('graceMs', graceMs);
   if (graceMs < ttlMs) return;

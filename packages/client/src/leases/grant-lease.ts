@@ -1,12 +1,12 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { Answer, Call, CallOptions } from '../calls/call.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 import { LeaseLostError, mayHaveHappened } from '../errors.js';
 import { checkGrace, Grace } from './grace.js';
 import { checkSpan } from './deadline.js';
 import { HeldLease, warnIfShort } from './held-lease.js';
 import { mismatch } from '../keys/keys.js';
-import { patience } from '../calls/patience.js';
+import { waitLimit } from '../calls/wait-limit.js';
 import { revoke } from './release.js';
 import { traced } from '../tracing.js';
 
@@ -17,7 +17,7 @@ export interface GrantOptions extends CallOptions {
 }
 
 /** Creates a lease and starts renewing it. Revokes it if the reply comes too late (K-054). */
-export function grantLease(core: ClientCore, options: GrantOptions): Promise<HeldLease> {
+export function grantLease(core: LeaseContext, options: GrantOptions): Promise<HeldLease> {
   return traced(
     'lease',
     () => ({ operation: 'grant' }),
@@ -25,7 +25,7 @@ export function grantLease(core: ClientCore, options: GrantOptions): Promise<Hel
   );
 }
 
-async function granted(core: ClientCore, options: GrantOptions): Promise<HeldLease> {
+async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldLease> {
   const { ports } = core;
   checkSpan('ttlMs', options.ttlMs);
   warnIfShort(options.ttlMs, ports.log);
@@ -34,7 +34,7 @@ async function granted(core: ClientCore, options: GrantOptions): Promise<HeldLea
   const { ttlMs, graceMs } = options;
   const command = { type: 'lease-grant', lease: id, ttlMs, graceMs } as const;
   let granting: Call | undefined;
-  const stop = patience(core, 'the lease', { signal: options.signal });
+  const stop = waitLimit(core, 'the lease', { signal: options.signal });
   try {
     return await new Promise<HeldLease>((resolve, reject) => {
       const onAnswer = (answer: Answer): void => {

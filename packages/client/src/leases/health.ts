@@ -1,6 +1,6 @@
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
-import { checkWait, type Patience } from '../calls/patience.js';
+import { checkWait, type WaitLimit } from '../calls/wait-limit.js';
 import { checkCallback } from '../keys/keys.js';
 import { pause } from '../pause.js';
 import { afterReading, timerDelayMs } from '../ports.js';
@@ -27,7 +27,7 @@ export interface Examined {
   readonly ttlMs: number;
   /** Aborts when the lease or grant ends. */
   readonly signal: AbortSignal;
-  giveUp(trouble: unknown): void;
+  giveUp(failure: unknown): void;
 }
 
 export function checkHealth({ health, healthTimeoutMs }: HealthOptions): void {
@@ -44,18 +44,21 @@ interface Examination {
 
 /** Waits until the health check passes. */
 export async function untilHealthy(
-  core: ClientCore,
+  core: CallContext,
   { health: check, healthTimeoutMs }: HealthOptions,
-  { ttlMs, stop }: { readonly ttlMs: number; readonly stop: Patience },
+  { ttlMs, stop }: { readonly ttlMs: number; readonly stop: WaitLimit },
 ): Promise<void> {
   if (check === undefined) return;
   const ended = stop.signal;
   const timeoutMs = healthTimeoutMs ?? timerDelayMs(ttlMs / 4);
   for (;;) {
-    const trouble = await examine(core, { check, timeoutMs, ended });
+    const failure = await examine(core, { check, timeoutMs, ended });
     ended.throwIfAborted();
-    if (trouble === undefined) return;
-    core.ports.log.warn({ event: 'waiting-for-health', err: trouble }, 'health check failed; waiting');
+    if (failure === undefined) return;
+    core.ports.log.warn(
+      { event: 'waiting_for_health', err: failure },
+      'health check failed; waiting',
+    );
     // This counts as waiting, so a call with a timeout of 0 ends here.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
@@ -65,30 +68,33 @@ export async function untilHealthy(
 
 /** Repeats the health check until it fails or the signal aborts. Never rejects. */
 export async function keepHealthy(
-  core: ClientCore,
+  core: CallContext,
   { health: check, healthTimeoutMs }: HealthOptions,
   { name, ttlMs, signal: ended, giveUp }: Examined,
 ): Promise<void> {
   if (check === undefined) return;
   const timeoutMs = healthTimeoutMs ?? timerDelayMs(ttlMs / 4);
   while (!ended.aborted) {
-    const trouble = await examine(core, { check, timeoutMs, ended });
-    if (trouble !== undefined) {
-      core.ports.log.warn({ event: 'unhealthy', err: trouble, name }, 'health check failed; giving up the lease');
-      return giveUp(trouble);
+    const failure = await examine(core, { check, timeoutMs, ended });
+    if (failure !== undefined) {
+      core.ports.log.warn(
+        { event: 'unhealthy', err: failure, name },
+        'health check failed; giving up the lease',
+      );
+      return giveUp(failure);
     }
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
   }
 }
 
 /** Runs one check. Resolves with its error, or undefined if it passed. */
-function examine(core: ClientCore, { check, timeoutMs, ended }: Examination): Promise<unknown> {
+function examine(core: CallContext, { check, timeoutMs, ended }: Examination): Promise<unknown> {
   return new Promise((resolve) => {
     const controller = new AbortController();
-    const finish = (trouble: unknown): void => {
+    const finish = (failure: unknown): void => {
       cancel();
       ended.removeEventListener('abort', onEnded);
-      resolve(trouble);
+      resolve(failure);
     };
     const onEnded = (): void => {
       controller.abort(ended.reason);

@@ -2,9 +2,10 @@ import type { LeaseId, LiveGrant, RenewalResult } from '@raftd/protocol';
 import { Deadline } from './deadline.js';
 import type { LossReason } from '../errors.js';
 import type { Grace, Sending } from './grace.js';
-import type { LeaseMemory } from '../keeper/lease-memory.js';
+import type { LeaseMemory } from '../keep-alive-thread/lease-memory.js';
 import { type Cancel, type Logger, timerDelayMs } from '../ports.js';
-import type { CorePorts, Instant } from '../timekeeper.js';
+import type { CorePorts } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 export interface LeaseListener {
   /** The live grants that renewal `attempt` found. */
@@ -22,7 +23,11 @@ export interface LeaseListener {
 const SHORT_TTL_MS = 3_000;
 
 export function warnIfShort(ttlMs: number, log: Logger): void {
-  if (ttlMs < SHORT_TTL_MS) log.warn({ event: 'short-ttl', ttlMs }, 'a lease with this TTL may expire during a Raft failover');
+  if (ttlMs < SHORT_TTL_MS)
+    log.warn(
+      { event: 'short_ttl', ttlMs },
+      'a lease with this TTL may expire during a Raft failover',
+    );
 }
 
 /**
@@ -218,11 +223,11 @@ export class HeldLease {
   #onTimer(): void {
     // Expire immediately, but read pending replies before reporting the lease as suspect.
     if (!this.check()) return;
-    if (this.suspect) this.#ports.timers.defer(() => this.#onDoubt());
+    if (this.suspect) this.#ports.timers.defer(() => this.#onSuspect());
     this.#arm();
   }
 
-  #onDoubt(): void {
+  #onSuspect(): void {
     if (this.check() && this.suspect) this.#changed();
   }
 }

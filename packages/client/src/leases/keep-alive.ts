@@ -14,7 +14,7 @@ import {
   timerDelayMs,
 } from '../ports.js';
 import type { StartOptions } from '../calls/requests.js';
-import { SignsOfLife } from './signs-of-life.js';
+import { GracePings } from './grace-pings.js';
 
 export interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
@@ -32,7 +32,7 @@ export interface Renewals {
   /** Marks all leases as lost because the cluster was replaced. */
   loseAll(cause: RaftdError): void;
   /** A connection is gone or silent. */
-  trouble(connection: Connection): void;
+  connectionFailed(connection: Connection): void;
   /** Arms the keep-alive thread's kill switch, and returns a function that disarms it. */
   guard(lease: HeldLease, exitAfterMs: number): Cancel;
   /** Calls back once renewals can be sent. */
@@ -64,7 +64,7 @@ export class KeepAlive implements Renewals {
   readonly #ports: ClientPorts;
   readonly #path: RenewalPath;
   readonly #leases = new Map<LeaseId, HeldLease>();
-  readonly #signs: SignsOfLife;
+  readonly #pings: GracePings;
   #latest: Round | undefined;
   #failures = 0;
   /** Consecutive rounds with superseded attempts. */
@@ -76,7 +76,7 @@ export class KeepAlive implements Renewals {
   constructor(ports: ClientPorts, path: RenewalPath) {
     this.#ports = ports;
     this.#path = path;
-    this.#signs = new SignsOfLife(ports, {
+    this.#pings = new GracePings(ports, {
       renew: () => this.#renewElsewhere(),
       suspect: (silenceMs) => path.suspect(Math.max(silenceMs, SILENCE_MIN_MS)),
     });
@@ -88,7 +88,7 @@ export class KeepAlive implements Renewals {
     this.#carrier ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
     this.#scheduleAt(Math.min(this.#dueAtMs, sentAtMs + this.#jittered(lease.ttlMs / 4)));
-    if (lease.grace !== undefined) this.#signs.add(lease);
+    if (lease.grace !== undefined) this.#pings.add(lease);
   }
 
   loseBefore(id: LeaseId): void {
@@ -106,7 +106,7 @@ export class KeepAlive implements Renewals {
   }
 
   /** If the last renewal used this connection, marks the leases as suspect and renews them now. */
-  trouble(connection: Connection): void {
+  connectionFailed(connection: Connection): void {
     if (connection !== this.#carrier) return;
     this.#carrier = undefined;
     for (const lease of [...this.#leases.values()]) lease.shake();
@@ -129,7 +129,7 @@ export class KeepAlive implements Renewals {
 
   close(): void {
     this.#leases.clear();
-    this.#signs.close();
+    this.#pings.close();
     this.#rest();
   }
 

@@ -2,7 +2,7 @@ import type { LeaseId, LiveGrant } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import { command, controlCommand, dataCommand, query } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { checkLeaseId } from '../keys/kv.js';
 
@@ -23,7 +23,7 @@ export interface RenewedLease extends GrantedLease {
   readonly grants: readonly LiveGrant[];
 }
 
-export async function grant(core: ClientCore, options: GrantOptions): Promise<GrantedLease> {
+export async function grant(core: CallContext, options: GrantOptions): Promise<GrantedLease> {
   checkCall(options);
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
   // The cluster checks the configured TTL range.
@@ -37,7 +37,7 @@ export async function grant(core: ClientCore, options: GrantOptions): Promise<Gr
 }
 
 export async function renew(
-  core: ClientCore,
+  core: CallContext,
   id: string,
   options: CallOptions,
 ): Promise<RenewedLease> {

@@ -1,8 +1,8 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
-import { patience } from '../calls/patience.js';
-import type { ClientCore } from '../core.js';
+import { waitLimit } from '../calls/wait-limit.js';
+import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, LeaseLostError, type LossReason } from '../errors.js';
 import { grantLease } from './grant-lease.js';
 import { checkHealth, type HealthOptions, keepHealthy, untilHealthy } from './health.js';
@@ -24,10 +24,10 @@ export interface LeaseOptions extends CallOptions, HealthOptions {
 
 export const TTL_DEFAULT_MS = 10_000;
 
-const internals = new WeakMap<Lease, { readonly core: ClientCore; readonly held: HeldLease }>();
+const internals = new WeakMap<Lease, { readonly core: LeaseContext; readonly held: HeldLease }>();
 
 /** Throws INVALID_ARGUMENT unless the lease is one of this client. */
-export function heldLeaseOf(core: ClientCore, given: Lease): HeldLease {
+export function heldLeaseOf(core: LeaseContext, given: Lease): HeldLease {
   const found = internals.get(given);
   if (found?.core === core) return found.held;
   throw invalidArgument('onLease', 'must be a lease from lease() or group().join() of this client');
@@ -37,7 +37,7 @@ export function heldLeaseOf(core: ClientCore, given: Lease): HeldLease {
 export class Lease {
   readonly id: LeaseId;
   readonly ttlMs: number;
-  readonly #core: ClientCore;
+  readonly #core: LeaseContext;
   readonly #held: HeldLease;
   readonly #controller = new AbortController();
   readonly #untrack: () => void;
@@ -46,7 +46,7 @@ export class Lease {
   #revoked = false;
 
   /** `revokedMessage`: the message of `signal.reason` after `revoke()`. */
-  constructor(core: ClientCore, held: HeldLease, revokedMessage?: string) {
+  constructor(core: LeaseContext, held: HeldLease, revokedMessage?: string) {
     this.#revokedMessage = revokedMessage;
     this.id = held.id;
     this.ttlMs = held.ttlMs;
@@ -92,7 +92,10 @@ export class Lease {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.revoke().catch((error: unknown) => {
-      this.#core.ports.log.warn({ event: 'revoke-failed', err: error, lease: this.id }, 'could not revoke the lease; it will expire');
+      this.#core.ports.log.warn(
+        { event: 'revoke_failed', err: error, lease: this.id },
+        'could not revoke the lease; it will expire',
+      );
     });
   }
 
@@ -110,7 +113,7 @@ export class Lease {
 }
 
 export function lease(
-  core: ClientCore,
+  core: LeaseContext,
   options: LeaseOptions,
   revokedMessage?: string,
 ): Promise<Lease> {
@@ -118,7 +121,7 @@ export function lease(
 }
 
 async function leased(
-  core: ClientCore,
+  core: LeaseContext,
   options: LeaseOptions,
   revokedMessage?: string,
 ): Promise<Lease> {
@@ -131,7 +134,7 @@ async function leased(
     return own(core, await grantLease(core, { ...options, ...asked }), revokedMessage);
   }
   const { signal, timeoutMs = core.options.timeoutMs } = options;
-  const stop = patience(core, 'the lease', { signal, timeoutMs });
+  const stop = waitLimit(core, 'the lease', { signal, timeoutMs });
   try {
     await untilHealthy(core, options, { ttlMs, stop });
     const held = await grantLease(core, { ...asked, signal: stop.signal, timeoutMs });
@@ -149,7 +152,7 @@ async function leased(
 }
 
 /** Wraps the lease, or revokes it if the client started closing in the meantime. */
-function own(core: ClientCore, held: HeldLease, revokedMessage: string | undefined): Lease {
+function own(core: LeaseContext, held: HeldLease, revokedMessage: string | undefined): Lease {
   if (!core.closing.aborted) return new Lease(core, held, revokedMessage);
   held.lose('closed');
   core.background(revoke(core, held.id));

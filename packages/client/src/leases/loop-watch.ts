@@ -36,7 +36,7 @@ export class LoopWatch {
     if (this.#ports.clock.monotonicMs() + this.#periodMs() < this.#dueAtMs) this.#arm();
   }
 
-  look(): void {
+  refresh(): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     if (lateMs <= 0) return;
     this.#lagMaxMs = Math.max(this.#lagMaxMs, lateMs);
@@ -57,7 +57,7 @@ export class LoopWatch {
   }
 
   #tick(): void {
-    this.look();
+    this.refresh();
     if (this.#leases.size > 0) this.#arm();
   }
 

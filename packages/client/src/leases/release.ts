@@ -1,7 +1,7 @@
 import type { CampaignId, LeaseId } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand, type SubmitOptions } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
 import { pause } from '../pause.js';
 import type { HeldLease } from './held-lease.js';
@@ -23,10 +23,10 @@ export interface WithdrawResult {
  * Who ends a grant. The holder confirms that its work has stopped, so a successor leads at once.
  * Otherwise the successor waits for that confirmation or for the lease to expire.
  */
-export type Speaker = 'holder' | 'anybody';
+export type Releaser = 'holder' | 'anybody';
 
 /** The cluster recognizes the holder by the control session, which created the lease. */
-const SAID_BY = { holder: controlCommand, anybody: dataCommand } as const;
+const COMMAND_OF = { holder: controlCommand, anybody: dataCommand } as const;
 
 export interface RevokedLease {
   /** With `ending`, guards already fail, and a successor waits up to `waitMs` for the holder. */
@@ -42,18 +42,18 @@ function isGone(error: unknown): boolean {
 }
 
 /** The default call options for releases. */
-export function own(core: ClientCore, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
+export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
   return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, vital: true };
 }
 
 /** Withdraws a campaign in any state. It has its own timeout, as the caller may have aborted. */
 export async function withdraw(
-  core: ClientCore,
+  core: CallContext,
   name: CandidacyName,
   options: SubmitOptions = own(core),
-  speaker: Speaker = 'holder',
+  releaser: Releaser = 'holder',
 ): Promise<WithdrawResult> {
-  const asked = SAID_BY[speaker]({ type: 'withdraw', ...name });
+  const asked = COMMAND_OF[releaser]({ type: 'withdraw', ...name });
   try {
     const { outcome, waitMs } = await command(core.requests, 'withdraw', asked, options);
     return { outcome, waitMs };
@@ -65,19 +65,19 @@ export async function withdraw(
 
 /** Rejects with LEASE_NOT_FOUND if the lease does not exist. */
 export async function revokeLease(
-  core: ClientCore,
+  core: CallContext,
   lease: LeaseId,
   options: CallOptions,
-  speaker: Speaker = 'holder',
+  releaser: Releaser = 'holder',
 ): Promise<RevokedLease> {
-  const asked = SAID_BY[speaker]({ type: 'lease-revoke', lease });
+  const asked = COMMAND_OF[releaser]({ type: 'lease-revoke', lease });
   const { outcome, waitMs } = await command(core.requests, 'lease-revoke', asked, options);
   return { outcome, waitMs };
 }
 
 /** Revokes a lease if it still exists. */
 export async function revoke(
-  core: ClientCore,
+  core: CallContext,
   lease: LeaseId,
   options: CallOptions = {},
 ): Promise<void> {
@@ -95,7 +95,7 @@ const WITHDRAW_AGAIN_MS = 250;
  * campaign alive, so a failed withdrawal is repeated for as long as that lease is renewed.
  */
 export async function afterWithdrawal(
-  core: ClientCore,
+  core: CallContext,
   lease: HeldLease,
   name: CandidacyName,
   withdrawal: Promise<unknown>,

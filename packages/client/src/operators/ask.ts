@@ -2,7 +2,7 @@ import type { ClientRequest, MemberAddress, ReplyBody } from '@raftd/protocol';
 import type { Unnumbered } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import type { ClientCore } from '../core.js';
+import type { OperatorContext } from '../contexts.js';
 import { fromBody, RaftdError } from '../errors.js';
 import { afterReading } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
@@ -14,7 +14,7 @@ export interface AskOptions {
 
 /** Sends one request to one node without retries. Fails with UNAVAILABLE if no reply arrives. */
 export function ask(
-  core: ClientCore,
+  core: OperatorContext,
   connection: Connection,
   question: Unnumbered<ClientRequest>,
   { timeoutMs, signal }: AskOptions,
@@ -56,7 +56,7 @@ export function ask(
  * work from here is left out: if it does not answer there, it is down.
  */
 export function askThroughRelays<T>(
-  { endpoints, router }: ClientCore,
+  { endpoints, router }: OperatorContext,
   answered: readonly (NodeId | undefined)[],
   askOne: (connection: Connection, member: MemberAddress) => Promise<T>,
 ): Promise<readonly T[]> {

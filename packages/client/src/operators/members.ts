@@ -8,7 +8,7 @@ import type {
 import type { AdministrationAnswer, AdministrationRequest, CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import { administer } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { OperatorContext } from '../contexts.js';
 import { isAddress, type NodeId } from '../calls/endpoints.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { checkFlag, checkName, checkObject } from '../keys/keys.js';
@@ -40,9 +40,9 @@ export interface JoiningNode extends NewMember {
 
 /** Lists and changes members. Each change waits for earlier ones and resolves once committed. */
 export class Members {
-  readonly #core: ClientCore;
+  readonly #core: OperatorContext;
 
-  constructor(core: ClientCore) {
+  constructor(core: OperatorContext) {
     this.#core = core;
   }
 
@@ -104,7 +104,7 @@ export class Members {
     } catch (error) {
       // An earlier attempt whose reply was lost may already have made this change.
       const isRepeated = error instanceof RaftdError && error.attempts.length > 0;
-      if (!isRepeated || !ECHOES.has(error.code)) throw error;
+      if (!isRepeated || !ALREADY_APPLIED.has(error.code)) throw error;
       const list = await this.#ask({ type: 'member-list' }, options);
       if (!isAsAsked(list, change)) throw error;
       return list;
@@ -117,7 +117,10 @@ export class Members {
   }
 }
 
-const ECHOES: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['MEMBER_EXISTS', 'MEMBER_UNKNOWN']);
+const ALREADY_APPLIED: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  'MEMBER_EXISTS',
+  'MEMBER_UNKNOWN',
+]);
 
 type Answer = Extract<AdministrationAnswer, { readonly type: 'members' }>;
 

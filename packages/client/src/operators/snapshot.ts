@@ -4,11 +4,11 @@ import { backOffMs } from '../calls/back-off.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import type { Connection } from '../calls/connection.js';
-import type { ClientCore } from '../core.js';
+import type { OperatorContext } from '../contexts.js';
 import type { NodeId } from '../calls/endpoints.js';
 import { RaftdError } from '../errors.js';
 import { mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { pause } from '../pause.js';
 
 /** Identifies a backup's state and the node that serves it. */
@@ -41,7 +41,7 @@ const AHEAD = 8;
  * applies to each part.
  */
 export async function* snapshot(
-  core: ClientCore,
+  core: OperatorContext,
   called: CallOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   checkCall(called);
@@ -76,14 +76,14 @@ export async function* snapshot(
   }
 }
 
-interface Begun {
+interface FirstPart {
   readonly connection: Connection;
   readonly source: SnapshotSource;
   readonly first: BackupPart;
 }
 
 /** Fetches the first part. Until it is yielded, a retry may use another node. */
-async function begin(core: ClientCore, options: AskOptions): Promise<Begun> {
+async function begin(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
   const deadlineMs = core.ports.clock.monotonicMs() + options.timeoutMs;
   for (let failures = 0; ; failures += 1) {
     try {
@@ -96,22 +96,22 @@ async function begin(core: ClientCore, options: AskOptions): Promise<Begun> {
   }
 }
 
-async function beginOnce(core: ClientCore, options: AskOptions): Promise<Begun> {
+async function beginOnce(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
   // A node that answers a linearizable read has applied all acknowledged writes.
   const query = { type: 'lease-list', limit: 1 } as const;
   const read = { type: 'query', consistency: 'linearizable', query } as const;
   const { from } = await core.requests.submitTraced(read, options);
   if (from === undefined) throw new Error('assertion failed: a reply has a connection');
   const first = await askPart(core, from, undefined, 0, options);
-  const told = await ask(core, from, { type: 'status' }, options);
-  if (told.type !== 'status') throw mismatch('status', told.type);
+  const reported = await ask(core, from, { type: 'status' }, options);
+  if (reported.type !== 'status') throw mismatch('status', reported.type);
   if (first.snapshot === undefined) throw mismatch('snapshot', 'backup-part');
-  const { clusterId: cluster, id: node, stateBytes: sizeBytes } = told.status;
+  const { clusterId: cluster, id: node, stateBytes: sizeBytes } = reported.status;
   return { connection: from, source: { ...first.snapshot, cluster, node, sizeBytes }, first };
 }
 
 async function askPart(
-  core: ClientCore,
+  core: OperatorContext,
   connection: Connection,
   id: number | undefined,
   part: number,

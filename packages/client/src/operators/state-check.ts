@@ -4,11 +4,11 @@ import type { Connection } from '../calls/connection.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import { administer } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { OperatorContext } from '../contexts.js';
 import type { NodeId } from '../calls/endpoints.js';
 import { fromBody, RaftdError } from '../errors.js';
 import { mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { pause } from '../pause.js';
 
 export interface CheckedNode {
@@ -33,7 +33,7 @@ export interface ClusterCheck {
 const ROUND_MS = 50;
 const NODE_TIMEOUT_MS = 2_000;
 
-interface Told {
+interface NodeChecks {
   readonly id: NodeId | undefined;
   readonly address: string;
   readonly checks: readonly StateCheck[];
@@ -41,7 +41,10 @@ interface Told {
 }
 
 /** Starts a state check, and polls the members until all reachable ones have a checksum. */
-export async function checkState(core: ClientCore, options: CallOptions): Promise<ClusterCheck> {
+export async function checkState(
+  core: OperatorContext,
+  options: CallOptions,
+): Promise<ClusterCheck> {
   checkCall(options);
   const { signal, timeoutMs = core.options.timeoutMs } = options;
   checkWait('timeoutMs', timeoutMs, 1);
@@ -51,26 +54,29 @@ export async function checkState(core: ClientCore, options: CallOptions): Promis
   const before = Math.max(0, ...checks.map(({ index }) => index));
   for (;;) {
     signal?.throwIfAborted();
-    const told = await askAll(core, signal);
-    const index = commonIndex(told, before);
+    const reported = await askAll(core, signal);
+    const index = commonIndex(reported, before);
     const isOver = core.ports.clock.monotonicMs() >= deadlineMs;
-    if (index !== undefined || isOver) return compared(told, index);
+    if (index !== undefined || isOver) return compared(reported, index);
     await pause(core.ports.timers, ROUND_MS, [signal]);
   }
 }
 
-async function askAll(core: ClientCore, signal: AbortSignal | undefined): Promise<readonly Told[]> {
+async function askAll(
+  core: OperatorContext,
+  signal: AbortSignal | undefined,
+): Promise<readonly NodeChecks[]> {
   const { addresses, members } = core.endpoints;
-  const told = await Promise.all(
+  const reported = await Promise.all(
     addresses.map((address) => askOne(core, core.router.connectionTo(address), signal)),
   );
-  const answered = told.filter(({ error }) => error === undefined).map(({ id }) => id);
+  const answered = reported.filter(({ error }) => error === undefined).map(({ id }) => id);
   const relayed = await askThroughRelays(core, answered, (relay, member) =>
     askOne(core, relay, signal, member),
   );
   // Report a node only once, even if it has two addresses.
-  const named = new Map<string, Told>();
-  for (const one of [...told, ...relayed]) {
+  const named = new Map<string, NodeChecks>();
+  for (const one of [...reported, ...relayed]) {
     // Skip unreachable endpoints that are no longer members.
     const isMember = members.some(({ id }) => id === one.id);
     if (one.error !== undefined && !isMember && members.length > 0) continue;
@@ -81,11 +87,11 @@ async function askAll(core: ClientCore, signal: AbortSignal | undefined): Promis
 }
 
 async function askOne(
-  core: ClientCore,
+  core: OperatorContext,
   connection: Connection,
   signal: AbortSignal | undefined,
   member?: MemberAddress,
-): Promise<Told> {
+): Promise<NodeChecks> {
   const { address } = member ?? connection;
   const question = { type: 'state-check', begin: false } as const;
   try {
@@ -100,8 +106,8 @@ async function askOne(
 }
 
 /** The newest entry, after `before`, of which all nodes that answered have a checksum. */
-function commonIndex(told: readonly Told[], before: number): number | undefined {
-  const answered = told.filter(({ error }) => error === undefined);
+function commonIndex(reported: readonly NodeChecks[], before: number): number | undefined {
+  const answered = reported.filter(({ error }) => error === undefined);
   const [first, ...others] = answered;
   const common = first?.checks.filter(({ index }) => {
     return index > before && others.every((one) => checksumAt(one, index) !== undefined);
@@ -109,8 +115,8 @@ function commonIndex(told: readonly Told[], before: number): number | undefined 
   return common?.at(-1)?.index;
 }
 
-function compared(told: readonly Told[], index: number | undefined): ClusterCheck {
-  const nodes = told.map((one): CheckedNode => {
+function compared(reported: readonly NodeChecks[], index: number | undefined): ClusterCheck {
+  const nodes = reported.map((one): CheckedNode => {
     const { id, address } = one;
     const checksum = checksumAt(one, index);
     const error = one.error ?? (checksum === undefined ? fromBody(BEHIND) : undefined);
@@ -120,11 +126,11 @@ function compared(told: readonly Told[], index: number | undefined): ClusterChec
   return { index, agree: checksums.size <= 1, nodes };
 }
 
-function checksumAt({ checks }: Told, at: number | undefined): number | undefined {
+function checksumAt({ checks }: NodeChecks, at: number | undefined): number | undefined {
   return checks.find(({ index }) => index === at)?.checksum;
 }
 
-function nameOf({ id, address }: Told): string {
+function nameOf({ id, address }: NodeChecks): string {
   return id ?? address;
 }
 

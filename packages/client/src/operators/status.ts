@@ -3,11 +3,11 @@ import { ask, askThroughRelays } from './ask.js';
 import type { Connection } from '../calls/connection.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { OperatorContext } from '../contexts.js';
 import type { NodeId } from '../calls/endpoints.js';
 import { RaftdError } from '../errors.js';
 import { mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 
 export type NodeReport = ReachableNode | UnreachableNode;
 
@@ -65,7 +65,7 @@ type Answer =
   | UnreachableNode;
 
 export async function clusterStatus(
-  core: ClientCore,
+  core: OperatorContext,
   options: CallOptions,
 ): Promise<ClusterStatus> {
   core.assertOpen();
@@ -91,7 +91,7 @@ export async function clusterStatus(
   return summary(core, [...direct, ...relayed]);
 }
 
-function summary(core: ClientCore, given: readonly Answer[]): ClusterStatus {
+function summary(core: OperatorContext, given: readonly Answer[]): ClusterStatus {
   const answers = given.map((answer) => ownOrForeign(answer, core.router.clusterId));
   const reached = new Map<NodeId, NodeStatus>();
   for (const answer of answers) {
@@ -139,7 +139,7 @@ function compare(one: string, other: string): number {
 }
 
 async function askStatus(
-  core: ClientCore,
+  core: OperatorContext,
   connection: Connection,
   { signal, timeoutMs = NODE_TIMEOUT_MS }: CallOptions,
   member?: MemberAddress,

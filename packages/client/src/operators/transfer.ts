@@ -2,11 +2,11 @@ import type { ConfigurationMember } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import { backOffMs } from '../calls/back-off.js';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { OperatorContext } from '../contexts.js';
 import type { NodeId } from '../calls/endpoints.js';
 import { RaftdError } from '../errors.js';
 import { checkName, mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import { pause } from '../pause.js';
 
 export interface TransferOptions extends CallOptions {
@@ -21,7 +21,7 @@ interface Leader {
 
 /** Looks up the leader before each retry, so that a lost reply cannot cause a second transfer. */
 export async function transferLeadership(
-  core: ClientCore,
+  core: OperatorContext,
   options: TransferOptions,
 ): Promise<{ readonly leader: NodeId }> {
   checkCall(options);
@@ -54,7 +54,7 @@ export async function transferLeadership(
 }
 
 /** Returns the leader's id and member list. */
-async function findLeader(core: ClientCore, options: CallOptions): Promise<Leader> {
+async function findLeader(core: OperatorContext, options: CallOptions): Promise<Leader> {
   const body = { type: 'administration', request: { type: 'member-list' } } as const;
   const { answer, from } = await core.requests.submitTraced(body, options);
   const id = from?.welcome?.nodeId;

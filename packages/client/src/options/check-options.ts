@@ -3,7 +3,8 @@ import { warnProcess } from '../own-process.js';
 import type { Logger } from '../ports.js';
 
 /** The properties that an argument may have. */
-export interface Shape {
+export interface Shape<Name extends PropertyKey> {
+  readonly names: Readonly<Record<Name, 1>>;
   readonly known: readonly string[];
   /** Names, normalized, that would be unsafe to ignore, each with advice. First match wins. */
   readonly refused: readonly Advice[];
@@ -21,7 +22,11 @@ interface Host {
  * Throws INVALID_ARGUMENT for an unsupported guard or condition and for a misspelled option. Warns
  * of other unknown properties. The values are checked where they are used.
  */
-export function checkOptions({ ports }: Host, shape: Shape, options: unknown): void {
+export function checkOptions<Options>(
+  { ports }: Host,
+  shape: Shape<keyof NoInfer<Options>>,
+  options: Options,
+): void {
   if (typeof options !== 'object' || options === null || isHandle(options)) return;
   if (0 in options) {
     throw invalidArgument('options', `must be { ${shape.known.join(', ')} }, not an array`);
@@ -42,10 +47,10 @@ export function checkOptions({ ports }: Host, shape: Shape, options: unknown): v
 }
 
 /** Runs `call` after `checkOptions`. Rejects instead of throwing. */
-export function checked<T>(
+export function checked<Options, T>(
   host: Host,
-  shape: Shape,
-  options: unknown,
+  shape: Shape<keyof NoInfer<Options>>,
+  options: Options,
   call: () => Promise<T>,
 ): Promise<T> {
   try {
@@ -96,7 +101,7 @@ export function warnIgnored(log: Logger, option: string, hint: string): void {
   const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
   const names = logged.get(log) ?? new Set();
   logged.set(log, names);
-  if (addNew(names, option)) log.warn({ event: 'option-ignored', option }, message);
+  if (addNew(names, option)) log.warn({ event: 'option_ignored', option }, message);
   if (addNew(printed, option)) warnProcess('RAFTD_IGNORED_OPTION', message);
 }
 

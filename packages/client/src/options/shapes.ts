@@ -1,7 +1,7 @@
-import type * as api from '../index.js';
 import type { Advice, Shape } from './check-options.js';
 
-// The properties that each public method accepts. The compiler checks each list against its type.
+// The properties that each public method accepts. `checkOptions` compiles only if a
+// shape lists every property of the options that it checks.
 
 const GUARD: Advice = [/^guard(s|ed|edby)?$/, 'only calls that read or write keys take a guard'];
 const TOKEN = /^((fence|fencing|guard)?tokens?|fence|fencing|leadership)$/;
@@ -32,20 +32,52 @@ const WRITE_CONDITIONS: readonly Advice[] = [
 const LEASE_ID: Advice = [/^leaseid$/, 'did you mean lease?'];
 const LIMIT: Advice = [/^(limit|dryrun)$/, 'the whole range would be deleted'];
 
-function shape<T>(names: Record<keyof T, 1>, refused: readonly Advice[] = NO_CONDITIONS): Shape {
-  return { known: Object.keys(names), refused };
+function shape<T extends string>(
+  names: Record<T, 1>,
+  refused: readonly Advice[] = NO_CONDITIONS,
+): Shape<T> {
+  return { names, known: Object.keys(names), refused };
 }
+
+type Call = 'signal' | 'timeoutMs';
+type Read = Call | 'consistency';
+type Guards = 'guard' | 'guards';
+type Lease = 'signal' | 'ttlMs' | 'graceMs' | 'health' | 'healthTimeoutMs';
+type Queue = 'candidate' | 'metadata' | 'priority' | 'onQueued';
+type Exclusive = Lease | Queue | 'onSuspect' | 'calmMs' | 'onLease';
+type Candidacy = Exclusive | 'shared';
+type Work = 'stuckAfterMs' | 'onStuck' | 'exitAfterMs';
+type Lock = Candidacy | 'waitMs';
+type Bounds = 'prefix' | 'start' | 'end';
+type Evict = Call | 'reason' | 'expectToken' | 'now';
 
 const call = { signal: 1, timeoutMs: 1 } as const;
 const read = { ...call, consistency: 1 } as const;
 const guards = { guard: 1, guards: 1 } as const;
 
-export const SIGNAL: Shape = shape<api.ObserveOptions & api.StatesOptions>({ signal: 1 });
-export const CALL: Shape = shape<api.CallOptions>(call);
-export const READ: Shape = shape<api.ReadOptions>(read);
-export const LIST: Shape = shape<api.ListOptions & api.HistoryOptions>({ ...read, limit: 1 });
-export const LIST_BY_PREFIX: Shape = { ...LIST, known: [...LIST.known, 'prefix'] };
-export const CONNECT: Shape = shape<api.ConnectOptions>(
+export const SIGNAL: Shape<'signal'> = shape({ signal: 1 });
+export const CALL: Shape<Call> = shape(call);
+export const READ: Shape<Read> = shape(read);
+export const LIST: Shape<Read | 'limit'> = shape({ ...read, limit: 1 });
+export const LIST_BY_PREFIX: Shape<Read | 'limit' | 'prefix'> = shape({
+  ...read,
+  limit: 1,
+  prefix: 1,
+});
+export const CONNECT: Shape<
+  | Call
+  | 'logger'
+  | 'callTimeoutMs'
+  | 'connectTimeoutMs'
+  | 'silenceMs'
+  | 'probeMs'
+  | 'releaseTimeoutMs'
+  | 'waitingMax'
+  | 'pendingBytesMax'
+  | 'keepAlive'
+  | 'blockedMaxMs'
+  | 'label'
+> = shape(
   {
     ...call,
     logger: 1,
@@ -65,14 +97,17 @@ export const CONNECT: Shape = shape<api.ConnectOptions>(
 
 // Keys
 
-export const GET: Shape = shape<api.GetOptions>({ ...read, ...guards }, KEY_GUARDS);
-export const RANGE: Shape = shape<api.RangeOptions>({ ...read, ...guards, limit: 1 }, KEY_GUARDS);
-export const WRITE: Shape = shape<api.WriteOptions>({ ...call, ...guards }, WRITE_CONDITIONS);
-export const DELETE_RANGE: Shape = {
+export const GET: Shape<Read | Guards> = shape({ ...read, ...guards }, KEY_GUARDS);
+export const RANGE: Shape<Read | Guards | 'limit'> = shape(
+  { ...read, ...guards, limit: 1 },
+  KEY_GUARDS,
+);
+export const WRITE: Shape<Call | Guards> = shape({ ...call, ...guards }, WRITE_CONDITIONS);
+export const DELETE_RANGE: typeof WRITE = {
   ...WRITE,
   refused: [LIMIT, [/^(start|end)$/, 'pass it in the range'], ...WRITE_CONDITIONS],
 };
-export const PUT: Shape = shape<api.PutOptions>(
+export const PUT: Shape<Call | Guards | 'lease' | 'ttlMs' | 'ifAbsent'> = shape(
   { ...call, ...guards, lease: 1, ttlMs: 1, ifAbsent: 1 },
   [
     [ABSENT, 'did you mean ifAbsent?'],
@@ -81,12 +116,11 @@ export const PUT: Shape = shape<api.PutOptions>(
     ...WRITE_CONDITIONS,
   ],
 );
-export const TXN: Shape = shape<api.Txn>({ compare: 1, then: 1, else: 1, ...guards }, [
-  [/^success$/, 'did you mean then?'],
-  [/^failure$/, 'did you mean else?'],
-  ...WRITE_CONDITIONS,
-]);
-export const COMPARISON: Shape = shape<api.TxnCompare>(
+export const TXN: Shape<'compare' | 'then' | 'else' | Guards> = shape(
+  { compare: 1, then: 1, else: 1, ...guards },
+  [[/^success$/, 'did you mean then?'], [/^failure$/, 'did you mean else?'], ...WRITE_CONDITIONS],
+);
+export const COMPARISON: Shape<'key' | 'target' | 'operator' | 'operand'> = shape(
   { key: 1, target: 1, operator: 1, operand: 1 },
   [
     [/^(prefix|(range)?end|not|and|or)$/, 'a comparison tests one key'],
@@ -94,30 +128,36 @@ export const COMPARISON: Shape = shape<api.TxnCompare>(
     ...NO_CONDITIONS,
   ],
 );
-export const KEY_OPERATION: Shape = shape({ type: 1, key: 1, ...guards }, WRITE_CONDITIONS);
-export const PUT_OPERATION: Shape = shape({ type: 1, key: 1, value: 1, lease: 1, ...guards }, [
-  [EXPIRY, 'in a transaction, pass a lease from grantLease()'],
-  LEASE_ID,
-  ...WRITE_CONDITIONS,
-]);
+export const KEY_OPERATION: Shape<'type' | 'key' | Guards> = shape(
+  { type: 1, key: 1, ...guards },
+  WRITE_CONDITIONS,
+);
+export const PUT_OPERATION: Shape<'type' | 'key' | 'value' | 'lease' | Guards> = shape(
+  { type: 1, key: 1, value: 1, lease: 1, ...guards },
+  [[EXPIRY, 'in a transaction, pass a lease from grantLease()'], LEASE_ID, ...WRITE_CONDITIONS],
+);
 const bounds = { prefix: 1, start: 1, end: 1 } as const;
 const END: Advice = [/^(to|stop|until|lte?|rangeend|endkey)$/, 'did you mean end?'];
-export const BOUNDS: Shape = shape(bounds, [
+export const BOUNDS: Shape<Bounds> = shape(bounds, [
   END,
   [/^guard/, 'pass it in the options'],
   ...KEY_GUARDS,
 ]);
-export const DELETED_BOUNDS: Shape = shape({ type: 1, ...bounds, ...guards }, [
-  END,
-  LIMIT,
-  ...WRITE_CONDITIONS,
-]);
-export const SCOPE: Shape = shape({ key: 1, range: 1, ...bounds }, [END, ...NO_CONDITIONS]);
-export const WATCH: Shape = shape<api.WatchProgressOptions>(
-  { signal: 1, fromRevision: 1, only: 1, previous: 1, progress: 1, onOpened: 1 },
-  [[/^((start)?rev(ision)?)$/, 'did you mean fromRevision?'], ...NO_CONDITIONS],
+export const DELETED_BOUNDS: Shape<'type' | Bounds | Guards> = shape(
+  { type: 1, ...bounds, ...guards },
+  [END, LIMIT, ...WRITE_CONDITIONS],
 );
-export const CHECKPOINT: Shape = shape<api.CheckpointOptions>(
+export const SCOPE: Shape<'key' | 'range' | Bounds> = shape({ key: 1, range: 1, ...bounds }, [
+  END,
+  ...NO_CONDITIONS,
+]);
+export const WATCH: Shape<
+  'signal' | 'fromRevision' | 'only' | 'previous' | 'progress' | 'onOpened'
+> = shape({ signal: 1, fromRevision: 1, only: 1, previous: 1, progress: 1, onOpened: 1 }, [
+  [/^((start)?rev(ision)?)$/, 'did you mean fromRevision?'],
+  ...NO_CONDITIONS,
+]);
+export const CHECKPOINT: Shape<Call | Guards | 'then'> = shape(
   { ...call, ...guards, then: 1 },
   WRITE_CONDITIONS,
 );
@@ -144,34 +184,52 @@ const LOCK_HINTS: readonly Advice[] = [
   RUN_ONLY,
 ];
 
-export const LEASE: Shape = shape<api.LeaseOptions>({ ...call, ...lease, id: 1 });
-export const GRANT: Shape = shape<api.GrantOptions>({ ...call, ttlMs: 1, id: 1 });
-export const JOIN: Shape = shape<api.EnterOptions>({ ...call, ...lease, id: 1, metadata: 1 });
-export const JOIN_WAIT: Shape = { ...JOIN, known: [...JOIN.known, 'waitMs'] };
-export const CAMPAIGN: Shape = {
-  ...shape<api.CampaignOptions>({ ...call, ...candidacy }),
+export const LEASE: Shape<Call | Lease | 'id'> = shape({ ...call, ...lease, id: 1 });
+export const GRANT: Shape<Call | 'ttlMs' | 'id'> = shape({ ...call, ttlMs: 1, id: 1 });
+export const JOIN: Shape<Call | Lease | 'id' | 'metadata'> = shape({
+  ...call,
+  ...lease,
+  id: 1,
+  metadata: 1,
+});
+export const JOIN_WAIT: Shape<Call | Lease | 'id' | 'metadata' | 'waitMs'> = shape({
+  ...call,
+  ...lease,
+  id: 1,
+  metadata: 1,
+  waitMs: 1,
+});
+export const CAMPAIGN: Shape<Call | Candidacy> = {
+  ...shape({ ...call, ...candidacy }),
   hints: [[/^wait(ms)?$/, 'use timeoutMs to limit the wait'], RUN_ONLY],
 };
-export const RUN: Shape = shape<api.RunOptions>({ ...call, ...candidacy, ...work, reclaim: 1 });
-export const ACQUIRE: Shape = { ...shape<api.LockOptions>(lock), hints: LOCK_HINTS };
-export const LOCK_RUN: Shape = {
-  ...shape<api.LockRunOptions>({ ...lock, ...work }),
+export const RUN: Shape<Call | Candidacy | Work | 'reclaim'> = shape({
+  ...call,
+  ...candidacy,
+  ...work,
+  reclaim: 1,
+});
+export const ACQUIRE: Shape<Lock> = { ...shape(lock), hints: LOCK_HINTS };
+export const LOCK_RUN: Shape<Lock | Work> = {
+  ...shape({ ...lock, ...work }),
   hints: LOCK_HINTS,
 };
-export const SEMAPHORE: Shape = shape<api.SemaphoreOptions>({ permits: 1 });
-export const BARRIER: Shape = shape({ parties: 1 });
-export const OBSERVE_MANY: Shape = shape<api.ObserveManyOptions>({ signal: 1, prefix: 1 });
+export const SEMAPHORE: Shape<'permits'> = shape({ permits: 1 });
+export const BARRIER: Shape<'parties'> = shape({ parties: 1 });
+export const OBSERVE_MANY: Shape<'signal' | 'prefix'> = shape({ signal: 1, prefix: 1 });
 
 // Recipes
 
-export const SHARDS: Shape = shape<api.ShardOptions>({
+export const SHARDS: Shape<Call | Lease | Work | 'id' | 'count'> = shape({
   ...call,
   ...lease,
   ...work,
   id: 1,
   count: 1,
 });
-export const SCHEDULE: Shape = shape<api.ScheduleOptions>(
+export const SCHEDULE: Shape<
+  Exclusive | Work | 'reclaim' | 'cron' | 'timezone' | 'missed' | 'lateMs' | 'retries' | 'onError'
+> = shape(
   {
     ...exclusive,
     ...work,
@@ -198,9 +256,13 @@ const EXPECT_TOKEN: readonly Advice[] = [
   ...NO_CONDITIONS,
 ];
 
-export const PAUSE: Shape = shape<api.InterventionOptions>({ ...call, reason: 1 });
-export const EVICT: Shape = shape<api.EvictOptions>(evict, EXPECT_TOKEN);
-export const MOVE: Shape = shape<api.MoveOptions>({ ...evict, to: 1 }, EXPECT_TOKEN);
-export const CONFIGURE: Shape = shape<api.ElectionOptions>({ ...call, permits: 1, lockDelayMs: 1 });
-export const TRANSFER: Shape = shape<api.TransferOptions>({ ...call, to: 1 });
-export const REMOVE_MEMBER: Shape = shape({ ...call, force: 1 });
+export const PAUSE: Shape<Call | 'reason'> = shape({ ...call, reason: 1 });
+export const EVICT: Shape<Evict> = shape(evict, EXPECT_TOKEN);
+export const MOVE: Shape<Evict | 'to'> = shape({ ...evict, to: 1 }, EXPECT_TOKEN);
+export const CONFIGURE: Shape<Call | 'permits' | 'lockDelayMs'> = shape({
+  ...call,
+  permits: 1,
+  lockDelayMs: 1,
+});
+export const TRANSFER: Shape<Call | 'to'> = shape({ ...call, to: 1 });
+export const REMOVE_MEMBER: Shape<Call | 'force'> = shape({ ...call, force: 1 });

@@ -35,7 +35,7 @@ export async function persistently<T>({ ports }: RecipeHost, call: () => Promise
       return await call();
     } catch (error) {
       if (!isTransient(error)) throw error;
-      ports.log.warn({ event: 'request-retry', err: error }, 'a request failed; retrying');
+      ports.log.warn({ event: 'request_retry', err: error }, 'a request failed; retrying');
     }
     await pause(ports.timers, RETRY_MS, []);
   }

@@ -1,12 +1,12 @@
 import { checkCall } from '../calls/check-call.js';
-import { checkWait } from '../calls/patience.js';
+import { checkWait } from '../calls/wait-limit.js';
 import type { Leadership } from '../elections/leadership.js';
 import type { RunOptions } from '../elections/run.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { checkCallback } from '../keys/keys.js';
 import { warnProcess } from '../own-process.js';
 import { pause } from '../pause.js';
-import { tell } from '../tell.js';
+import { callListener } from '../call-listener.js';
 import { Calendar } from './calendar.js';
 import { ClusterClock } from './cluster-clock.js';
 import type { RecipeHost } from './host.js';
@@ -148,7 +148,7 @@ async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<bool
       leadership.signal.throwIfAborted();
       // `assertHeld()` during a Raft failover interrupts the job; it is not the job's failure.
       if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') throw error;
-      tell(host.ports.log, () => plan.onError(error, tick));
+      callListener(host.ports.log, () => plan.onError(error, tick));
     }
     if (failures >= plan.retries)
       return record.save(tickMs, { attempt: 0, failed: state.failed + 1 });

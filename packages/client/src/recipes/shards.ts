@@ -122,7 +122,9 @@ class ShardWorker {
         compare: [{ key, target: 'mod-revision', operator: '=', operand }],
         then: [{ type: 'put', key, value }],
       })
-      .catch((err: unknown) => ports.log.warn({ event: 'shard-plan-failed', err }, 'could not store the shard assignment'));
+      .catch((err: unknown) =>
+        ports.log.warn({ event: 'shard_plan_failed', err }, 'could not store the shard assignment'),
+      );
     return owners;
   }
 

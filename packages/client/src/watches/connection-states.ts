@@ -1,4 +1,4 @@
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import type { Cancel } from '../ports.js';
 import { type Sink, type Source, Subscription } from './subscription.js';
 
@@ -11,26 +11,26 @@ export interface StatesOptions {
 
 /** Yields the current state and then each change, ending with `closed`. */
 export function connectionStates(
-  core: ClientCore,
+  core: WatchContext,
   options: StatesOptions,
 ): Subscription<ConnectionState> {
   return new Subscription<ConnectionState>(core, options, (sink) => new States(core, sink));
 }
 
 class States implements Source {
-  readonly #core: ClientCore;
+  readonly #core: WatchContext;
   readonly #sink: Sink<ConnectionState>;
   readonly #unlisten: Cancel;
-  #told: ConnectionState | undefined;
+  #reported: ConnectionState | undefined;
   #paused = false;
   #closed = false;
   #cancelWait: Cancel | undefined;
 
-  constructor(core: ClientCore, sink: Sink<ConnectionState>) {
+  constructor(core: WatchContext, sink: Sink<ConnectionState>) {
     this.#core = core;
     this.#sink = sink;
-    this.#unlisten = core.onTrouble(() => this.#look());
-    this.#look();
+    this.#unlisten = core.onConnectionError(() => this.#refresh());
+    this.#refresh();
   }
 
   /** A slow reader skips intermediate states. */
@@ -40,34 +40,34 @@ class States implements Source {
 
   resume(): void {
     this.#paused = false;
-    this.#look();
+    this.#refresh();
   }
 
   close(): void {
     this.#closed = true;
     this.#unlisten();
     this.#cancelWait?.();
-    if (this.#core.closing.aborted) this.#tell('closed');
+    if (this.#core.closing.aborted) this.#emit('closed');
   }
 
-  #look(): void {
+  #refresh(): void {
     if (this.#closed) return;
     const isReady = this.#core.connection() !== undefined;
     if (!isReady) this.#waitForNode();
-    if (!this.#paused) this.#tell(isReady ? 'ready' : 'reconnecting');
+    if (!this.#paused) this.#emit(isReady ? 'ready' : 'reconnecting');
   }
 
   /** Reconnects even if no call is pending. */
   #waitForNode(): void {
     this.#cancelWait ??= this.#core.whenReady(() => {
       this.#cancelWait = undefined;
-      this.#look();
+      this.#refresh();
     });
   }
 
-  #tell(state: ConnectionState): void {
-    if (state === this.#told) return;
-    this.#told = state;
+  #emit(state: ConnectionState): void {
+    if (state === this.#reported) return;
+    this.#reported = state;
     this.#sink.push(state);
   }
 }

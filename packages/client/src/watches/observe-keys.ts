@@ -1,5 +1,5 @@
 import { byteString, type Changes, DEFAULT_WIRE_LIMITS, type WatchTarget } from '@raftd/protocol';
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import { KeyValue } from '../keys/key-value.js';
 import { type Bytes, keyBytes, type KeyRange, toKey, toRange } from '../keys/keys.js';
 import { rangeAll } from '../keys/range.js';
@@ -22,7 +22,7 @@ interface Options {
 
 /** Yields the view now and after each revision that changes it. Reads again after COMPACTED. */
 export function observeView<T>(
-  core: ClientCore,
+  core: WatchContext,
   view: KeyView<T>,
   options: Options,
 ): Subscription<T> {
@@ -33,7 +33,7 @@ export function observeView<T>(
 }
 
 export function observeKey(
-  core: ClientCore,
+  core: WatchContext,
   key: Bytes,
   options: Options,
 ): Subscription<KeyValue | undefined> {
@@ -44,7 +44,7 @@ export function observeKey(
 }
 
 export function observeRange(
-  core: ClientCore,
+  core: WatchContext,
   range: KeyRange,
   options: Options,
 ): Subscription<readonly KeyValue[]> {
@@ -55,13 +55,13 @@ export function observeRange(
 
 class ObservedKeys<T> implements Observed<readonly KeyValue[]> {
   readonly target: WatchTarget;
-  readonly #core: ClientCore;
+  readonly #core: WatchContext;
   readonly #view: KeyView<T>;
   readonly #sink: Sink<T>;
   readonly #records = new Map<string, KeyValue>();
   #hasListed = false;
 
-  constructor(core: ClientCore, target: WatchTarget, view: KeyView<T>, sink: Sink<T>) {
+  constructor(core: WatchContext, target: WatchTarget, view: KeyView<T>, sink: Sink<T>) {
     this.target = target;
     this.#core = core;
     this.#view = view;

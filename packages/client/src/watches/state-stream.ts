@@ -1,6 +1,6 @@
 import type { Changes, Revision, WatchTarget } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
 import type { Cancel } from '../ports.js';
 import type { Source } from './subscription.js';
@@ -27,7 +27,7 @@ export interface Observed<T> {
 
 /** Lists at revision R and watches from R + 1. Lists again if the watch falls too far behind. */
 export class StateStream<T> implements Source {
-  readonly #core: ClientCore;
+  readonly #core: WatchContext;
   readonly #observed: Observed<T>;
   readonly #startedAtMs: number;
   #hasListed = false;
@@ -38,7 +38,7 @@ export class StateStream<T> implements Source {
   #closed = false;
   #cancelRetry: Cancel | undefined;
 
-  constructor(core: ClientCore, observed: Observed<T>) {
+  constructor(core: WatchContext, observed: Observed<T>) {
     this.#core = core;
     this.#observed = observed;
     this.#startedAtMs = core.ports.clock.monotonicMs();

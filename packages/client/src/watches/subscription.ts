@@ -1,5 +1,5 @@
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import { ItemQueue } from './item-queue.js';
 import { whenAborted } from '../when-aborted.js';
 
@@ -26,7 +26,7 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
   readonly #release: () => void;
 
   constructor(
-    core: ClientCore,
+    core: WatchContext,
     options: { readonly signal?: AbortSignal | undefined },
     open: (sink: Sink<T>) => Source,
   ) {

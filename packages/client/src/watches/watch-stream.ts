@@ -67,7 +67,7 @@ export class WatchStream {
   #watchId = 0;
   #failures = 0;
   readonly #startedAtMs: number;
-  #hasStood = false;
+  #hasOpened = false;
   #closed = false;
   #paused = false;
   #cancelWait: Cancel | undefined;
@@ -149,7 +149,7 @@ export class WatchStream {
   #onReply(body: ReplyBody): void {
     if (body.type === 'watching') {
       this.#failures = 0;
-      this.#hasStood = true;
+      this.#hasOpened = true;
       this.#from ??= body.revision;
       this.#handlers.onOpened?.(body.revision);
     } else if (body.type === 'error') {
@@ -196,7 +196,7 @@ export class WatchStream {
   /** Only a watch that has never opened can time out. */
   #isOverdue(): boolean {
     const { ports, options } = this.#host;
-    return !this.#hasStood && ports.clock.monotonicMs() - this.#startedAtMs >= options.timeoutMs;
+    return !this.#hasOpened && ports.clock.monotonicMs() - this.#startedAtMs >= options.timeoutMs;
   }
 
   /** Cancels the watch on the node, if it is open. */

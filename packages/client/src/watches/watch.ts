@@ -7,7 +7,7 @@ import type {
   WatchView,
 } from '@raftd/protocol';
 import { checkCall } from '../calls/check-call.js';
-import type { ClientCore } from '../core.js';
+import type { WatchContext } from '../contexts.js';
 import { invalidArgument } from '../errors.js';
 import { KeyValue } from '../keys/key-value.js';
 import {
@@ -21,7 +21,7 @@ import {
   toRange,
   toSingleRange,
 } from '../keys/keys.js';
-import { tell } from '../tell.js';
+import { callListener } from '../call-listener.js';
 import { Subscription } from './subscription.js';
 import { type WatchHandlers, WatchStream } from './watch-stream.js';
 
@@ -75,7 +75,7 @@ export interface WatchProgress {
 
 /** Yields key changes. Throws `signal.reason` on abort, and COMPACTED if the history is gone. */
 export function watch(
-  core: ClientCore,
+  core: WatchContext,
   scope: WatchScope,
   options: WatchOptions | WatchProgressOptions,
 ): Subscription<WatchEvent | WatchProgress> {
@@ -92,7 +92,7 @@ export function watch(
       onOpened: (from) => {
         if (isOpened) return;
         isOpened = true;
-        tell(core.ports.log, () => options.onOpened?.(from));
+        callListener(core.ports.log, () => options.onOpened?.(from));
       },
       onChanges: (changes) => {
         for (const event of toEvents(changes)) sink.push(event);

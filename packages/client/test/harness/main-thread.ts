@@ -1,6 +1,6 @@
 import type { Client } from '../../src/client.js';
 import { type ConnectOptions, connectWith } from '../../src/connect.js';
-import { Keeper } from '../../src/keeper/keeper.js';
+import { KeepAliveWorker } from '../../src/keep-alive-thread/worker.js';
 import type { ClientPorts, DialHandlers, StartKeeper } from '../../src/ports.js';
 import type { FakeCluster } from './cluster.js';
 
@@ -74,7 +74,7 @@ export class MainThread {
     const { world } = this.#cluster;
     let running = true;
     const later = (work: () => void): void => world.defer(() => running && work());
-    const keeper = new Keeper(
+    const keeper = new KeepAliveWorker(
       {
         ...world.ports((options) => this.#cluster.dial(options)),
         report: (report) => {

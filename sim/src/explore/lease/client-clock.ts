@@ -1,5 +1,5 @@
-import type { ClientPorts, Clock, CorePorts, Instant } from '@raftd/client';
-import { Timekeeper } from '@raftd/client';
+import type { ClientPorts, Clock } from '@raftd/client';
+import { type CorePorts, type Instant, Timekeeper } from '@raftd/client/internal';
 import { clientStepMs, type LeaseConfig } from './lease-config.js';
 
 /** A moment of one client: how far time is, and how much of it went by while it was suspended. */

@@ -1,4 +1,4 @@
-import { HeldLease, holdMs, type Instant, stopBudgetMs } from '@raftd/client';
+import { HeldLease, holdMs, type Instant, stopBudgetMs } from '@raftd/client/internal';
 import type { LiveGrant, RenewalResult } from '@raftd/coordinator';
 import { ClientClock, type Moment } from './client-clock.js';
 import {

@@ -1,4 +1,4 @@
-import type { Instant } from '@raftd/client';
+import type { Instant } from '@raftd/client/internal';
 import type { Moment } from './client-clock.js';
 import type { Request } from './lease-commands.js';
 import type { Reply } from './machine-node.js';

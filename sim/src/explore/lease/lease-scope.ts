@@ -1,4 +1,4 @@
-import { holdMs } from '@raftd/client';
+import { holdMs } from '@raftd/client/internal';
 import type { Scope, Violation, Visit } from '../scope.js';
 import type { StateWriter } from '../state-writer.js';
 import { ClientGraph } from './client-graph.js';

@@ -5,25 +5,25 @@ import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
 import { licensesOf } from './licenses.js';
 
 /**
- * Stores the program of the client's keep-alive thread as a string in `keeper-source.js`, so that
+ * Stores the program of the client's keep-alive thread as a string in `worker-source.js`, so that
  * it is part of any bundle made from the client. It requires only Node's built-in modules.
  */
-export async function inlineKeeper(root: string): Promise<void> {
+export async function inlineWorker(root: string): Promise<void> {
   const { outputFiles, metafile } = await build({
     ...BUNDLE_OPTIONS,
     absWorkingDir: root,
-    entryPoints: ['packages/client/dist/keeper/keeper-main.js'],
+    entryPoints: ['packages/client/dist/keep-alive-thread/worker-main.js'],
     write: false,
     // The thread starts no thread. Without this, each build would embed the previous one.
-    external: [...OPTIONAL_ADDONS, './keeper-source.js'],
+    external: [...OPTIONAL_ADDONS, './worker-source.js'],
     metafile: true,
     banner: { js: "'use strict';" },
     minifyWhitespace: true,
     minifySyntax: true,
   });
   const source = JSON.stringify(outputFiles.map(({ text }) => text).join(''));
-  const path = join(root, 'packages/client/dist/keeper/keeper-source.js');
+  const path = join(root, 'packages/client/dist/keep-alive-thread/worker-source.js');
   // Bundlers keep comments that start with an exclamation mark.
   const licenses = `/*!\n${licensesOf(root, Object.keys(metafile.inputs))}*/`;
-  await writeFile(path, `${licenses}\nexport const KEEPER_SOURCE = ${source};\n`);
+  await writeFile(path, `${licenses}\nexport const WORKER_SOURCE = ${source};\n`);
 }

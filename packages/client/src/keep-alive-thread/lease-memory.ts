@@ -1,4 +1,4 @@
-import type { Instant } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** Each cell is a 64-bit integer with a single writer. Times are in microseconds. */
 const CELLS = {

@@ -1,10 +1,10 @@
 import { Worker } from 'node:worker_threads';
-import type { KeeperOrder, KeeperReport, KeeperTask } from './keeper.js';
+import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 import { uptimeMs } from '../own-process.js';
 import type { StartKeeper } from '../ports.js';
 
-export interface KeeperStart {
-  readonly task: KeeperTask;
+export interface WorkerStart {
+  readonly task: WorkerTask;
   /** `uptimeMs()` at the zero of the main thread's monotonic clock. */
   readonly originMs: number;
 }
@@ -19,10 +19,10 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   };
   const start = async (): Promise<void> => {
     // Loaded on demand: it is large, and most programs do not use it.
-    const { KEEPER_SOURCE } = await import('./keeper-source.js');
+    const { WORKER_SOURCE } = await import('./worker-source.js');
     if (ended) return;
-    worker = createWorker(KEEPER_SOURCE, task);
-    worker.on('message', (report: KeeperReport) => onReport(report));
+    worker = createWorker(WORKER_SOURCE, task);
+    worker.on('message', (report: WorkerReport) => onReport(report));
     worker.on('error', end);
     worker.on('exit', (code) => end(new Error(`the thread exited with code ${code}`)));
     // A held lease keeps the process alive; the thread that renews it does not.
@@ -31,7 +31,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   start().catch(end);
   return {
     // There are no orders before the thread is ready, because `connect()` waits for it.
-    post: (order: KeeperOrder) => worker?.postMessage(order),
+    post: (order: WorkerCommand) => worker?.postMessage(order),
     stop: () => {
       ended = true;
       void worker?.terminate();
@@ -39,11 +39,11 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   };
 };
 
-function createWorker(source: string, task: KeeperTask): Worker {
+function createWorker(source: string, task: WorkerTask): Worker {
   if (source === '') throw new Error('its program is not built: run node scripts/setup.mjs');
   // In this order, a delay between the readings can only make send times appear earlier.
   const nowMs = performance.now();
-  const workerData: KeeperStart = { task, originMs: uptimeMs() - nowMs };
+  const workerData: WorkerStart = { task, originMs: uptimeMs() - nowMs };
   // Flags of the main program, such as --input-type, do not apply to this one.
   return new Worker(source, { eval: true, workerData, execArgv: [], name: 'raftd keep-alive' });
 }

@@ -1,10 +1,10 @@
-import type { ClientCore } from '../core.js';
+import type { CallContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
 import { afterReading, TIMER_MAX_MS } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
 /** Limits how long a campaign waits for a grant. */
-export interface Patience {
+export interface WaitLimit {
   /** Aborts on the caller's signal, on client shutdown or at the timeout. */
   readonly signal: AbortSignal;
   /** The abort reason that is used for the timeout. */
@@ -14,7 +14,7 @@ export interface Patience {
   unlink(): void;
 }
 
-export interface PatienceOptions {
+export interface WaitLimitOptions {
   readonly signal?: AbortSignal | undefined;
   readonly timeoutMs?: number | undefined;
 }
@@ -26,11 +26,11 @@ export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): voi
   throw invalidArgument(field, `must be a number of ms from ${minMs} to ${TIMER_MAX_MS}`);
 }
 
-export function patience(
-  core: ClientCore,
+export function waitLimit(
+  core: CallContext,
   election: string,
-  { signal, timeoutMs }: PatienceOptions,
-): Patience {
+  { signal, timeoutMs }: WaitLimitOptions,
+): WaitLimit {
   const within = timeoutMs === 0 ? 'at once' : `within ${timeoutMs} ms`;
   const late = new RaftdError('TIMEOUT', `${election} was not acquired ${within}`);
   const controller = new AbortController();

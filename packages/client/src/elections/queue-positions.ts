@@ -1,15 +1,15 @@
 import { query } from '../calls/caller.js';
-import type { ClientCore } from '../core.js';
+import type { LeaseContext } from '../contexts.js';
 
 /** The minimum time between two refreshes. */
-const LOOK_EVERY_MS = 5_000;
+const REFRESH_EVERY_MS = 5_000;
 
 /** Fetches queue positions for `metrics()` on demand, because the cluster does not push them. */
-export class QueueLook {
-  readonly #core: ClientCore;
+export class QueuePositions {
+  readonly #core: LeaseContext;
   #lastAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(core: ClientCore) {
+  constructor(core: LeaseContext) {
     this.#core = core;
   }
 
@@ -17,7 +17,7 @@ export class QueueLook {
   renew(): void {
     const { metrics, ports, requests, closing } = this.#core;
     const nowMs = ports.clock.monotonicMs();
-    if (closing.aborted || nowMs - this.#lastAtMs < LOOK_EVERY_MS) return;
+    if (closing.aborted || nowMs - this.#lastAtMs < REFRESH_EVERY_MS) return;
     const { queues } = metrics;
     if (queues.size > 0) this.#lastAtMs = nowMs;
     for (const election of queues) {

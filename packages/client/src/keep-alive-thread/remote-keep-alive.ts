@@ -3,12 +3,12 @@ import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Granted, Renewals } from '../leases/keep-alive.js';
-import type { KeeperReport, KeeperTask } from './keeper.js';
+import type { WorkerReport, WorkerTask } from './messages.js';
 import { LeaseMemory } from './lease-memory.js';
 import type { Metrics } from '../metrics.js';
 import { warnProcess } from '../own-process.js';
 import type { Cancel, KeeperThread, StartKeeper } from '../ports.js';
-import { Pulse } from './pulse.js';
+import { Heartbeat } from './heartbeat.js';
 import type { CorePorts } from '../timekeeper.js';
 
 /** Heartbeats per `blockedMaxMs`. */
@@ -16,7 +16,7 @@ const BEATS = 4;
 
 export interface RemoteOptions {
   readonly start: StartKeeper;
-  readonly task: Omit<KeeperTask, 'pulse'>;
+  readonly task: Omit<WorkerTask, 'pulse'>;
   readonly metrics: Metrics;
   /** The thread ended before it was connected. */
   readonly onStartFailed: (error: RaftdError) => void;
@@ -27,10 +27,10 @@ export class RemoteKeepAlive implements Renewals {
   readonly #ports: CorePorts;
   readonly #own: Renewals;
   readonly #metrics: Metrics;
-  readonly #pulse = new Pulse();
+  readonly #pulse = new Heartbeat();
   readonly #beatMs: number;
   readonly #leases = new Map<LeaseId, HeldLease>();
-  #keeper: KeeperThread | undefined;
+  #worker: KeeperThread | undefined;
   #cancelBeat: Cancel | undefined;
   /** Callbacks that wait for the thread. Undefined once it is ready. */
   #onceReady: (() => void)[] | undefined = [];
@@ -46,7 +46,7 @@ export class RemoteKeepAlive implements Renewals {
       if (this.#onceReady === undefined) this.#onEnd(error);
       else ports.timers.defer(() => onStartFailed(startFailure(error)));
     };
-    this.#keeper = start(
+    this.#worker = start(
       { ...task, pulse: this.#pulse.buffer },
       { onReport: (report) => this.#onReport(report), onEnd },
     );
@@ -58,8 +58,8 @@ export class RemoteKeepAlive implements Renewals {
   }
 
   add(lease: HeldLease, granted: Granted): void {
-    const keeper = this.#keeper;
-    if (keeper === undefined) return this.#own.add(lease, granted);
+    const worker = this.#worker;
+    if (worker === undefined) return this.#own.add(lease, granted);
     const { id, ttlMs } = lease;
     const memory = new LeaseMemory();
     lease.follow(memory);
@@ -67,7 +67,7 @@ export class RemoteKeepAlive implements Renewals {
     lease.listen({ onLost: () => this.#drop(lease) });
     if (this.#cancelBeat === undefined) this.#beat();
     const sentAtMs = (granted.firstSentAt ?? this.#ports.time.now()).monotonicMs;
-    keeper.post({ type: 'keep', lease: id, ttlMs, sentAtMs, memory: memory.buffer });
+    worker.post({ type: 'keep', lease: id, ttlMs, sentAtMs, memory: memory.buffer });
   }
 
   loseBefore(id: LeaseId): void {
@@ -81,15 +81,15 @@ export class RemoteKeepAlive implements Renewals {
   }
 
   /** Affects only leases that the main thread renews. The worker has its own connection. */
-  trouble(connection: Connection): void {
-    this.#own.trouble(connection);
+  connectionFailed(connection: Connection): void {
+    this.#own.connectionFailed(connection);
   }
 
   guard(lease: HeldLease, exitAfterMs: number): Cancel {
     const { id, memory } = lease;
     if (memory === undefined) return () => undefined;
     memory.work(exitAfterMs, lease.acknowledgedAtMs);
-    this.#keeper?.post({ type: 'guard', lease: id });
+    this.#worker?.post({ type: 'guard', lease: id });
     return () => memory.settle();
   }
 
@@ -101,14 +101,14 @@ export class RemoteKeepAlive implements Renewals {
 
   close(): void {
     this.#cancelBeat?.();
-    this.#keeper?.stop();
-    this.#keeper = undefined;
+    this.#worker?.stop();
+    this.#worker = undefined;
     this.#own.close();
   }
 
   #drop({ id }: HeldLease): void {
     this.#leases.delete(id);
-    this.#keeper?.post({ type: 'drop', lease: id });
+    this.#worker?.post({ type: 'drop', lease: id });
     if (this.#leases.size > 0) return;
     this.#cancelBeat?.();
     this.#cancelBeat = undefined;
@@ -125,7 +125,7 @@ export class RemoteKeepAlive implements Renewals {
     for (const then of waiting) then();
   }
 
-  #onReport(report: KeeperReport): void {
+  #onReport(report: WorkerReport): void {
     if (report.type === 'ready') {
       this.#canKill = report.canKill ?? true;
       return this.#ready();
@@ -141,10 +141,13 @@ export class RemoteKeepAlive implements Renewals {
   }
 
   #onEnd(error: unknown): void {
-    this.#keeper = undefined;
+    this.#worker = undefined;
     const leases = [...this.#leases.values()];
     const message = 'the keep-alive thread ended: the main thread renews from now on';
-    this.#ports.log.error({ event: 'keep-alive-ended', err: error, leases: leases.length }, message);
+    this.#ports.log.error(
+      { event: 'keep_alive_ended', err: error, leases: leases.length },
+      message,
+    );
     const effect = "While it is blocked, leases are not renewed and onStuck: 'exit' cannot act";
     warnProcess('RAFTD_KEEP_ALIVE_ENDED', `${message}. ${effect}. Cause: ${String(error)}`);
     this.#leases.clear();

@@ -1,53 +1,17 @@
+import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 import type { LeaseId, RenewalResult } from '@raftd/protocol';
-import { ClientCore, type CoreOptions } from '../core.js';
+import { ClientCore } from '../core.js';
 import { holdMs } from '../leases/deadline.js';
 import { Endpoints } from '../calls/endpoints.js';
 import { HeldLease } from '../leases/held-lease.js';
 import { LeaseMemory } from './lease-memory.js';
-import type { RenewalMetrics } from '../metrics.js';
 import { type ClientPorts, timerDelayMs } from '../ports.js';
-import { Pulse } from './pulse.js';
-import type { CorePorts, Instant } from '../timekeeper.js';
+import { Heartbeat } from './heartbeat.js';
+import type { CorePorts } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
-/** The start-up data of the keep-alive thread. It must be cloneable. */
-export interface KeeperTask {
-  /** HOST:PORT */
-  readonly addresses: readonly string[];
-  readonly options: CoreOptions;
-  /** Renewals stop when the main thread's last heartbeat is older than this. */
-  readonly blockedMaxMs: number;
-  readonly pulse: SharedArrayBuffer;
-}
-
-/** A message from the main thread to the keep-alive thread. */
-export type KeeperOrder =
-  | {
-      readonly type: 'keep';
-      readonly lease: LeaseId;
-      readonly ttlMs: number;
-      /** Send time of the first grant attempt, on the main thread's monotonic clock. */
-      readonly sentAtMs: number;
-      readonly memory: SharedArrayBuffer;
-    }
-  | { readonly type: 'drop'; readonly lease: LeaseId }
-  /** Arms the kill switch for this lease. */
-  | { readonly type: 'guard'; readonly lease: LeaseId };
-
-/** A message from the keep-alive thread to the main thread. */
-export type KeeperReport =
-  /** The thread has connected. */
-  | { readonly type: 'ready'; readonly canKill?: boolean }
-  | {
-      readonly type: 'renewed';
-      readonly result: RenewalResult;
-      readonly sentAt: Instant;
-      readonly renewals: RenewalMetrics;
-    }
-  /** The connection was lost, so the lease is suspect until the next renewal. */
-  | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };
-
-export interface KeeperPorts extends ClientPorts {
-  report(report: KeeperReport): void;
+export interface WorkerPorts extends ClientPorts {
+  report(report: WorkerReport): void;
   /** Ends the whole process, also if its main thread is blocked. Undefined if impossible. */
   readonly killProcess: (() => void) | undefined;
 }
@@ -59,17 +23,17 @@ const KILL_DELAY_MS = 10;
  * Renews leases from a worker thread while the main thread's heartbeat is recent. It only reports
  * the results; the main thread computes its own deadlines.
  */
-export class Keeper {
-  readonly #ports: KeeperPorts;
-  readonly #task: KeeperTask;
+export class KeepAliveWorker {
+  readonly #ports: WorkerPorts;
+  readonly #task: WorkerTask;
   readonly #core: ClientCore;
-  readonly #pulse: Pulse;
+  readonly #pulse: Heartbeat;
   readonly #leases = new Map<LeaseId, KeptLease>();
 
-  constructor(ports: KeeperPorts, task: KeeperTask) {
+  constructor(ports: WorkerPorts, task: WorkerTask) {
     this.#ports = ports;
     this.#task = task;
-    this.#pulse = new Pulse(task.pulse);
+    this.#pulse = new Heartbeat(task.pulse);
     const outside = { ...ports, startKeeper: undefined };
     this.#core = new ClientCore(outside, new Endpoints(task.addresses, ports.random), task.options);
     const cancelWait = this.#core.whenReady(() => {
@@ -78,7 +42,7 @@ export class Keeper {
     });
   }
 
-  onOrder(order: KeeperOrder): void {
+  onOrder(order: WorkerCommand): void {
     switch (order.type) {
       case 'keep':
         return this.#keep(order);
@@ -95,7 +59,7 @@ export class Keeper {
     }
   }
 
-  #keep({ lease: id, ttlMs, sentAtMs, memory }: KeeperOrder & { type: 'keep' }): void {
+  #keep({ lease: id, ttlMs, sentAtMs, memory }: WorkerCommand & { type: 'keep' }): void {
     const { ports } = this.#core;
     const sentAt = { ...ports.time.now(), monotonicMs: sentAtMs };
     const facts = { id, ttlMs, sentAt, memory: new LeaseMemory(memory) };
@@ -179,7 +143,7 @@ class KeptLease extends HeldLease {
       if (attempt <= result.attempt) this.#asleepMs.delete(attempt);
     }
     this.#main.onRenewed(result, sentAt);
-    if (this.#isGoodNews(result)) this.shared.acknowledge(sentAt);
+    if (this.#extendsDeadline(result)) this.shared.acknowledge(sentAt);
     return super.renewed(result, here);
   }
 
@@ -192,7 +156,7 @@ class KeptLease extends HeldLease {
    * Whether the renewal may extend a blocked main thread's deadline. It may not if the grant is
    * ending, because the successor then waits only for the previous deadline.
    */
-  #isGoodNews(result: RenewalResult): boolean {
+  #extendsDeadline(result: RenewalResult): boolean {
     if (result.outcome === 'not-found' || !result.applied || result.ending) return false;
     const { token } = this.shared;
     if (token === undefined) return false;

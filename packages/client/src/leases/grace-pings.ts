@@ -2,9 +2,9 @@ import type { HeldLease } from './held-lease.js';
 import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 
 /** Pings per shortest grace period. */
-const SIGNS = 4;
+const PINGS = 4;
 
-export interface SignsOptions {
+export interface GracePingOptions {
   /** Renews on another connection, because one that a lease depends on has closed. */
   renew(): void;
   /** Tries another node if the current one has not answered for this long. */
@@ -12,13 +12,13 @@ export interface SignsOptions {
 }
 
 /** Pings the connections that grace periods depend on. Pings are not written to the log. */
-export class SignsOfLife {
+export class GracePings {
   readonly #ports: ClientPorts;
-  readonly #options: SignsOptions;
+  readonly #options: GracePingOptions;
   readonly #leases = new Set<HeldLease>();
   #cancelTimer: Cancel | undefined;
 
-  constructor(ports: ClientPorts, options: SignsOptions) {
+  constructor(ports: ClientPorts, options: GracePingOptions) {
     this.#ports = ports;
     this.#options = options;
   }
@@ -46,7 +46,7 @@ export class SignsOfLife {
     const graces = [...this.#leases].flatMap(({ grace }) => grace ?? []);
     const shortestMs = Math.min(...graces.map(({ ms }) => ms));
     const again = (): void => this.#ask();
-    const delayMs = timerDelayMs(shortestMs / SIGNS);
+    const delayMs = timerDelayMs(shortestMs / PINGS);
     this.#cancelTimer = afterReading(this.#ports.timers, delayMs, again, { ref: true });
     const connections = new Set(graces.flatMap((grace) => [...grace.connections]));
     let isGone = false;

@@ -1,7 +1,7 @@
-import type { Instant } from '../timekeeper.js';
+import type { Instant } from '../instant.js';
 
 /** The main thread's heartbeat in shared memory. It keeps a hung process from holding leases. */
-export class Pulse {
+export class Heartbeat {
   readonly buffer: SharedArrayBuffer;
   readonly #cells: BigInt64Array;
 

@@ -1,15 +1,15 @@
 /** This many suspect periods in quick succession count as flapping. */
-const DOUBTS = 3;
+const FLAPS = 3;
 
 /**
  * Damps the suspect state, so that a flapping connection does not repeatedly start and stop work.
  * After three suspect periods within twice `calmMs`, the grant stays suspect until renewals have
  * been stable for `calmMs`. The lease deadline is not affected.
  */
-export class Doubt {
+export class SuspectState {
   readonly #calmMs: number;
   /** Start times of the latest suspect periods, oldest first. */
-  #begunAtMs: readonly number[] = [];
+  #startedAtMs: readonly number[] = [];
   #endedAtMs = Number.NEGATIVE_INFINITY;
   #hasCause = false;
   #isDamped = false;
@@ -20,7 +20,7 @@ export class Doubt {
   }
 
   /** Whether the grant was suspect at the last update. */
-  get stands(): boolean {
+  get active(): boolean {
     return this.#hasCause || this.#isDamped;
   }
 
@@ -30,7 +30,7 @@ export class Doubt {
   }
 
   /** `hasCause` is true while renewals are not acknowledged. */
-  look(hasCause: boolean, nowMs: number): void {
+  refresh(hasCause: boolean, nowMs: number): void {
     if (hasCause && !this.#hasCause) this.#begin(nowMs);
     if (!hasCause && this.#hasCause) this.#endedAtMs = nowMs;
     this.#hasCause = hasCause;
@@ -38,9 +38,9 @@ export class Doubt {
   }
 
   #begin(nowMs: number): void {
-    this.#begunAtMs = [...this.#begunAtMs.slice(1 - DOUBTS), nowMs];
-    const [first = nowMs] = this.#begunAtMs;
-    const isOften = this.#begunAtMs.length === DOUBTS && nowMs - first <= 2 * this.#calmMs;
+    this.#startedAtMs = [...this.#startedAtMs.slice(1 - FLAPS), nowMs];
+    const [first = nowMs] = this.#startedAtMs;
+    const isOften = this.#startedAtMs.length === FLAPS && nowMs - first <= 2 * this.#calmMs;
     if (isOften) this.#isDamped = true;
   }
 }

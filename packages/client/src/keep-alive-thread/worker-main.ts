@@ -1,15 +1,16 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { prepareAbort } from './abort.js';
-import { Keeper, type KeeperOrder } from './keeper.js';
-import type { KeeperStart } from './keeper-thread.js';
+import { KeepAliveWorker } from './worker.js';
+import type { WorkerCommand } from './messages.js';
+import type { WorkerStart } from './start-worker.js';
 import { isInitProcess, killProcess, uptimeMs } from '../own-process.js';
 import { SILENT } from '../ports.js';
 import { realPorts } from '../real-ports.js';
 
 /** The entry point of the keep-alive thread. It uses the main thread's monotonic clock. */
-const { task, originMs } = workerData as KeeperStart;
+const { task, originMs } = workerData as WorkerStart;
 const ports = realPorts(SILENT);
-const keeper = new Keeper(
+const worker = new KeepAliveWorker(
   {
     ...ports,
     clock: { ...ports.clock, monotonicMs: () => uptimeMs() - originMs },
@@ -18,4 +19,4 @@ const keeper = new Keeper(
   },
   task,
 );
-parentPort?.on('message', (order: KeeperOrder) => keeper.onOrder(order));
+parentPort?.on('message', (order: WorkerCommand) => worker.onOrder(order));

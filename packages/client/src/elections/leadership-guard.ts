@@ -1,0 +1,20 @@
+import type { Bytes, KeyRange } from '../keys/keys.js';
+import type {
+  DeleteRangeResult,
+  DeleteResult,
+  PutOptions,
+  PutResult,
+  WriteOptions,
+} from '../keys/kv.js';
+import type { Txn, TxnResult } from '../keys/txn.js';
+
+/**
+ * Writes that commit only while this grant is current, and fail with FENCED otherwise. A `run` body
+ * that was told to stop can still use them until it settles.
+ */
+export interface LeadershipGuard {
+  put(key: Bytes, value: Bytes, options?: PutOptions): Promise<PutResult>;
+  delete(key: Bytes, options?: WriteOptions): Promise<DeleteResult>;
+  deleteRange(range: KeyRange, options?: WriteOptions): Promise<DeleteRangeResult>;
+  txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
+}

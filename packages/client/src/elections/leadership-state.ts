@@ -1,0 +1,1 @@
+export type LeadershipState = 'leading' | 'suspect' | 'resigning' | 'resigned' | 'lost';

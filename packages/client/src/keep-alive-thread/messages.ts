@@ -1,0 +1,41 @@
+import type { LeaseId, RenewalResult } from '@raftd/protocol';
+import type { CoreOptions } from '../core-options.js';
+import type { Instant } from '../instant.js';
+import type { RenewalMetrics } from '../leases/renewal-metrics.js';
+
+/** The start-up data of the keep-alive thread. It must be cloneable. */
+export interface WorkerTask {
+  /** HOST:PORT */
+  readonly addresses: readonly string[];
+  readonly options: CoreOptions;
+  /** Renewals stop when the main thread's last heartbeat is older than this. */
+  readonly blockedMaxMs: number;
+  readonly pulse: SharedArrayBuffer;
+}
+
+/** A message from the main thread to the keep-alive thread. */
+export type WorkerCommand =
+  | {
+      readonly type: 'keep';
+      readonly lease: LeaseId;
+      readonly ttlMs: number;
+      /** Send time of the first grant attempt, on the main thread's monotonic clock. */
+      readonly sentAtMs: number;
+      readonly memory: SharedArrayBuffer;
+    }
+  | { readonly type: 'drop'; readonly lease: LeaseId }
+  /** Arms the kill switch for this lease. */
+  | { readonly type: 'guard'; readonly lease: LeaseId };
+
+/** A message from the keep-alive thread to the main thread. */
+export type WorkerReport =
+  /** The thread has connected. */
+  | { readonly type: 'ready'; readonly canKill?: boolean }
+  | {
+      readonly type: 'renewed';
+      readonly result: RenewalResult;
+      readonly sentAt: Instant;
+      readonly renewals: RenewalMetrics;
+    }
+  /** The connection was lost, so the lease is suspect until the next renewal. */
+  | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };

@@ -1,0 +1,9 @@
+/** Renewals of all leases of a client; one attempt renews them together. */
+export interface RenewalMetrics {
+  readonly acknowledged: number;
+  /** Attempts that failed or got no reply within a sixth of the TTL. */
+  readonly missed: number;
+  /** Round-trip time of the last acknowledged attempt, if any. */
+  readonly roundTripMs: number | undefined;
+  readonly roundTripMaxMs: number;
+}
