@@ -8,37 +8,35 @@ export interface ClusterIdentity {
   readonly members: readonly Member[];
 }
 
-/** What a peer says of itself: who it is, and the cluster it belongs to, if it has one yet. */
+/** A peer's identity and, once it has bootstrapped, its cluster. */
 export interface PeerIntroduction {
   readonly member: Member;
   readonly cluster: ClusterIdentity | undefined;
 }
 
-/** What hearing from a peer led to. */
 export type BootstrapOutcome =
-  /** Not all of those listed have answered yet. */
+  /** Some listed nodes have not replied yet. */
   | { readonly type: 'waiting' }
-  /** All have: store this durably, then vote. */
+  /** All listed nodes replied. Persist the identity before voting. */
   | { readonly type: 'formed'; readonly identity: ClusterIdentity }
-  /** The cluster was formed with this very node: store this durably, then vote. */
+  /** The cluster already exists and includes this node. Persist the identity before voting. */
   | { readonly type: 'adopted'; readonly identity: ClusterIdentity }
-  /** This node must not take part; `reason` says why and what to do (exit code 13). */
+  /** This node must exit with code 13. `reason` explains how to fix it. */
   | { readonly type: 'refused'; readonly reason: string };
 
 export interface BootstrapOptions {
-  /** This node; its incarnation is durable before it answers anyone. */
+  /** This node. Its incarnation must be durable before it replies to peers. */
   readonly self: Member;
   /** The nodes of `--peers`, this one included. */
   readonly listed: readonly NodeId[];
-  /** Short and collision-free, the same on every node: the cluster id comes from it. */
+  /** Derives the cluster id. Must be collision-resistant and the same on every node. */
   readonly hash: (text: string) => string;
 }
 
 /**
- * How an empty node finds out which cluster it is in. All
- * listed nodes must have answered before one may vote, so that no two halves of the list can
- * form a cluster each; and a node that lost its disk comes back with another incarnation, which
- * no formed cluster admits: it never votes twice under one identity.
+ * Determines which cluster an empty node belongs to. No node votes until all listed nodes have
+ * replied, so two subsets of the list cannot form separate clusters. A node that lost its disk has
+ * a new incarnation, which an existing cluster rejects, so it cannot vote twice.
  */
 export class Bootstrap {
   readonly #self: Member;
@@ -50,9 +48,10 @@ export class Bootstrap {
   /** @throws {InvalidOption} */
   constructor(options: BootstrapOptions) {
     const { self, listed, hash } = options;
-    if (!listed.includes(self.id)) throw new InvalidOption('listed', `lacks this node, ${self.id}`);
+    if (!listed.includes(self.id))
+      throw new InvalidOption('listed', `does not include this node (${self.id})`);
     if (new Set(listed).size !== listed.length)
-      throw new InvalidOption('listed', 'names one twice');
+      throw new InvalidOption('listed', 'contains a duplicate id');
     this.#self = self;
     this.#listed = listed;
     this.#hash = hash;
@@ -60,12 +59,12 @@ export class Bootstrap {
     this.#outcome = this.#formIfComplete();
   }
 
-  /** Where it stands: a list of one is `formed` from the start. */
+  /** A single-node cluster is `formed` immediately. */
   get outcome(): BootstrapOutcome {
     return this.#outcome;
   }
 
-  /** A peer introduced itself. Once it is settled, the outcome stays. */
+  /** Handles a peer's introduction. Any outcome other than `waiting` is final. */
   hear(peer: PeerIntroduction): BootstrapOutcome {
     if (this.#outcome.type === 'waiting') this.#outcome = this.#consider(peer);
     return this.#outcome;
@@ -77,7 +76,7 @@ export class Bootstrap {
       return { type: 'waiting' };
     }
     if (cluster !== undefined) return join(this.#self, cluster);
-    // A peer that lost its disk before anything was formed simply is the newer one.
+    // If a peer lost its disk before the cluster formed, use its latest incarnation.
     this.#heard.set(member.id, member);
     return this.#formIfComplete();
   }
@@ -90,27 +89,27 @@ export class Bootstrap {
   }
 }
 
-/** A peer has formed the cluster already: are we in it, in this very life? */
+/** Adopts an existing cluster if it includes this node with its current incarnation. */
 function join(self: Member, cluster: ClusterIdentity): BootstrapOutcome {
   const known = cluster.members.find(({ id }) => id === self.id);
   if (known === undefined) {
     const reason =
-      `cluster ${cluster.clusterId} was formed without ${self.id}: correct --peers, or let this ` +
-      'node join it by starting it with --join instead; if it is a member whose data directory ' +
-      'was emptied, start it with --rejoin';
+      `cluster ${cluster.clusterId} was formed without ${self.id}: correct --peers, or ` +
+      'use --join to add this node; if it is a member that lost its data directory, start ' +
+      'it with --rejoin';
     return { type: 'refused', reason };
   }
   if (known.incarnation !== self.incarnation) {
     const reason =
       `cluster ${cluster.clusterId} knows ${self.id} with another incarnation: its data ` +
-      'directory was emptied or replaced, and it may have voted. Give it the directory back, or ' +
-      'start it with --rejoin: it returns as a new member, and the others bring it up to date';
+      'directory was emptied or replaced, and it may have voted. Restore the directory, ' +
+      'or start it with --rejoin to add it as a new member';
     return { type: 'refused', reason };
   }
   return { type: 'adopted', identity: cluster };
 }
 
-/** Code-unit order, the same on every machine; no id is there twice. */
+/** Compares by code unit, so the order does not depend on the locale. Ids are unique. */
 function compareMembers(a: Member, b: Member): number {
   return a.id < b.id ? -1 : 1;
 }

@@ -4,10 +4,10 @@ import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import type { Entry, LogIndex } from './types.js';
 
 /**
- * Commits what a quorum holds durably, if the entry there is of this term: older entries commit
- * only behind it (§3.6.2, Figure 3.7; R-019, R-023). This node counts with what its own disk
- * holds, no more, and no quorum needs it (R-024, R-079). It is asked anew whenever a write is
- * done, so that a configuration with fewer voters commits by itself (R-010).
+ * Commits the highest current-term entry that is durable on a quorum. Older entries commit
+ * indirectly (§3.6.2, Figure 3.7; R-019, R-023). The leader counts only its own durable entries and
+ * need not be in the quorum (R-024, R-079). Also runs after each write, so a configuration with
+ * fewer voters commits without further messages (R-010).
  */
 export function advanceCommit(state: RaftState, role: LeaderState): void {
   const own = state.persistence.durableIndex;
@@ -17,8 +17,8 @@ export function advanceCommit(state: RaftState, role: LeaderState): void {
 }
 
 /**
- * As a follower: commits what the leader has committed and this log is proved to hold. The bound
- * is remembered and compared again whenever more is proved (R-021), and commit never falls (R-015).
+ * Advances a follower's commit index as far as its log is known to match the leader's. Keeps the
+ * leader's commit index for when more entries match (R-021). The index never decreases (R-015).
  */
 export function followCommit(state: RaftState, leader: FollowedLeader, bound: LogIndex): void {
   leader.commitBound = maxIndex(leader.commitBound, bound);
@@ -26,20 +26,20 @@ export function followCommit(state: RaftState, leader: FollowedLeader, bound: Lo
   state.commitIndex = maxIndex(state.commitIndex, index);
 }
 
-/** Does the commit index cover an entry of this term? Before that a leader knows no bound. §6.4 */
+/** A new leader's commit index may be stale until it commits an entry of its term (§6.4). */
 export function hasOwnTermCommit(state: RaftState): boolean {
   return termAt(state.log, state.commitIndex) === state.hardState.term;
 }
 
-/** The last entry that `takeCommitted` would hand over. */
+/** The last index that `takeCommitted` would return. */
 function committedEnd(state: RaftState): LogIndex {
   return minIndex(state.commitIndex, state.persistence.durableIndex);
 }
 
 /**
- * The entries to apply next: committed and durable here. A quorum's durability would do for
- * safety; waiting for the own disk as well means that what was applied is never ahead of the log
- * that a restart finds, and costs nothing where disks are alike.
+ * Returns the next entries to apply: those that are committed and locally durable. Safety needs
+ * only a quorum, but waiting for the local disk keeps the applied state from getting ahead of the
+ * log found after a restart. With similar disks this adds no latency.
  */
 export function takeCommitted(state: RaftState): readonly Entry[] {
   if (state.installation !== undefined) return [];
@@ -50,7 +50,6 @@ export function takeCommitted(state: RaftState): readonly Entry[] {
   return sliceEntries(state.log, from, through);
 }
 
-/** Where the leader's promise that `index` is committed can be trusted: where this log reaches. */
 export function isWithinLog(state: RaftState, index: LogIndex): boolean {
   return index <= lastIndex(state.log);
 }

@@ -3,47 +3,45 @@ import type { NodeId } from './types.js';
 /** Bounds on what the core keeps or sends. Each is a positive integer. */
 export interface RaftLimits {
   /**
-   * Appends on their way to one peer, in messages. Too small starves the pipeline: it must cover
-   * the batches of one round trip plus one fsync.
+   * Unacknowledged appends per peer. Must cover one round trip plus one fsync, or replication
+   * stalls.
    */
   readonly inflightMessagesMax: number;
   /**
-   * The same in bytes: bandwidth × delay of the link. Bounds what a follower with a slow disk
-   * queues for its next write. One message may exceed it, so that a large entry can move at all.
+   * Unacknowledged bytes per peer (bandwidth × delay). Also limits what a follower with a slow disk
+   * buffers. One message may exceed it, so that large entries can be sent.
    */
   readonly inflightBytesMax: number;
   /** Bytes of entries in one append, unless a single entry is larger (default 256 KiB). */
   readonly appendBytesMax: number;
   /**
-   * Appended but not committed, in bytes: beyond it a leader answers OVERLOADED. What is urgent
-   * passes up to a quarter more of this, and an eighth of the next limit; no-ops always pass.
+   * Uncommitted bytes above which the leader returns OVERLOADED. Urgent proposals may exceed this
+   * by a quarter and `logBytesMax` by an eighth. No-ops are exempt.
    */
   readonly uncommittedBytesMax: number;
   /**
-   * The log that no snapshot covers yet, which is in memory, in bytes: beyond it a leader answers
-   * OVERLOADED to commands, and a follower takes no more entries at an eighth above it. No-ops
-   * pass: a new leader could not commit without its own. `limitLog` changes it.
+   * Bytes of in-memory log after the last snapshot. Above this the leader returns OVERLOADED; an
+   * eighth higher, followers stop accepting entries. No-ops are exempt because a new leader needs
+   * one to commit. `limitLog` changes the limit at run time.
    */
   readonly logBytesMax: number;
-  /** What is kept of the log before a snapshot's end, in bytes, for followers that are behind. */
+  /** Bytes of log kept before the snapshot index, for lagging followers. */
   readonly logTailBytesMax: number;
-  /** Reads waiting for their round; beyond it `readIndex` answers OVERLOADED. */
+  /** Unconfirmed reads above which `readIndex` returns OVERLOADED. */
   readonly pendingReadsMax: number;
   /**
-   * The longest promise this node honours, ms. A longer one is answered with 0, so that one
-   * mistyped option elsewhere cannot keep this node from voting for an hour. A leader that asks
-   * for promises needs `electionTimeoutMs` within it.
+   * The longest lease promise that this node accepts, so that a misconfigured leader cannot block
+   * its vote for a long time. With lease reads, `electionTimeoutMs` must not exceed it.
    */
   readonly promiseMsMax: number;
 }
 
-/** What a node is told once, at its start. Only `id` and `random` have no default. */
+/** Startup options. All except `id` and `random` have defaults. */
 export interface RaftOptions {
   readonly id: NodeId;
   /**
-   * Of this node's disk, as the members name it. Whoever had this name on another disk was somebody
-   * else: a node that is sent the log again must not vote for itself in that one's place. Default
-   * '': it goes by names alone.
+   * Identifies this node's data directory. Stops a node that replays the log from taking an earlier
+   * member with the same id for itself. Default '': compare ids only.
    */
   readonly incarnation: string;
   /**
@@ -52,14 +50,14 @@ export interface RaftOptions {
    */
   readonly heartbeatMs: number;
   /**
-   * Base election timeout, ms. Default 300; each campaign timer is drawn from [base, 2 · base).
-   * It is also how long votes are withheld after a leader was heard, how long a leader stays one
-   * without its quorum, and the length of the lease promise: all nodes should agree on it.
+   * Base election timeout. Default 300; each timer is drawn from [base, 2 · base). Also sets how
+   * long votes are withheld after leader contact, the CheckQuorum period and the lease promise. Use
+   * the same value on all nodes.
    */
   readonly electionTimeoutMs: number;
-  /** As leader, ask for promises and serve reads from the lease. Voters honour them regardless. */
+  /** Serve reads from the leader lease. Followers keep lease promises regardless of this option. */
   readonly leaseReads: boolean;
-  /** How far one monotonic clock's rate may be off, as a fraction. Default 0.01, below 0.1. */
+  /** Maximum drift rate of a monotonic clock, as a fraction below 0.1. Default 0.01. */
   readonly clockRateBound: number;
   /** Uniform in [0, 1); independent streams on different nodes (R-011). */
   readonly random: () => number;
@@ -80,7 +78,6 @@ export const DEFAULT_LIMITS: RaftLimits = {
   promiseMsMax: 60_000,
 };
 
-/** Every option that has a default. */
 export const DEFAULT_OPTIONS: Omit<RaftOptions, 'id' | 'random'> = {
   incarnation: '',
   heartbeatMs: 50,
@@ -90,7 +87,7 @@ export const DEFAULT_OPTIONS: Omit<RaftOptions, 'id' | 'random'> = {
   limits: DEFAULT_LIMITS,
 };
 
-/** An option that cannot work; the message names it and gives the value. */
+/** The message names the invalid option and its value. */
 export class InvalidOption extends Error {
   override readonly name: string = 'InvalidOption';
   readonly code: string = 'INVALID_OPTION';
@@ -102,7 +99,7 @@ export class InvalidOption extends Error {
   }
 }
 
-/** @throws {InvalidOption} naming the first option that breaks its rule. */
+/** @throws {InvalidOption} for the first invalid option. */
 export function validateOptions(options: RaftOptions): void {
   const { heartbeatMs, electionTimeoutMs, clockRateBound, limits } = options;
   if (options.id === '') throw new InvalidOption('id', 'must not be empty');

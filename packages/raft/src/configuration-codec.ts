@@ -3,7 +3,7 @@ import type { Configuration, ConfigurationMember, MemberRole, NodeId } from './t
 
 const ROLES: readonly MemberRole[] = ['voter', 'learner', 'joining', 'leaving'];
 
-/** The payload of a configuration entry: JSON in ASCII, the same bytes wherever it is written. */
+/** Encodes a configuration entry as deterministic, ASCII-only JSON. */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
   const rows = configuration.members.map(({ id, incarnation, address, role, replaces }) => [
     id,
@@ -16,17 +16,17 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
   return Uint8Array.from(text, (character) => character.charCodeAt(0));
 }
 
-/** @throws {InvariantViolation} where the bytes are no configuration: the node cannot go on. */
+/** @throws {InvariantViolation} if the payload is not a valid configuration. */
 export function decodeConfiguration(payload: Uint8Array): Configuration {
   let text = '';
   for (const byte of payload) text += String.fromCharCode(byte);
   const rows: unknown = JSON.parse(text);
-  assert(Array.isArray(rows) && rows.length > 0, 'a configuration lists its members');
+  assert(Array.isArray(rows) && rows.length > 0, 'configuration must be a non-empty array');
   return { members: rows.map(readMember) };
 }
 
 function readMember(row: unknown): ConfigurationMember {
-  if (!Array.isArray(row)) return violated('a member is a list of its fields');
+  if (!Array.isArray(row)) return violated('member must be an array');
   const [id, incarnation, address, role, replaces] = row as readonly unknown[];
   const isWhole =
     typeof id === 'string' && typeof incarnation === 'string' && typeof address === 'string';

@@ -16,14 +16,13 @@ import type { LogIndex, NodeId, Term } from './types.js';
 import { isRequestWithheld, isVoteWithheld } from './withholding.js';
 
 /**
- * The timer of a follower, pre-candidate or candidate fired: ask who would vote for us. A
- * candidate whose own vote is not durable yet has no timer, and a leader neither.
+ * Starts a pre-vote. Leaders, and candidates whose vote is not yet durable, have no election timer.
  */
 export function electionTimeout(state: RaftState): void {
   const { role, promise, nowMs } = state;
   if (role.type === 'leader') return;
   if (!mayCampaign(state)) {
-    // A learner, or one that was removed: whom it followed is silent, and that is all.
+    // A learner or removed node only forgets its leader.
     state.role = {
       type: 'follower',
       electionDeadlineMs: drawElectionDeadline(state),
@@ -36,7 +35,7 @@ export function electionTimeout(state: RaftState): void {
     if (!isAnsweredByQuorum(state, role)) state.failedCandidacies += 1;
   }
   if (promise !== undefined && nowMs < promise.untilMs) {
-    // A vote for itself is a vote for another than the leader it was promised to.
+    // Voting for itself would break this node's lease promise to the leader.
     role.electionDeadlineMs =
       promise.untilMs + state.options.random() * state.options.electionTimeoutMs;
     return;
@@ -60,9 +59,8 @@ function preCampaign(state: RaftState): void {
 }
 
 /**
- * Stands for election; with `transfer` because the leader asked for it (§3.10).
- * The requests leave together with the own vote, in a write that also holds the whole log they
- * speak of: both come from one durability horizon (R-002, R-004).
+ * Starts an election; `transfer` means that the leader requested it (§3.10). Vote requests are sent
+ * only after this node's vote and the log that they describe are durable (R-002, R-004).
  */
 export function campaign(state: RaftState, { transfer }: { readonly transfer: boolean }): void {
   becomeCandidate(state);
@@ -79,7 +77,7 @@ export function campaign(state: RaftState, { transfer }: { readonly transfer: bo
   }
 }
 
-/** Handling it changes no term, vote, timer, leader or lease: it is only an answer (§9.6, S31). */
+/** Replies without changing the term, vote, timer, leader or lease (§9.6). */
 export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): void {
   const { term, votedFor } = state.hardState;
   const isVoteFree = message.term > term || votedFor === undefined || votedFor === message.from;
@@ -92,7 +90,7 @@ export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): voi
   if (granted) {
     sendNow(state, { type: 'pre-vote-response', ...envelope, term: message.term, granted });
   } else {
-    // Our own term: the asker adopts a higher one, so that it spreads even so (R-006, R-012).
+    // Reply with the local term, so that a requester with a lower term adopts it (R-006, R-012).
     sendDurably(state, { type: 'pre-vote-response', ...envelope, term, granted });
   }
 }
@@ -103,13 +101,13 @@ export function onPreVoteResponse(state: RaftState, message: PreVoteResponse): v
     if (message.term > hardState.term) enterTerm(state, message.term);
     return;
   }
-  // A grant of an earlier round, or one that comes after the election began, is void (R-003).
+  // Ignore grants from an earlier round, or that arrive after the election started (R-003).
   if (role.type !== 'pre-candidate' || message.term !== hardState.term + 1) return;
   addVoter(role.granted, message.from);
   if (isQuorum(state.membership, role.granted)) campaign(state, { transfer: false });
 }
 
-/** RequestVote, receiver's rule 2 (Figure 3.1); the term gate was passed. */
+/** RequestVote receiver rule 2 (Figure 3.1). The term has already been checked. */
 export function onVoteRequest(state: RaftState, message: VoteRequest): void {
   const { term, votedFor } = state.hardState;
   const granted =
@@ -134,7 +132,7 @@ export function onVoteResponse(state: RaftState, message: VoteResponse): void {
   settleElection(state, role);
 }
 
-/** The write with the own vote is done: now it counts, and the wait for the others begins. */
+/** Counts the candidate's own vote and starts its election timer. */
 export function onOwnVoteDurable(state: RaftState, role: CandidateState): void {
   addVoter(role.granted, state.options.id);
   role.electionDeadlineMs = drawCandidacyDeadline(state);
@@ -142,8 +140,8 @@ export function onOwnVoteDurable(state: RaftState, role: CandidateState): void {
 }
 
 /**
- * Won with a quorum once the own vote is durable, whether or not that one counts; lost once no
- * quorum is left to win.
+ * Becomes leader with a quorum, but only after its own vote is durable, even if it is not a voter.
+ * Becomes a follower once a quorum is impossible.
  */
 function settleElection(state: RaftState, role: CandidateState): void {
   const { membership, options } = state;
@@ -156,8 +154,8 @@ function settleElection(state: RaftState, role: CandidateState): void {
 }
 
 /**
- * Split votes are not slowness: only a candidacy that too few have answered in time asks for a
- * longer timer. Otherwise two survivors of three that split a few votes would back off for long.
+ * Only elections with too few replies increase the back-off. If split votes did too, two surviving
+ * nodes out of three could take a long time to elect a leader.
  */
 function isAnsweredByQuorum(state: RaftState, role: CandidateState): boolean {
   return isQuorum(state.membership, [...role.granted, ...role.refused]);
@@ -167,7 +165,6 @@ function addVoter(voters: NodeId[], voter: NodeId): void {
   if (!voters.includes(voter)) voters.push(voter);
 }
 
-/** Where a log ends, for the comparison of two logs. */
 interface LogEnd {
   readonly lastTerm: Term;
   readonly lastIndex: LogIndex;

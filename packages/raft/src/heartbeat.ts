@@ -10,10 +10,10 @@ import { isIdle, type Progress, resume } from './progress.js';
 import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 
-/** Rounds count from 1: of this one there is nothing to confirm. */
+/** Marks a heartbeat that needs no reply. Real rounds start at 1. */
 const NO_ROUND = 0;
 
-/** One heartbeat to every peer, numbered as one round. */
+/** Sends every peer a heartbeat with the next round number. */
 export function startRound(state: RaftState, role: LeaderState): void {
   const round = openRound(role.reads, state.nowMs);
   const promiseMs = askedPromiseMs(state.options);
@@ -23,9 +23,8 @@ export function startRound(state: RaftState, role: LeaderState): void {
 }
 
 /**
- * Says that the commit index has risen to each peer that no append on its way will tell: its
- * watches and stale reads would wait for the next heartbeat. Of round 0, so it is not answered;
- * if it is lost, that heartbeat says it again.
+ * Sends the new commit index to idle peers, so that their watches and stale reads need not wait for
+ * the next heartbeat. Notices get no reply; the next heartbeat covers a lost one.
  */
 export function sendCommitNotices(state: RaftState, role: LeaderState): void {
   for (const progress of role.progress) {
@@ -53,23 +52,23 @@ function sendHeartbeat(
   });
 }
 
-/** The next heartbeat is due. Missed ones are not made up for: the schedule starts from now. */
+/** Sends heartbeats and schedules the next ones from now, skipping any that were missed. */
 export function sendScheduledHeartbeats(state: RaftState, role: LeaderState): void {
   role.heartbeatDeadlineMs = state.nowMs + state.options.heartbeatMs;
   for (const progress of role.progress) progress.beatSinceSent = true;
   startRound(state, role);
 }
 
-/** As a follower: the leader lives, knows this log up to a match, and asks a promise. */
+/** Updates a follower's match and commit indexes and replies with its lease promise. */
 export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: Heartbeat): void {
   noteGoal(state, leader, message.commitIndex);
-  // A match beyond what we have cannot be about this log, and is not believed.
+  // Ignore a match index beyond the end of the log: it cannot refer to this log.
   if (isWithinLog(state, message.matchIndex)) {
     leader.matchedIndex = maxIndex(leader.matchedIndex, message.matchIndex);
   }
   followCommit(state, leader, message.commitIndex);
   if (message.round === NO_ROUND) return;
-  // A full log does not repeat itself; the leader may have missed the last of what it took.
+  // A follower with a full log does not acknowledge repeated appends, so resend a lost ack here.
   if (message.matchIndex < leader.matchedIndex && isLogFull(state)) leader.ackDue = true;
   sendDurably(state, {
     type: 'heartbeat-response',
@@ -81,7 +80,7 @@ export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: H
   });
 }
 
-/** As leader: a peer was there after the round started. Only the first answer says so anew. */
+/** Only the first response to a round counts as contact with the peer. */
 export function onHeartbeatResponse(
   state: RaftState,
   role: LeaderState,

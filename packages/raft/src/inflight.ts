@@ -8,12 +8,12 @@ export interface Inflight {
   /** Last index of each message. */
   readonly lastIndexes: LogIndex[];
   readonly sizes: number[];
-  /** Position of the oldest; those before it are spent. */
+  /** Position of the oldest unacknowledged message. */
   head: number;
   bytes: number;
 }
 
-/** Spent positions that are worth one copy to reclaim. */
+/** Compact the arrays after this many acknowledged messages. */
 const COMPACT_AT = 256;
 
 export function makeInflight(): Inflight {

@@ -7,13 +7,12 @@ import { sentMsOf } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
-/** Timer granularity and scheduling between a check of the lease and the reply, ms. */
+/** Margin for timer granularity and for delays between checking the lease and replying. */
 export const LEASE_SLACK_MS = 10;
 
 /**
- * How long a lease runs from the send time of its round. Each clock's rate may be off by ρ: the
- * leader's may run slow by (1 − ρ) while a voter's runs fast by (1 + ρ), and still the lease must
- * end first (§6.4.1).
+ * Lease duration, measured from when the heartbeat round was sent. With drift bound ρ, the lease
+ * must end first even if the leader's clock runs at 1 − ρ and a voter's at 1 + ρ (§6.4.1).
  */
 export function leaseMs(options: RaftOptions): number {
   const { electionTimeoutMs, clockRateBound } = options;
@@ -21,16 +20,16 @@ export function leaseMs(options: RaftOptions): number {
 }
 
 /**
- * The promise a leader asks for, ms: the base election timeout, never a randomised one (R-063).
- * 0 where lease reads are off.
+ * The promise that a leader requests: the base election timeout, not a randomized one (R-063). 0 if
+ * lease reads are off.
  */
 export function askedPromiseMs(options: RaftOptions): number {
   return options.leaseReads ? options.electionTimeoutMs : 0;
 }
 
 /**
- * As a voter: withhold the vote from all but `leader` for `promiseMs` from now, whatever this
- * node's own flags. Returns the promise as honoured. It never moves back (R-062).
+ * Promises to vote for no node except `leader` for `promiseMs`, regardless of local options.
+ * Returns the accepted duration. Never shortens an earlier promise (R-062).
  */
 export function makePromise(state: RaftState, leader: NodeId, promiseMs: number): number {
   if (promiseMs <= 0 || promiseMs > state.options.limits.promiseMsMax) return 0;
@@ -41,8 +40,8 @@ export function makePromise(state: RaftState, leader: NodeId, promiseMs: number)
 }
 
 /**
- * After a restart: someone may have been promised as much as this, just before (R-062). That holds
- * for a single voter too: the others may have left since, and the last of them not know it yet.
+ * After a restart, assumes that a promise was made just before the crash (R-062). This includes a
+ * single voter, because a removed leader may not know of its removal yet.
  */
 export function restorePromise(state: RaftState): void {
   const { promiseMs } = state.hardState;
@@ -50,15 +49,15 @@ export function restorePromise(state: RaftState): void {
   state.promise = { untilMs: state.nowMs + promiseMs, to: undefined };
 }
 
-/** Is the vote promised away to someone other than `candidate`? */
+/** Whether a lease promise prevents voting for `candidate`. */
 export function isPromisedAway(state: RaftState, candidate: NodeId): boolean {
   const { promise } = state;
   return promise !== undefined && state.nowMs < promise.untilMs && promise.to !== candidate;
 }
 
 /**
- * A peer answered `round` with the promise it honours. The lease runs from the time that a quorum
- * of such rounds were *sent*, never from an arrival.
+ * Records a peer's promise. The lease starts when the round that a quorum acknowledged was sent,
+ * not when the responses arrived.
  */
 export function extendLease(
   state: RaftState,
@@ -73,14 +72,14 @@ export function extendLease(
   if (sentMs === undefined) return;
   progress.promisedFromMs = Math.max(progress.promisedFromMs ?? sentMs, sentMs);
 
-  // This node counts without waiting: a leader whose lease is valid votes for nobody else.
+  // The leader always counts itself: it votes for no other node while its lease is valid.
   const ownMs = Number.POSITIVE_INFINITY;
   const startMs = agreedValue(state, role, ownMs, (one) => one.promisedFromMs ?? -ownMs);
   const endMs = startMs + leaseMs(options);
   if (endMs > (role.leaseEndMs ?? Number.NEGATIVE_INFINITY)) role.leaseEndMs = endMs;
 }
 
-/** Can no other node have become leader by `nowMs`? A single voter has nobody to ask. */
+/** Whether no other node can have become leader by `nowMs`. */
 export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number): boolean {
   if (!state.options.leaseReads || mayBeSucceeded(state, role)) return false;
   if (isSingleVoter(state)) return true;
@@ -88,15 +87,15 @@ export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number)
 }
 
 /**
- * Whoever was told to take over needs no promise to end, however late it hears of it. It can win
- * only until an entry is committed that came after (R-051).
+ * A transfer target bypasses lease promises, however late TimeoutNow arrives. It can win until a
+ * later entry is committed (R-051).
  */
 function mayBeSucceeded(state: RaftState, { transfer, handedOverIndex }: LeaderState): boolean {
   if (transfer !== undefined) return true;
   return handedOverIndex !== undefined && state.commitIndex <= handedOverIndex;
 }
 
-/** May a read be served from the lease? Not before an own-term commit (§6.4). */
+/** Lease reads also require a committed entry of the current term (§6.4). */
 export function mayServeLeaseReads(state: RaftState, role: LeaderState, nowMs: number): boolean {
   return isLeaseValid(state, role, nowMs) && hasOwnTermCommit(state);
 }

@@ -1,16 +1,16 @@
 import { bytesBetween, entryBytes, lastIndex } from './log.js';
 import type { RaftState } from './state.js';
 
-/** What is urgent passes the limits that refuse all else, up to this factor above them. */
+/** Urgent proposals may exceed `uncommittedBytesMax` by this factor. */
 const UNCOMMITTED_HEADROOM = 1.25;
 
-/** The same for the log: where a leader takes nothing more, followers do not either. */
+/** Urgent proposals and followers may exceed `logBytesMax` by this factor. */
 const LOG_HEADROOM = 1.125;
 
-/** The limit that one more entry would cross; its value is in the options. */
+/** The name of the limit that a new entry would exceed. */
 export type MetLimit = 'uncommittedBytesMax' | 'logBytesMax';
 
-/** Bounded for urgent entries too: they may come without end, and the log is in memory. */
+/** Urgent entries are limited too, because the log is held in memory. */
 export function metLimit(
   state: RaftState,
   payload: Uint8Array,
@@ -28,9 +28,9 @@ export function metLimit(
 }
 
 /**
- * As a follower: take no more entries until a snapshot has made room. Only what is committed can
- * become part of one, so only that counts: after a restart of all nodes nothing is known to be, and
- * a log that was closed then would stay so, as its leader could commit nothing.
+ * Whether a follower must reject entries until it has taken a snapshot. Only committed entries
+ * count, because only they can be compacted. Otherwise, after a full cluster restart, full logs
+ * would stop the new leader from ever committing.
  */
 export function isLogFull(state: RaftState): boolean {
   const { log, start, commitIndex, logBytesMax } = state;
@@ -38,12 +38,12 @@ export function isLogFull(state: RaftState): boolean {
   return committedBytes >= logBytesMax * LOG_HEADROOM;
 }
 
-/** The log that no snapshot covers yet: a tail before it is no reason to refuse anything. */
+/** Size of the log after the last snapshot, excluding the tail kept for lagging followers. */
 export function logBytes({ log, start }: Readonly<RaftState>): number {
   return bytesBetween(log, start?.snapshot.index ?? log.base.index, lastIndex(log));
 }
 
-/** Of it, what is applied: so much less log there would be after a snapshot taken now. */
+/** The part of `logBytes` that is applied, which a snapshot taken now would cover. */
 export function appliedLogBytes({ log, start, appliedIndex }: Readonly<RaftState>): number {
   return Math.max(0, bytesBetween(log, start?.snapshot.index ?? log.base.index, appliedIndex));
 }

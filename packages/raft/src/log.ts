@@ -9,13 +9,12 @@ import {
 } from './types.js';
 
 /**
- * What an entry costs in memory beyond its payload: its object, the view of its bytes, its slots
- * (measured on Node 20). Counted too low, a log of small entries would be longer than its limit
- * says, and so would a start that applies it.
+ * Memory per entry in addition to its payload, measured on Node 20. Without it, a log of small
+ * entries would exceed its memory limit and take longer to replay.
  */
 export const ENTRY_OVERHEAD_BYTES = 192;
 
-/** The place before the first entry of a log that is whole. */
+/** The base of a log that has never been compacted. */
 export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };
 
 /**
@@ -23,10 +22,10 @@ export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };
  * data; the functions of this file are its only writers.
  */
 export interface RaftLog {
-  /** The last entry that is gone: its term is all that is left of it. */
+  /** Index and term of the last compacted entry. */
   base: LogPosition;
   readonly entries: Entry[];
-  /** Beside each entry: the size of all through it, so that any range is one subtraction. */
+  /** Cumulative entry sizes, so that the size of a range takes one subtraction. */
   readonly bytesThrough: number[];
   /** The size of all entries through `base`. */
   bytesBefore: number;
@@ -70,12 +69,12 @@ export function lastTerm(log: RaftLog): Term {
   return log.entries.at(-1)?.term ?? log.base.term;
 }
 
-/** Undefined: not in the log any more, or not yet. */
+/** Returns undefined if the entry is compacted or beyond the end of the log. */
 export function entryAt(log: RaftLog, index: LogIndex): Entry | undefined {
   return log.entries[index - log.base.index - 1];
 }
 
-/** The term at `index`: known at the base too; undefined before it and past the last (R-018). */
+/** Returns undefined before the base and after the last entry (R-018). */
 export function termAt(log: RaftLog, index: LogIndex): Term | undefined {
   return index === log.base.index ? log.base.term : entryAt(log, index)?.term;
 }
@@ -90,19 +89,18 @@ function bytesThrough(log: RaftLog, index: LogIndex): number {
   return position <= 0 ? log.bytesBefore : (log.bytesThrough[position - 1] as number);
 }
 
-/** Adds one entry at the end. Terms never fall along a log, and no index is skipped. */
 export function appendEntry(log: RaftLog, entry: Entry): void {
-  assert(entry.index === lastIndex(log) + 1, 'an entry is appended right after the last one');
-  assert(entry.term >= lastTerm(log), 'terms never decrease along the log');
+  assert(entry.index === lastIndex(log) + 1, 'appended entry is not contiguous');
+  assert(entry.term >= lastTerm(log), 'appended entry has a lower term');
   const before = log.bytesThrough.at(-1) ?? log.bytesBefore;
   log.bytesThrough.push(before + entryBytes(entry.payload));
   log.entries.push(entry);
 }
 
-/** Removes the entries at and above `from`. Who may do so is persistence.ts's business. */
+/** Removes entries at and above `from`. Call it through `truncateLog` in persistence.ts. */
 export function truncateEntries(log: RaftLog, from: LogIndex): void {
   const kept = from - log.base.index - 1;
-  assert(kept >= 0, 'what a snapshot covers is never truncated');
+  assert(kept >= 0, 'cannot truncate compacted entries');
   log.entries.length = kept;
   log.bytesThrough.length = kept;
 }
@@ -110,7 +108,7 @@ export function truncateEntries(log: RaftLog, from: LogIndex): void {
 /** Removes the entries up to and at `through`, which becomes the base (§5.1). */
 export function dropEntries(log: RaftLog, through: LogIndex): void {
   const term = termAt(log, through);
-  assert(term !== undefined, 'a log begins at an entry that it holds');
+  assert(term !== undefined, 'new base is not in the log');
   const count = through - log.base.index;
   log.bytesBefore = bytesThrough(log, through);
   log.base = { index: through, term };
@@ -118,12 +116,12 @@ export function dropEntries(log: RaftLog, through: LogIndex): void {
   log.bytesThrough.splice(0, count);
 }
 
-/** Of two places in logs of one cluster, whose is newer? As for votes: the term counts first. */
+/** Compares log positions as elections do: by term, then by index. */
 export function isLater(one: LogPosition, other: LogPosition): boolean {
   return one.term === other.term ? one.index > other.index : one.term > other.term;
 }
 
-/** Forgets every entry: the log begins anew after `base`. */
+/** Discards all entries and restarts the log after `base`. */
 export function restartLog(log: RaftLog, base: LogPosition): void {
   log.base = base;
   log.bytesBefore = 0;
@@ -134,11 +132,11 @@ export function restartLog(log: RaftLog, base: LogPosition): void {
 /** The entries of (after, through]: references, never copies of payloads. */
 export function sliceEntries(log: RaftLog, after: LogIndex, through: LogIndex): readonly Entry[] {
   const { index } = log.base;
-  assert(after >= index, 'what is gone cannot be read');
+  assert(after >= index, 'cannot read compacted entries');
   return log.entries.slice(after - index, through - index);
 }
 
-/** The lowest index in [base, end] after which there are at most `bytesMax` of entries to `end`. */
+/** The lowest index in [base, end] such that (index, end] fits in `bytesMax`. */
 export function tailStart(log: RaftLog, end: LogIndex, bytesMax: number): LogIndex {
   const isTooMuch = (index: LogIndex): boolean => bytesBetween(log, index, end) > bytesMax;
   if (!isTooMuch(log.base.index)) return log.base.index;
@@ -146,8 +144,8 @@ export function tailStart(log: RaftLog, end: LogIndex, bytesMax: number): LogInd
 }
 
 /**
- * Where a batch that starts after `after` ends: at most `bytesMax`, but at least one entry, since
- * one larger than the limit must still move.
+ * The last index of the batch that follows `after`. A batch fits in `bytesMax`, but always has at
+ * least one entry.
  */
 export function batchEnd(log: RaftLog, after: LogIndex, bytesMax: number): LogIndex {
   const last = lastIndex(log);
@@ -158,9 +156,9 @@ export function batchEnd(log: RaftLog, after: LogIndex, bytesMax: number): LogIn
 }
 
 /**
- * The highest index ≤ `bound` whose term is ≤ `term`: where two logs may still agree, if one of
- * them has `term` at `bound`. Leader and follower both ask it, and each answer skips whole terms
- * (§3.5, R-017). An answer below the base says no more than that: what is there is gone.
+ * The highest index ≤ `bound` whose term is ≤ `term`. Leader and follower both use it to skip whole
+ * terms when searching for a match (§3.5, R-017). A result below the base only means that the entry
+ * is compacted.
  */
 export function highestIndexWithin(log: RaftLog, bound: LogIndex, term: Term): LogIndex {
   const { base } = log;
@@ -170,7 +168,7 @@ export function highestIndexWithin(log: RaftLog, bound: LogIndex, term: Term): L
   return highestWhere(base.index, top, (index) => (termAt(log, index) as Term) <= term);
 }
 
-/** The highest index in [low, high] that satisfies a condition true at `low`, then never again. */
+/** Binary search for the last index in [low, high] where `holds` is true. It must hold at `low`. */
 function highestWhere(
   low: LogIndex,
   high: LogIndex,

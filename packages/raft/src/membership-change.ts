@@ -9,17 +9,16 @@ import type { LeaderState, RaftState } from './state.js';
 import { resign } from './transfer.js';
 import type { Configuration, ConfigurationMember, NodeId } from './types.js';
 
-/** What `changeConfiguration` answers. */
 export type ChangeProposed =
   | Proposed
-  /** A leader changes nothing before an entry of its own term is committed (§4.1). */
+  /** The leader has not committed an entry of its term yet (§4.1). */
   | { readonly type: 'rejected'; readonly code: 'NOT_READY' }
-  /** One change at a time: the one before is not committed, or still joint (R-038). */
+  /** The previous change is uncommitted or still joint (R-038). */
   | { readonly type: 'rejected'; readonly code: 'CHANGE_PENDING' };
 
 /**
- * Proposes the members as they are to be: `voter` or `learner`. Where more than one voter comes
- * or goes, the cluster passes through a joint configuration, which its leader ends by itself.
+ * Proposes a configuration of voters and learners. If more than one voter changes, the leader
+ * enters joint consensus and leaves it automatically.
  */
 export function changeConfiguration(
   state: RaftState,
@@ -39,7 +38,7 @@ function appendConfiguration(state: RaftState, configuration: Configuration): Pr
   return appendOwn(state, 'configuration', encodeConfiguration(configuration));
 }
 
-/** Majorities before and after one voter's change always share a member; else go by two (§4.3). */
+/** Majorities overlap if only one voter changes. Larger changes need joint consensus (§4.3). */
 function nextStep(from: Configuration, target: Configuration): Configuration {
   const before = votersOf(from);
   const after = votersOf(target);
@@ -47,7 +46,7 @@ function nextStep(from: Configuration, target: Configuration): Configuration {
   const going = before.filter((id) => !after.includes(id));
   if (coming.length + going.length <= 1) return target;
   const staying = target.members.map((member): ConfigurationMember => {
-    assert(!going.includes(member.id), 'a voter becomes a learner in a change of its own');
+    assert(!going.includes(member.id), 'cannot demote a voter in a joint change');
     return coming.includes(member.id) ? { ...member, role: 'joining' } : member;
   });
   const leaving = from.members
@@ -61,8 +60,8 @@ function votersOf({ members }: Configuration): readonly NodeId[] {
 }
 
 /**
- * What a committed configuration asks of its leader: to end a joint one, also one that it has
- * inherited (R-038), and to make way if it is no member any more (§4.2.2, R-037).
+ * After a configuration commits, the leader leaves joint consensus, even if an earlier leader
+ * entered it (R-038), or steps down if it is no longer a voter (§4.2.2, R-037).
  */
 export function settleMembership(state: RaftState, role: LeaderState): void {
   const { membership, commitIndex, options } = state;

@@ -15,12 +15,12 @@ import {
   type NodeId,
 } from './types.js';
 
-/** A configuration as quorums need it. */
+/** A configuration with its voter sets precomputed. */
 export interface Membership {
   readonly configuration: Configuration;
-  /** Of the entry that brought it; 0: the cluster was formed with it. */
+  /** Index of the configuration entry, or 0 for the initial configuration. */
   readonly index: LogIndex;
-  /** Who votes: one list, or two during a joint change, and each has to agree by itself (§4.3). */
+  /** One voter set, or two during joint consensus. Each needs its own majority (§4.3). */
   readonly halves: readonly (readonly NodeId[])[];
 }
 
@@ -34,11 +34,10 @@ export function makeMembership(configuration: Configuration, index: LogIndex): M
 
 function votersWho({ members }: Configuration, role: 'joining' | 'leaving'): readonly NodeId[] {
   const half = members.filter((member) => member.role === 'voter' || member.role === role);
-  assert(half.length > 0, 'somebody votes');
+  assert(half.length > 0, 'configuration has no voters');
   return half.map(({ id }) => id);
 }
 
-/** Voters by their names alone, for worlds without addresses. */
 export function configurationOf(voters: readonly NodeId[]): Configuration {
   const members = voters.map((id) => {
     return { id, incarnation: '', address: '', role: 'voter', replaces: undefined } as const;
@@ -54,7 +53,7 @@ export function isVoter({ halves }: Membership, id: NodeId): boolean {
   return halves.some((half) => half.includes(id));
 }
 
-/** Do these make a quorum, of both halves where there are two? */
+/** Whether `ids` include a majority of every voter set. */
 export function isQuorum({ halves }: Membership, ids: readonly NodeId[]): boolean {
   return halves.every((half) => {
     const agreeing = half.filter((id) => ids.includes(id));
@@ -62,20 +61,21 @@ export function isQuorum({ halves }: Membership, ids: readonly NodeId[]): boolea
   });
 }
 
-/** Does this very node vote there, and not one that had its name on another disk? */
+/** Whether this node is a voter, comparing its incarnation as well as its id. */
 export function isOwnVote(membership: Membership, { id, incarnation }: RaftOptions): boolean {
   const member = membership.configuration.members.find((one) => one.id === id);
   const isNamed = incarnation !== '' && member !== undefined && member.incarnation !== '';
   return isVoter(membership, id) && (!isNamed || member.incarnation === incarnation);
 }
 
-/** A node that needs nobody else's word. Where it replaces another, or is replaced, it does. */
+/**
+ * Whether this node alone is a quorum. False during a joint change that replaces the only voter.
+ */
 export function isSingleVoter({ membership, options }: RaftState): boolean {
   const isAlone = membership.halves.every((half) => half.length === 1 && half[0] === options.id);
   return isAlone && isOwnVote(membership, options);
 }
 
-/** Everybody else who votes. */
 export function votersBeside({ membership, options }: RaftState): readonly NodeId[] {
   const { members } = membership.configuration;
   const others = members.filter(({ id, role }) => role !== 'learner' && id !== options.id);
@@ -83,8 +83,8 @@ export function votersBeside({ membership, options }: RaftState): readonly NodeI
 }
 
 /**
- * The highest value that a quorum has reached, in both halves where there are two. `own` is this
- * node's, which counts only where it votes: a leader that removes itself does not (R-025).
+ * The highest value that a majority of every voter set has reached. The leader's value, `own`,
+ * counts only in sets that include it (R-025).
  */
 export function agreedValue(
   state: RaftState,
@@ -104,8 +104,8 @@ export function agreedValue(
 }
 
 /**
- * May this node stand for election? Voters may. So may one that only an uncommitted entry has
- * removed: that entry may need it as leader to get committed (§4.2.2).
+ * Voters may campaign. So may a node whose removal is uncommitted, because it may have to lead for
+ * that entry to commit (§4.2.2).
  */
 export function mayCampaign(state: RaftState): boolean {
   const { membership, supersededMemberships, commitIndex, options } = state;
@@ -114,14 +114,14 @@ export function mayCampaign(state: RaftState): boolean {
   return membership.index > commitIndex && before !== undefined && isOwnVote(before, options);
 }
 
-/** A configuration is in force from the moment its entry is in the log (§4.1). */
+/** A configuration takes effect as soon as its entry is appended (§4.1). */
 export function adoptConfiguration(state: RaftState, entry: Entry): void {
   state.supersededMemberships.push(state.membership);
   state.membership = makeMembership(decodeConfiguration(entry.payload), entry.index);
   if (state.role.type === 'leader') trackMembers(state, state.role);
 }
 
-/** At a start: what the log says of the members after its snapshot. */
+/** At startup, adopts the configuration entries that follow the snapshot. */
 export function adoptConfigurations(state: RaftState): void {
   for (const entry of state.log.entries) {
     const isLater = entry.index > state.membership.index;
@@ -129,33 +129,33 @@ export function adoptConfigurations(state: RaftState): void {
   }
 }
 
-/** The entries at and above `from` are gone, and what they said of the members with them. */
+/** Reverts the configurations at and above `from` after a truncation. */
 export function rollBackConfiguration(state: RaftState, from: LogIndex): void {
   while (state.membership.index >= from) {
     const before = state.supersededMemberships.pop();
-    assert(before !== undefined, 'a committed configuration is never rolled back');
+    assert(before !== undefined, 'cannot roll back a committed configuration');
     state.membership = before;
   }
 }
 
-/** The membership that was in force at `index`, which is not before the log's base. */
+/** The membership in effect at `index`, which must not precede the log's base. */
 export function membershipAt(state: RaftState, index: LogIndex): Membership {
   if (state.membership.index <= index) return state.membership;
   const found = state.supersededMemberships.findLast((one) => one.index <= index);
-  assert(found !== undefined, 'the configuration of every entry in the log is known');
+  assert(found !== undefined, 'no configuration at this index');
   return found;
 }
 
 /**
- * Where in the log this membership comes from. Where the entry is gone its term is, too: that of
- * the snapshot stands for it, which is no lower.
+ * The position of a configuration entry. If the entry is compacted, uses the snapshot's term as an
+ * upper bound.
  */
 export function placeOf({ log, start }: Readonly<RaftState>, { index }: Membership): LogPosition {
   if (index === NO_INDEX) return { index, term: NO_TERM };
   return { index, term: termAt(log, index) ?? start?.snapshot.term ?? NO_TERM };
 }
 
-/** What was superseded before `index` is of no use to a log that begins there. */
+/** Drops configurations that were superseded at or before `index`. */
 export function forgetConfigurations(state: RaftState, index: LogIndex): void {
   const inForce = membershipAt(state, index).index;
   const { supersededMemberships } = state;
@@ -163,13 +163,13 @@ export function forgetConfigurations(state: RaftState, index: LogIndex): void {
 }
 
 /**
- * As leader: newcomers get the log from now on, and who is gone gets nothing more. A member that
- * comes back without its data is a newcomer: what its former life held counts for nothing.
+ * Starts replicating to added members and stops for removed ones. A member with a new incarnation
+ * has lost its data, so its progress is reset.
  */
 function trackMembers(state: RaftState, role: LeaderState): void {
   const { members } = state.membership.configuration;
   const before = state.supersededMemberships.at(-1)?.configuration.members ?? [];
-  // A probe needs something to send: the entry that made it a member.
+  // Probe new members with the configuration entry that added them.
   const next = lastIndex(state.log);
   const kept = role.progress.filter(({ id }) => {
     const member = members.find((one) => one.id === id);
@@ -181,6 +181,6 @@ function trackMembers(state: RaftState, role: LeaderState): void {
     kept.push(makeProgress(id, next, state.nowMs));
   }
   role.progress.splice(0, role.progress.length, ...kept);
-  // Others may vote now than those whose promises it rests on: the next round renews it.
+  // The lease relied on promises from the old voters. The next heartbeat round renews it.
   role.leaseEndMs = undefined;
 }

@@ -7,7 +7,7 @@ interface Envelope {
   readonly term: Term;
 }
 
-/** "Would you vote for me in `term`?" §9.6. `term` is the term the asker would campaign in. */
+/** Pre-vote request (§9.6). `term` is the term in which the sender would campaign. */
 export interface PreVoteRequest extends Envelope {
   readonly type: 'pre-vote-request';
   readonly lastIndex: LogIndex;
@@ -15,20 +15,20 @@ export interface PreVoteRequest extends Envelope {
 }
 
 /**
- * Answer to a pre-vote. Granted: `term` is the term asked for. Refused: `term` is the refuser's
- * own, so that a higher term spreads even where the vote is refused.
+ * If granted, `term` is the requested term. Otherwise it is the responder's term, so that higher
+ * terms still propagate.
  */
 export interface PreVoteResponse extends Envelope {
   readonly type: 'pre-vote-response';
   readonly granted: boolean;
 }
 
-/** RequestVote, §3.4. Leaves only once the candidate's own vote is durable. */
+/** RequestVote (§3.4). Sent only after the candidate's own vote is durable. */
 export interface VoteRequest extends Envelope {
   readonly type: 'vote-request';
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** The leader asked for this election: what voters promised to it does not stand against it. */
+  /** The leader requested this election, so lease promises do not apply. */
   readonly transfer: boolean;
 }
 
@@ -47,7 +47,7 @@ export interface AppendRequest extends Envelope {
   readonly commitIndex: LogIndex;
 }
 
-/** The follower holds, durably, everything up to `matchIndex` as the leader sent it. */
+/** The follower's log matches the leader's, and is durable, up to `matchIndex`. */
 export interface AppendAccepted extends Envelope {
   readonly type: 'append-accepted';
   readonly matchIndex: LogIndex;
@@ -65,34 +65,34 @@ export interface AppendRejected extends Envelope {
 }
 
 /**
- * Keeps followers quiet, spreads the commit index, confirms reads and renews the leader lease.
- * Travels on the control connection.
+ * Resets election timers, carries the commit index, confirms reads and renews the leader lease.
+ * Sent on the control connection.
  */
 export interface Heartbeat extends Envelope {
   readonly type: 'heartbeat';
-  /** The leader's commit index; the follower clamps it to what is proved to equal its log. */
+  /** The leader's commit index. The follower caps it at its match index. */
   readonly commitIndex: LogIndex;
-  /** What the leader knows the receiver to hold: up to here its log equals the leader's. */
+  /** The index up to which the leader knows that the receiver's log matches. */
   readonly matchIndex: LogIndex;
   /**
-   * The leader's own counter, increasing within the term: never a caller's id (R-056). 0: only
-   * the commit index is news, and no answer is wanted.
+   * A counter that increases within a term, never a caller-supplied id (R-056). 0 marks a commit
+   * notice, which gets no reply.
    */
   readonly round: number;
-  /** How long the receiver is asked to withhold its vote from anyone else, ms; 0: no promise. */
+  /** How long the receiver should refuse to vote for other nodes; 0 for no promise. */
   readonly promiseMs: number;
 }
 
 export interface HeartbeatResponse extends Envelope {
   readonly type: 'heartbeat-response';
   readonly round: number;
-  /** The promise as honoured; leaves only once a promise this long is durable. */
+  /** The accepted promise duration. It is persisted before the response is sent. */
   readonly promiseMs: number;
 }
 
 /**
- * InstallSnapshot without the data: entries that the receiver lacks are gone (§5.3). Answered by
- * `append-accepted` once its log reaches so far.
+ * InstallSnapshot without the data (§5.3). The receiver replies with `append-accepted` once it has
+ * reached the snapshot index.
  */
 export interface SnapshotOffer extends Envelope {
   readonly type: 'snapshot-offer';
@@ -100,15 +100,14 @@ export interface SnapshotOffer extends Envelope {
 }
 
 /**
- * "Campaign at once": leadership transfer (§3.10). The leader's log ends at `lastIndex`, in its
- * own term.
+ * Tells a leadership transfer target to campaign now (§3.10). `lastIndex` is the leader's last
+ * entry, which is of the current term.
  */
 export interface TimeoutNow extends Envelope {
   readonly type: 'timeout-now';
   readonly lastIndex: LogIndex;
 }
 
-/** Everything two nodes say to each other. */
 export type Message =
   | PreVoteRequest
   | PreVoteResponse

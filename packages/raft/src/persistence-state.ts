@@ -6,14 +6,14 @@ import type { HardState, LogIndex, LogStart, Term } from './types.js';
  * `durableIndex ≤ writtenIndex ≤ last index of the log`.
  */
 export interface Persistence {
-  /** The log up to here is on disk as it is in memory. */
+  /** The logs on disk and in memory match up to this index. */
   durableIndex: LogIndex;
   durableHardState: HardState;
-  /** The log up to here is on disk, or in the write in flight, as it is in memory. */
+  /** Like `durableIndex`, but including the write in flight. */
   writtenIndex: LogIndex;
   /**
-   * Where the log on disk will end after the write in flight. Above `writtenIndex`: entries that
-   * memory has dropped meanwhile, so the next write must truncate.
+   * The last index on disk after the write in flight. If it exceeds `writtenIndex`, the next write
+   * must truncate.
    */
   diskLastIndex: LogIndex;
   /** The hard state on disk after the write in flight. */
@@ -21,19 +21,18 @@ export interface Persistence {
   /** Where the log on disk begins after the write in flight. */
   submittedStart: LogStart | undefined;
   inFlight: WriteInFlight | undefined;
-  /** Messages that may leave once the write in flight is durable. */
+  /** Messages to send once the write in flight is durable. */
   afterWriteInFlight: Message[];
-  /** Messages that need a hard state which is in no write yet. */
+  /** Messages that depend on hard state that has not been submitted yet. */
   afterNextWrite: Message[];
 }
 
-/** The one write in flight. */
 export interface WriteInFlight {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   /**
-   * How far its completion makes the log durable: its last index, clipped by every truncation
-   * since, as the disk then holds what memory no longer does (R-074, R-081).
+   * The durable index once this write completes: `lastIndex`, lowered by any truncation since the
+   * write started (R-074, R-081).
    */
   claimIndex: LogIndex;
   readonly hardState: HardState;

@@ -20,20 +20,19 @@ import type { Entry, HardState, LogIndex, NodeId, Snapshot, Term } from './types
 
 /** Adopts a higher term: the only thing that clears a vote (R-001). */
 export function adoptTerm(state: RaftState, term: Term, votedFor: NodeId | undefined): void {
-  assert(term > state.hardState.term, 'a term never decreases');
+  assert(term > state.hardState.term, 'new term must be higher');
   state.hardState = { term, votedFor, promiseMs: state.hardState.promiseMs };
-  // Whatever waited for a write spoke for the old term; losing it is always allowed.
+  // Queued messages belong to the old term. Dropping messages is always safe.
   state.persistence.afterWriteInFlight = [];
   state.persistence.afterNextWrite = [];
 }
 
-/** Votes in the current term, where no vote was given. */
 export function recordVote(state: RaftState, candidate: NodeId): void {
-  assert(state.hardState.votedFor === undefined, 'a vote never changes within a term');
+  assert(state.hardState.votedFor === undefined, 'already voted in this term');
   state.hardState = { ...state.hardState, votedFor: candidate };
 }
 
-/** Remembers the longest promise ever echoed; a restart waits that long. */
+/** Records the longest promise ever made. After a restart the node withholds its vote that long. */
 export function recordPromise(state: RaftState, promiseMs: number): void {
   if (promiseMs <= state.hardState.promiseMs) return;
   state.hardState = { ...state.hardState, promiseMs };
@@ -46,17 +45,17 @@ export function appendToLog(state: RaftState, entries: readonly Entry[]): void {
   }
 }
 
-/** Removes the entries at and above `from`, and what any write may claim of them. */
+/** Removes entries at and above `from` and lowers the persistence indexes to match. */
 export function truncateLog(state: RaftState, from: LogIndex): void {
-  assert(from > state.commitIndex, 'a committed entry is never removed');
+  assert(from > state.commitIndex, 'cannot truncate a committed entry');
   truncateEntries(state.log, from);
   rollBackConfiguration(state, from);
   clipWrites(state.persistence, previousIndex(from));
 }
 
 /**
- * The log begins anew after `snapshot`. Until that is written, the disk has of it what was
- * committed here: the rest may be another leader's.
+ * Replaces the log with an empty one after `snapshot`. Until that is written, only previously
+ * committed entries count as durable, because the rest may conflict.
  */
 export function replaceLog(state: RaftState, snapshot: Snapshot): void {
   const base = { index: snapshot.index, term: snapshot.term };
@@ -66,7 +65,7 @@ export function replaceLog(state: RaftState, snapshot: Snapshot): void {
   state.commitIndex = snapshot.index;
 }
 
-/** Memory has kept the log up to `kept` as it was written, and no more of it. */
+/** Caps the persistence indexes at `kept`, the last entry that is unchanged in memory. */
 function clipWrites(persistence: Persistence, kept: LogIndex): void {
   persistence.durableIndex = minIndex(persistence.durableIndex, kept);
   persistence.writtenIndex = minIndex(persistence.writtenIndex, kept);
@@ -75,16 +74,16 @@ function clipWrites(persistence: Persistence, kept: LogIndex): void {
 }
 
 /**
- * Sends a message that promises nothing which a crash could take back: a leader's, whose term is
- * durable since its election, or one about a term that nobody entered yet (pre-votes).
+ * Sends a message that does not depend on unsynced state: a pre-vote, or any message from a leader,
+ * whose term is already durable.
  */
 export function sendNow(state: RaftState, message: Message): void {
   state.outbox.messages.push(message);
 }
 
 /**
- * Sends a message that speaks for the hard state as it is now, once that is durable (S3): what
- * a crash could make untrue must not have been said (R-002).
+ * Sends a message once the current hard state is durable, so that a crash cannot invalidate it
+ * (R-002).
  */
 export function sendDurably(state: RaftState, message: Message): void {
   const { persistence } = state;
@@ -97,14 +96,14 @@ export function sendDurably(state: RaftState, message: Message): void {
   }
 }
 
-/** While a disk hangs, only the latest message of a kind to a peer is worth keeping (S32). */
+/** Keeps only the latest message per peer and type, which bounds the queue if the disk stalls. */
 function replaceOrPush(waiting: Message[], message: Message): void {
   const at = waiting.findIndex((one) => one.to === message.to && one.type === message.type);
   if (at === -1) waiting.push(message);
   else waiting[at] = message;
 }
 
-/** Everything not yet on its way to disk, as one batch; undefined while one is in flight. */
+/** Returns all unwritten changes as one batch, or undefined while a write is in flight. */
 export function takeWrite(state: RaftState): LogWrite | undefined {
   const { persistence, log } = state;
   if (persistence.inFlight !== undefined) return undefined;
@@ -141,7 +140,7 @@ function changedHardState(state: RaftState): HardState | undefined {
   return state.hardState === state.persistence.submittedHardState ? undefined : state.hardState;
 }
 
-/** What the write just taken must be durable for. */
+/** Returns the messages that must wait for the batch from `takeWrite`. */
 export function takeMessagesAfterWrite(state: RaftState): readonly Message[] {
   const messages = state.persistence.afterNextWrite;
   state.persistence.afterNextWrite = [];
@@ -150,7 +149,7 @@ export function takeMessagesAfterWrite(state: RaftState): readonly Message[] {
   return messages;
 }
 
-/** The acknowledgement that is owed, where all it claims is durable already. */
+/** Sends the pending acknowledgement if everything that it covers is already durable. */
 export function releaseDurableAck(state: RaftState): void {
   const { persistence, role } = state;
   if (state.hardState !== persistence.durableHardState || role.type !== 'follower') return;
@@ -159,7 +158,7 @@ export function releaseDurableAck(state: RaftState): void {
   if (ack !== undefined) state.outbox.messages.push(ack);
 }
 
-/** Takes the acknowledgement a follower owes; the caller sees to it that it is true by then. */
+/** Takes a follower's pending acknowledgement. Send it only once its entries are durable. */
 function ackDue(state: RaftState): AppendAccepted | undefined {
   const { role } = state;
   if (role.type !== 'follower' || role.leader === undefined || !role.leader.ackDue) {
@@ -175,17 +174,14 @@ function ackDue(state: RaftState): AppendAccepted | undefined {
   };
 }
 
-/**
- * The write in flight is durable. A completion that does not name it is stale and dropped.
- * Returns whether it was the one.
- */
+/** Marks the write in flight as durable. Returns false for a stale completion. */
 export function completeWrite(state: RaftState, term: Term, index: LogIndex): boolean {
   const { persistence, outbox } = state;
   const { inFlight } = persistence;
   if (inFlight === undefined) return false;
   if (inFlight.lastIndex !== index || inFlight.lastTerm !== term) return false;
   persistence.inFlight = undefined;
-  // Never backwards: a write of the hard state alone claims what was durable before.
+  // This never lowers the index: a write without entries claims the previous durable index.
   persistence.durableIndex = inFlight.claimIndex;
   persistence.durableHardState = inFlight.hardState;
   for (const message of persistence.afterWriteInFlight) outbox.messages.push(message);

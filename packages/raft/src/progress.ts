@@ -10,11 +10,11 @@ import { nextIndex } from './log.js';
 import { type LogIndex, type NodeId, NO_INDEX } from './types.js';
 
 /**
- * How appends go out to one peer.
- * `probe`: where its log matches is unknown; one append at a time, then silence until it answers.
- * `replicate`: it matches; appends are sent ahead of their acknowledgements, within the window.
- * `snapshot`: the entries it needs are gone; appends pause until it has installed the snapshot. The
- * one that ends at `index` was the first to be offered: it may still be on its way when a newer is.
+ * The replication mode of a peer.
+ * - `probe`: the match index is unknown, so one append is sent at a time.
+ * - `replicate`: appends are pipelined within the in-flight window.
+ * - `snapshot`: appends pause until the peer installs a snapshot. `index` is the first snapshot
+ *   offered, which the peer may still be fetching when a newer one exists.
  */
 export type Flow =
   | { readonly type: 'probe'; sent: boolean }
@@ -24,22 +24,22 @@ export type Flow =
 /** What the leader knows of one peer. `0 ≤ match < next`; `match` never falls in one term. */
 export interface Progress {
   readonly id: NodeId;
-  /** Highest index known to be durable there and equal to ours. */
+  /** The highest index known to match and be durable on the peer. */
   match: LogIndex;
   /** First index to send next. */
   next: LogIndex;
   flow: Flow;
-  /** A scheduled heartbeat left after the last append: time enough to miss an answer. */
+  /** A scheduled heartbeat was sent after the last append, so a missing reply is overdue. */
   beatSinceSent: boolean;
-  /** Ask with an empty append whether what was sent has arrived. */
+  /** Send an empty append to check whether earlier ones arrived. */
   nudge: boolean;
-  /** When it last said something new in this term; CheckQuorum reads it. */
+  /** Time of the peer's last non-duplicate response in this term, for CheckQuorum. */
   contactMs: number;
-  /** The highest commit index that anything sent to it has said. */
+  /** The highest commit index sent to the peer. */
   toldCommit: LogIndex;
   /** The highest heartbeat round it answered. */
   ackedRound: number;
-  /** When the latest round that it answered with our promise was sent; undefined: none yet. */
+  /** Send time of the latest round that the peer acknowledged with a lease promise. */
   promisedFromMs: number | undefined;
 }
 
@@ -64,29 +64,25 @@ export function forkProgress(progress: Progress): Progress {
   return { ...progress, flow: { ...flow, inflight: forkInflight(flow.inflight) } };
 }
 
-/** The peer disagreed or lost something: send one append from `next` and wait. */
 export function becomeProbe(progress: Progress, next: LogIndex): void {
   progress.next = next;
   progress.flow = { type: 'probe', sent: false };
 }
 
-/** The peer agrees up to `match`: run ahead of its acknowledgements. */
 export function becomeReplicate(progress: Progress): void {
   progress.next = nextIndex(progress.match);
   progress.flow = { type: 'replicate', inflight: makeInflight() };
 }
 
-/** The peer needs what is no longer in the log. */
 export function becomeSnapshot(progress: Progress, index: LogIndex): void {
   progress.flow = { type: 'snapshot', index };
 }
 
-/** Everything sent to it has been acknowledged: nothing under way will tell it anything. */
+/** Whether the peer has acknowledged every append sent to it. */
 export function isIdle({ flow, match, next }: Progress): boolean {
   return flow.type === 'replicate' && inflightCount(flow.inflight) === 0 && match === next - 1;
 }
 
-/** May another append with entries leave now? */
 export function hasRoom(flow: Flow, limits: RaftLimits): boolean {
   if (flow.type === 'snapshot') return false;
   if (flow.type === 'probe') return !flow.sent;
@@ -96,10 +92,7 @@ export function hasRoom(flow: Flow, limits: RaftLimits): boolean {
   );
 }
 
-/**
- * The peer is reachable, but has not answered an append for a heartbeat: that may be lost, and
- * an answer too.
- */
+/** Schedules a retry if the peer responds to heartbeats but has not answered an earlier append. */
 export function resume(progress: Progress): void {
   if (progress.beatSinceSent && isUnanswered(progress)) progress.nudge = true;
 }
@@ -109,13 +102,12 @@ function isUnanswered({ flow, match, next }: Progress): boolean {
   return flow.type === 'probe' ? flow.sent : match < next - 1;
 }
 
-/** What was just sent is the latest that the peer has to answer. */
+/** Resets the retry state after sending an append or a snapshot offer. */
 export function noteAsked(progress: Progress): void {
   progress.nudge = false;
   progress.beatSinceSent = false;
 }
 
-/** Notes an append that ends at `lastSent` as sent: optimistic unless probing. */
 export function noteSent(progress: Progress, lastSent: LogIndex, bytes: number): void {
   const { flow } = progress;
   noteAsked(progress);

@@ -8,12 +8,11 @@ import type { EntryKind, LogIndex, NodeId, Term } from './types.js';
 
 export interface Accepted {
   readonly type: 'accepted';
-  /** The entry is committed once this index is, with this term; otherwise it is lost. */
+  /** The proposal succeeds only if this index commits with this term. */
   readonly index: LogIndex;
   readonly term: Term;
 }
 
-/** What `propose` answers. */
 export type Proposed =
   | Accepted
   | {
@@ -21,11 +20,10 @@ export type Proposed =
       readonly code: 'NOT_LEADER';
       readonly leader: NodeId | undefined;
     }
-  /** The leader hands over: within an election timeout another one leads, or this one again. */
+  /** A leadership transfer is in progress. It ends within one election timeout. */
   | { readonly type: 'rejected'; readonly code: 'TRANSFERRING' }
   | { readonly type: 'rejected'; readonly code: 'OVERLOADED'; readonly limit: MetLimit };
 
-/** What an entry carries. */
 export interface Proposal {
   readonly kind: EntryKind;
   readonly payload: Uint8Array;
@@ -33,28 +31,24 @@ export interface Proposal {
   readonly urgent: boolean;
 }
 
-/** How a proposal is taken. */
 export interface ProposeOptions {
-  /**
-   * It keeps what is there alive or gives something back: where the limits refuse all else, it
-   * passes a little above them. Default false.
-   */
+  /** Lets renewals and releases exceed the size limits slightly. Default false. */
   readonly urgent?: boolean;
 }
 
 const EMPTY = new Uint8Array(0);
 
-/** As leader: appends to its own log; the next `Ready` writes and sends it (§3.5). */
+/** Appends to the leader's log. The next `Ready` writes and sends the entry (§3.5). */
 export function appendProposal(state: RaftState, role: LeaderState, proposal: Proposal): Proposed {
   const { kind, payload, clusterTimeMs, urgent } = proposal;
   if (role.transfer !== undefined) return { type: 'rejected', code: 'TRANSFERRING' };
-  // A no-op always passes: it carries time, and time is what frees leases.
+  // No-ops bypass the limits because they advance cluster time, which expires leases.
   const limit = kind === 'no-op' ? undefined : metLimit(state, payload, urgent);
   if (limit !== undefined) return { type: 'rejected', code: 'OVERLOADED', limit };
   return appendOwn(state, kind, payload, clusterTimeMs);
 }
 
-/** An entry of this leader's term at the end of its log, whatever the limits. */
+/** Appends an entry of the current term without checking limits. */
 export function appendOwn(
   state: RaftState,
   kind: EntryKind,
@@ -63,20 +57,20 @@ export function appendOwn(
 ): Accepted {
   const { term } = state.hardState;
   const index = nextIndex(lastIndex(state.log));
-  // The leader's clock starts at the last entry's stamp, but one that does not cannot break this.
+  // Keep cluster time monotonic even if the caller passes an earlier time.
   const clusterTimeMs = Math.max(atMs, lastClusterTimeMs(state));
   appendToLog(state, [{ index, term, kind, clusterTimeMs, payload }]);
   return { type: 'accepted', index, term };
 }
 
-/** Of the last entry, or of the snapshot that the log begins with. */
+/** Cluster time of the last entry, or of the snapshot if the log is empty. */
 export function lastClusterTimeMs({ log, start }: Readonly<RaftState>): number {
   return log.entries.at(-1)?.clusterTimeMs ?? start?.snapshot.clusterTimeMs ?? 0;
 }
 
 /**
- * The election is won: heartbeats at once, and a no-op of the new term, behind which everything
- * before it commits (§6.4). It carries the last entry's cluster time: nothing has passed yet.
+ * Becomes leader, sends heartbeats and appends the no-op that commits earlier entries (§6.4). The
+ * no-op does not advance cluster time.
  */
 export function lead(state: RaftState): void {
   const role = becomeLeader(state);

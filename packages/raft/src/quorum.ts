@@ -3,10 +3,7 @@ export function quorumSize(voterCount: number): number {
   return Math.floor(voterCount / 2) + 1;
 }
 
-/**
- * The highest value that a quorum has reached, one value a voter: a commit index from match
- * indexes, a confirmed round from acknowledged ones, a lease from send times. Sorts in place.
- */
+/** The highest value that a majority has reached, given one value per voter. Sorts in place. */
 export function quorumValue(values: number[]): number {
   // Insertion sort, highest first: clusters are small, and this runs on every acknowledgement.
   for (let i = 1; i < values.length; i += 1) {

@@ -67,9 +67,8 @@ import type {
 } from './types.js';
 
 /**
- * One node of a Raft cluster, without IO. Inputs go in with the time on the node's monotonic
- * clock, in milliseconds; what is to be done comes out of `ready()`, which the driver calls until
- * it answers undefined.
+ * A Raft node without IO. Inputs carry the local monotonic time in milliseconds. After an input,
+ * the driver calls `ready()` until it returns undefined.
  */
 export class Raft {
   #state: RaftState;
@@ -82,54 +81,56 @@ export class Raft {
     this.#state = state;
     adoptConfigurations(state);
     restorePromise(state);
-    // Nobody else could be leading: a single voter does not wait.
+    // A single voter can campaign immediately.
     const { role } = state;
     if (role.type === 'follower' && isSingleVoter(state)) role.electionDeadlineMs = nowMs;
   }
 
-  /** To look at, never to change. */
+  /** Callers must not modify the state. */
   get state(): Readonly<RaftState> {
     return this.#state;
   }
 
-  /** A message arrived: lost, late, repeated, out of order or from before a restart, all alike. */
+  /**
+   * Handles a message. Messages may be lost, delayed, duplicated, reordered or predate a restart.
+   */
   step(message: Message, nowMs: number): void {
     const state = this.#state;
     hearTime(state, nowMs);
-    // Not only members are heard: who is one, a node may be the last to learn (§4.1).
+    // Accept messages from non-members, because the local configuration may be outdated (§4.1).
     const { id } = state.options;
     if (message.to !== id || message.from === id) return;
     if (passTermGate(state, message)) dispatch(state, message);
   }
 
-  /** Time has passed. Useful from `nextDeadlineMs()` on; being late is not made up for. */
+  /** Fires due timers. Call it at `nextDeadlineMs()`. Missed ticks are not replayed. */
   tick(nowMs: number): void {
     hearTime(this.#state, nowMs);
     fireTimers(this.#state);
   }
 
-  /** The election timer fires, whatever its deadline. */
+  /** Fires the election timer regardless of its deadline. */
   electionTimeout(nowMs: number): void {
     hearTime(this.#state, nowMs);
     electionTimeout(this.#state);
   }
 
-  /** A heartbeat is due, whatever its deadline. */
+  /** Fires the heartbeat timer regardless of its deadline. */
   heartbeatDue(nowMs: number): void {
     hearTime(this.#state, nowMs);
     const { role } = this.#state;
     if (role.type === 'leader') sendScheduledHeartbeats(this.#state, role);
   }
 
-  /** A leader that no quorum answered for an election timeout steps down. */
+  /** Steps down if no quorum has responded for an election timeout. */
   quorumCheck(nowMs: number): void {
     hearTime(this.#state, nowMs);
     checkQuorum(this.#state, 0);
   }
 
   /**
-   * Appends an entry, as leader. `payload` must never be mutated afterwards. `clusterTimeMs` is
-   * raised to the last entry's where it is below.
+   * Appends an entry on the leader. Do not modify `payload` afterwards. `clusterTimeMs` is raised
+   * to at least that of the last entry.
    */
   propose(
     payload: Uint8Array,
@@ -148,8 +149,8 @@ export class Raft {
   }
 
   /**
-   * As leader: these are to be the members, each `voter` or `learner`. Done once the configuration
-   * in force says so and is committed.
+   * Proposes a configuration of voters and learners. The change is complete once `target` is the
+   * committed configuration.
    */
   changeConfiguration(target: Configuration, nowMs: number): ChangeProposed {
     const state = this.#state;
@@ -161,8 +162,8 @@ export class Raft {
   }
 
   /**
-   * As leader: hands over to `to`, or to the voter that is furthest (§3.10). Nothing is proposed
-   * and no read served until another leads, or an election timeout is over.
+   * Transfers leadership to `to`, or to the most up-to-date voter (§3.10). Proposals and reads are
+   * rejected until the transfer succeeds or an election timeout passes.
    */
   transferLeadership(to: NodeId | undefined, nowMs: number): TransferRequested {
     const state = this.#state;
@@ -171,10 +172,7 @@ export class Raft {
     return startTransfer(state, state.role, to);
   }
 
-  /**
-   * A leader that knows itself unfit, as by a disk that stands still, leads no more, whether or
-   * not there is somebody to take over at once.
-   */
+  /** Steps down even if no successor is ready, for example because the disk has stalled. */
   stepDown(nowMs: number): void {
     const state = this.#state;
     hearTime(state, nowMs);
@@ -183,23 +181,23 @@ export class Raft {
     becomeFollower(state);
   }
 
-  /** What a snapshot of the state as applied now stands for; undefined: nothing is applied yet. */
+  /** Metadata for a snapshot of the applied state, or undefined if nothing is applied. */
   snapshotPoint(): Snapshot | undefined {
     return snapshotPoint(this.#state);
   }
 
-  /** A snapshot that `snapshotPoint` named is durable: the log may begin later. */
+  /** Compacts the log. Call it once the snapshot from `snapshotPoint` is durable. */
   compact(snapshot: Snapshot): void {
     compactLog(this.#state, snapshot);
   }
 
-  /** A snapshot that `Ready.fetch` named is here, durable and checked. */
+  /** Call it once the snapshot from `Ready.fetch` is downloaded, verified and durable. */
   installSnapshot(snapshot: Snapshot, nowMs: number): void {
     hearTime(this.#state, nowMs);
     installSnapshot(this.#state, snapshot);
   }
 
-  /** How large the log may grow beyond the last snapshot: follows the size of the state. */
+  /** Sets the maximum log size after the last snapshot. The driver scales it with the state. */
   limitLog(bytes: number): void {
     this.#state.logBytesMax = bytes;
   }
@@ -213,8 +211,8 @@ export class Raft {
   }
 
   /**
-   * The index a linearizable read may be served at while the leader lease holds at `nowMs`, else
-   * undefined. Ask again once the reply is built: only if it still answers may the reply leave.
+   * The read index if the leader lease is valid at `nowMs`, otherwise undefined. Check again after
+   * building the reply and before sending it.
    */
   leaseReadIndex(nowMs: number): LogIndex | undefined {
     const { role, commitIndex } = this.#state;
@@ -222,7 +220,7 @@ export class Raft {
     return mayServeLeaseReads(this.#state, role, nowMs) ? commitIndex : undefined;
   }
 
-  /** The write in flight, named by its `lastTerm` and `lastIndex`, is durable. */
+  /** Reports that the write with this `lastTerm` and `lastIndex` is durable. */
   persisted(term: Term, index: LogIndex, nowMs: number): void {
     const state = this.#state;
     hearTime(state, nowMs);
@@ -234,11 +232,11 @@ export class Raft {
     }
   }
 
-  /** Everything up to `index` is applied. */
+  /** Reports that all entries up to `index` are applied. */
   applied(index: LogIndex): void {
     const state = this.#state;
-    assert(index <= state.handedIndex, 'only what was handed over is applied');
-    assert(index >= state.appliedIndex, 'the applied index never decreases');
+    assert(index <= state.handedIndex, 'applied an entry that ready() did not return');
+    assert(index >= state.appliedIndex, 'applied index decreased');
     state.appliedIndex = index;
     const { installation } = state;
     if (installation !== undefined && index >= installation.snapshot.index) {
@@ -246,7 +244,7 @@ export class Raft {
     }
   }
 
-  /** What there is to do, handed over once; undefined: nothing. */
+  /** Takes the pending work for the driver, or returns undefined if there is none. */
   ready(): Ready | undefined {
     const state = this.#state;
     if (state.role.type === 'leader') settleMembership(state, state.role);
@@ -263,12 +261,12 @@ export class Raft {
     return { write, messagesAfterWrite, restore, committed, ...outbox };
   }
 
-  /** Of the log that no snapshot covers yet. */
+  /** Size of the log after the last snapshot. */
   get logBytes(): number {
     return logBytes(this.#state);
   }
 
-  /** Of it, what a snapshot taken now would cover. */
+  /** The part of `logBytes` that a snapshot taken now would cover. */
   get appliedLogBytes(): number {
     return appliedLogBytes(this.#state);
   }
@@ -279,8 +277,8 @@ export class Raft {
   }
 
   /**
-   * As leader: did a quorum answer within the last election timeout? `beside`: one of the others
-   * alone, so that the cluster can do without this node.
+   * Whether a quorum responded to this leader within the last election timeout. With `beside`, the
+   * leader does not count itself.
    */
   hearsQuorum(nowMs: number, { beside }: { readonly beside: boolean }): boolean {
     const state = this.#state;
@@ -290,27 +288,27 @@ export class Raft {
     return nowMs - contactMs < state.options.electionTimeoutMs;
   }
 
-  /** When `tick` is next useful; undefined while a candidate waits for its own disk. */
+  /** When to call `tick` next. Undefined while a candidate is persisting its vote. */
   nextDeadlineMs(): number | undefined {
     return nextDeadlineMs(this.#state);
   }
 
-  /** Who leads the current term, as far as this node knows. */
+  /** The leader of the current term, if known. */
   leader(): NodeId | undefined {
     const { role, options } = this.#state;
     if (role.type === 'leader') return options.id;
     return role.type === 'follower' ? role.leader?.id : undefined;
   }
 
-  /** Whether the applied state is current but for what is on its way; see up-to-date.ts. */
+  /** Whether the applied state lags by no more than normal replication delay. */
   isUpToDate(nowMs: number): boolean {
     return isUpToDate(this.#state, nowMs);
   }
 
-  /** An independent copy; it draws from the same `random`. */
+  /** Returns an independent copy that shares the `random` function. */
   fork(): Raft {
     const { options, membership, nowMs, hardState } = this.#state;
-    // Built without a draw, which would tell the copy from the original.
+    // Do not consume a random number: forking must not affect the original.
     const undrawn = { ...options, random: () => 0 };
     const { configuration } = membership;
     const loaded = { hardState, start: undefined, entries: [], configuration };
@@ -320,7 +318,7 @@ export class Raft {
   }
 }
 
-/** What queued since the last `Ready`: one round for all reads, one batch for all entries. */
+/** Sends one heartbeat round for all queued reads and one batch for all queued entries. */
 function sendQueued(state: RaftState, role: LeaderState): void {
   if (role.reads.roundDue) startRound(state, role);
   sendAppends(state, role);
@@ -362,7 +360,7 @@ function dispatchToLeader(
 ): void {
   const { role } = state;
   if (role.type !== 'leader') return;
-  // Who was removed meanwhile counts no more (R-026).
+  // Ignore responses from removed members (R-026).
   const progress = role.progress.find((one) => one.id === message.from);
   if (progress === undefined) return;
   switch (message.type) {

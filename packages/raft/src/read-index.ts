@@ -3,23 +3,21 @@ import { agreedValue } from './membership.js';
 import type { Reads } from './reads-state.js';
 import type { LeaderState, RaftState } from './state.js';
 
-/** What `readIndex` answers. */
 export type ReadRequested =
   | { readonly type: 'accepted'; readonly readId: number }
   | {
       readonly type: 'rejected';
       /**
-       * `NOT_LEADER`: ask the leader. `NOT_READY`: leader, but nothing of its own term is
-       * committed yet, or it hands over; ask again soon. `OVERLOADED`: `pendingReadsMax` reads
-       * wait already.
+       * `NOT_READY`: the leader has no commit in its term yet or is transferring leadership; retry
+       * soon. `OVERLOADED`: `pendingReadsMax` is reached.
        */
       readonly code: 'NOT_LEADER' | 'NOT_READY' | 'OVERLOADED';
     };
 
-/** Rounds whose send time is remembered. An answer to an older one renews no lease. */
+/** How many round send times to keep. Responses to older rounds do not renew the lease. */
 const SENT_ROUNDS_MAX = 1024;
 
-/** Registers a read that a round started from now on must confirm (§6.4). */
+/** Registers a read. Only a heartbeat round that starts later can confirm it (§6.4). */
 export function registerRead(state: RaftState, role: LeaderState): ReadRequested {
   const { reads } = role;
   if (!hasOwnTermCommit(state) || role.transfer !== undefined) {
@@ -30,13 +28,13 @@ export function registerRead(state: RaftState, role: LeaderState): ReadRequested
   }
   state.lastReadId += 1;
   const readId = state.lastReadId;
-  // Where reads already wait, theirs is the round in flight: this one queues for the next.
+  // If reads are pending, a round is already due or in flight, and `confirmReads` starts the next.
   if (reads.pending.length === 0) reads.roundDue = true;
   reads.pending.push({ readId, index: state.commitIndex, round: reads.startedRound + 1 });
   return { type: 'accepted', readId };
 }
 
-/** Numbers a round and notes when it was sent: the lease runs from there. */
+/** Allocates a round number and records its send time for the lease. */
 export function openRound(reads: Reads, nowMs: number): number {
   reads.startedRound += 1;
   reads.roundDue = false;
@@ -45,14 +43,14 @@ export function openRound(reads: Reads, nowMs: number): number {
   return reads.startedRound;
 }
 
-/** When `round` was sent; undefined if that is forgotten, or it never was. */
+/** Send time of `round`, or undefined if it is too old or was never sent. */
 export function sentMsOf(reads: Reads, round: number): number | undefined {
   return reads.sentMs[reads.sentMs.length - 1 - (reads.startedRound - round)];
 }
 
 /**
- * Confirms every read whose round, or a later one, a quorum has answered. If reads are left that
- * came after the round in flight started, the next one is due.
+ * Confirms the reads whose round a quorum has acknowledged. Schedules another round if later reads
+ * remain.
  */
 export function confirmReads(state: RaftState, role: LeaderState): void {
   const { reads } = role;
@@ -71,7 +69,7 @@ export function confirmReads(state: RaftState, role: LeaderState): void {
   if (next !== undefined && next.round > reads.startedRound) reads.roundDue = true;
 }
 
-/** A leader that steps down, or is about to, can confirm none of the reads that wait (R-055). */
+/** Aborts pending reads when the leader steps down or starts a transfer (R-055). */
 export function abortReads(state: RaftState, role: LeaderState): void {
   for (const read of role.reads.pending) state.outbox.abortedReads.push(read.readId);
   role.reads.pending.length = 0;

@@ -4,7 +4,7 @@ import type { LogIndex } from './types.js';
 export interface Reads {
   /** Number of the latest round started; from 1 in each term. */
   startedRound: number;
-  /** Start the next round with the next `Ready`: reads wait, and none of theirs is under way. */
+  /** Reads are waiting, so the next `Ready` must start a round. */
   roundDue: boolean;
   /** In order of registration, so their rounds never decrease. */
   readonly pending: PendingRead[];
@@ -16,7 +16,9 @@ export interface PendingRead {
   readonly readId: number;
   /** The commit index when it was registered. */
   readonly index: LogIndex;
-  /** The first round started after its registration: earlier ones prove nothing (R-056). */
+  /**
+   * The first round that starts after registration. Earlier rounds cannot confirm the read (R-056).
+   */
   readonly round: number;
 }
 

@@ -2,8 +2,8 @@ import type { Message } from './messages.js';
 import type { Entry, HardState, LogIndex, LogStart, NodeId, Snapshot, Term } from './types.js';
 
 /**
- * One synced batch: everything in it becomes durable together or not at all. At most one is in
- * flight; what queues meanwhile becomes the next (group commit).
+ * An atomic, synced batch. At most one is in flight; changes made meanwhile form the next batch
+ * (group commit).
  */
 export interface LogWrite {
   /** Present when term, vote or promise changed since the last write. */
@@ -11,13 +11,16 @@ export interface LogWrite {
   /** Entries at and above this index are removed before `entries` are added. */
   readonly truncateFrom: LogIndex | undefined;
   /**
-   * Present when the log begins elsewhere than after the last write: entries up to its base may be
-   * removed, now or later, and its snapshot stands for them. Comes after the truncation.
+   * Present if the log start changed. Apply it after the truncation. Entries up to its base may be
+   * deleted now or later.
    */
   readonly start: LogStart | undefined;
-  /** Contiguous; the first is at `truncateFrom`, right after the last one written, or the base. */
+  /**
+   * Contiguous entries that start at `truncateFrom`, after the last entry written, or after the
+   * base.
+   */
   readonly entries: readonly Entry[];
-  /** Identify the completion: last index of the log as this write leaves it, and its term. */
+  /** The last log position after this write. Pass it to `persisted`. */
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
 }
@@ -28,37 +31,37 @@ export interface ConfirmedRead {
   readonly index: LogIndex;
 }
 
-/** A snapshot that this node lacks, and who has it. */
+/** A snapshot that this node needs, and the node to fetch it from. */
 export interface SnapshotFetch {
   readonly from: NodeId;
   readonly snapshot: Snapshot;
 }
 
-/** What the driver must do, field by field. It obeys; it never decides. */
+/** The work that the driver must carry out. */
 export interface Ready {
   /**
-   * To make durable in one synced batch; then call `persisted(lastTerm, lastIndex)`. Undefined
-   * while an earlier write is in flight or when there is nothing to write.
+   * Write this as one synced batch, then call `persisted(lastTerm, lastIndex)`. Undefined if a
+   * write is in flight or nothing changed.
    */
   readonly write: LogWrite | undefined;
-  /** May leave at once, beside the write (§10.2.1). */
+  /** Send these immediately, in parallel with the write (§10.2.1). */
   readonly messages: readonly Message[];
-  /** Must not leave before `write` is durable: grants, acknowledgements, own campaigns. */
+  /** Send these only after `write` is durable: votes, vote requests and acknowledgements. */
   readonly messagesAfterWrite: readonly Message[];
   /**
-   * To restore the machine from, dropping what is still to be applied; then call `applied(index)`.
-   * Nothing is committed here until that is done.
+   * Discard unapplied entries, restore the state machine from this snapshot, then call
+   * `applied(index)`. `committed` stays empty until then.
    */
   readonly restore: Snapshot | undefined;
-  /** To apply, in order, each exactly once; then call `applied(index)`. */
+  /** Apply these in order, exactly once, then call `applied(index)`. */
   readonly committed: readonly Entry[];
   /** Reads confirmed by a quorum round; serve each once its index is applied. */
   readonly confirmedReads: readonly ConfirmedRead[];
   /** Reads that can no longer be confirmed here: the leader stepped down. */
   readonly abortedReads: readonly number[];
   /**
-   * To fetch, unless that one or another is on its way already; then call `installSnapshot`. Comes
-   * again for as long as it is needed.
+   * Fetch this snapshot unless a fetch is in progress, then call `installSnapshot`. Repeated for as
+   * long as it is needed.
    */
   readonly fetch: SnapshotFetch | undefined;
 }

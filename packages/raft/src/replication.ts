@@ -23,14 +23,14 @@ import { freeInflight } from './inflight.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import type { Entry, LogIndex, Term } from './types.js';
 
-/** The batch sent last in one assembly: peers that are equally far share one array (and bytes). */
+/** Caches the last batch, so that peers at the same index share one array. */
 interface Batch {
   after: LogIndex;
   through: LogIndex;
   entries: readonly Entry[];
 }
 
-/** Sends every peer what it lacks and its window has room for: one batch of all that queued. */
+/** Sends each peer its missing entries, as far as its in-flight window allows. */
 export function sendAppends(state: RaftState, role: LeaderState): void {
   const batch: Batch = { after: -1 as LogIndex, through: -1 as LogIndex, entries: [] };
   for (const progress of role.progress) sendAppendsTo(state, progress, batch);
@@ -61,7 +61,7 @@ function sendAppendsTo(state: RaftState, progress: Progress, batch: Batch): void
 
 function sendAppend(state: RaftState, progress: Progress, batch: Readonly<Batch>): void {
   const prevTerm = termAt(state.log, batch.after);
-  assert(prevTerm !== undefined, 'the entry before an append is in the log');
+  assert(prevTerm !== undefined, 'entry before the append is missing');
   sendNow(state, {
     type: 'append-request',
     from: state.options.id,
@@ -76,7 +76,7 @@ function sendAppend(state: RaftState, progress: Progress, batch: Readonly<Batch>
   noteSent(progress, batch.through, bytesBetween(state.log, batch.after, batch.through));
 }
 
-/** As a follower: AppendEntries, receiver's rules 2–5 (Figure 3.1). */
+/** AppendEntries receiver rules 2–5 (Figure 3.1). */
 export function onAppendRequest(
   state: RaftState,
   leader: FollowedLeader,
@@ -85,7 +85,7 @@ export function onAppendRequest(
   noteGoal(state, leader, message.commitIndex);
   const { base } = state.log;
   if (message.prevIndex < base.index) {
-    // What a snapshot holds here is committed, so the leader has it too: go on from there.
+    // Compacted entries are committed and so match the leader's. Acknowledge up to the base.
     leader.matchedIndex = maxIndex(leader.matchedIndex, base.index);
     leader.ackDue = true;
     return;
@@ -98,7 +98,7 @@ export function onAppendRequest(
   const taken = isFull ? countKnown(state, message.entries) : message.entries.length;
   if (!isFull) adoptEntries(state, leader, message.prevIndex, message.entries);
   const matched = (message.prevIndex + taken) as LogIndex;
-  // Any answer brings the next entries at once: where there is no room for them, only news is one.
+  // Every ack triggers more appends, so a full log acknowledges only new progress.
   if (!isFull || matched > leader.matchedIndex) leader.ackDue = true;
   leader.matchedIndex = maxIndex(leader.matchedIndex, matched);
   followCommit(state, leader, message.commitIndex);
@@ -122,8 +122,8 @@ function rejectAppend(state: RaftState, message: AppendRequest): void {
 }
 
 /**
- * Adds what is missing. A delayed or repeated request holds only entries we have: those are
- * skipped, and nothing is removed unless an entry there has another term (R-014).
+ * Appends missing entries. Truncates only on a term conflict, so delayed or duplicate requests
+ * remove nothing (R-014).
  */
 function adoptEntries(
   state: RaftState,
@@ -135,13 +135,13 @@ function adoptEntries(
   if (known === entries.length) return;
   const from = (prevIndex + known + 1) as LogIndex;
   if (from <= lastIndex(state.log)) {
-    assert(from > leader.matchedIndex, 'a leader never changes what it has sent in its term');
+    assert(from > leader.matchedIndex, 'leader changed an entry that it already sent');
     truncateLog(state, from);
   }
   appendToLog(state, known === 0 ? entries : entries.slice(known));
 }
 
-/** How many of the entries, from the first, this log holds already. */
+/** Counts the leading entries that are already in the log. */
 function countKnown(state: RaftState, entries: readonly Entry[]): number {
   let known = 0;
   for (const entry of entries) {
@@ -151,7 +151,6 @@ function countKnown(state: RaftState, entries: readonly Entry[]): number {
   return known;
 }
 
-/** As leader: the peer holds everything up to `matchIndex` durably. */
 export function onAppendAccepted(
   state: RaftState,
   role: LeaderState,
@@ -159,7 +158,7 @@ export function onAppendAccepted(
   message: AppendAccepted,
 ): void {
   const { matchIndex } = message;
-  assert(matchIndex <= lastIndex(state.log), 'a peer matches no more than there is');
+  assert(matchIndex <= lastIndex(state.log), 'peer acknowledged beyond the last index');
   if (matchIndex < progress.match) return;
   const isNews = matchIndex > progress.match;
   if (isNews) progress.contactMs = state.nowMs;
@@ -175,8 +174,8 @@ export function onAppendAccepted(
 }
 
 /**
- * As leader: the consistency check failed at `prevIndex`. Acted on only if it answers what was
- * asked last, as it may be late or repeated; it never touches `match` (R-016).
+ * Moves `next` back after a failed consistency check. Ignores stale rejections and never changes
+ * `match` (R-016).
  */
 export function onAppendRejected(
   state: RaftState,

@@ -10,14 +10,14 @@ import { type NodeId, NO_INDEX, type Term } from './types.js';
 /** Failed candidacies lengthen the timer up to this factor. */
 const BACKOFF_MAX = 8;
 
-/** When a campaign timer that starts now fires: drawn from [base, 2 · base) (§3.4). */
+/** Draws an election deadline in [base, 2 · base) from now (§3.4). */
 export function drawElectionDeadline(state: RaftState): number {
   return state.nowMs + drawTimeoutMs(state);
 }
 
 /**
- * The same for a candidacy under way: doubled for each one lost in a row, so that voters whose
- * disks need longer than the timer still get to answer.
+ * Doubles the timeout for each consecutive unanswered election, so that voters with slow disks have
+ * time to respond.
  */
 export function drawCandidacyDeadline(state: RaftState): number {
   const factor = Math.min(2 ** state.failedCandidacies, BACKOFF_MAX);
@@ -29,15 +29,15 @@ function drawTimeoutMs(state: RaftState): number {
   return electionTimeoutMs * (1 + random());
 }
 
-/** Enters a higher term that someone else spoke of: as a follower of nobody yet (§3.3). */
+/** Adopts a higher term and becomes a follower with no known leader (§3.3). */
 export function enterTerm(state: RaftState, term: Term): void {
   adoptTerm(state, term, undefined);
   becomeFollower(state);
 }
 
 /**
- * Follower of nobody yet. A follower keeps its timer, as hearing of a term is not hearing from a
- * leader; term and vote are not touched (R-001).
+ * Becomes a follower with no known leader, keeping the term and vote (R-001). An existing follower
+ * keeps its timer, because a new term does not imply a live leader.
  */
 export function becomeFollower(state: RaftState): void {
   const { role } = state;
@@ -47,7 +47,7 @@ export function becomeFollower(state: RaftState): void {
   state.role = { type: 'follower', electionDeadlineMs, leader: undefined };
 }
 
-/** Asks for votes of the next term without entering it (§9.6). */
+/** Starts a pre-vote without incrementing the term (§9.6). */
 export function becomePreCandidate(state: RaftState): void {
   const electionDeadlineMs = drawElectionDeadline(state);
   const { id } = state.options;
@@ -61,7 +61,7 @@ export function becomeCandidate(state: RaftState): void {
   state.role = { type: 'candidate', electionDeadlineMs: undefined, granted: [], refused: [] };
 }
 
-/** Leads, with nothing known of any peer's log (Figure 3.1, "Reinitialized after election"). */
+/** Becomes leader and resets the progress of all peers (Figure 3.1). */
 export function becomeLeader(state: RaftState): LeaderState {
   const next = nextIndex(lastIndex(state.log));
   const others = state.membership.configuration.members.filter(({ id }) => id !== state.options.id);
@@ -79,13 +79,13 @@ export function becomeLeader(state: RaftState): LeaderState {
   return role;
 }
 
-/** A current leader's message: follow it, or go on following it, and start the timer anew. */
+/** Records contact with the current leader and resets the election timer. */
 export function followLeader(state: RaftState, id: NodeId): FollowedLeader {
-  assert(state.role.type !== 'leader', 'a term has one leader');
+  assert(state.role.type !== 'leader', 'two leaders in one term');
   if (state.role.type !== 'follower') becomeFollower(state);
   const { role } = state;
-  assert(role.type === 'follower', 'a node that heard its leader is a follower');
-  assert(role.leader === undefined || role.leader.id === id, 'a term has one leader');
+  assert(role.type === 'follower', 'expected the follower role');
+  assert(role.leader === undefined || role.leader.id === id, 'two leaders in one term');
   role.leader ??= {
     id,
     contactMs: state.nowMs,

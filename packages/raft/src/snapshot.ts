@@ -8,17 +8,17 @@ import { becomeSnapshot, noteAsked, type Progress } from './progress.js';
 import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex, Snapshot } from './types.js';
 
-/** Of the largest log, how much is kept at most for those who fetch a snapshot. */
+/** The largest fraction of `logBytesMax` kept for peers that are fetching a snapshot. */
 const FETCHED_TAIL = 0.5;
 
-/** A snapshot on its way into the state machine. */
+/** A snapshot from which the state machine has yet to be restored. */
 export interface Installation {
   readonly snapshot: Snapshot;
-  /** Told to the driver: it restores the machine, and applies nothing else before. */
+  /** Whether it has been returned in `Ready.restore`. */
   isHandedOver: boolean;
 }
 
-/** What a snapshot of the state as applied now stands for (§5.1); undefined: nothing is applied. */
+/** Metadata for a snapshot of the applied state (§5.1), or undefined if nothing is applied. */
 export function snapshotPoint(state: RaftState): Snapshot | undefined {
   const { log, appliedIndex: index, start } = state;
   const entry = entryAt(log, index);
@@ -33,24 +33,22 @@ export function snapshotPoint(state: RaftState): Snapshot | undefined {
   };
 }
 
-/**
- * A snapshot of this node's own state is durable: the log need not begin before it.
- */
+/** Compacts the log after a local snapshot has become durable. */
 export function compactLog(state: RaftState, snapshot: Snapshot): void {
   const { log, start } = state;
-  assert(snapshot.index <= state.appliedIndex, 'a snapshot holds what is applied');
-  // Another one was installed meanwhile.
+  assert(snapshot.index <= state.appliedIndex, 'snapshot index exceeds appliedIndex');
+  // A newer snapshot was installed in the meantime.
   if (start !== undefined && snapshot.index <= start.snapshot.index) return;
-  assert(termAt(log, snapshot.index) === snapshot.term, 'a snapshot is of this log');
+  assert(termAt(log, snapshot.index) === snapshot.term, 'snapshot term differs from the log');
   dropEntries(log, newBase(state, snapshot.index));
   forgetConfigurations(state, snapshot.index);
   state.start = { snapshot, base: log.base };
 }
 
 /**
- * After which entry a log begins that may begin after `end`. A tail is kept for followers that are
- * a little behind; and as leader what follows the snapshot that a peer is fetching, or under load
- * it would need the next one as soon as it had this, for ever.
+ * Chooses the log base for a snapshot at `end`, keeping a tail for lagging followers. A leader also
+ * keeps the entries after a snapshot that a peer is fetching. Otherwise, under load, that peer
+ * would need one snapshot after another.
  */
 function newBase(state: RaftState, end: LogIndex): LogIndex {
   const { log, options, role, logBytesMax } = state;
@@ -61,16 +59,16 @@ function newBase(state: RaftState, end: LogIndex): LogIndex {
   return maxIndex(wanted, tailStart(log, end, logBytesMax * FETCHED_TAIL));
 }
 
-/** Where the snapshot ends that this peer is fetching, as long as it is heard. */
+/** Index of the snapshot that the peer is fetching, if the peer is still responding. */
 function snapshotFetchedBy(state: RaftState, { flow, contactMs }: Progress): LogIndex | undefined {
   const isHeard = state.nowMs - contactMs < state.options.electionTimeoutMs;
   return flow.type === 'snapshot' && isHeard ? flow.index : undefined;
 }
 
-/** As leader: the entries that this peer needs are gone; it is offered the snapshot (§5.3). */
+/** Offers the snapshot to a peer whose next entries are compacted (§5.3). */
 export function offerSnapshot(state: RaftState, progress: Progress): void {
   const { start } = state;
-  assert(start !== undefined, 'a log that lacks its beginning has a snapshot');
+  assert(start !== undefined, 'compacted log has no snapshot');
   if (progress.flow.type !== 'snapshot') becomeSnapshot(progress, start.snapshot.index);
   else if (!progress.nudge) return;
   noteAsked(progress);
@@ -84,8 +82,7 @@ export function offerSnapshot(state: RaftState, progress: Progress): void {
 }
 
 /**
- * As a follower: InstallSnapshot without the data, which the driver fetches on a connection of its
- * own. What this log holds already is acknowledged instead (R-028).
+ * Asks the driver to fetch the snapshot, or acknowledges it if the log already covers it (R-028).
  */
 export function onSnapshotOffer(
   state: RaftState,
@@ -101,20 +98,20 @@ export function onSnapshotOffer(
   }
 }
 
-/** Does the log, or what came before it, reach so far and agree there? */
+/** Whether the log or the local snapshot already includes this position. */
 function holds(state: RaftState, { index, term }: Snapshot): boolean {
   const own = termAt(state.log, index);
   if (index > state.commitIndex) return own === term;
-  assert(own === undefined || own === term, 'a snapshot holds what was committed here');
+  assert(own === undefined || own === term, 'snapshot conflicts with a committed entry');
   return true;
 }
 
 /**
- * The driver has fetched a snapshot: durable, and checked. It takes the place of the whole log,
- * conflicting entries included, in one write with the pointer to it (§5.3, R-034).
+ * Replaces the whole log, including conflicting entries, with a fetched snapshot. The truncation
+ * and the snapshot reference go into one write (§5.3, R-034).
  */
 export function installSnapshot(state: RaftState, snapshot: Snapshot): void {
-  // Appends may have been faster, or an election: then nothing is missing here any more.
+  // The node may have caught up or won an election during the fetch.
   if (state.role.type === 'leader' || holds(state, snapshot)) return;
   replaceLog(state, snapshot);
   state.membership = makeMembership(snapshot.configuration, snapshot.configurationIndex);
@@ -126,7 +123,7 @@ export function installSnapshot(state: RaftState, snapshot: Snapshot): void {
   role.leader.ackDue = true;
 }
 
-/** The snapshot to restore the machine from, once the log begins with it on disk too. */
+/** Returns the snapshot to restore, once the new log start is durable. */
 export function takeInstallation(state: RaftState): Snapshot | undefined {
   const { installation, persistence } = state;
   if (installation === undefined || installation.isHandedOver) return undefined;

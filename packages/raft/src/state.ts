@@ -19,69 +19,69 @@ import {
 } from './types.js';
 
 /**
- * All there is to a Raft node: plain data, no closures of its own, so that a model checker can
- * copy, compare and restore it. The chapters are functions over it.
+ * The complete state of a Raft node. It is plain data so that a model checker can copy, compare and
+ * restore it.
  */
 export interface RaftState {
   readonly options: RaftOptions;
-  /** In force: of the last configuration in the log, committed or not (§4.1). */
+  /** The last configuration in the log, whether or not it is committed (§4.1). */
   membership: Membership;
-  /** Those before it that a truncation may bring back or a snapshot may need, oldest first. */
+  /** Earlier configurations, oldest first, kept for truncations and snapshots. */
   readonly supersededMemberships: Membership[];
-  /** The latest time heard of; never goes back. */
+  /** The latest time passed in. Never decreases. */
   nowMs: number;
   /** Replaced as a whole, never changed in place: persistence compares it by identity. */
   hardState: HardState;
   readonly log: RaftLog;
-  /** Replaced as a whole, as persistence compares it. Undefined: the log is whole. */
+  /** Compared by identity, so never modified in place. Undefined if there is no snapshot. */
   start: LogStart | undefined;
   /** Set until the machine is restored from it; nothing is applied meanwhile. */
   installation: Installation | undefined;
   /** How large the log may grow beyond the last snapshot. */
   logBytesMax: number;
-  /** Known to be committed; never falls. May be ahead of what is durable here. */
+  /** Never decreases. May exceed the local durable index. */
   commitIndex: LogIndex;
-  /** Handed over in `Ready.committed`: ≤ commitIndex and ≤ what is durable here. */
+  /** The last index returned in `Ready.committed`. At most `commitIndex` and `durableIndex`. */
   handedIndex: LogIndex;
   /** Applied by the driver. */
   appliedIndex: LogIndex;
   role: RoleState;
-  /** As a voter: whom it promised to withhold its vote for, and until when (§6.4.1). */
+  /** This node's lease promise: it votes only for that leader until the deadline (§6.4.1). */
   promise: VoterPromise | undefined;
-  /** Candidacies lost in a row; each doubles the next one's timer. */
+  /** Consecutive elections that no quorum answered. Each doubles the next timeout. */
   failedCandidacies: number;
   readonly persistence: Persistence;
   outbox: Outbox;
   lastReadId: number;
 }
 
-/** What one role needs exists only in that role, so that stale state cannot be read. */
+/** Role-specific state is discarded on a role change, so it cannot be read when stale. */
 export type RoleState = FollowerState | PreCandidateState | CandidateState | LeaderState;
 
 export interface FollowerState {
   readonly type: 'follower';
   electionDeadlineMs: number;
-  /** The leader of this term, once one was heard. */
+  /** The leader of this term, if known. */
   leader: FollowedLeader | undefined;
 }
 
 export interface FollowedLeader {
   readonly id: NodeId;
-  /** When a heartbeat or append of it last arrived. */
+  /** When the last heartbeat or append arrived. */
   contactMs: number;
-  /** The commit index it told that is yet to be applied, or was the last to be: up-to-date.ts. */
+  /** A recent leader commit index that must be applied to stay up to date. See up-to-date.ts. */
   goalIndex: LogIndex | undefined;
-  /** When it was told; undefined: the first goal, which has to be reached first. */
+  /** When `goalIndex` was received. If undefined, the node is stale until it reaches that index. */
   goalMs: number | undefined;
-  /** The log up to here equals this leader's: what its requests of this term have proved. */
+  /** The log is known to match this leader's up to this index. */
   matchedIndex: LogIndex;
-  /** The highest commit index it told; may be ahead of what is matched (R-021). */
+  /** The highest commit index received. May exceed `matchedIndex` (R-021). */
   commitBound: LogIndex;
-  /** An acknowledgement of `matchedIndex` is owed, and leaves once that is durable. */
+  /** Acknowledge `matchedIndex` as soon as it is durable. */
   ackDue: boolean;
 }
 
-/** Asks whether an election could be won; its term and vote are still untouched (§9.6). */
+/** A node in the pre-vote phase. Its term and vote are unchanged (§9.6). */
 export interface PreCandidateState {
   readonly type: 'pre-candidate';
   electionDeadlineMs: number;
@@ -90,7 +90,9 @@ export interface PreCandidateState {
 
 export interface CandidateState {
   readonly type: 'candidate';
-  /** Undefined until the own vote is durable: a slow disk must not mean endless terms. */
+  /**
+   * Undefined until the node's own vote is durable, so a slow disk cannot cause endless elections.
+   */
   electionDeadlineMs: number | undefined;
   /** Includes this node once its own vote is durable. */
   readonly granted: NodeId[];
@@ -103,21 +105,21 @@ export interface LeaderState {
   /** One for each other member. */
   readonly progress: Progress[];
   readonly reads: Reads;
-  /** On this node's clock; undefined: no lease was ever held in this term. */
+  /** Lease expiry on the local clock, or undefined if there is no lease. */
   leaseEndMs: number | undefined;
-  /** It hands over its leadership (§3.10). */
+  /** The leadership transfer in progress (§3.10). */
   transfer: Transfer | undefined;
-  /** Where the log ended when a peer was last told to take over: it may, until more commits. */
+  /** The last index when TimeoutNow was sent. The target can win until a later entry commits. */
   handedOverIndex: LogIndex | undefined;
 }
 
 export interface VoterPromise {
   untilMs: number;
-  /** Exempt from it; unknown after a restart. */
+  /** The leader that may still get this node's vote. Unknown after a restart. */
   to: NodeId | undefined;
 }
 
-/** Outputs until the next `ready()` hands them over. */
+/** Output buffered until the next `ready()`. */
 export interface Outbox {
   messages: Message[];
   confirmedReads: ConfirmedRead[];
@@ -134,7 +136,7 @@ export function isEmpty({ messages, confirmedReads, abortedReads, fetch }: Outbo
   return count === 0 && fetch === undefined;
 }
 
-/** A follower of nobody, with what its disk holds; `electionDeadlineMs` is the caller's draw. */
+/** Builds a follower's initial state from storage. */
 export function makeState(
   options: RaftOptions,
   loaded: LoadedState,
@@ -165,7 +167,7 @@ export function makeState(
   };
 }
 
-/** Before its entries are looked at: adopting theirs is membership.ts's business. */
+/** The membership before the first log entry. `adoptConfigurations` applies later changes. */
 function membershipAtStart({ start, configuration }: LoadedState): Membership {
   if (start === undefined) return makeMembership(configuration, NO_INDEX);
   return makeMembership(start.snapshot.configuration, start.snapshot.configurationIndex);

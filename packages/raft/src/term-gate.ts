@@ -6,10 +6,9 @@ import type { RaftState } from './state.js';
 import { isRequestWithheld } from './withholding.js';
 
 /**
- * "If a server's current term is smaller than the other's, it updates its own to the larger; if
- * a server receives a request with a stale term, it rejects it" (§3.3). Pre-votes speak of a term
- * that nobody has entered, and pass; a withheld vote request passes nowhere (§4.2.3).
- * @returns whether the message is of the current term now, and to be handled.
+ * Adopts a higher term and rejects a stale one (§3.3). Pre-votes skip the check because their term
+ * is hypothetical. Withheld vote requests are dropped without a term change (§4.2.3).
+ * @returns whether to handle the message.
  */
 export function passTermGate(state: RaftState, message: Message): boolean {
   if (message.type === 'pre-vote-request' || message.type === 'pre-vote-response') return true;
@@ -24,10 +23,12 @@ export function passTermGate(state: RaftState, message: Message): boolean {
   return true;
 }
 
-/** Speaks for a term that its sender is in. */
+/** A message whose `term` is the sender's current term. */
 type OfEnteredTerm = Exclude<Message, PreVoteRequest | PreVoteResponse>;
 
-/** A stale asker learns the term, so that it steps down; a stale answer is of no use to anyone. */
+/**
+ * Replies to stale requests with the current term, so the sender steps down. Drops stale responses.
+ */
 function answerStale(state: RaftState, message: OfEnteredTerm): void {
   const envelope = { from: state.options.id, to: message.from, term: state.hardState.term };
   switch (message.type) {
@@ -36,7 +37,7 @@ function answerStale(state: RaftState, message: OfEnteredTerm): void {
     case 'append-request':
     case 'snapshot-offer':
     case 'heartbeat':
-      // Round 0 is never started, so this confirms nothing, to whoever may lead our term.
+      // Round 0 does not exist, so this response cannot confirm a read for any leader.
       return sendDurably(state, {
         type: 'heartbeat-response',
         ...envelope,

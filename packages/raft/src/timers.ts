@@ -7,8 +7,8 @@ import { continueTransfer } from './transfer.js';
 import { isQuorumSilent } from './withholding.js';
 
 /**
- * Every input brings the time. A leader that stood still for an election timeout may have been
- * replaced: it looks for its quorum before it does anything else.
+ * Advances the time. A leader that stalled for an election timeout may have been replaced, so it
+ * runs CheckQuorum first.
  */
 export function hearTime(state: RaftState, nowMs: number): void {
   if (nowMs > state.nowMs) state.nowMs = nowMs;
@@ -17,7 +17,7 @@ export function hearTime(state: RaftState, nowMs: number): void {
   if (isStandstill(state, role.heartbeatDeadlineMs)) checkQuorum(state, 0);
 }
 
-/** Turns time into at most one event. What a late tick has missed is not replayed. */
+/** Fires at most one timer. Missed ticks are not replayed. */
 export function fireTimers(state: RaftState): void {
   const { role, nowMs } = state;
   switch (role.type) {
@@ -41,7 +41,7 @@ export function fireTimers(state: RaftState): void {
   }
 }
 
-/** For as long as this node itself is late, answers to the last heartbeats may lie unread. */
+/** CheckQuorum discounts a short local delay, because responses may be waiting unread. */
 function beat(state: RaftState, role: LeaderState): void {
   const { heartbeatDeadlineMs } = role;
   const isExcused = !isStandstill(state, heartbeatDeadlineMs);
@@ -51,7 +51,7 @@ function beat(state: RaftState, role: LeaderState): void {
   continueTransfer(state, role);
 }
 
-/** A leader that no quorum has answered for an election timeout steps down (CheckQuorum, §6.2). */
+/** Steps down if no quorum has responded for an election timeout (CheckQuorum, §6.2). */
 export function checkQuorum(state: RaftState, excusedMs: number): void {
   const { role } = state;
   if (role.type === 'leader' && isQuorumSilent(state, role, excusedMs)) becomeFollower(state);
@@ -63,8 +63,8 @@ export function nextDeadlineMs(state: RaftState): number | undefined {
 }
 
 /**
- * A timer that is an election timeout late tells of this node's own standstill, not of the
- * leader's silence: what others sent meanwhile lies unread.
+ * A timer that fires a whole election timeout late means that this process stalled. Messages from
+ * peers may be waiting unread.
  */
 function isStandstill(state: RaftState, deadlineMs: number): boolean {
   return lateMs(state, deadlineMs) >= state.options.electionTimeoutMs;

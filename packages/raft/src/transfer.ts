@@ -8,22 +8,21 @@ import { abortReads } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
-/** A leader on its way out (§3.10). */
+/** A leadership transfer in progress (§3.10). */
 export interface Transfer {
   readonly to: NodeId;
-  /** Until then it neither proposes nor serves reads; afterwards it leads on. */
+  /** Proposals and reads are rejected until this time, when the transfer is abandoned. */
   readonly deadlineMs: number;
 }
 
-/** What `transferLeadership` answers; it has succeeded once another term begins. */
+/** An accepted transfer is complete once a new term begins. */
 export type TransferRequested =
   | { readonly type: 'accepted'; readonly to: NodeId }
   | { readonly type: 'rejected'; readonly code: 'NOT_LEADER' | 'TRANSFERRING' | 'NO_SUCH_VOTER' };
 
 /**
- * Hands the leadership over: to `to`, or to the voter that has the most of the log. From here on
- * nothing is proposed and no read served, and the lease is void, because the other may lead at any
- * moment (R-051).
+ * Starts a transfer to `to`, or to the most up-to-date voter. Proposals, reads and the lease are
+ * suspended, because the target may become leader at any moment (R-051).
  */
 export function startTransfer(
   state: RaftState,
@@ -39,17 +38,17 @@ export function startTransfer(
   return { type: 'accepted', to: target.id };
 }
 
-/** Once the target holds the whole log it is told to campaign, and again with each heartbeat. */
+/** Sends TimeoutNow once the target has caught up, and again with each heartbeat. */
 export function continueTransfer(state: RaftState, role: LeaderState): void {
   const { transfer } = role;
   if (transfer === undefined) return;
   const target = successorOf(state, role, transfer.to);
-  // It was removed, or nothing came of it: lead on at once (R-053, R-054).
+  // Abandon the transfer if it timed out or the target was removed (R-053, R-054).
   if (target === undefined || state.nowMs >= transfer.deadlineMs) role.transfer = undefined;
   else sendTimeoutNow(state, role, target);
 }
 
-/** Tells whoever holds the whole log to campaign, without waiting for it. */
+/** Sends TimeoutNow to a fully caught-up voter, if any, without waiting for the result. */
 export function resign(state: RaftState, role: LeaderState): void {
   const successor = successorOf(state, role, undefined);
   if (successor !== undefined) sendTimeoutNow(state, role, successor);
@@ -80,8 +79,8 @@ function sendTimeoutNow(state: RaftState, role: LeaderState, target: Progress): 
 }
 
 /**
- * The leader asks this node to take over. Only a voter whose log ends where the leader's did may:
- * a late or repeated message finds another end, or another term (R-052).
+ * Campaigns only if this voter's log ends where the leader's did. This filters out late and
+ * duplicate messages (R-052).
  */
 export function onTimeoutNow(state: RaftState, message: TimeoutNow): void {
   const { log, membership, options } = state;

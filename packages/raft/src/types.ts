@@ -4,23 +4,20 @@ export type Term = number & { readonly brand: 'Term' };
 /** Position of an entry in the log, from 1; 0 is the position before the first entry. */
 export type LogIndex = number & { readonly brand: 'LogIndex' };
 
-/** Name of a node, unique in its cluster and never reused by another machine's data. */
+/** A node's name, unique within its cluster. */
 export type NodeId = string & { readonly brand: 'NodeId' };
 
 export const NO_TERM: Term = 0 as Term;
 export const NO_INDEX: LogIndex = 0 as LogIndex;
 
 /**
- * What an entry is for. `no-op`: proposed by the core at election (§6.4) or by the driver to
- * carry time; its payload is empty. `command`: opaque bytes for the state machine.
- * `configuration`: who is a member from here on (§4.1); the core writes and reads its payload.
+ * - `no-op`: an empty entry, appended after an election (§6.4) or to advance cluster time.
+ * - `command`: opaque bytes for the state machine.
+ * - `configuration`: a membership change (§4.1), encoded by this package.
  */
 export type EntryKind = 'no-op' | 'command' | 'configuration';
 
-/**
- * One entry of the replicated log. `payload` is opaque here and must never be mutated after
- * it was handed over: disk, peers and apply share the same bytes.
- */
+/** A log entry. Never modify `payload`: storage, transport and the state machine share it. */
 export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;
@@ -30,75 +27,77 @@ export interface Entry {
   readonly payload: Uint8Array;
 }
 
-/** What a node must never forget: one record, always written in one synced batch. */
+/** Persistent Raft state, always written atomically. */
 export interface HardState {
   readonly term: Term;
   readonly votedFor: NodeId | undefined;
   /**
-   * The longest lease promise this node ever echoed to a leader, ms; waited out after a restart,
-   * because a restarted node no longer knows whom it promised what (§6.4.1). 0: none.
+   * The longest lease promise that this node ever made, or 0. After a restart the node withholds
+   * its vote this long, because it has forgotten its active promise (§6.4.1).
    */
   readonly promiseMs: number;
 }
 
-/** A node's life on one disk: a random id, new whenever the data directory is new. */
+/** A node id and its incarnation: a random id generated for each new data directory. */
 export interface Member {
   readonly id: NodeId;
   readonly incarnation: string;
 }
 
 /**
- * How a member takes part. `voter`: counts for every quorum. `learner`: gets the log and counts
- * for none (§4.2.1). While a joint change is under way, `joining` votes in the new half only and
- * `leaving` in the old one (§4.3).
+ * A `voter` counts towards quorums; a `learner` only receives the log (§4.2.1). During joint
+ * consensus, `joining` votes only in the new configuration and `leaving` only in the old one
+ * (§4.3).
  */
 export type MemberRole = 'voter' | 'learner' | 'joining' | 'leaving';
 
 export interface ConfigurationMember extends Member {
-  /** Where the others reach it; opaque to the core. */
+  /** The member's network address. This package does not interpret it. */
   readonly address: string;
   readonly role: MemberRole;
-  /** Of a learner: the voter whose place it takes, in one joint change, once it has caught up. */
+  /** For a learner, the voter that it replaces in one joint change after catching up. */
   readonly replaces: NodeId | undefined;
 }
 
-/** Who is in the cluster: the one source of truth for roles, incarnations and addresses. */
+/** The authoritative list of members, with their roles, incarnations and addresses. */
 export interface Configuration {
   readonly members: readonly ConfigurationMember[];
 }
 
-/** A place in the log; index 0, term 0 is the place before the first entry. */
+/** Index 0 with term 0 is the position before the first entry. */
 export interface LogPosition {
   readonly index: LogIndex;
   readonly term: Term;
 }
 
-/** What stands for all entries up to `index` (§5.1). The state itself is the driver's affair. */
+/**
+ * Metadata of a snapshot that covers all entries up to `index` (§5.1). The driver stores the data.
+ */
 export interface Snapshot extends LogPosition {
-  /** Of the entry at `index`, ms. */
+  /** Cluster time of the entry at `index`. */
   readonly clusterTimeMs: number;
-  /** As of `index`: never one that was not committed there (R-027). */
+  /** The committed configuration at `index` (R-027). */
   readonly configuration: Configuration;
-  /** Of the entry that brought this configuration; 0: the cluster was formed with it (R-031). */
+  /** Index of the configuration entry, or 0 for the initial configuration (R-031). */
   readonly configurationIndex: LogIndex;
 }
 
-/** Where a log begins that no longer holds its first entries. `base.index ≤ snapshot.index`. */
+/** The start of a compacted log. `base.index ≤ snapshot.index`. */
 export interface LogStart {
-  /** The latest: durable, and whole. */
+  /** The latest durable snapshot. */
   readonly snapshot: Snapshot;
-  /** The last entry that is gone. What is kept before the snapshot's end is for slow followers. */
+  /** The last compacted entry. Entries from here to the snapshot are kept for slow followers. */
   readonly base: LogPosition;
 }
 
-/** What a node starts from: exactly what its storage holds, already checked for contiguity. */
+/** The state read from storage at startup, already checked for gaps. */
 export interface LoadedState {
   readonly hardState: HardState;
-  /** Undefined: the log is whole. */
+  /** Undefined if there is no snapshot. */
   readonly start: LogStart | undefined;
   /** Contiguous, from the entry after `start.base`, or from 1. */
   readonly entries: readonly Entry[];
-  /** What the cluster was formed with: in force until the snapshot or the log names another. */
+  /** The initial configuration, used unless the snapshot or log contains a later one. */
   readonly configuration: Configuration;
 }
 

@@ -3,11 +3,10 @@ import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex } from './types.js';
 
 /**
- * Has this node applied what the cluster has committed, but for what is on its way? Then its state
- * is behind by no restart, no partition, and no acknowledgements that get lost. An entry of the
- * current term is applied, so all of earlier terms is. As a follower also all that the leader had
- * committed when it was first heard, and from then on, within two election timeouts, all that it
- * tells: a node that hears its leader and is not heard by it gets no more entries.
+ * Whether the applied state lags by no more than normal replication delay. An entry of the current
+ * term must be applied. A follower must also reach the first commit index that it received, and
+ * each later one within two election timeouts. This detects a one-way partition, in which a
+ * follower receives heartbeats but no more entries.
  */
 export function isUpToDate(state: RaftState, nowMs: number): boolean {
   const { role, log, appliedIndex, hardState } = state;
@@ -16,12 +15,12 @@ export function isUpToDate(state: RaftState, nowMs: number): boolean {
   if (role.type !== 'follower' || role.leader === undefined) return false;
   const { contactMs, goalIndex, goalMs } = role.leader;
   const patienceMs = 2 * state.options.electionTimeoutMs;
-  // A node that stood still has heard nobody meanwhile, whatever its unread timers say.
+  // Compare times directly: after a stall, the election timer may not have fired yet.
   if (nowMs - contactMs >= patienceMs || goalIndex === undefined) return false;
   return appliedIndex >= goalIndex || (goalMs !== undefined && nowMs - goalMs < patienceMs);
 }
 
-/** The leader says what is committed: the next goal, once the one before it is reached. */
+/** Takes the leader's commit index as the next goal once the previous goal is applied. */
 export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: LogIndex): void {
   if (leader.goalIndex === undefined) {
     leader.goalIndex = commitIndex;

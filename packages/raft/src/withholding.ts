@@ -5,9 +5,8 @@ import type { VoteRequest } from './messages.js';
 import type { NodeId } from './types.js';
 
 /**
- * May `candidate` not even be considered, since a leader is being heard, or this node promised
- * its vote away (§4.2.3, §6.4.1)? Such a request changes nothing at all, its term included. The
- * leader itself is exempt: it knows best that it lost its place (R-007).
+ * Whether to ignore `candidate` and its term, because of recent leader contact or a lease promise
+ * (§4.2.3, §6.4.1). The leader itself is exempt: if it campaigns, it has stepped down (R-007).
  */
 export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   const { role } = state;
@@ -16,7 +15,7 @@ export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   return isPromisedAway(state, candidate);
 }
 
-/** The same for a request, but that nothing is withheld where the leader itself asked (§4.2.3). */
+/** Like `isVoteWithheld`, but leadership transfers are exempt (§4.2.3). */
 export function isRequestWithheld(state: RaftState, { from, transfer }: VoteRequest): boolean {
   return !transfer && isVoteWithheld(state, from);
 }
@@ -30,14 +29,14 @@ function isHeard(
   return state.nowMs - leader.contactMs < state.options.electionTimeoutMs;
 }
 
-/** A leader hears itself while a quorum hears it, and always while its lease is valid. */
+/** Whether the leader has a valid lease or recent contact with a quorum. */
 function isLeadingSurely(state: RaftState, role: LeaderState): boolean {
   return isLeaseValid(state, role, state.nowMs) || !isQuorumSilent(state, role, 0);
 }
 
 /**
- * Has no quorum been heard for an election timeout (CheckQuorum, §6.2)? `excusedMs` of it this
- * node itself was late.
+ * Whether no quorum has responded for an election timeout (CheckQuorum, §6.2), not counting
+ * `excusedMs` of local delay.
  */
 export function isQuorumSilent(state: RaftState, role: LeaderState, excusedMs: number): boolean {
   const contactMs = agreedValue(state, role, state.nowMs, (progress) => progress.contactMs);
