@@ -1,4 +1,4 @@
-/** A broken assertion is a bug of the caller or of this package: it throws and is never caught. */
+/** A failed assertion is a bug in this package or its caller. Never catch it. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(`assertion failed: ${message}`);
 }

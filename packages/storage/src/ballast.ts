@@ -10,8 +10,8 @@ const STEP_BYTES = 1024 * 1024;
 const random = promisify(randomBytes);
 
 /**
- * A file that only takes room, so that there is some to give: a disk that is full would keep the
- * node from starting, and only a node that runs can compact its log or delete what its users ask.
+ * A file that reserves disk space. Deleting it lets a node start on a full disk, which it must do
+ * to compact its log or process deletions.
  */
 export class Ballast {
   readonly #path: string;
@@ -19,7 +19,7 @@ export class Ballast {
   #isWhole: boolean;
   #step: Promise<void> | undefined = undefined;
 
-  /** `bytes` 0: none. */
+  /** A size of 0 disables the ballast. */
   constructor(directory: string, bytes: number) {
     this.#path = join(directory, 'ballast');
     this.#bytes = bytes;
@@ -30,7 +30,7 @@ export class Ballast {
     return this.#bytes;
   }
 
-  /** One step towards its size: a node that lives for minutes has it, and no write ever waits. */
+  /** Grows the file by one step in the background, so that log writes are not delayed. */
   grow(): void {
     if (this.#isWhole || this.#step !== undefined) return;
     const end = (): void => {
@@ -39,22 +39,22 @@ export class Ballast {
     this.#step = this.#addStep().then(end, end);
   }
 
-  /** Lets the step in flight end. */
+  /** Waits for the current step to finish. */
   async close(): Promise<void> {
     await this.#step;
   }
 
-  /** Less is free than it takes. */
+  /** Whether free space is below the size of the ballast. */
   isNeeded(): boolean {
     try {
       return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;
     } catch {
-      // Not made yet, or not to be had: whoever needs it says what is wrong.
+      // The directory is missing or inaccessible. Opening it reports any real error.
       return false;
     }
   }
 
-  /** False if there was none. */
+  /** Deletes the file. Returns false if there was none. */
   release(): boolean {
     try {
       rmSync(this.#path);
@@ -73,19 +73,19 @@ export class Ballast {
     this.#isWhole = left <= STEP_BYTES;
     if (left <= 0) return;
     try {
-      // Not zeros: a file system that compresses would take no room for them.
+      // Use random bytes, because zeros take no space on a compressing file system.
       await appendFile(this.#path, await random(Math.min(left, STEP_BYTES)));
     } catch {
       this.#isWhole = false;
-      // The room is needed elsewhere.
+      // The disk is probably full, so free the space.
       await rm(this.#path, { force: true });
     }
   }
 }
 
 /**
- * Does what a full disk must not keep from happening. The ballast goes if less is free than it
- * takes; and if there is still no room, so that there may be some for another try.
+ * Runs `attempt`, first deleting the ballast if space is low. If the disk fills up while the
+ * ballast still exists, deletes it and retries once.
  */
 export async function withRoom<T>(ballast: Ballast, attempt: () => Promise<T>): Promise<T> {
   if (ballast.isNeeded()) ballast.release();

@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import { syncDirectory } from './directory.js';
 
-/** LevelDB never changes one of these that is in use when it opens: it writes new ones. */
+/** Opening LevelDB replaces these files and never modifies them, so hard links preserve them. */
 const DATA_FILE = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))$/;
 const NO_LINKS: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'ENOSYS', 'EXDEV']);
 
@@ -23,7 +23,7 @@ export class Checkpoint {
   readonly #log: string;
   readonly #mark: string;
   readonly #complete: string;
-  /** Its name while it is being created or removed. */
+  /** The checkpoint's path while it is being created or removed. */
   readonly #partial: string;
   #lastLogNumber = 0;
 
@@ -39,7 +39,7 @@ export class Checkpoint {
     return readdirSync(this.#log).includes('checkpoint');
   }
 
-  /** First undoes a start that was interrupted. */
+  /** Creates a checkpoint, after restoring any that an interrupted start left behind. */
   take(): void {
     this.restore();
     mkdirSync(this.#partial);

@@ -6,22 +6,21 @@ import { diskError } from './disk-error.js';
 import { StorageError } from './storage-error.js';
 import { whileLocked } from './lock.js';
 
-/*
- * What a data directory consists of can be put away and replaced as a whole. A directory may be a
- * mount point, so what moves is its content, one name after the other, in this order: whatever is
- * left half-way has a log without a mark, which opening refuses. The log goes last, and so a
- * `retired-N` without one is a move that was interrupted and goes on.
+/**
+ * The parts of a data directory, in the order in which they are moved. They move one by one because
+ * the directory may be a mount point. An interrupted move leaves a log without a mark file, which
+ * fails to open. The log moves last, so a `retired-N` without one is resumed.
  */
 const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 
-/** A new content, as long as it is being made, and once it is whole and about to be moved in. */
+/** Replacement data is built in `seeding`, which is renamed to `seeded` when complete. */
 const SEEDING = 'seeding';
 const SEEDED = 'seeded';
 
 /**
- * Puts the content of a data directory away, so that the node that opens it next begins anew.
- * Returns where it went: nothing of it is ever deleted; undefined if there was none. If it is
- * interrupted, the directory refuses to open, and calling it again goes on.
+ * Archives the data to `retired-N`, so that the node next starts empty. Returns the archive path,
+ * or undefined if there was no data. Archives are never deleted. After an interruption the
+ * directory does not open until this is called again.
  */
 export function retireDirectory(directory: string): Promise<string | undefined> {
   const retire = (): string | undefined => {
@@ -31,7 +30,7 @@ export function retireDirectory(directory: string): Promise<string | undefined> 
   return withRoom(new Ballast(directory, 0), () => changed(directory, retire));
 }
 
-/** An empty place for a new content beside the one in use. */
+/** Creates an empty staging directory for replacement data. */
 export function beginContent(directory: string): Promise<string> {
   return changed(directory, () => {
     const path = join(directory, SEEDING);
@@ -41,10 +40,7 @@ export function beginContent(directory: string): Promise<string> {
   });
 }
 
-/**
- * What was made there is whole and durable: it takes the place of what is there, which retires.
- * Returns where that went; undefined if there was none.
- */
+/** Archives the current data and moves the staged data in. Returns the archive path, if any. */
 export function commitContent(directory: string): Promise<string | undefined> {
   return changed(directory, () => {
     renameSync(join(directory, SEEDING), join(directory, SEEDED));
@@ -53,7 +49,7 @@ export function commitContent(directory: string): Promise<string | undefined> {
   });
 }
 
-/** Nobody has the directory open, and nothing in it is half-way, when `change` is called. */
+/** Runs `change` after checking that the directory is unused and finishing any interrupted move. */
 async function changed<T>(directory: string, change: () => T): Promise<T> {
   try {
     assertOwn(directory);
@@ -65,16 +61,16 @@ async function changed<T>(directory: string, change: () => T): Promise<T> {
   }
 }
 
-/** A `log` of somebody else's, as in /var: nothing is written into it, and it is not put away. */
+/** Rejects a directory such as /var, whose `log` folder belongs to another program. */
 function assertOwn(directory: string): void {
   const log = join(directory, 'log');
   const names = existsSync(log) ? readdirSync(log) : [];
   if (names.length === 0 || names.includes('LOCK') || existsSync(join(directory, 'mark'))) return;
-  const message = `${log} holds files that are not raftd's: choose a data directory of its own`;
+  const message = `${log} holds files that are not raftd's: choose a dedicated data directory`;
   throw new StorageError('DATA_UNWRITABLE', message);
 }
 
-/** Before a directory is opened: ends or undoes what was interrupted. */
+/** Completes or rolls back an interrupted replacement before the directory is opened. */
 export function settleContent(directory: string): void {
   assertOwn(directory);
   settleSeeded(directory);
@@ -83,14 +79,14 @@ export function settleContent(directory: string): void {
   if (!CONTENT.some((name) => existsSync(join(directory, name)))) {
     throw new StorageError(
       'DATA_DAMAGED',
-      `what was to be restored into data directory ${directory} is not whole: restore it again, ` +
-        `or remove ${path} to begin with an empty one`,
+      `the restore into data directory ${directory} is incomplete: restore it again, or ` +
+        `remove ${path} to start empty`,
     );
   }
   rmSync(path, { recursive: true });
 }
 
-/** Moves a whole new content in, each part after what it replaces has moved out. */
+/** Moves each staged part into place after archiving the part that it replaces. */
 function settleSeeded(directory: string): string | undefined {
   const seeded = join(directory, SEEDED);
   if (!existsSync(seeded)) return undefined;

@@ -1,4 +1,4 @@
-/** CRC-32C, which LevelDB uses and Node does not have; eight bytes a step, about 1 GB/s. */
+/** LevelDB uses CRC-32C, which Node.js lacks. This is slicing-by-8, about 1 GB/s. */
 const STEP = 8;
 const TABLES: Int32Array = makeTables();
 
@@ -30,7 +30,7 @@ function entry(table: number, value: number): number {
   return TABLES[table * 256 + (value & 255)] as number;
 }
 
-/** Table 0 takes one byte further, each other one the result of the table before. */
+/** Table 0 is the standard byte table. Each later table advances the previous one by a byte. */
 function makeTables(): Int32Array {
   const tables = new Int32Array(STEP * 256);
   for (let value = 0; value < tables.length; value += 1) {

@@ -8,13 +8,13 @@ export type Operation =
   | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'del'; readonly key: Uint8Array };
 
-/** What the store needs of LevelDB while it is open. `clear` is not in it: never durable. */
+/** The LevelDB operations that the store uses. `clear` is omitted because it is not durable. */
 export interface Database {
-  /** One atomic record of LevelDB's own log; resolves once it is synced. */
+  /** Writes an atomic batch and resolves once it is synced. */
   writeSynced(operations: Operation[]): Promise<void>;
-  /** The same, and a power cut may undo it. */
+  /** Writes an atomic batch that a power failure may lose. */
   write(operations: Operation[]): Promise<void>;
-  /** Gives back what removed records of the range take. */
+  /** Reclaims the space of deleted records in the range. */
   compact(from: Uint8Array, to: Uint8Array): Promise<void>;
   readNow(key: Uint8Array): Uint8Array | undefined;
   close(): Promise<void>;
@@ -27,19 +27,19 @@ export interface KeyRange {
 
 export interface LevelOptions {
   readonly path: string;
-  /** False: a database that should be there and is not is an error, never a new one. */
+  /** If false, a missing database is an error. */
   readonly create: boolean;
-  /** LevelDB's memory table and log file, bytes. */
+  /** Size of LevelDB's memtable and write-ahead log. */
   readonly writeBufferBytes: number;
 }
 
-/** What the opening scan reads per step. */
+/** Batch size of the startup scan. */
 const SCAN_BYTES = 4 * 1024 * 1024;
 const SCAN_RECORDS = 1000;
 const TABLE_FILE_BYTES = 32 * 1024 * 1024;
 const SYNCED = { sync: true } as const;
 
-/** What LevelDB can do beyond the interface that `level` shares with browsers. */
+/** A LevelDB method that the types of `level` omit, because browsers lack it. */
 interface Compacting {
   compactRange(from: Uint8Array, to: Uint8Array): Promise<void>;
 }
@@ -62,7 +62,7 @@ export class LevelDatabase implements Database {
 
   static async open(options: LevelOptions): Promise<LevelDatabase> {
     checkTables(options.path);
-    // Not before: it opens by itself.
+    // The constructor starts opening the database, so the table check must come first.
     const level = new Level<Uint8Array, Uint8Array>(options.path, {
       keyEncoding: 'view',
       valueEncoding: 'view',
@@ -108,7 +108,7 @@ export class LevelDatabase implements Database {
     return this.#level.keys({ ...range, fillCache: false }).all();
   }
 
-  /** Records of a key range in order, in portions that bound memory. */
+  /** Reads a key range in order, in batches of bounded size. */
   async *portions(
     range: KeyRange,
   ): AsyncGenerator<readonly (readonly [Uint8Array, Uint8Array])[], void, undefined> {
@@ -117,7 +117,7 @@ export class LevelDatabase implements Database {
       fillCache: false,
       highWaterMarkBytes: SCAN_BYTES,
     });
-    // The next one is read while one is looked at; nobody awaits it where looking was enough.
+    // Read one batch ahead. Its error is ignored if the caller stops early.
     const readNext = (): ReturnType<typeof iterator.nextv> => {
       const portion = iterator.nextv(SCAN_RECORDS);
       portion.catch(() => undefined);

@@ -11,11 +11,11 @@ const UNWRITABLE_CODES: ReadonlySet<string> = new Set([
   'ENAMETOOLONG',
 ]);
 const UNWRITABLE_TEXT = /permission denied|read-only file system|not a directory|not permitted/i;
-/** What LevelDB says of a database, or a part of one, that is gone or cut short. */
+/** LevelDB's messages for missing or truncated files. */
 const LOSS_TEXT = /does not exist|no such file|missing files|\.ldb: invalid argument/i;
 const FULL_TEXT = /no space left|quota exceeded|file too large/i;
 
-/** The error to report for whatever LevelDB or the file system threw. `doing`: at what. */
+/** Converts a LevelDB or file system error. `doing` describes the failed operation. */
 export function diskError(cause: unknown, doing: string): StorageError {
   if (cause instanceof StorageError) return cause;
   const { code, text } = rootOf(cause);
@@ -29,7 +29,7 @@ export function diskError(cause: unknown, doing: string): StorageError {
   }
   if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text)) return damaged(fact, cause);
   if (code === 'ENOSPC' || code === 'EDQUOT' || FULL_TEXT.test(text)) {
-    return new StorageError('DISK_FULL', `${fact}. Make room on the disk, then start again`, {
+    return new StorageError('DISK_FULL', `${fact}. Free some disk space, then start again`, {
       cause,
     });
   }
@@ -53,7 +53,7 @@ function remedyFor(text: string): string {
   return 'Check the disk before starting again';
 }
 
-/** LevelDB's binding wraps: the error that says most is the innermost. */
+/** The LevelDB binding wraps errors. The innermost one is the most specific. */
 function rootOf(error: unknown): { readonly code: string; readonly text: string } {
   if (!(error instanceof Error)) return { code: '', text: String(error) };
   if (error.cause instanceof Error) return rootOf(error.cause);

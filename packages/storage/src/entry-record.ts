@@ -2,12 +2,11 @@ import { crc32 } from 'node:zlib';
 import type { Entry, EntryKind, LogIndex, Term } from '@raftd/raft';
 import { readWide, writeWide } from './wide-integer.js';
 
-/*
+/**
  * chain u32 · kind u8 · term u64 · cluster time f64 · payload length u32 · payload
  *
- * `chain` is the CRC-32 of the record, computed while the field holds the chain of the entry
- * before: so it vouches for this entry and for all before it, and one look at the last one tells
- * whether two logs are the same (a log spliced from two histories never adds up).
+ * `chain` is the record's CRC-32, computed with the previous entry's chain in that field. It
+ * therefore covers all earlier entries too, and detects a log spliced from two histories.
  */
 const KIND_AT = 4;
 const TERM_AT = 5;
@@ -15,7 +14,6 @@ const CLUSTER_TIME_AT = 13;
 const LENGTH_AT = 21;
 const PAYLOAD_AT = 25;
 
-/** A kind that has no code here does not compile. */
 const KIND_CODES: Readonly<Record<EntryKind, number>> = {
   'no-op': 0,
   command: 1,
@@ -34,7 +32,7 @@ export function entryRecordBytes(entry: Entry): number {
   return PAYLOAD_AT + entry.payload.length;
 }
 
-/** Writes the record of `entry` at `at`; `chain` is that of the entry before. Returns its own. */
+/** Writes `entry` at offset `at`. Takes the previous entry's chain checksum and returns its own. */
 export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain: number): number {
   target.writeUInt32BE(chain, at);
   target[at + KIND_AT] = KIND_CODES[entry.kind];
@@ -47,7 +45,7 @@ export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain
   return own;
 }
 
-/** The record at `at`, or undefined if it does not follow the entry whose chain is `chain`. */
+/** Reads the record at `at`. Returns undefined if it is truncated or fails the chain checksum. */
 export function readEntryRecord(
   source: Buffer,
   at: number,
@@ -59,7 +57,7 @@ export function readEntryRecord(
   if (endsAt > source.length) return undefined;
   const stored = source.readUInt32BE(at);
   source.writeUInt32BE(chain, at);
-  // Not `subarray`, which takes longer than the checksum of a small entry.
+  // Avoid `subarray`, which is slower than checksumming a small entry.
   const own = crc32(new Uint8Array(source.buffer, source.byteOffset + at, endsAt - at));
   source.writeUInt32BE(stored, at);
   const kind = KINDS[source.readUInt8(at + KIND_AT)];
@@ -69,8 +67,8 @@ export function readEntryRecord(
     term: readWide(source, at + TERM_AT) as Term,
     kind,
     clusterTimeMs: source.readDoubleBE(at + CLUSTER_TIME_AT),
-    // A view of the run, which the log in memory keeps as a whole anyway: a copy of each payload
-    // would take longer than reading it and cost an allocation of several times a small one.
+    // Use a view: the in-memory log keeps the whole run anyway, and copying each payload would cost
+    // more than reading it.
     payload: new Uint8Array(
       source.buffer,
       source.byteOffset + at + PAYLOAD_AT,

@@ -1,6 +1,6 @@
 import type { FileHandle } from 'node:fs/promises';
 
-/** Some parts of a snapshot at a time: between two windows the event loop turns. */
+/** A window holds a few snapshot parts. The event loop runs between windows. */
 const WINDOW_BYTES = 256 * 1024;
 
 interface Window {
@@ -10,13 +10,11 @@ interface Window {
 }
 
 /**
- * A file read from front to back in larger steps than asked for, one ahead: to wait for the thread
- * that reads takes longer than to read. With two waits a part, a million keys cost three seconds of
- * a start.
+ * A sequential file reader that reads one window ahead. Thread pool round trips cost more than the
+ * reads: two per part added three seconds to a start with a million keys.
  *
- * Each window is new memory, so that what was read can be kept without a copy. It is the thread
- * that reads which then touches it first: that takes as long as a copy, and the event loop does not
- * wait for it.
+ * Each window is a new buffer, so callers can keep data without copying it, and the page faults
+ * happen off the event loop.
  */
 export class FileWindow {
   readonly #handle: FileHandle;
@@ -27,7 +25,7 @@ export class FileWindow {
     this.#handle = handle;
   }
 
-  /** Exactly `length` bytes, which keep their window; undefined if the file ends before. */
+  /** Returns exactly `length` bytes, which may pin their window, or undefined at end of file. */
   async read(length: number, at: number): Promise<Buffer | undefined> {
     if (at < this.#window.startsAt || at > endOf(this.#window)) await this.#moveTo(at);
     else if (at === endOf(this.#window)) await this.#advance();
@@ -36,7 +34,7 @@ export class FileWindow {
     return bytes.length === length ? bytes : this.#readAcross(bytes, length);
   }
 
-  /** What begins at the end of one window and goes on in the next is put together. */
+  /** Assembles a read that spans windows. */
   async #readAcross(begun: Buffer, length: number): Promise<Buffer | undefined> {
     const whole = Buffer.allocUnsafeSlow(length);
     let filled = begun.copy(whole);
@@ -58,7 +56,7 @@ export class FileWindow {
   async #advance(): Promise<void> {
     this.#window = await (this.#next ?? this.#readWindow(endOf(this.#window)));
     this.#next = this.#readWindow(endOf(this.#window));
-    // Nobody awaits it where enough was read.
+    // The read-ahead may never be awaited.
     this.#next.catch(() => undefined);
   }
 

@@ -3,9 +3,9 @@ import { readWide, writeWide } from './wide-integer.js';
 const LOG_PREFIX = 1;
 
 /**
- * These sort after the log on purpose. The seal is rewritten by every batch, so every table file
- * holds it: below the log it would make each new file overlap all older ones, and each compaction
- * would rewrite the whole log; above it, only the last file overlaps.
+ * These keys sort after the log on purpose. Every batch rewrites the seal, so every table file
+ * contains it. If it sorted first, each new file would overlap all older ones and every compaction
+ * would rewrite the whole log.
  */
 export const META_KEY: Uint8Array = Uint8Array.of(2);
 export const IDENTITY_KEY: Uint8Array = Uint8Array.of(3);
@@ -26,7 +26,7 @@ export function logKey(index: number): Buffer {
   return key;
 }
 
-/** The index in a key of `LOG_RANGE`; NaN if the key is none of ours. */
+/** The index in a log key, or NaN if the key is malformed. */
 export function logKeyIndex(key: Uint8Array): number {
   if (key.length !== 9) return Number.NaN;
   return readWide(Buffer.from(key.buffer, key.byteOffset, key.byteLength), 1);

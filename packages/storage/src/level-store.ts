@@ -19,14 +19,14 @@ import { StoredLog } from './stored-log.js';
 
 type Done = (error: StorageError | undefined) => void;
 
-/** What a store works with; `openLevelStorage` has checked what is in it. */
+/** The components of a store, already validated by `openLevelStorage`. */
 export interface LevelStoreParts {
   readonly database: Database;
   readonly mark: Pick<MarkFile, 'write' | 'sync' | 'close'>;
   readonly snapshots: SnapshotStore & Pick<SnapshotDirectory, 'finished' | 'keep' | 'close'>;
   readonly space: Pick<Space, 'freeBytes' | 'close'>;
   readonly runs: RunIndex;
-  /** First indexes of runs that are still there, though the log begins after them. */
+  /** First indexes of compacted runs that have not been deleted yet. */
   readonly passed: readonly number[];
   readonly start: LogStart | undefined;
   readonly seal: Seal;
@@ -79,7 +79,7 @@ export class LevelStore implements LogStore {
 
   saveIdentity(identity: ClusterIdentity, done: Done): void {
     if (!this.#begin(done)) return;
-    assert(this.#seal.identity === 0, 'the cluster identity is stored once');
+    assert(this.#seal.identity === 0, 'cluster identity is already stored');
     const value = encodeDocument(identity);
     const seal: Seal = { ...this.#seal, identity: recordChecksum(value) };
     this.#write([{ type: 'put', key: IDENTITY_KEY, value }], seal, done);
@@ -96,7 +96,7 @@ export class LevelStore implements LogStore {
     else this.#release(done);
   }
 
-  /** False if the store has failed: then `done` hears of it and nothing else happens. */
+  /** If the store has failed, passes the error to `done` and returns false. */
   #begin(done: Done): boolean {
     assert(!this.#isClosed, 'a write after close');
     assert(!this.#isWriting, 'one write in flight at a time');
@@ -108,7 +108,7 @@ export class LevelStore implements LogStore {
     return true;
   }
 
-  /** One synced batch, sealed; then the mark; only then is anyone told. */
+  /** Writes a synced batch with its seal, then the mark file, then calls `done`. */
   #write(operations: Operation[], next: Omit<Seal, 'sequence'>, done: Done): void {
     this.#isWriting = true;
     const before = this.#seal;
@@ -122,7 +122,7 @@ export class LevelStore implements LogStore {
     );
   }
 
-  /** Never beside a batch of the purge; one that failed has failed the store. */
+  /** Waits for any purge batch first. If that batch failed, the write fails too. */
   #writeBatch(operations: Operation[]): Promise<void> {
     const { database } = this.#parts;
     const purged = this.#purge.pause();
@@ -169,7 +169,7 @@ export class LevelStore implements LogStore {
   #purgeMeanwhile(): void {
     if (this.#isWriting || this.#isClosed || this.#failure !== undefined) return;
     this.#purge.run((cause) => {
-      this.#failure = diskError(cause, 'removing what the log no longer begins with');
+      this.#failure = diskError(cause, 'deleting compacted log entries');
     });
   }
 
@@ -179,14 +179,14 @@ export class LevelStore implements LogStore {
       mark.close();
       done();
     };
-    // Everything acknowledged is synced already; a failure to close has nothing left to lose.
+    // All acknowledged data is synced, so errors on close can be ignored.
     Promise.all([this.#purge.pause(), snapshots.close(), space.close()])
       .then(() => database.close())
       .then(release, release);
   }
 }
 
-/** A new term or vote: messages that rely on it must not leave before the mark has it, too. */
+/** A new term or vote must also be synced to the mark file before dependent messages are sent. */
 function changesVote(before: HardState, after: HardState): boolean {
   return before.term !== after.term || before.votedFor !== after.votedFor;
 }

@@ -30,7 +30,10 @@ function assertNotOpen(log: string): void {
   throw Object.assign(new Error(`${log} is already open`), { code: 'LEVEL_LOCKED' });
 }
 
-/** Left by crashes. One without `CURRENT` may belong to a process that is about to try the lock. */
+/**
+ * Removes probe directories left by crashes. One without `CURRENT` may belong to a process that is
+ * about to try the lock.
+ */
 function removeOldProbes(directory: string, own: string): void {
   for (const name of readdirSync(directory)) {
     const path = join(directory, name);

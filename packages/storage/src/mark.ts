@@ -13,24 +13,23 @@ import { syncDirectory } from './directory.js';
 import type { Seal } from './seal.js';
 import { decodeSeal, encodeSeal } from './seal.js';
 
-/** Slots lie in different pages, so that one torn write cannot hurt both. */
+/** The slots are in different pages, so one torn write cannot damage both. */
 const SLOT_BYTES = 4096;
 const FILE_BYTES = 2 * SLOT_BYTES;
 
-/** What a mark file says. */
 export interface MarkContent {
-  /** The latest whole seal. */
+  /** The latest valid seal. */
   readonly seal: Seal;
-  /** Which slot holds it. */
+  /** The slot that holds `seal`. */
   readonly slot: 0 | 1;
-  /** The other slot is whole, too. */
+  /** Whether both slots are valid. */
   readonly bothWhole: boolean;
 }
 
 /**
- * The last two seals, in a file beside LevelDB. LevelDB drops a damaged or missing end of its log
- * without a word; the mark still knows how far the log had come. Writes go to the slot that does
- * not hold the latest seal, and only once the batch itself is synced.
+ * Stores the last two seals outside LevelDB, which silently drops a damaged end of its write-ahead
+ * log. Comparing the two detects that loss. A seal overwrites the older slot after its batch is
+ * synced.
  */
 export class MarkFile {
   readonly #descriptor: number;
@@ -41,7 +40,7 @@ export class MarkFile {
     this.#slot = slot;
   }
 
-  /** Durable, in one step, before anything it vouches for. */
+  /** Creates the file atomically and durably. Must precede the first batch. */
   static create(path: string, seal: Seal): void {
     const bytes = Buffer.alloc(FILE_BYTES);
     bytes.set(encodeSeal(seal), 0);
@@ -52,7 +51,7 @@ export class MarkFile {
     syncDirectory(dirname(path));
   }
 
-  /** Undefined if neither slot is whole. */
+  /** Returns undefined if neither slot is valid. */
   static read(path: string): MarkContent | undefined {
     const bytes = readFileSync(path);
     const first = decodeSeal(bytes.subarray(0, SLOT_BYTES));
@@ -69,7 +68,7 @@ export class MarkFile {
     return new MarkFile(openSync(path, 'r+'), content.slot);
   }
 
-  /** To the page cache: survives the end of the process, not a power cut. */
+  /** Writes to the page cache, which survives a process crash but not a power failure. */
   write(encodedSeal: Buffer): void {
     const slot = this.#slot === 0 ? 1 : 0;
     const at = slot * SLOT_BYTES;
@@ -81,7 +80,7 @@ export class MarkFile {
     fdatasync(this.#descriptor, done);
   }
 
-  /** For opening, where nothing else waits. */
+  /** A blocking sync, for use during startup. */
   syncNow(): void {
     fsyncSync(this.#descriptor);
   }

@@ -11,13 +11,13 @@ interface MemoryFile extends LogPosition {
   checksum: number;
 }
 
-/** The snapshots of a `MemoryStore`, under the contract of those on a disk. */
+/** The in-memory `SnapshotStore` of a `MemoryStore`. */
 export class MemorySnapshots implements SnapshotStore {
   #finished: MemoryFile[] = [];
   #ownWriter: MemoryWriter | undefined = undefined;
   #receivedWriter: MemoryWriter | undefined = undefined;
 
-  /** As after a restart: of `earlier`, what the log begins with and what was being received. */
+  /** Simulates a restart: keeps the current snapshot of `earlier` and any partial download. */
   constructor(earlier?: MemorySnapshots, current?: LogPosition) {
     if (earlier === undefined) return;
     const file = current && earlier.#find(current);
@@ -56,7 +56,7 @@ export class MemorySnapshots implements SnapshotStore {
     assert(isThere, `snapshot ${position.index}/${position.term} is not finished`);
   }
 
-  /** The log begins with the one at `index`: older ones go. */
+  /** Deletes snapshots older than `index`. */
   keepFrom(index: number): void {
     this.#finished = this.#finished.filter((file) => file.index >= index);
   }
@@ -107,7 +107,7 @@ class MemoryWriter implements SnapshotWriter {
     this.#isOver = true;
   }
 
-  /** Ends the writer; what it holds, if that is unfinished, is for another to go on with. */
+  /** Closes the writer and returns its unfinished file, so that another writer can resume it. */
   leave(): MemoryFile | undefined {
     if (this.#isOver) return undefined;
     this.#isOver = true;
@@ -115,8 +115,8 @@ class MemoryWriter implements SnapshotWriter {
   }
 
   #call(done: Done, land: () => void): void {
-    assert(!this.#isOver, 'a snapshot writer that is finished, aborted or replaced');
-    assert(!this.#isBusy, 'one call of a snapshot writer in flight at a time');
+    assert(!this.#isOver, 'snapshot writer is closed');
+    assert(!this.#isBusy, 'snapshot writer already has a call in flight');
     this.#isBusy = true;
     setImmediate(() => {
       land();
@@ -145,14 +145,14 @@ class MemoryReader implements SnapshotReader {
   }
 
   skipTo(part: number): void {
-    assert(!this.#isBusy, 'one call of a snapshot reader in flight at a time');
-    assert(part >= this.#next, `part ${part} was passed already`);
+    assert(!this.#isBusy, 'snapshot reader already has a call in flight');
+    assert(part >= this.#next, `cannot seek back to part ${part}`);
     this.#next = part;
   }
 
   next(done: (error: StorageError | undefined, part: Uint8Array | undefined) => void): void {
-    assert(!this.#isClosed, 'a read of a snapshot after close');
-    assert(!this.#isBusy, 'one call of a snapshot reader in flight at a time');
+    assert(!this.#isClosed, 'snapshot reader is closed');
+    assert(!this.#isBusy, 'snapshot reader already has a call in flight');
     this.#isBusy = true;
     const part = this.#file.parts[this.#next];
     if (part !== undefined) this.#next += 1;

@@ -7,8 +7,8 @@ import { EMPTY_HARD_STATE } from './store.js';
 import { assertContinues, assertTermContinues } from './write-check.js';
 
 /**
- * A store that forgets when the process ends: for tests and for replicas embedded in one. It
- * keeps the contract of the durable one: `loaded` never shows a write before its `done`.
+ * A non-durable store for tests and embedded replicas. As with the durable store, a write is not
+ * visible before it completes.
  */
 export class MemoryStore implements LogStore {
   readonly snapshots: MemorySnapshots;
@@ -21,7 +21,7 @@ export class MemoryStore implements LogStore {
   #isClosed = false;
   #whenIdle: (() => void) | undefined = undefined;
 
-  /** `earlier`: a closed store to go on from, as after a restart. */
+  /** Pass a closed store as `earlier` to simulate a restart. */
   constructor(incarnation: string, earlier?: MemoryStore) {
     const loaded = earlier?.loaded();
     this.snapshots = new MemorySnapshots(earlier?.snapshots, loaded?.start?.snapshot);
@@ -32,7 +32,7 @@ export class MemoryStore implements LogStore {
     this.#entries = [...(loaded?.entries ?? [])];
   }
 
-  /** What opening this store anew would find. */
+  /** The state that reopening this store would load. */
   loaded(): LoadedStore {
     return {
       incarnation: this.#incarnation,
@@ -64,7 +64,7 @@ export class MemoryStore implements LogStore {
 
   saveIdentity(identity: ClusterIdentity, done: (error: StorageError | undefined) => void): void {
     this.#assertReady();
-    assert(this.#cluster === undefined, 'the cluster identity is stored once');
+    assert(this.#cluster === undefined, 'cluster identity is already stored');
     this.#later(done, () => {
       this.#cluster = identity;
     });
@@ -92,7 +92,7 @@ export class MemoryStore implements LogStore {
     assert(!this.#isWriting, 'one write in flight at a time');
   }
 
-  /** Lands as a whole, and then tells; never inside the call. */
+  /** Applies a change atomically and calls `done` asynchronously. */
   #later(done: (error: StorageError | undefined) => void, land: () => void): void {
     this.#isWriting = true;
     queueMicrotask(() => {

@@ -2,21 +2,21 @@ import { crc32 } from 'node:zlib';
 import type { ClusterIdentity, Member, NodeId } from '@raftd/raft';
 
 /**
- * Raised when a version writes what an older one would misread. Covers the directory as a whole.
- * 1: the log is whole. 2: it may begin after a snapshot.
+ * The data directory format. Increment it if older releases would misread the data. Format 2 added
+ * snapshots and log compaction.
  */
 export const FORMAT_VERSION = 2;
-/** Read as well, and turned into the present one when it is opened. */
+/** Still supported, and upgraded when opened. */
 export const FORMER_FORMAT_VERSION = 1;
 
-/** Whose directory this is; written once, by its first batch. */
+/** Identifies the directory's owner. Written by the first batch. */
 export interface Meta {
   readonly format: number;
   readonly nodeId: NodeId;
   readonly incarnation: string;
 }
 
-/** JSON after a CRC-32 of it: written once, so people may as well be able to read it. */
+/** Encodes a CRC-32 followed by JSON. These records are rarely written, so readability wins. */
 export function encodeDocument(document: object): Buffer {
   const text = Buffer.from(JSON.stringify(document), 'utf8');
   const bytes = Buffer.allocUnsafe(4 + text.length);
@@ -25,7 +25,7 @@ export function encodeDocument(document: object): Buffer {
   return bytes;
 }
 
-/** What a seal says of a record; never 0, which it keeps for "none stored". */
+/** A record's checksum as stored in the seal. Never 0, which means that there is no record. */
 export function recordChecksum(encoded: Uint8Array): number {
   return crc32(encoded) || 1;
 }

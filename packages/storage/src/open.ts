@@ -32,20 +32,19 @@ import type { LoadedStore, LogStore } from './store.js';
 import { EMPTY_HARD_STATE } from './store.js';
 
 export interface LevelStorageOptions {
-  /** Made if it is missing. Holds `log/` (LevelDB), `mark`, `snapshots/` and `ballast`. */
+  /** Created if missing. Contains `log/` (LevelDB), `mark`, `snapshots/` and `ballast`. */
   readonly directory: string;
   readonly nodeId: NodeId;
-  /** Draws the id of a new directory's life; not called for one that exists. */
+  /** Generates the incarnation id. Called only for a new directory. */
   readonly incarnation: () => string;
   /**
-   * LevelDB's memory table, bytes; up to two are held. Default 64 MiB. Smaller ones turn into
-   * table files more often, and writes wait whenever that falls behind.
+   * Size of a LevelDB memtable; up to two are in memory. Default 64 MiB. Smaller ones are flushed
+   * more often, and writes stall if flushing falls behind.
    */
   readonly writeBufferBytes?: number;
   /**
-   * Size of the file that only takes room, to be given up where a full disk would keep the node
-   * from starting. 0: none. Default: twice `writeBufferBytes` and 32 MiB, 160 MiB in all; less may
-   * not be enough, as opening turns what was in memory into table files.
+   * Disk space reserved so that the node can start on a full disk; 0 disables it. The default is
+   * twice `writeBufferBytes` plus 32 MiB, because opening flushes both memtables.
    */
   readonly ballastBytes?: number;
 }
@@ -67,8 +66,8 @@ interface Place {
 }
 
 /**
- * Opens the data directory of one node, new or not, and hands over all it holds. Rejects with a
- * `StorageError` if it cannot, or if what is there is less than what this node had acknowledged.
+ * Opens or creates a data directory and loads its contents. Rejects with a `StorageError` on
+ * failure, or if acknowledged data is missing.
  */
 export async function openLevelStorage(options: LevelStorageOptions): Promise<OpenStorage> {
   const { directory, writeBufferBytes = WRITE_BUFFER_BYTES } = options;
@@ -114,7 +113,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
 
 async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
   const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
-  // With a mark there was a log: LevelDB must not put an empty one where it is gone.
+  // A mark file proves that a log existed, so LevelDB must not create an empty one.
   const create = !existsSync(place.mark);
   const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
   try {
@@ -125,7 +124,7 @@ async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenS
   }
 }
 
-/** From here on no other process can be in the directory. */
+/** Validates and loads the data while LevelDB holds the directory lock. */
 async function openLocked(
   database: LevelDatabase,
   place: Place,
@@ -157,7 +156,7 @@ async function openLocked(
   };
 }
 
-/** A batch that was durable before its mark: from now on the mark vouches for it, too. */
+/** Updates a mark file that is behind the last durable batch. */
 function catchUp(mark: MarkFile, seal: Seal): void {
   try {
     mark.write(encodeSeal(seal));
@@ -168,7 +167,7 @@ function catchUp(mark: MarkFile, seal: Seal): void {
   }
 }
 
-/** A directory of the former format, read and found whole, becomes one of this in one batch. */
+/** Upgrades a validated format 1 directory in one batch. */
 async function renew(database: LevelDatabase, meta: Meta, found: Seal): Promise<Seal> {
   const seal: Seal = { ...found, sequence: found.sequence + 1 };
   await database.writeSynced([
@@ -179,9 +178,8 @@ async function renew(database: LevelDatabase, meta: Meta, found: Seal): Promise<
 }
 
 /**
- * The order of creation is LevelDB, mark, first batch. So a directory without a mark is new only
- * while its database is empty, and one with a mark whose first batch is missing was interrupted
- * only if the mark says that no batch was ever acknowledged.
+ * Creation writes LevelDB, then the mark file, then the first batch. A directory is therefore new
+ * only if the database is empty and the mark file is missing or records no batch.
  */
 async function isUnmade(database: LevelDatabase, place: Place): Promise<boolean> {
   const isEmpty = await database.isEmpty();

@@ -1,22 +1,25 @@
 import type { Database, Operation } from './database.js';
 import { LOG_RANGE, logKey } from './keys.js';
 
-/** With each write: more than it adds, so that what is gone never piles up under load. */
+/**
+ * Runs deleted with each write. This exceeds what a write adds, so no backlog builds under load.
+ */
 const RUNS_WITH_A_WRITE = 8;
-/** In one batch while nothing is written: a write that comes meanwhile waits for it. */
+/** Runs deleted per idle batch. Kept small because a new write waits for the batch. */
 const RUNS_AT_ONCE = 64;
 
 /**
- * Takes the runs before the log's beginning out of the database, a few at a time. Nothing depends
- * on it: opening leaves out what is still there, and goes on with it. Its own batches are unsynced
- * and never beside a write: if LevelDB failed to log one and went on with a synced one, that one
- * could be unreadable, though acknowledged.
+ * Deletes compacted runs a few at a time. Correctness does not depend on it: startup skips leftover
+ * runs and resumes deleting them.
+ *
+ * Its unsynced batches never overlap a write. LevelDB continues after failing to log one, which
+ * could leave a later, acknowledged batch unreadable.
  */
 export class Purge {
   readonly #database: Pick<Database, 'write' | 'compact'>;
   /** First indexes of the runs to remove, the lowest last. */
   #runs: number[];
-  /** Of the last run removed since LevelDB was asked to give back what they took. */
+  /** First index of the last run deleted since the last manual compaction. */
   #removed = 0;
   #isRunning = false;
   #next: NodeJS.Immediate | undefined = undefined;
@@ -32,12 +35,12 @@ export class Purge {
     this.#runs = [...runs.toReversed(), ...this.#runs];
   }
 
-  /** Lets a few go along with a write. */
+  /** Adds a few deletions to a write batch. */
   ride(operations: Operation[]): void {
     this.#take(RUNS_WITH_A_WRITE, operations);
   }
 
-  /** Nothing is being written: one batch after another, between events, until `pause`. */
+  /** Deletes in the background until `pause` is called. */
   run(fail: (cause: unknown) => void): void {
     if (this.#isRunning || this.#runs.length === 0) return;
     this.#isRunning = true;
@@ -61,14 +64,14 @@ export class Purge {
   }
 
   /**
-   * The disk is short of room: LevelDB gives back at once what the removed runs took. Otherwise
-   * it does so as the log goes on, which costs less.
+   * Reclaims the space of deleted runs immediately. Used only if disk space is low, because
+   * automatic compaction is cheaper.
    */
   compact(): void {
     if (this.#removed === 0 || this.#runs.length > 0) return;
     const end = this.#removed + 1;
     this.#removed = 0;
-    // What fails here fails the next write, too, and is told there.
+    // An error here also fails the next write, which reports it.
     this.#database.compact(LOG_RANGE.gte, logKey(end)).catch(() => undefined);
   }
 

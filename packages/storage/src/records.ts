@@ -17,13 +17,13 @@ import type { StartRecord } from './start-record.js';
 import { decodeStart } from './start-record.js';
 import { damaged, StorageError } from './storage-error.js';
 
-// The records beside the log, each checked on its own and against the seal or the mark.
+// Reads the owner record and checks its format and node id.
 
 export function readMeta(database: LevelDatabase, directory: string, nodeId: NodeId): Meta {
   const bytes = database.readNow(META_KEY);
-  if (bytes === undefined) throw damaged('the record of the owner of this directory is missing');
+  if (bytes === undefined) throw damaged("the directory's owner record is missing");
   const meta = decodeMeta(bytes);
-  if (meta === undefined) throw damaged('the record of the owner of this directory is damaged');
+  if (meta === undefined) throw damaged("the directory's owner record is damaged");
   if (meta.format !== FORMAT_VERSION && meta.format !== FORMER_FORMAT_VERSION) {
     throw new StorageError(
       'DATA_FORMAT_UNKNOWN',
@@ -35,7 +35,7 @@ export function readMeta(database: LevelDatabase, directory: string, nodeId: Nod
     throw new StorageError(
       'DATA_OF_OTHER_NODE',
       `data directory ${directory} belongs to node ${meta.nodeId}, not to ${nodeId}: ` +
-        'start that node on it, or give this one a directory of its own',
+        'correct the node id or use a different directory',
     );
   }
   return meta;
@@ -49,23 +49,22 @@ export function readMark(path: string): MarkContent {
 
 export function readSeal(database: LevelDatabase): Seal {
   const bytes = database.readNow(SEAL_KEY);
-  if (bytes === undefined) throw damaged('the seal of the log is missing');
+  if (bytes === undefined) throw damaged("the log's checksum record (seal) is missing");
   const seal = decodeSeal(bytes);
-  if (seal === undefined) throw damaged('the seal of the log is damaged');
+  if (seal === undefined) throw damaged("the log's checksum record (seal) is damaged");
   return seal;
 }
 
-/** Undefined: the log is whole. */
+/** Returns undefined if there is no snapshot. */
 export function readStart(database: LevelDatabase, seal: Seal): StartRecord | undefined {
-  return readSealed(database, START_KEY, seal.start, decodeStart, 'record of where the log begins');
+  return readSealed(database, START_KEY, seal.start, decodeStart, 'log start record');
 }
 
-/** Undefined: none was stored yet. */
 export function readIdentity(database: LevelDatabase, seal: Seal): ClusterIdentity | undefined {
   return readSealed(database, IDENTITY_KEY, seal.identity, decodeIdentity, 'cluster identity');
 }
 
-/** A record that the seal vouches for by `checksum`; 0: there is none. */
+/** Reads a record and verifies it against the seal's `checksum`, where 0 means no record. */
 function readSealed<T>(
   database: LevelDatabase,
   key: Uint8Array,
@@ -82,14 +81,15 @@ function readSealed<T>(
   return value;
 }
 
-/** The mark is written after the batch it speaks of: the log may be ahead of it, never behind. */
+/** The mark file is written after each batch, so the log may be ahead of it but never behind. */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;
-  // A slot that is not whole was being written for a batch that was durable by then.
+  // A torn slot means that one more batch was already durable.
   const leastSequence = content.bothWhole ? mark.sequence : mark.sequence + 1;
   if (seal.sequence < leastSequence) {
     throw damaged(
-      `the log has lost its end: it is at ${describeSeal(seal)}, the mark file knows ` +
+      `the end of the log is missing: it is at ${describeSeal(seal)}, but the mark file ` +
+        'records' +
         (content.bothWhole ? describeSeal(mark) : `more than ${describeSeal(mark)}`),
     );
   }

@@ -4,9 +4,9 @@ import type { LogPlace, LogPoint } from './run.js';
 import { recordsOf } from './run.js';
 import { damaged } from './storage-error.js';
 
-/** Where the runs of the log start: what a truncation has to know of what is on disk. */
+/** Tracks where each stored run starts, for truncation and compaction. */
 export class RunIndex {
-  // Three plain arrays of numbers: a log of single-entry runs has as many of them as entries.
+  // Parallel number arrays save memory, as there can be one run per entry.
   readonly #firstIndexes: number[] = [];
   readonly #chainsBefore: number[] = [];
   readonly #termsBefore: number[] = [];
@@ -18,10 +18,9 @@ export class RunIndex {
   }
 
   /**
-   * Takes the runs at and above `from` out of the index and adds the operations that take them
-   * out of the database; a run that `from` lies in is rewritten up to there. All of it is part
-   * of the caller's batch: a cut that is not atomic with what follows it leaves a hole (R-071).
-   * Returns the point before `from`; throws if the run to cut is damaged.
+   * Adds the operations that delete entries at and above `from`, rewriting a run that spans it.
+   * They join the caller's batch, because a separate truncation could leave a gap (R-071). Returns
+   * the point before `from`. Throws if the run to rewrite is damaged.
    */
   truncate(from: number, database: Database, operations: Operation[]): LogPoint {
     for (;;) {
@@ -42,9 +41,9 @@ export class RunIndex {
   }
 
   /**
-   * Takes the runs out of the index that hold no entry above `base`; `end` is where the log ends.
-   * The run that `base` lies in stays whole: to cut it, it would have to be read. Returns where
-   * what is left begins, and the first indexes of what is not.
+   * Drops the runs that end at or before `base`; `end` is the end of the log. A run that spans
+   * `base` is kept, to avoid reading it. Returns the new origin and the first indexes of the
+   * dropped runs.
    */
   begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly passed: number[] } {
     const count = base < end.index ? this.#positionOf(base + 1) : this.#firstIndexes.length;
@@ -72,7 +71,7 @@ export class RunIndex {
   }
 }
 
-/** Keeps of a run what is below `from`; returns the point there. */
+/** Truncates a run before `from` and returns its new end. */
 function cutRun(
   firstIndex: number,
   before: LogPoint,
@@ -82,7 +81,7 @@ function cutRun(
 ): LogPoint {
   const key = logKey(firstIndex);
   const value = database.readNow(key);
-  if (value === undefined) throw damaged(`the run of entry ${firstIndex} is gone`);
+  if (value === undefined) throw damaged(`the log record at entry ${firstIndex} is missing`);
   const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
   for (const { entry, chain, endsAt } of recordsOf({ firstIndex, before, bytes })) {
     if (entry.index !== from - 1) continue;

@@ -2,23 +2,23 @@ import type { Entry } from '@raftd/raft';
 import type { EntryRecord } from './entry-record.js';
 import { entryRecordBytes, readEntryRecord, writeEntryRecord } from './entry-record.js';
 
-/** A run ends with the entry that makes it this long: what a truncation at most rewrites. */
+/** A run ends once it reaches this size, which limits how much a truncation rewrites. */
 const RUN_BYTES = 256 * 1024;
-/** Writes up to this size share one buffer; a larger one gets its own and lets it go. */
+/** Writes up to this size reuse one buffer. Larger ones allocate their own. */
 const SCRATCH_BYTES = 1024 * 1024;
 
-/** What an entry says about the log up to it; `{ chain: seed, term: 0 }` before the first. */
+/** The chain checksum and term at an entry. Before the first entry: the seed and term 0. */
 export interface LogPoint {
   readonly chain: number;
   readonly term: number;
 }
 
-/** A place between two entries: right after the one at `index`. */
+/** The position just after the entry at `index`. */
 export interface LogPlace extends LogPoint {
   readonly index: number;
 }
 
-/** Entries that one batch wrote and that lie in one LevelDB record, under the first's index. */
+/** Consecutive entries of one batch, stored as one LevelDB record keyed by the first index. */
 export interface Run {
   readonly firstIndex: number;
   readonly before: LogPoint;
@@ -27,11 +27,11 @@ export interface Run {
 
 export interface EncodedEntries {
   readonly runs: readonly Run[];
-  /** Of the last entry. */
+  /** The chain checksum of the last entry. */
   readonly chain: number;
 }
 
-/** Turns entries into runs. Its result is valid until the next call: one write in flight. */
+/** Encodes entries as runs. The result shares a buffer and is valid until the next call. */
 export class RunEncoder {
   readonly #scratch: Buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES);
 
@@ -62,8 +62,8 @@ export class RunEncoder {
 }
 
 /**
- * The records of a run, in order, as far as they follow from `before`; the caller compares
- * where the last one ends with the run's length.
+ * Yields a run's records up to the first invalid one. The caller must check that the whole run was
+ * read.
  */
 export function* recordsOf(run: Run): Generator<EntryRecord, void, undefined> {
   let index = run.firstIndex;

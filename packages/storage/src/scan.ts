@@ -10,14 +10,13 @@ import { damaged } from './storage-error.js';
 export interface ScannedLog {
   readonly entries: readonly Entry[];
   readonly runs: RunIndex;
-  /** First indexes of runs before the log's beginning that were not removed yet. */
+  /** First indexes of compacted runs that have not been deleted yet. */
   readonly passed: readonly number[];
 }
 
 /**
- * Reads the whole log and checks it against its seal: no gap, no foreign or altered entry, no
- * term that goes back, nothing missing at the end and nothing beyond it. `origin`: what the first
- * run follows. `base`: the last entry that is gone, somewhere in that run.
+ * Reads the log and verifies its indexes, terms and checksums against the seal. `origin` precedes
+ * the first stored run. `base` is the last compacted entry, which may be inside that run.
  */
 export async function scanLog(
   database: LevelDatabase,
@@ -46,21 +45,21 @@ export async function scanLog(
 function assertSealed(seal: Seal, end: LogPlace): void {
   if (end.index !== seal.lastIndex || end.chain !== seal.chain) {
     throw damaged(
-      `the log ends at entry ${end.index}, its seal says ${seal.lastIndex}` +
+      `the log ends at entry ${end.index}, expected ${seal.lastIndex}` +
         (end.index === seal.lastIndex ? ' with other content' : ''),
     );
   }
   if (end.term !== seal.lastTerm) {
-    throw damaged(`the last entry has term ${end.term}, its seal says ${seal.lastTerm}`);
+    throw damaged(`the last entry has term ${end.term}, expected ${seal.lastTerm}`);
   }
 }
 
-/** Takes out what the run in which the log begins still holds of the time before. */
+/** Removes the compacted entries that the first run still contains. */
 function dropThrough(base: LogPosition, origin: LogPlace, entries: Entry[]): void {
   const gone = entries.splice(0, base.index - origin.index);
   const term = gone.at(-1)?.term ?? origin.term;
   if (term !== base.term) {
-    throw damaged(`entry ${base.index} has term ${term}, the log is to begin after ${base.term}`);
+    throw damaged(`entry ${base.index} has term ${term}, expected ${base.term}`);
   }
 }
 
@@ -90,7 +89,7 @@ function gapBefore(expected: number, key: Uint8Array): string {
   const found = logKeyIndex(key);
   return found > expected
     ? `entries ${expected} to ${found - 1} are missing`
-    : `entries follow entry ${expected - 1} that do not belong to the log`;
+    : `unexpected records follow entry ${expected - 1}`;
 }
 
 function asBuffer(bytes: Uint8Array): Buffer {

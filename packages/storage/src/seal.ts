@@ -5,36 +5,35 @@ import type { LogPlace } from './run.js';
 import { readWide, writeWide } from './wide-integer.js';
 
 /**
- * What every batch ends with: the whole state it leaves behind, in one record. Because each seal
- * stands for itself, no batch in the middle of LevelDB's log can vanish unseen: the entries must
- * add up to the chain of the last seal, and the hard state is the last seal's own.
+ * A summary of the whole store, rewritten by every batch. It holds the hard state and the log's
+ * chain checksum, so the loss of any earlier batch that still matters is detected.
  */
 export interface Seal {
   /** Number of the batch, from 1; 0 is the state before the first. */
   readonly sequence: number;
   readonly hardState: HardState;
-  /** The entry right before the first stored run. Runs below it are no part of the log. */
+  /** The entry before the first live run. Earlier runs are awaiting deletion. */
   readonly origin: LogPlace;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Of the last entry; the origin's while the log is empty. */
+  /** The chain checksum of the last entry, or of the origin if the log is empty. */
   readonly chain: number;
   /** CRC-32 of the stored cluster identity; 0: none stored yet. */
   readonly identity: number;
-  /** CRC-32 of the record that says where the log begins; 0: the log is whole. */
+  /** CRC-32 of the log start record, or 0 if there is no snapshot. */
   readonly start: number;
 }
 
-/** Of a log that is whole: what its chain begins with is the incarnation's affair. */
+/** The origin of an uncompacted log. Its real chain seed is derived from the incarnation. */
 export const WHOLE_LOG: LogPlace = { index: 0, term: 0, chain: 0 };
 
-/*
- * crc u32 (of all that follows) · layout u8 · sequence u64 · term u64 · promise f64 ·
- * last index u64 · last term u64 · chain u32 · identity u32 · origin: index u64, term u64,
- * chain u32 · start u32 · length of the vote u8 · vote, UTF-8
+/**
+ * crc u32 (of the rest) · layout u8 · sequence u64 · term u64 · promise f64 · last index u64 · last
+ * term u64 · chain u32 · identity u32 · origin: index u64, term u64, chain u32 · start u32 · vote
+ * length u8 · vote (UTF-8)
  *
- * In format 1 there is no layout, and the sequence, whose first byte is always 0, comes right
- * after the crc; nor are there an origin and a start.
+ * Format 1 has no layout, origin or start. It is recognized by a 0 in the layout position, which is
+ * the first byte of its sequence.
  */
 const LAYOUT = 2;
 const LAYOUT_AT = 4;
@@ -64,7 +63,7 @@ export function encodeSeal(seal: Seal): Buffer {
   return bytes;
 }
 
-/** The seal at the start of `bytes` (more may follow), or undefined if it is not whole. */
+/** Decodes the seal at the start of `bytes`. Returns undefined if it is invalid. */
 export function decodeSeal(bytes: Uint8Array): Seal | undefined {
   const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   switch (source[LAYOUT_AT]) {
@@ -89,7 +88,7 @@ export function decodeSeal(bytes: Uint8Array): Seal | undefined {
   }
 }
 
-/** The vote that ends a whole seal; undefined if the checksum does not agree. */
+/** Verifies the seal's checksum and returns its vote field, or undefined on a mismatch. */
 function voteOf(source: Buffer, lengthAt: number): string | undefined {
   const end = lengthAt + 1 + (source[lengthAt] ?? 0);
   if (end > source.length) return undefined;
@@ -97,7 +96,7 @@ function voteOf(source: Buffer, lengthAt: number): string | undefined {
   return source.toString('utf8', lengthAt + 1, end);
 }
 
-/** What both layouts hold in the same order; `at` is where it starts. */
+/** Reads the fields that both layouts share, starting at offset `at`. */
 function readCommon(source: Buffer, at: number, vote: string): Omit<Seal, 'origin' | 'start'> {
   return {
     sequence: readWide(source, at),

@@ -7,24 +7,22 @@ import type { LogStore } from './store.js';
 export interface SeedOptions {
   readonly directory: string;
   readonly nodeId: NodeId;
-  /** Of the directory's new life. */
+  /** The new incarnation of the directory. */
   readonly incarnation: string;
-  /** The cluster that the node belongs to from its first start on. */
   readonly identity: ClusterIdentity;
   readonly snapshot: Snapshot;
-  /** Of the state at `snapshot`, in order. */
+  /** The snapshot data, in order. */
   readonly parts: Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
   /** Default: the snapshot's term, and no vote in it. */
   readonly hardState?: HardState;
-  /** All of it is there and durable, and about to take its place. */
+  /** Called when the new data is durable, just before it replaces the old data. */
   readonly onWhole?: () => void;
 }
 
 /**
- * Gives a data directory a new content: a log that is empty and begins after `snapshot`. Once all
- * of it is there, it replaces what was there before, which is put away as by `retireDirectory`.
- * Until then that stays in force, and a directory that held nothing refuses to open. Returns where
- * that was put away, if there was anything.
+ * Replaces a directory's data with `snapshot` and an empty log. The old data stays in use until the
+ * new data is complete, then is archived as by `retireDirectory`. If there was no old data, the
+ * directory does not open in the meantime. Returns the archive path, if any.
  */
 export async function seedDirectory(options: SeedOptions): Promise<string | undefined> {
   const { directory, nodeId, incarnation } = options;
@@ -61,7 +59,6 @@ async function fill(store: LogStore, options: SeedOptions): Promise<void> {
   await completed((done) => store.append(write, done));
 }
 
-/** One call of the store as a promise. */
 function completed(call: (done: (error: StorageError | undefined) => void) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     call((error) => (error === undefined ? resolve() : reject(error)));

@@ -18,13 +18,13 @@ import { UnfinishedFile } from './unfinished-file.js';
 const OWN = 'making';
 const RECEIVED = 'receiving';
 
-/** DIRECTORY/snapshots: finished files, and up to one unfinished own and one received one. */
+/** Manages `snapshots/`: finished files, plus at most one being created and one being received. */
 export class SnapshotDirectory implements SnapshotStore {
   readonly #path: string;
-  /** The finished ones by name, the latest last: what the log begins with, and what it may yet. */
+  /** Finished files by name, newest last: the current snapshot and any that may replace it. */
   readonly #files: Map<string, SnapshotFile> = new Map();
   readonly #readers: Set<SnapshotFileReader> = new Set();
-  /** Opening and removing: what was asked for while it was there is opened before it goes. */
+  /** Serializes opens and deletions, so that a requested file is opened before it is deleted. */
   readonly #turns: Turns = new Turns();
   readonly #ownTurns: Turns = new Turns();
   readonly #receivedTurns: Turns = new Turns();
@@ -36,8 +36,8 @@ export class SnapshotDirectory implements SnapshotStore {
   }
 
   /**
-   * `current`: what the log begins with, which must be there and whole as far as its length and
-   * its first bytes tell. All others go, but for the latest unfinished one that was received.
+   * Checks the length and header of the `current` snapshot. Deletes all other files except the
+   * newest partial download.
    */
   static async open(path: string, current: SnapshotFile | undefined): Promise<SnapshotDirectory> {
     const directory = new SnapshotDirectory(path);
@@ -102,14 +102,14 @@ export class SnapshotDirectory implements SnapshotStore {
     );
   }
 
-  /** What a write means that names a snapshot as the start of the log. */
+  /** Returns the finished file at `position`, which must exist. */
   finished(position: LogPosition): SnapshotFile {
     const file = this.#find(position);
     assert(file !== undefined, `snapshot ${position.index}/${position.term} is not finished`);
     return file;
   }
 
-  /** The log begins with `file`, durably: nothing older is ever asked for again. */
+  /** Deletes older snapshots once the log durably refers to `file`. */
   keep(file: SnapshotFile): void {
     const kept = snapshotFileName(file);
     for (const [name, { index }] of this.#files) {
@@ -119,7 +119,7 @@ export class SnapshotDirectory implements SnapshotStore {
     }
   }
 
-  /** Lets go of every file; what is in flight still ends. */
+  /** Closes all files after pending operations finish. */
   async close(): Promise<void> {
     await this.#turns.take(async () => undefined);
     const readers = [...this.#readers].map((reader) => reader.release());
@@ -147,7 +147,7 @@ export class SnapshotDirectory implements SnapshotStore {
     }
   }
 
-  /** What cannot be removed now is removed when the directory is opened next. */
+  /** Ignores errors: the next start deletes leftover files. */
   async #remove(name: string): Promise<void> {
     await rm(join(this.#path, name), { recursive: true, force: true }).catch(() => undefined);
   }
@@ -157,11 +157,11 @@ async function checkFile(path: string, file: SnapshotFile): Promise<void> {
   try {
     await (await SnapshotFileReader.open(path, file)).release();
   } catch (cause) {
-    throw diskError(cause, `opening snapshot ${path}, which the log begins with`);
+    throw diskError(cause, `opening the current snapshot ${path}`);
   }
 }
 
-/** The unfinished received one that reaches farthest, if it reaches beyond `index`. */
+/** The partial download with the highest index above `index`, if any. */
 function latestReceived(names: readonly string[], index: number): string | undefined {
   let latest: string | undefined;
   let reached = index;
@@ -174,7 +174,7 @@ function latestReceived(names: readonly string[], index: number): string | undef
   return latest;
 }
 
-/** As `syncDirectory`, without standing still meanwhile. */
+/** A non-blocking `syncDirectory`. */
 async function syncNames(path: string): Promise<void> {
   const handle = await open(path, 'r');
   try {

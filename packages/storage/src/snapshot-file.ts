@@ -4,12 +4,11 @@ import type { LogPosition } from '@raftd/raft';
 import type { FileWindow } from './file-window.js';
 import { PART_BYTES_MAX } from './snapshot-store.js';
 
-/*
+/**
  * 'raftsnp' · format u8, then for each part: length u32 · checksum u32 · bytes
  *
- * `checksum` is the CRC-32 of the part, seeded with that of the part before: it vouches for
- * everything up to there. How many parts there are, and how many bytes, stands in the record of
- * the log's start: a file that was cut is too short for it.
+ * `checksum` is the part's CRC-32, seeded with the previous part's. The log start record stores the
+ * part count and file size, which detects truncation.
  */
 const MAGIC = 'raftsnp';
 export const SNAPSHOT_FORMAT = 1;
@@ -17,16 +16,16 @@ const PART_AT = 8;
 /** Where the first part starts. */
 export const PARTS_AT = 8;
 
-/** A whole file, as the record of the log's start vouches for it. */
+/** A finished snapshot file, as described by the log start record. */
 export interface SnapshotFile extends LogPosition {
   readonly parts: number;
   /** Length of the file. */
   readonly bytes: number;
-  /** Of the last part: of all of them. */
+  /** The last part's chained checksum, which covers all parts. */
   readonly checksum: number;
 }
 
-/** With the checksum: another file for the same place in the log never takes this one's name. */
+/** Includes the checksum, so that different files at the same position have different names. */
 export function snapshotFileName({ index, term, checksum }: SnapshotFile): string {
   return `${index}-${term}-${checksum.toString(16).padStart(8, '0')}`;
 }
@@ -39,7 +38,7 @@ export async function writeHeader(handle: FileHandle): Promise<void> {
   );
 }
 
-/** Undefined if the file does not begin as a snapshot. */
+/** Returns undefined if the file has no snapshot header. */
 export async function readFormat(file: FileWindow): Promise<number | undefined> {
   const header = await file.read(PARTS_AT, 0);
   if (header?.toString('latin1', 0, MAGIC.length) !== MAGIC) return undefined;
@@ -67,7 +66,7 @@ export interface PartHeader {
   readonly endsAt: number;
 }
 
-/** Undefined if the file ends before the part that is said to start at `at` does. */
+/** Returns undefined if the part at `at` is truncated or too large. */
 export async function readPartHeader(
   file: FileWindow,
   at: number,
@@ -81,7 +80,7 @@ export async function readPartHeader(
   return { length, checksum: header.readUInt32BE(4), endsAt };
 }
 
-/** The bytes of a part; undefined unless they follow from `before`, the checksum before it. */
+/** Returns undefined on a checksum mismatch. `before` is the previous part's checksum. */
 export async function readPart(
   file: FileWindow,
   { length, checksum, endsAt }: PartHeader,

@@ -14,7 +14,7 @@ import type { SnapshotReader } from './snapshot-store.js';
 import { damaged, StorageError } from './storage-error.js';
 import { Turns } from './turns.js';
 
-/** Reads a finished file part by part, each checked before it is handed out. */
+/** Reads a finished snapshot and verifies each part before returning it. */
 export class SnapshotFileReader implements SnapshotReader {
   readonly #path: string;
   readonly #file: SnapshotFile;
@@ -45,7 +45,7 @@ export class SnapshotFileReader implements SnapshotReader {
     this.#onClose = onClose;
   }
 
-  /** Looks at the length and the first bytes of the file; the parts are checked as they come. */
+  /** Checks the file's length and header. Parts are verified as they are read. */
   static async open(
     path: string,
     file: SnapshotFile,
@@ -55,7 +55,7 @@ export class SnapshotFileReader implements SnapshotReader {
     try {
       const { size } = await handle.stat();
       if (size !== file.bytes) {
-        throw damaged(`snapshot ${path} has ${size} bytes, the log's start says ${file.bytes}`);
+        throw damaged(`snapshot ${path} has ${size} bytes, expected ${file.bytes}`);
       }
       const window = new FileWindow(handle);
       checkFormat(path, await readFormat(window));
@@ -75,14 +75,14 @@ export class SnapshotFileReader implements SnapshotReader {
   }
 
   skipTo(part: number): void {
-    assert(!this.#isBusy, 'one call of a snapshot reader in flight at a time');
-    assert(part >= this.#wanted, `part ${part} was passed already`);
+    assert(!this.#isBusy, 'snapshot reader already has a call in flight');
+    assert(part >= this.#wanted, `cannot seek back to part ${part}`);
     this.#wanted = part;
   }
 
   next(done: (error: StorageError | undefined, part: Uint8Array | undefined) => void): void {
-    assert(!this.#isClosed, 'a read of a snapshot after close');
-    assert(!this.#isBusy, 'one call of a snapshot reader in flight at a time');
+    assert(!this.#isClosed, 'snapshot reader is closed');
+    assert(!this.#isBusy, 'snapshot reader already has a call in flight');
     this.#isBusy = true;
     const finish = (error: StorageError | undefined, part: Uint8Array | undefined): void => {
       this.#isBusy = false;
@@ -101,7 +101,7 @@ export class SnapshotFileReader implements SnapshotReader {
     void this.release();
   }
 
-  /** The read in flight still ends. */
+  /** Closes the file after any pending read. */
   release(): Promise<void> {
     this.#isClosed = true;
     this.#onClose(this);
@@ -135,15 +135,15 @@ export class SnapshotFileReader implements SnapshotReader {
 
   #damagedPart(): StorageError {
     const fact = `part ${this.#part} of snapshot ${this.#path} is damaged`;
-    // A node that runs makes another one: it is the reader's affair what this means.
+    // Omit the advice to rejoin: a running node can write a new snapshot.
     return new StorageError('DATA_DAMAGED', fact);
   }
 }
 
 /**
- * A newer one would lie in a directory of a newer format, which is refused by that name before any
- * snapshot is looked at. So what differs here is damage, and the node may come back.
+ * A new snapshot format would come with a new directory format, which is rejected earlier. An
+ * unknown format here therefore means corruption.
  */
 function checkFormat(path: string, format: number | undefined): void {
-  if (format !== SNAPSHOT_FORMAT) throw damaged(`${path} does not begin as a snapshot`);
+  if (format !== SNAPSHOT_FORMAT) throw damaged(`${path} has an invalid snapshot header`);
 }

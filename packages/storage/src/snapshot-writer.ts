@@ -11,16 +11,15 @@ import type { UnfinishedFile } from './unfinished-file.js';
 
 type Done = (error: StorageError | undefined) => void;
 
-/** Where a writer's file lies, and what becomes of it. */
 export interface WriterPlace {
   readonly position: LogPosition;
   readonly path: string;
   readonly turns: Turns;
-  /** Gives the file, which is synced and closed, the name that it keeps. */
+  /** Renames the synced and closed file to its final name. */
   readonly publish: (file: SnapshotFile) => Promise<void>;
 }
 
-/** The callbacks of the port over one unfinished file. */
+/** Implements `SnapshotWriter` on an unfinished file. */
 export class SnapshotFileWriter implements SnapshotWriter {
   readonly #place: WriterPlace;
   /** Undefined before it is open, and once it is closed. */
@@ -43,7 +42,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
     return this.#checksum;
   }
 
-  /** Comes first. Other calls need not wait for it: each takes its turn. */
+  /** Must be called first. Later calls are queued, so they need not wait for it. */
   open(begin: () => Promise<UnfinishedFile>): Promise<StorageError | undefined> {
     return this.#attempt(async () => {
       this.#file = await begin();
@@ -51,7 +50,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
   }
 
   write(part: Uint8Array, done: Done): void {
-    assert(part.length <= PART_BYTES_MAX, `a part of ${part.length} bytes`);
+    assert(part.length <= PART_BYTES_MAX, `snapshot part of ${part.length} bytes is too large`);
     this.#call(done, (file) => file.append(part));
   }
 
@@ -72,18 +71,18 @@ export class SnapshotFileWriter implements SnapshotWriter {
     void this.#place.turns.take(() => this.#drop());
   }
 
-  /** Ends the writer and leaves the file as it is, for another to go on with. */
+  /** Closes the writer and keeps the file, so that another writer can resume it. */
   leave(): Promise<void> {
     this.#isOver = true;
     return this.#place.turns.take(() => this.#close());
   }
 
   #call(done: Done, operation: (file: UnfinishedFile) => Promise<void>): void {
-    assert(!this.#isOver, 'a snapshot writer that is finished, aborted or replaced');
-    assert(!this.#isBusy, 'one call of a snapshot writer in flight at a time');
+    assert(!this.#isOver, 'snapshot writer is closed');
+    assert(!this.#isBusy, 'snapshot writer already has a call in flight');
     this.#isBusy = true;
     const attempt = this.#attempt(async () => {
-      assert(this.#file !== undefined, 'a writer is opened first');
+      assert(this.#file !== undefined, 'snapshot writer is not open');
       await operation(this.#file);
     });
     void attempt.then((error) => {
@@ -93,8 +92,8 @@ export class SnapshotFileWriter implements SnapshotWriter {
   }
 
   /**
-   * The first failure is final, and the file goes: after a failed sync nobody knows what the disk
-   * holds of it, however well it reads (R-073).
+   * The first error is permanent and deletes the file. After a failed sync its contents on disk are
+   * unknown, even if reads succeed (R-073).
    */
   #attempt(operation: () => Promise<void>): Promise<StorageError | undefined> {
     return this.#place.turns.take(async () => {
@@ -113,7 +112,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
 
   async #drop(): Promise<void> {
     await this.#close();
-    // What cannot be removed now is removed when the directory is opened.
+    // Ignore errors: the next start deletes leftover files.
     await rm(this.#place.path, { force: true }).catch(() => undefined);
   }
 

@@ -2,10 +2,10 @@ import { statfs } from 'node:fs';
 import type { Ballast } from './ballast.js';
 import { freeBytesOf } from './free-bytes.js';
 
-/** With less than this free, room is short. */
+/** Free space below this counts as low. */
 const PLENTY_BYTES = 1024 * 1024 * 1024;
 
-/** What is free on the disk, and what follows from it. */
+/** Monitors free disk space and grows the ballast. */
 export class Space {
   readonly #directory: string;
   readonly #ballast: Ballast;
@@ -16,8 +16,8 @@ export class Space {
   }
 
   /**
-   * Undefined where the file system does not say. Where room is short, `giveBack` is called; where
-   * there is plenty, the ballast grows.
+   * Reports free space, or undefined if unknown. Calls `giveBack` if space is low, and grows the
+   * ballast if there is plenty.
    */
   freeBytes(giveBack: () => void, done: (bytes: number | undefined) => void): void {
     statfs(this.#directory, (error, stats) => {

@@ -11,7 +11,7 @@ import type {
 import { decodeDocument, encodeDocument, isRecord } from './meta.js';
 import type { SnapshotFile } from './snapshot-file.js';
 
-/** Where the log begins, and the file that stands for what came before. */
+/** The start of a compacted log and its snapshot file. */
 export interface StartRecord {
   readonly start: LogStart;
   readonly file: SnapshotFile;
@@ -77,7 +77,6 @@ function readMember(value: unknown): ConfigurationMember | undefined {
   };
 }
 
-/** A role that has no place here does not compile. */
 const ROLES: Readonly<Record<MemberRole, true>> = {
   voter: true,
   learner: true,

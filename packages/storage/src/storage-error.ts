@@ -1,12 +1,12 @@
 /**
- * - `DATA_LOCKED`: another process (or another store of this one) has the directory open.
+ * - `DATA_LOCKED`: another process or store has the directory open.
  * - `DATA_UNWRITABLE`: the directory cannot be created, read or written.
  * - `DATA_OF_OTHER_NODE`: the directory belongs to another node id.
- * - `DATA_FORMAT_UNKNOWN`: written by a version with another format.
- * - `DATA_DAMAGED`: something this node had acknowledged is lost or altered. The node must not
- *   vote or acknowledge again under its old identity. Also: a snapshot cannot be read to its end.
- * - `DISK_FULL`, `DISK_FAILED`: a write or a sync failed; what is on disk is unknown until the
- *   directory is opened anew.
+ * - `DATA_FORMAT_UNKNOWN`: this version does not support the directory's format.
+ * - `DATA_DAMAGED`: a snapshot is unreadable, or acknowledged data is lost or corrupt, in which
+ *   case the node must not take part under its old identity.
+ * - `DISK_FULL`, `DISK_FAILED`: a write or sync failed. The state on disk is unknown until the
+ *   directory is reopened.
  */
 export type StorageErrorCode =
   | 'DATA_LOCKED'
@@ -28,12 +28,12 @@ export class StorageError extends Error {
   }
 }
 
-/** `fact`: what is wrong and where; the way back is the same for every kind of damage. */
+/** Builds a `DATA_DAMAGED` error from a description and the standard recovery advice. */
 export function damaged(fact: string, cause?: unknown): StorageError {
   return new StorageError(
     'DATA_DAMAGED',
-    `${fact}. This node must not vote on what is left: leave the other nodes running and start ` +
-      'this one with raftd --rejoin; it comes back empty, and they bring it up to date',
+    `${fact}. This node cannot safely vote with damaged data: keep the other nodes ` +
+      'running and start this one with raftd --rejoin to copy the data from them',
     cause === undefined ? {} : { cause },
   );
 }

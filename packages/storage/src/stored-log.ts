@@ -11,16 +11,14 @@ import type { StartRecord } from './start-record.js';
 import { encodeStart } from './start-record.js';
 import { assertContinues, assertTermContinues } from './write-check.js';
 
-/** What a write does to the log in the database. */
 export interface LogChange {
   readonly operations: Operation[];
-  /** What the next seal says. */
   readonly seal: Omit<Seal, 'sequence'>;
-  /** First indexes of the runs that the log no longer begins with. */
+  /** First indexes of the runs that this write compacted. */
   readonly passed: readonly number[];
 }
 
-/** Turns writes into changes of the database: truncate, begin elsewhere, append. */
+/** Translates a `LogWrite` into database operations: truncate, compact, then append. */
 export class StoredLog {
   readonly #database: Database;
   readonly #runs: RunIndex;
@@ -34,8 +32,8 @@ export class StoredLog {
   }
 
   /**
-   * `record`: of the write's `start`, if it has one. The operations are valid until the next call.
-   * Throws a `StorageError` if the run to cut cannot be read.
+   * `record` describes `write.start`, if present. The operations are valid until the next call.
+   * Throws a `StorageError` if a run to truncate is unreadable.
    */
   change(write: LogWrite, seal: Seal, record: StartRecord | undefined): LogChange {
     const { hardState, lastIndex } = seal;
@@ -64,18 +62,20 @@ export class StoredLog {
     };
   }
 
-  /** Returns where the log ends then. */
+  /** Returns the new end of the log. */
   #truncate(from: number | undefined, seal: Seal, operations: Operation[]): LogPlace {
     const { lastIndex, lastTerm, chain } = seal;
     if (from === undefined || from > lastIndex) return { index: lastIndex, term: lastTerm, chain };
     try {
       return { index: from - 1, ...this.#runs.truncate(from, this.#database, operations) };
     } catch (cause) {
-      throw diskError(cause, 'cutting the log');
+      throw diskError(cause, 'truncating the log');
     }
   }
 
-  /** Lets a log that ends at `kept` begin as `record` says. `end`: where entries go on. */
+  /**
+   * Applies a new log start to a log that ends at `kept`. New entries follow the returned `end`.
+   */
   #begin(
     record: StartRecord | undefined,
     kept: LogPlace,
@@ -92,7 +92,7 @@ export class StoredLog {
     const start = recordChecksum(value);
     const { origin, passed } = this.#runs.begin(base.index, kept);
     if (base.index <= kept.index) return { origin, start, end: kept, passed };
-    // Nothing is left of the log. Its chain begins anew, with what stands for all that came before.
+    // The snapshot replaces the whole log, so seed a new chain from the start record.
     const anew: LogPlace = { ...base, chain: start };
     return { origin: anew, start, end: anew, passed };
   }

@@ -4,20 +4,20 @@ import { crc32c } from './crc32c.js';
 import { damaged } from './storage-error.js';
 import { TableFile } from './table-file.js';
 
-/*
- * LevelDB reads its tables without looking at their checksums, and what then makes no sense to it
- * ends the process (google/leveldb#966). So every block is checked before LevelDB opens them. It
- * does check its manifest; for its write-ahead logs see `Checkpoint`.
+/**
+ * LevelDB reads tables without verifying checksums and can crash on corrupt data
+ * (google/leveldb#966), so this file verifies every block first. LevelDB does verify its manifest;
+ * for write-ahead logs see `Checkpoint`.
  *
- * A table: blocks, each followed by a type u8 and a checksum; one of them is the index of the data
- * blocks, one that of the others. Where these two lie stands in the last 48 bytes.
+ * A table is a series of blocks, each followed by a type u8 and a checksum. The 48-byte footer
+ * locates the two index blocks, which list the others.
  */
 const FOOTER_BYTES = 48;
 const LEVELS = 7;
-/** Behind each block: its type and its checksum. */
+/** Size of a block's trailer: type and checksum. */
 const BLOCK_END_BYTES = 5;
 
-/** Throws if a table that LevelDB is going to use is damaged. `path`: of the database. */
+/** Throws if a live table of the database at `path` is damaged. */
 export function checkTables(path: string): void {
   const manifest = readManifest(path);
   if (manifest === undefined) return;
@@ -35,7 +35,7 @@ export function checkTables(path: string): void {
   }
 }
 
-/** Undefined where there is none: LevelDB knows what to make of that. */
+/** Returns undefined if the manifest is unreadable, which LevelDB handles itself. */
 function readManifest(path: string): Buffer | undefined {
   try {
     return readFileSync(join(path, readFileSync(join(path, 'CURRENT'), 'utf8').trim()));
@@ -45,8 +45,8 @@ function readManifest(path: string): Buffer | undefined {
 }
 
 /**
- * The manifest lists a table with its length only once the table is synced. So one that a crash
- * left unfinished is nobody's, and one that is too short LevelDB refuses.
+ * The manifest lists a table and its size only after the table is synced. LevelDB ignores unlisted
+ * tables and rejects truncated ones.
  */
 function isListed(manifest: Buffer, number: number, size: number): boolean {
   const place = [...varint(number), ...varint(size)];
@@ -71,7 +71,7 @@ function isWhole(table: TableFile): boolean {
   });
 }
 
-/** Undefined unless the block is as it was written. Good until the next one is read. */
+/** Returns undefined if the block is corrupt. The result is valid until the next read. */
 function readBlock(table: TableFile, { at, length }: Handle): Buffer | undefined {
   const bytes = table.read(at, length + BLOCK_END_BYTES);
   if (bytes === undefined) return undefined;
@@ -80,7 +80,7 @@ function readBlock(table: TableFile, { at, length }: Handle): Buffer | undefined
   return isSame ? bytes.subarray(0, length) : undefined;
 }
 
-/** What the entries of an index block point to. */
+/** Returns the block handles in an index block. */
 function handlesIn(block: Buffer): readonly Handle[] {
   const restarts = block.readUInt32LE(block.length - 4);
   const end = block.length - 4 - 4 * restarts;
@@ -97,7 +97,7 @@ function handlesIn(block: Buffer): readonly Handle[] {
   return handles;
 }
 
-/** Integers of seven bits a byte, the lowest first. */
+/** Reads little-endian base-128 varints. */
 class Reader {
   readonly #bytes: Buffer;
   at: number;

@@ -1,9 +1,9 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
-/** Small enough to stay in the processor's cache until it was looked at. */
+/** Small enough to stay in the CPU cache while it is checksummed. */
 const WINDOW_BYTES = 512 * 1024;
 
-/** Table files, one after the other, read from front to back through one and the same memory. */
+/** Reads table files sequentially through one reused buffer. */
 export class TableFile {
   #file = -1;
   #size = 0;
@@ -12,8 +12,8 @@ export class TableFile {
   #endsAt = 0;
 
   /**
-   * False if it cannot be opened: a process that has the database open may have removed it, and
-   * opening the database then says that it is locked.
+   * Returns false on failure. Another process may have deleted the file, in which case opening the
+   * database reports the lock.
    */
   open(path: string): boolean {
     try {
@@ -30,7 +30,7 @@ export class TableFile {
     return this.#size;
   }
 
-  /** Exactly `length` bytes, good until the next call; undefined if they are not in the file. */
+  /** Returns exactly `length` bytes, valid until the next call, or undefined if out of range. */
   read(at: number, length: number): Buffer | undefined {
     if (at < 0 || at + length > this.#size) return undefined;
     if (at < this.#startsAt || at + length > this.#endsAt) this.#moveTo(at, length);

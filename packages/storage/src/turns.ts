@@ -1,4 +1,4 @@
-/** One thing after the other, each once the one before has ended, well or not. */
+/** Runs async tasks one at a time, continuing after failures. */
 export class Turns {
   #last: Promise<unknown> = Promise.resolve();
 

@@ -12,10 +12,10 @@ import {
   writePart,
 } from './snapshot-file.js';
 
-/** What may wait for the disk: the sync of a whole snapshot at once would hold up the log's own. */
+/** Sync in steps, because syncing a whole snapshot at once would delay log syncs. */
 const UNSYNCED_BYTES_MAX = 8 * 1024 * 1024;
 
-/** A snapshot file that still grows. */
+/** A snapshot file that is being written. */
 export class UnfinishedFile {
   readonly #handle: FileHandle;
   #parts = 0;
@@ -27,7 +27,7 @@ export class UnfinishedFile {
     this.#handle = handle;
   }
 
-  /** In place of whatever is at `path`. */
+  /** Creates the file, overwriting any existing one. */
   static async begin(path: string): Promise<UnfinishedFile> {
     const handle = await open(path, 'w');
     try {
@@ -39,10 +39,7 @@ export class UnfinishedFile {
     }
   }
 
-  /**
-   * After the whole parts of what is at `path`, if anything is; the first that is not whole, and
-   * what follows it, goes.
-   */
+  /** Opens or creates the file and truncates it after its last valid part. */
   static async resume(path: string): Promise<UnfinishedFile> {
     const handle = await open(path, constants.O_RDWR | constants.O_CREAT);
     try {

@@ -10,7 +10,7 @@ export function writeWide(target: Buffer, value: number, at: number): void {
   target.writeUInt32BE(value % HIGH_UNIT, at + 4);
 }
 
-/** Exact for what `writeWide` wrote; rounded for damaged bytes, which a checksum then refuses. */
+/** Corrupt input may be rounded. The record's checksum catches that. */
 export function readWide(source: Buffer, at: number): number {
   return source.readUInt32BE(at) * HIGH_UNIT + source.readUInt32BE(at + 4);
 }

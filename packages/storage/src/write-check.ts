@@ -8,7 +8,7 @@ export interface LogBefore {
   readonly lastIndex: number;
 }
 
-/** `write` continues the log that is there. What fails here is a bug of the caller. */
+/** Asserts that `write` is consistent with the existing log. A failure is a caller bug. */
 export function assertContinues(before: LogBefore, write: LogWrite): void {
   const hardState = write.hardState ?? before.hardState;
   assert(hardState.term >= before.hardState.term, `term ${hardState.term} goes back`);
@@ -33,7 +33,7 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   if (entries.length > 0) assert(lastTerm === term, `lastTerm ${lastTerm}, last entry's ${term}`);
 }
 
-/** What a log begins with never goes back, and the log reaches as far as its snapshot (R-034). */
+/** The log start never moves back, and the log must reach its snapshot index (R-034). */
 function assertBeginsLater(before: LogStart | undefined, start: LogStart, lastIndex: number): void {
   const { base, snapshot } = start;
   const [baseBefore, snapshotBefore] = [before?.base.index ?? 0, before?.snapshot.index ?? 0];
@@ -43,7 +43,7 @@ function assertBeginsLater(before: LogStart | undefined, start: LogStart, lastIn
   assert(snapshot.index <= lastIndex, `snapshot ${snapshot.index} ends after ${lastIndex}`);
 }
 
-/** `termBefore`: of the entry that `write` continues from, 0 if there is none. */
+/** `termBefore` is the term of the entry that precedes `write`, or 0 if there is none. */
 export function assertTermContinues(termBefore: number, write: LogWrite): void {
   const first = write.entries[0];
   if (first === undefined) {

@@ -3,8 +3,8 @@ import type { Clock } from './ports.js';
 import type { TransportSettings } from './settings.js';
 
 /**
- * Who may come in at all, decided before the upgrade, when a refusal costs least. Peers are
- * exempt from the clients' budgets: a storm of clients must not keep the cluster apart.
+ * Applies connection limits before the WebSocket upgrade, when rejecting is cheapest. Peers are
+ * exempt from client limits, so that a flood of clients cannot partition the cluster.
  */
 export class Admission {
   readonly #settings: TransportSettings;
@@ -19,7 +19,7 @@ export class Admission {
     this.#clock = clock;
   }
 
-  /** Why a client is not let in now; undefined: it is, and counts until `leave`. */
+  /** Returns an error if a limit is reached. Otherwise counts the client until `leaveClient`. */
   enterClient(): ErrorBody | undefined {
     const { clientConnectionsMax, handshakesPerWindowMax, handshakeWindowMs } = this.#settings;
     if (this.#clients >= clientConnectionsMax) return tooMany('connections', clientConnectionsMax);
@@ -38,7 +38,7 @@ export class Admission {
     return undefined;
   }
 
-  /** As `enterClient`; peers have as many places again, so that clients cannot take them all. */
+  /** Peers get twice the handshake limit, so that clients cannot take every slot. */
   enterPeer(): ErrorBody | undefined {
     return this.#beginHandshake(2 * this.#settings.pendingHandshakesMax);
   }
@@ -52,14 +52,14 @@ export class Admission {
   }
 
   #beginHandshake(max: number): ErrorBody | undefined {
-    if (this.#pending >= max) return tooMany('handshakes pending', max);
+    if (this.#pending >= max) return tooMany('pending handshakes', max);
     this.#pending += 1;
     return undefined;
   }
 }
 
 function tooMany(what: string, limit: number): ErrorBody {
-  return errorBody('TOO_MANY_CONNECTIONS', `this node takes no more than ${limit} ${what}`, {
+  return errorBody('TOO_MANY_CONNECTIONS', `this node has reached its limit of ${limit} ${what}`, {
     limit,
   });
 }

@@ -1,4 +1,4 @@
-/** Full jitter above a floor: peers that lost the same node do not come back in step. */
+/** Exponential back-off with jitter, so that peers do not all reconnect at the same time. */
 export class BackOff {
   readonly #floorMs: number;
   readonly #capMs: number;

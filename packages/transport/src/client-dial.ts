@@ -22,7 +22,7 @@ import { pendingLookup } from './resolver.js';
 import type { TransportSettings } from './settings.js';
 import { dial, type NamedCloseSocket, socketLimits } from './web-socket.js';
 
-/** What a client's connection reports. `onClose` comes once, last, never from within a call. */
+/** Connection events. `onClose` is called once, last and asynchronously. */
 export interface ClientDialHandlers {
   onWelcome(welcome: Welcome): void;
   onReplies(replies: readonly Reply[]): void;
@@ -42,12 +42,12 @@ export interface ClientDialOptions {
 }
 
 export interface ClientDial {
-  /** In one frame. After `onWelcome`; without effect once closed. */
+  /** Sends one frame. Call it only after `onWelcome`. Does nothing once closed. */
   send(requests: readonly ClientRequest[]): void;
-  /** Bytes handed over and not yet taken by the network. */
+  /** Bytes queued for sending. */
   bufferedBytes(): number;
   close(): void;
-  /** The connection, once it stands, is no reason for the process to stay. */
+  /** Stops the established connection from keeping the process alive. */
   unref(): void;
   /** Stops or resumes reading from the socket. */
   setPaused(isPaused: boolean): void;
@@ -55,7 +55,7 @@ export interface ClientDial {
   waitingFor(): string | undefined;
 }
 
-/** Starts to connect and returns at once; a failure to connect is an `onClose`. */
+/** Connects in the background. A connection failure is reported through `onClose`. */
 export function dialClient(options: ClientDialOptions): ClientDial {
   const { address, limits, settings, timers, handlers } = options;
   const socket = dial(address, '/client', {
@@ -80,9 +80,9 @@ class Dialled implements ClientDial {
   readonly #frames: FrameSocket;
   readonly #cancelHandshake: () => void;
   #keepAlive: KeepAlive | undefined;
-  /** Why the server ends this connection, in its own words. */
+  /** The error from the server's goodbye frame. */
   #goodbye: ErrorBody | undefined;
-  /** Below the WebSocket; undefined while it connects. */
+  /** The underlying TCP socket, once connected. */
   #stream: Pick<Socket, 'unref'> | undefined;
   #isUnref = false;
 
@@ -120,7 +120,7 @@ class Dialled implements ClientDial {
   }
 
   close(): void {
-    this.#frames.refuse(errorBody('CLIENT_CLOSED', 'the connection was closed by this side'));
+    this.#frames.refuse(errorBody('CLIENT_CLOSED', 'the client closed the connection'));
   }
 
   unref(): void {
@@ -171,7 +171,7 @@ class Dialled implements ClientDial {
 
   #onWelcome(welcome: Welcome): void {
     if (this.#keepAlive !== undefined) {
-      this.#frames.refuse(errorBody('MALFORMED_FRAME', 'a connection has one welcome'));
+      this.#frames.refuse(errorBody('MALFORMED_FRAME', 'received a second welcome frame'));
       return;
     }
     this.#cancelHandshake();
@@ -182,14 +182,14 @@ class Dialled implements ClientDial {
       timers,
       ping: () => this.#frames.ping(),
       dead: () => {
-        const error = errorBody('UNAVAILABLE', `${address} is silent`, { address });
+        const error = errorBody('UNAVAILABLE', `${address} stopped responding`, { address });
         this.#frames.terminate(error);
       },
     });
     handlers.onWelcome(welcome);
   }
 
-  /** The server refused the upgrade: 503 while it takes no more connections. */
+  /** Handles a rejected upgrade. Status 503 means that the server is at its connection limit. */
   #onRefused(request: HttpRequest, response: IncomingMessage): void {
     const { address } = this.#options;
     const status = response.statusCode ?? 0;

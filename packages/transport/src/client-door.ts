@@ -26,16 +26,16 @@ export interface ClientDoorOptions {
   readonly settings: TransportSettings;
   readonly timers: Timers;
   readonly client: (connection: ClientConnection) => ClientHandlers;
-  /** The hello came, or never will. Once. */
+  /** Called once, when the hello arrives or the connection closes. */
   readonly onHandshakeDone: () => void;
-  /** Once, last. */
+  /** Called once, after all other callbacks. */
   readonly onClosed: () => void;
 }
 
-/** Requests that are taken in one go: a millisecond or so, if none is valid. */
+/** Requests decoded per slice. A slice of invalid requests takes about a millisecond. */
 const REQUESTS_PER_PART = 100;
 
-/** One client at the listening side: a hello, then requests, each valid or with its refusal. */
+/** The server side of a client connection. Decodes the hello and then the requests. */
 export class ClientDoor implements ClientConnection {
   readonly #options: ClientDoorOptions;
   readonly #socket: DoorSocket;
@@ -103,7 +103,7 @@ export class ClientDoor implements ClientConnection {
       this.#handlers = this.#options.client(this);
       this.#handlers.onHello(frame);
     } else {
-      this.close(errorBody('MALFORMED_FRAME', 'a connection has one hello, the first frame'));
+      this.close(errorBody('MALFORMED_FRAME', 'received a second hello frame'));
     }
     return undefined;
   }
@@ -125,18 +125,18 @@ export class ClientDoor implements ClientConnection {
     return end < rows.length ? () => this.#onRequests(rows, end) : undefined;
   }
 
-  /** The server cuts its frames; one that still does not fit must not go out nor be forgotten. */
+  /** Splits a frame that is too large, or reports an error if it cannot be split. */
   #sendOversize(frame: ServerToClientFrame, actual: number): void {
     const limit = this.#options.limits.frameBytesMax;
     const [first, ...others] = frame.type === 'replies' ? frame.replies : [];
     if (first === undefined) {
-      const message = `the frame has ${actual} bytes, it may have ${limit}`;
+      const message = `frame of ${actual} bytes exceeds the limit of ${limit}`;
       this.close(errorBody('LIMIT_EXCEEDED', message, { field: 'frame', limit, actual }));
     } else if (others.length === 0) {
       const replies = [oversizeReply(first, actual, limit)];
       this.#socket.send(encodeServerFrame({ type: 'replies', replies }, this.#socket.version));
     } else {
-      // Only those that fit no frame by themselves are lost.
+      // Send the replies separately, so that only oversized ones fail.
       for (const reply of [first, ...others]) this.send({ type: 'replies', replies: [reply] });
     }
   }

@@ -2,16 +2,15 @@ import type { ErrorBody } from '@raftd/protocol';
 import type { ClientTurns, WaitingFrames } from './client-turns.js';
 import type { Sender, UnfinishedFrames } from './unfinished-frames.js';
 
-/** What an inbox needs of its connection. */
 export interface InboxSource {
-  /** Nothing more is taken from it. */
+  /** The connection is closing, so its input is ignored. */
   readonly isEnding: boolean;
   pause(): void;
   resume(): void;
   refuse(error: ErrorBody): void;
 }
 
-/** Takes a part of a frame; answers how to take the next one, if there is more. */
+/** Processes one slice of a frame and returns a function for the next slice, if any. */
 export type FramePart = () => FramePart | undefined;
 
 interface WaitingFrame {
@@ -23,13 +22,13 @@ export interface ClientInboxOptions {
   readonly source: InboxSource;
   readonly turns: ClientTurns;
   readonly unfinished: UnfinishedFrames;
-  /** Takes a first part of it. */
+  /** Processes the first slice of a frame. */
   readonly take: (frame: Uint8Array) => FramePart | undefined;
 }
 
 /**
- * The frames of one client, in order. While one of them waits for its turn, no more is read: what
- * waits is the rest of what one read brought.
+ * Queues one client's frames. The socket is paused while frames wait, so the queue holds only data
+ * that was already read.
  */
 export class ClientInbox implements WaitingFrames, Sender {
   readonly #options: ClientInboxOptions;
@@ -70,7 +69,7 @@ export class ClientInbox implements WaitingFrames, Sender {
     return false;
   }
 
-  /** The connection is over. */
+  /** Discards the queue when the connection closes. */
   clear(): void {
     this.#waiting = [];
     this.#count(-this.#bytes);

@@ -1,22 +1,21 @@
 import type { Clock, Timers } from './ports.js';
 
-/** One client's frames that wait. */
+/** One client's queued frames. */
 export interface WaitingFrames {
-  /** Takes a part of the first of them. True: more waits. */
+  /** Processes one slice of the first frame. Returns true if more is queued. */
   takeNext(): boolean;
 }
 
 /**
- * Whose frame is next. What clients ask for is taken for so long in each turn of the loop; what
- * comes beyond that waits for the next turns, a part of a frame of each connection after the other.
- * So nobody who asks for much keeps the node from its peers, its timers, and everybody else.
+ * Limits the time spent on client frames in each event loop iteration. Remaining work is served
+ * round-robin in later iterations, so a busy client cannot starve peers, timers or other clients.
  */
 export class ClientTurns {
   readonly #turnMs: number;
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #waiting = new Set<WaitingFrames>();
-  /** Of the turn that runs; undefined: nothing was taken in it yet. */
+  /** When this iteration's time budget ends. Undefined until its first frame. */
   #endsAtMs: number | undefined;
 
   constructor(turnMs: number, clock: Clock, timers: Timers) {
@@ -25,7 +24,7 @@ export class ClientTurns {
     this.#timers = timers;
   }
 
-  /** There is time for more in this turn; if not, there is a next one. */
+  /** Whether this iteration has time left. The first call also schedules the next iteration. */
   hasTime(): boolean {
     const nowMs = this.#clock.monotonicMs();
     if (this.#endsAtMs === undefined) {
@@ -35,7 +34,7 @@ export class ClientTurns {
     return nowMs < this.#endsAtMs;
   }
 
-  /** After `hasTime` said no. */
+  /** Queues work after `hasTime` returned false. */
   wait(frames: WaitingFrames): void {
     this.#waiting.add(frames);
   }
@@ -44,7 +43,7 @@ export class ClientTurns {
     this.#endsAtMs = undefined;
     for (const frames of this.#waiting) {
       if (!this.hasTime()) return;
-      // Whoever has more is put last, and met again by this very loop.
+      // Re-adding moves the client to the end of the set, where this loop visits it again.
       this.#waiting.delete(frames);
       if (frames.takeNext()) this.#waiting.add(frames);
     }

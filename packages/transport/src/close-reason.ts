@@ -18,12 +18,12 @@ export function closeCode(code: ErrorCode): number {
   return CLOSE_CODES[code] ?? POLICY_VIOLATION;
 }
 
-/** The code and the fact, cut to what a close frame can hold. */
+/** The error code and message, truncated to fit a close frame. */
 export function closeReason(error: ErrorBody): string {
   const encoded = Buffer.from(`${error.code}: ${error.message}`, 'utf8');
   if (encoded.length <= REASON_BYTES_MAX) return encoded.toString('utf8');
   let end = REASON_BYTES_MAX;
-  // Never cut inside a character: 10xxxxxx continues one.
+  // Do not cut inside a UTF-8 character: 10xxxxxx is a continuation byte.
   while (end > 0 && ((encoded[end] ?? 0) & 0xc0) === 0x80) end -= 1;
   return encoded.toString('utf8', 0, end);
 }

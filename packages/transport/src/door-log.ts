@@ -2,12 +2,12 @@ import { describeError, type ErrorBody } from '@raftd/protocol';
 import type { Clock, Logger } from './ports.js';
 import type { TransportSettings } from './settings.js';
 
-/** Of a text that the other side may have written. */
+/** Truncate error text, because the remote side may control it. */
 const ERROR_CHARS_MAX = 500;
 
 /**
- * What is said of those who come to the port. Anybody who reaches it can be refused as often as he
- * likes: that must not fill a disk, nor crowd out what the node has to say of itself.
+ * Rate-limited logging for inbound peer connections, so that repeated rejections cannot fill the
+ * disk or hide other messages.
  */
 export class DoorLog {
   readonly #settings: TransportSettings;
@@ -26,16 +26,22 @@ export class DoorLog {
   refused(peer: string | undefined, error: ErrorBody): void {
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;
-    this.#log.warn({ peer, error: shorten(error), ...unsaid }, 'a peer connection is refused');
+    this.#log.warn(
+      { event: 'peer_rejected', peer, error: shorten(error), ...unsaid },
+      'rejected a peer connection',
+    );
   }
 
   goodbye(peer: string, error: ErrorBody): void {
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;
-    this.#log.info({ peer, error: shorten(error), ...unsaid }, 'a peer says goodbye');
+    this.#log.info(
+      { event: 'peer_closed', peer, error: shorten(error), ...unsaid },
+      'peer closed the connection',
+    );
   }
 
-  /** Undefined: there is no room for another line; else how many there was none for before it. */
+  /** Returns undefined if rate-limited. Otherwise `unsaid` counts the lines suppressed before. */
   #takeLine(): { readonly unsaid?: number } | undefined {
     const { doorLinesMax, doorLinesWindowMs } = this.#settings;
     const nowMs = this.#clock.monotonicMs();

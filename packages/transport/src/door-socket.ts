@@ -9,33 +9,33 @@ import type { NamedCloseSocket } from './web-socket.js';
 
 export interface DoorSocketOptions {
   readonly socket: NamedCloseSocket;
-  /** What the socket reads from. */
+  /** The underlying TCP stream. */
   readonly stream: Duplex;
   readonly unfinished: UnfinishedFrames;
   readonly settings: TransportSettings;
   readonly timers: Timers;
-  /** Who is at the other side, as an error names it. */
+  /** The kind of remote side. */
   readonly who: 'client' | 'peer';
   readonly goodbye: Goodbye;
   readonly onBytes: (bytes: Uint8Array) => void;
-  /** The hello was accepted, or never will be. Once. */
+  /** Called once, when the hello is accepted or the connection closes. */
   readonly onHandshakeDone: () => void;
-  /** Once, last. */
+  /** Called once, after all other callbacks. */
   readonly onClosed: () => void;
 }
 
 type PauseReason = 'inbox' | 'relay';
 
-/** A ping or pong with all that it may hold. */
+/** Maximum size of a ping or pong frame. */
 const CONTROL_FRAME_BYTES_MAX = 131;
 
-/** A connection at the listening side: frames, a time limit for the hello, and signs of life. */
+/** An accepted connection with a handshake timeout and keep-alive checks. */
 export class DoorSocket {
   readonly #options: DoorSocketOptions;
   readonly #frames: FrameSocket;
   readonly #keepAlive: KeepAlive;
   #cancelHandshake: (() => void) | undefined;
-  /** What came with the latest bytes. */
+  /** Whether the latest read completed a message or a ping or pong. */
   #came: 'frame' | 'beat' | undefined;
   #unfinishedBytes = 0;
   readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };
@@ -60,16 +60,16 @@ export class DoorSocket {
       },
       onClosed: () => this.#onClosed(),
     });
-    // After the socket, which has made frames of all that it could.
+    // This listener runs after `ws` has parsed the same data.
     options.stream.on('data', (bytes: Buffer) => this.#onRead(bytes.length));
-    // A peer pings what it dialled: here its silence alone tells. A client is pinged from here.
+    // Peers ping the connections that they dial, so only clients are pinged from this side.
     const isPeer = who === 'peer';
     this.#keepAlive = new KeepAlive({
       everyMs: isPeer ? settings.peerPingMs : settings.clientPingMs,
       missesMax: isPeer ? settings.peerSilenceMissesMax : settings.pingMissesMax,
       timers,
       ping: () => (isPeer ? undefined : this.#frames.ping()),
-      dead: () => this.terminate(errorBody('UNAVAILABLE', `the ${who} is silent`)),
+      dead: () => this.terminate(errorBody('UNAVAILABLE', `the ${who} stopped responding`)),
     });
     this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
       this.refuse(errorBody('TIMEOUT', `no hello within ${settings.handshakeTimeoutMs} ms`));
@@ -107,7 +107,7 @@ export class DoorSocket {
     return this.#frames.bufferedBytes();
   }
 
-  /** Says why and closes. */
+  /** Sends the error and closes the connection. */
   refuse(error: ErrorBody): void {
     this.#frames.refuse(error);
   }
@@ -123,7 +123,7 @@ export class DoorSocket {
     this.#options.onHandshakeDone();
   }
 
-  /** Peers that are let in are not counted: a storm of clients must not keep the cluster apart. */
+  /** Counts incomplete frame bytes. Admitted peers are exempt, so client load cannot evict them. */
   #onRead(bytes: number): void {
     const came = this.#came;
     this.#came = undefined;

@@ -10,18 +10,18 @@ export interface FrameSocketOptions {
   readonly socket: NamedCloseSocket;
   readonly timers: Timers;
   readonly closeTimeoutMs: number;
-  /** The last frame before a refusal, in the terms of this path; undefined: only a close code. */
+  /** Encodes the goodbye frame sent before closing. If undefined, only a close code is sent. */
   readonly goodbye: Goodbye | undefined;
-  /** The connection stands (at once on the listening side). */
+  /** Called when an outbound connection is established. */
   readonly onOpen: () => void;
   readonly onBytes: (bytes: Uint8Array) => void;
-  /** A sign of life that is no frame. */
+  /** Called for each ping or pong. */
   readonly onBeat: () => void;
-  /** Once, last. */
+  /** Called once, after all other callbacks. */
   readonly onClosed: (end: SocketEnd) => void;
 }
 
-/** How a connection ended: by our refusal, by a failure below, or by the other side's close. */
+/** Why a connection closed: a local rejection, a socket error or the remote close code. */
 export interface SocketEnd {
   readonly refusal: ErrorBody | undefined;
   readonly failure: Error | undefined;
@@ -29,7 +29,7 @@ export interface SocketEnd {
   readonly reason: string;
 }
 
-/** One WebSocket that carries frames: whole messages in, whole messages out, one end. */
+/** A WebSocket that carries one protocol frame per message. */
 export class FrameSocket {
   readonly #options: FrameSocketOptions;
   readonly #socket: NamedCloseSocket;
@@ -52,7 +52,7 @@ export class FrameSocket {
     socket.on('message', (data, isBinary) => {
       if (this.#closing) return;
       const bytes = receivedBytes(data, isBinary);
-      if (bytes === undefined) this.refuse(errorBody('MALFORMED_FRAME', 'frames are binary'));
+      if (bytes === undefined) this.refuse(errorBody('MALFORMED_FRAME', 'frames must be binary'));
       else options.onBytes(bytes);
     });
     socket.on('close', (code, reason) => {
@@ -67,12 +67,12 @@ export class FrameSocket {
     return !this.#closing && this.#socket.readyState === WebSocket.OPEN;
   }
 
-  /** Nothing more is taken from it, by this side's will or because it is gone. */
+  /** The connection is closing or closed, so its input is ignored. */
   get isEnding(): boolean {
     return this.#closing;
   }
 
-  /** Reads no more until `resume`; what is read already still comes. */
+  /** Stops reading until `resume`. Data that was already read is still delivered. */
   pause(): void {
     this.#socket.pause();
   }
@@ -81,13 +81,13 @@ export class FrameSocket {
     this.#socket.resume();
   }
 
-  /** Of all frames here; settled once the connection stands. */
+  /** The negotiated protocol version, known once connected. */
   get version(): ProtocolVersion {
     return versionOf(this.#socket.protocol);
   }
 
   send(bytes: Uint8Array): void {
-    // The callback takes a failed write, which the close event reports; without it `ws` throws.
+    // Without a callback `ws` throws on a failed write. The close event reports the failure.
     if (this.isOpen) this.#socket.send(bytes, ignoreFailure);
   }
 
@@ -99,7 +99,7 @@ export class FrameSocket {
     if (this.isOpen) this.#socket.ping(undefined, undefined, ignoreFailure);
   }
 
-  /** Says why, closes, and does not wait for ever for the other side to agree. */
+  /** Sends the error and closes. Terminates the socket if the close handshake times out. */
   refuse(error: ErrorBody): void {
     if (this.#closing) return;
     const { goodbye } = this.#options;
@@ -111,7 +111,7 @@ export class FrameSocket {
     this.#cancelClose = timers.after(closeTimeoutMs, () => this.#socket.terminate());
   }
 
-  /** For a connection that is dead already: nobody would read a goodbye. */
+  /** Closes a dead connection without a goodbye frame. */
   terminate(error: ErrorBody): void {
     this.#refusal ??= error;
     this.#closing = true;
@@ -123,7 +123,7 @@ function ignoreFailure(): void {
   return;
 }
 
-/** The end of a connection that was not ours to end, as an error for its user. */
+/** Converts the reason for a close into an error. */
 export function endError(end: SocketEnd, address: string): ErrorBody {
   if (end.refusal !== undefined) return end.refusal;
   if (end.failure !== undefined) {

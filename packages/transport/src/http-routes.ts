@@ -23,8 +23,8 @@ interface HttpRefusal {
 
 export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefusal | undefined {
   if (!isUpgradePath(path)) return { status: 404, text: 'not found: /peer and /client are served' };
-  // A web page must not reach a node on its reader's machine; nodes and clients send no Origin.
-  // Version 8 of the WebSocket protocol, which `ws` accepts, has another name for the header.
+  // Reject browsers, so that a web page cannot reach a local node. Nodes and clients send no
+  // Origin. WebSocket version 8, which `ws` accepts, uses a different header name.
   if ((request.headers.origin ?? request.headers['sec-websocket-origin']) !== undefined) {
     return { status: 403, text: 'browsers are not served' };
   }

@@ -2,18 +2,17 @@ import type { Timers } from './ports.js';
 
 export interface KeepAliveOptions {
   readonly everyMs: number;
-  /** Intervals in a row without a sign of life after which the other side counts as gone. */
+  /** Consecutive silent intervals after which the connection counts as dead. */
   readonly missesMax: number;
   readonly timers: Timers;
-  /** Absent on a side that only listens for the other's pings. */
+  /** A no-op on the side that only receives pings. */
   readonly ping: () => void;
   readonly dead: () => void;
 }
 
 /**
- * Finds a connection that is dead without a word (R-084). It counts intervals, not time: after a
- * freeze of this process one interval has passed, whatever the clock says, and what arrived
- * meanwhile is read before the next.
+ * Detects half-open connections (R-084). It counts intervals instead of time, so a stall of this
+ * process counts as one miss and pending input is read before the next.
  */
 export class KeepAlive {
   readonly #options: KeepAliveOptions;
@@ -25,7 +24,7 @@ export class KeepAlive {
     this.#arm();
   }
 
-  /** Anything at all came from the other side. */
+  /** Call this whenever data arrives. */
   heard(): void {
     this.#misses = 0;
   }

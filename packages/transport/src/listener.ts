@@ -53,12 +53,12 @@ export interface BoundAddress {
   readonly port: number;
 }
 
-/** The one port of a node. */
+/** A node's single TCP port, shared by peers, clients and health probes. */
 export interface Listener {
   listen(done: (error: ListenError | undefined) => void): void;
   /** Undefined before `listen` is done and after `close`. */
   address(): BoundAddress | undefined;
-  /** Asks anew who may be a peer: whoever is refused now is told why, and its connections close. */
+  /** Rechecks all connected peers with `onHello` and disconnects those that it now rejects. */
   reviewPeers(): void;
   /** Ends every connection with SHUTTING_DOWN. */
   close(done: () => void): void;
@@ -68,7 +68,7 @@ export function createListener(options: ListenerOptions): Listener {
   return new NodeListener(options);
 }
 
-/** For peers, for handshakes under way, and to say 503. */
+/** Extra sockets for peers, pending handshakes and 503 responses. */
 const SPARE_SOCKETS = 1_024;
 
 interface Door {
@@ -84,7 +84,7 @@ class NodeListener implements Listener {
   readonly #doorLog: DoorLog;
   readonly #clientTurns: ClientTurns;
   readonly #doors = new Set<Door>();
-  /** By peer and lane: the newest wins (R-086). */
+  /** Keyed by lane and peer. A new connection replaces the old one (R-086). */
   readonly #lanes = new Map<string, PeerDoor>();
   #closing = false;
 
@@ -109,7 +109,7 @@ class NodeListener implements Listener {
       requestTimeout: handshakeTimeoutMs,
       connectionsCheckingInterval: handshakeTimeoutMs,
     });
-    // Sockets that never ask for an upgrade take places too, for as long as the headers may take.
+    // Sockets that never upgrade also count, until the header timeout closes them.
     this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
     this.#http.on('request', (request, response) =>
       answerHttp(request, response, options.notReady),
@@ -126,7 +126,10 @@ class NodeListener implements Listener {
     const onListening = (): void => {
       this.#http.off('error', onError);
       this.#http.on('error', (error) => {
-        this.#options.log.error({ error: error.message }, 'the listener has a fault');
+        this.#options.log.error(
+          { event: 'listener_error', error: error.message },
+          'listener error',
+        );
       });
       done(undefined);
     };
@@ -147,7 +150,7 @@ class NodeListener implements Listener {
 
   close(done: () => void): void {
     this.#closing = true;
-    const error = errorBody('SHUTTING_DOWN', 'this node is going down');
+    const error = errorBody('SHUTTING_DOWN', 'this node is shutting down');
     for (const door of this.#doors) door.refuse(error);
     this.#http.close(() => done());
     this.#http.closeAllConnections();
@@ -163,12 +166,15 @@ class NodeListener implements Listener {
     }
     const isPeer = path === '/peer';
     const full = this.#closing
-      ? errorBody('SHUTTING_DOWN', 'this node is going down')
+      ? errorBody('SHUTTING_DOWN', 'this node is shutting down')
       : isPeer
         ? this.#admission.enterPeer()
         : this.#admission.enterClient();
     if (full !== undefined) {
-      this.#options.log.debug({ path, error: describeError(full) }, 'a connection is refused');
+      this.#options.log.debug(
+        { event: 'connection_rejected', path, error: describeError(full) },
+        'rejected a connection',
+      );
       endWith(socket, 503, describeError(full));
       return;
     }
@@ -177,7 +183,7 @@ class NodeListener implements Listener {
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, isPeer: boolean): void {
     let upgraded = false;
-    // `ws` answers a malformed upgrade itself and never calls back: the place is given back then.
+    // `ws` rejects a malformed upgrade without calling back, so release the slot on close.
     socket.once('close', () => {
       if (upgraded) return;
       this.#admission.handshakeDone();
@@ -228,7 +234,7 @@ class NodeListener implements Listener {
         lane = `${hello.lane}/${hello.from.id}`;
         const older = this.#lanes.get(lane);
         this.#lanes.set(lane, door);
-        older?.terminate(errorBody('UNAVAILABLE', 'a newer connection of this peer took over'));
+        older?.terminate(errorBody('UNAVAILABLE', 'replaced by a newer connection from this peer'));
       },
       onClosed: () => {
         this.#doors.delete(door);

@@ -18,17 +18,17 @@ import { dial, type NamedCloseSocket, socketLimits, zeroMask } from './web-socke
 export interface PeerDialOptions extends PeerContext {
   readonly peer: MemberAddress;
   readonly lane: PeerLane;
-  /** The hellos are exchanged: from here on frames may leave. */
+  /** Called after the handshake, when frames may be sent. */
   readonly onOpen: () => void;
-  /** What came after the hellos. */
+  /** Called for each frame after the handshake. */
   readonly onFrame: (frame: PeerFrame) => void;
-  /** It answers no pings and is given up: whatever else leads there is as dead as this. */
+  /** The peer stopped answering pings, so its other connections are probably dead too. */
   readonly onSilent: () => void;
-  /** Once, last, never from within a call. */
+  /** Called once, last and asynchronously. */
   readonly onClosed: (error: ErrorBody) => void;
 }
 
-/** Starts to connect and returns at once. Undefined: the peer's address is none. */
+/** Connects in the background. Returns undefined if the address is invalid. */
 export function dialPeer(options: PeerDialOptions): PeerDial | undefined {
   const { peer, limits, settings } = options;
   const socket = dial(peer.address, '/peer', {
@@ -38,12 +38,12 @@ export function dialPeer(options: PeerDialOptions): PeerDial | undefined {
   return socket === undefined ? undefined : new PeerDial(options, socket);
 }
 
-/** One connection to a peer, dialled by us: a hello each way, then frames, one end. */
+/** An outbound connection to a peer. Both sides send a hello before any other frame. */
 export class PeerDial {
   readonly #options: PeerDialOptions;
   readonly #frames: FrameSocket;
   readonly #cancelHandshake: () => void;
-  /** From the other side's hello on. */
+  /** Set once the peer's hello is accepted. */
   #keepAlive: KeepAlive | undefined;
 
   constructor(options: PeerDialOptions, socket: NamedCloseSocket) {
@@ -71,12 +71,12 @@ export class PeerDial {
     return this.#keepAlive !== undefined && this.#frames.isOpen;
   }
 
-  /** Of every frame on this connection; known once it is open. */
+  /** The negotiated protocol version, known once connected. */
   get version(): ProtocolVersion {
     return this.#frames.version;
   }
 
-  /** A frame as encoded for `version`. */
+  /** Sends a frame that is already encoded for `version`. */
   sendBytes(bytes: Uint8Array): void {
     this.#frames.send(bytes);
   }
@@ -85,13 +85,13 @@ export class PeerDial {
     return this.#frames.bufferedBytes();
   }
 
-  /** Says why and closes, where there is somebody to say it to. */
+  /** Closes the connection, sending the error first if it is open. */
   close(error: ErrorBody): void {
     if (this.isOpen) this.#frames.refuse(error);
     else this.#frames.terminate(error);
   }
 
-  /** Without a word. */
+  /** Closes without a goodbye frame. */
   terminate(error: ErrorBody): void {
     this.#frames.terminate(error);
   }
@@ -109,7 +109,7 @@ export class PeerDial {
   #onFrame(frame: PeerFrame): void {
     const { peer, handlers, onFrame } = this.#options;
     if (frame.type === 'goodbye') {
-      // Kept as the reason of the close that follows.
+      // `onClosed` reports this error as the reason.
       this.#frames.terminate(frame.error);
       if (this.#keepAlive === undefined) handlers.onRefused(peer.id, frame.error);
     } else if (this.#keepAlive !== undefined) {
@@ -142,7 +142,7 @@ export class PeerDial {
 
   #onSilence(): void {
     const { peer, onSilent } = this.#options;
-    this.#frames.terminate(errorBody('UNAVAILABLE', `${peer.id} is silent`));
+    this.#frames.terminate(errorBody('UNAVAILABLE', `${peer.id} stopped responding`));
     onSilent();
   }
 

@@ -28,12 +28,12 @@ export interface PeerDoorOptions {
   readonly log: DoorLog;
   readonly handlers: PeerHandlers;
   readonly onHandshakeDone: () => void;
-  /** The peer was admitted: an older connection of the same (peer, lane) is to go (R-086). */
+  /** The peer was admitted, so any older connection on the same lane must be closed (R-086). */
   readonly onAdmitted: (hello: PeerHello) => void;
   readonly onClosed: () => void;
 }
 
-/** One lane that a peer dialled: its hello first, ours in answer, then what the lane is for. */
+/** An inbound peer connection. Checks and answers the hello, then dispatches frames. */
 export class PeerDoor {
   readonly #options: PeerDoorOptions;
   readonly #socket: DoorSocket;
@@ -68,7 +68,7 @@ export class PeerDoor {
     this.#socket.terminate(error);
   }
 
-  /** It was admitted: would it be now? */
+  /** Closes the connection if the peer would no longer be admitted. */
   review(): void {
     const error = this.#hello && this.#options.handlers.onHello(this.#hello);
     if (error !== undefined) this.#refuseLoudly(error);
@@ -111,26 +111,30 @@ export class PeerDoor {
         break;
       case 'snapshot-taken':
         if (this.#sender !== undefined) this.#sender.taken(frame.parts);
-        else this.#refuseLoudly(errorBody('MALFORMED_FRAME', 'no snapshot was asked for'));
+        else this.#refuseLoudly(errorBody('MALFORMED_FRAME', 'no snapshot was requested'));
         break;
       case 'goodbye':
         log.goodbye(hello.from.id, frame.error);
         break;
       case 'peer-hello':
-        this.#refuseLoudly(errorBody('MALFORMED_FRAME', 'a connection has one hello'));
+        this.#refuseLoudly(errorBody('MALFORMED_FRAME', 'received a second hello frame'));
         break;
       case 'snapshot-part':
       case 'snapshot-end':
-        this.#refuseLoudly(errorBody('MALFORMED_FRAME', 'snapshots go to whoever dialled'));
+        this.#refuseLoudly(
+          errorBody('MALFORMED_FRAME', 'unexpected snapshot data on an inbound connection'),
+        );
         break;
     }
   }
 
-  /** Every message must be from and to whom the hello named (R-083, R-087). */
+  /** Each message's sender and recipient must match the hello (R-083, R-087). */
   #onMessages(frame: PeerMessagesFrame, hello: PeerHello): void {
     for (const { from, to } of frame.messages) {
       if (from === hello.from.id && to === hello.to) continue;
-      const message = `a message from ${from} to ${to} came over ${hello.from.id} to ${hello.to}`;
+      const message =
+        `message from ${from} to ${to} arrived on the connection from ${hello.from.id} to ` +
+        `${hello.to}`;
       this.#refuseLoudly(errorBody('WRONG_NODE', message, { from, to }));
       return;
     }
@@ -139,7 +143,7 @@ export class PeerDoor {
 
   #onSnapshotRequest(request: SnapshotRequest, hello: PeerHello): void {
     if (hello.lane !== 'snapshot' || this.#sender !== undefined) {
-      const message = 'a snapshot has a connection of its own';
+      const message = 'each snapshot request needs a new snapshot connection';
       this.#refuseLoudly(errorBody('MALFORMED_FRAME', message));
       return;
     }

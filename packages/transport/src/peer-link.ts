@@ -14,18 +14,18 @@ import type { Message, PeerContext } from './ports.js';
 export interface PeerLinkOptions extends PeerContext {
   readonly peer: PeerAddress;
   readonly lane: 'control' | 'bulk';
-  /** The other side answers no pings. */
+  /** Called when the peer stops answering pings. */
   readonly onSilent: () => void;
 }
 
-/** `waiting`: until the next dial. */
+/** `waiting` is the back-off before the next dial. */
 type LinkState =
   | { readonly type: 'idle' }
   | { readonly type: 'waiting'; readonly cancel: () => void }
   | { readonly type: 'dialled'; readonly dial: PeerDial }
   | { readonly type: 'closed'; readonly done: () => void };
 
-/** One lane to one peer: dialled by us, redialled for ever, written only by us. */
+/** A send-only connection to a peer on one lane. It reconnects indefinitely. */
 export class PeerLink {
   readonly #options: PeerLinkOptions;
   readonly #backOff: BackOff;
@@ -34,7 +34,7 @@ export class PeerLink {
   #state: LinkState = { type: 'idle' };
   #warnedOf: string | undefined;
   #dropped = 0;
-  /** Tried in turn with the address that it should have, until one leads to the peer. */
+  /** Alternative addresses, tried in rotation with the main one. */
   #also: readonly string[];
   #misses = 0;
   #dialled: string;
@@ -54,12 +54,12 @@ export class PeerLink {
     return this.#openDial() !== undefined;
   }
 
-  /** Messages dropped for want of room or connection, or because the peer cannot read them. */
+  /** Messages dropped because of a full queue, no connection or an older peer version. */
   get dropped(): number {
     return this.#dropped;
   }
 
-  /** Where the peer is, as far as is known: dialled last. */
+  /** The address that was dialed last. */
   get address(): string {
     return this.#dialled;
   }
@@ -72,7 +72,7 @@ export class PeerLink {
     if (this.#state.type === 'idle') this.#dial();
   }
 
-  /** Leaves at the end of this turn, with all others of the turn in one frame; or is dropped. */
+  /** Queues or drops a message. Messages of one event loop iteration are sent in one frame. */
   send(message: Message): void {
     const dial = this.#openDial();
     const wasEmpty = this.#queue.isEmpty;
@@ -84,7 +84,7 @@ export class PeerLink {
     if (wasEmpty) this.#options.timers.defer(() => this.#flush());
   }
 
-  /** At once; without effect where it finds no room or no reader, as another one follows. */
+  /** Sends immediately if possible. Reports are periodic, so dropping one is harmless. */
   report(report: PeerReport): void {
     const dial = this.#openDial();
     if (dial === undefined || dial.version === 1) return;
@@ -92,12 +92,12 @@ export class PeerLink {
     dial.sendBytes(encodePeerFrame(report, dial.version));
   }
 
-  /** Lets go of an open connection that is known to be dead; the redial follows. */
+  /** Terminates a connection that is known to be dead and reconnects. */
   giveUp(error: ErrorBody): void {
     this.#openDial()?.terminate(error);
   }
 
-  /** The other side is told why. */
+  /** Closes the link permanently and sends `error` to the peer. */
   close(error: ErrorBody, done: () => void): void {
     const state = this.#state;
     this.#state = { type: 'closed', done };
@@ -126,7 +126,10 @@ export class PeerLink {
       const bytes = encodePeerFrame({ type: 'peer-messages', messages }, dial.version);
       if (bytes.length > limits.frameBytesMax) {
         this.#dropped += messages.length;
-        log.error({ peer: peer.id, bytes: bytes.length }, 'a message is larger than a frame');
+        log.error(
+          { event: 'peer_message_too_large', peer: peer.id, bytes: bytes.length },
+          'dropped a message that exceeds the frame limit',
+        );
       } else if (dial.bufferedBytes() + bytes.length > this.#bytesMax) {
         this.#dropped += messages.length;
       } else {
@@ -146,7 +149,7 @@ export class PeerLink {
       peer: { id: peer.id, address },
       onOpen: () => this.#onOpen(),
       onFrame: () => {
-        const error = errorBody('MALFORMED_FRAME', 'frames travel on what their sender dialled');
+        const error = errorBody('MALFORMED_FRAME', 'unexpected frame on a send-only connection');
         dial?.close(error);
       },
       onClosed: (error) => this.#onClosed(error),
@@ -160,7 +163,7 @@ export class PeerLink {
     this.#isReached = true;
     this.#backOff.reset();
     this.#warnedOf = undefined;
-    log.info({ peer: peer.id, lane }, 'connected to a peer');
+    log.info({ event: 'peer_connected', peer: peer.id, lane }, 'connected to a peer');
   }
 
   #onClosed(error: ErrorBody): void {
@@ -179,8 +182,9 @@ export class PeerLink {
     // One warning per outage and kind of error. The bulk lane fails with the control lane.
     const kind = error.code === 'SHUTTING_DOWN' ? 'UNAVAILABLE' : error.code;
     const isKnown = kind === this.#warnedOf || (lane === 'bulk' && kind === 'UNAVAILABLE');
-    if (isKnown) log.debug(details, 'still no connection to a peer');
-    else log.warn(details, 'no connection to a peer');
+    if (isKnown)
+      log.debug({ event: 'peer_still_unreachable', ...details }, 'still no connection to a peer');
+    else log.warn({ event: 'peer_unreachable', ...details }, 'no connection to a peer');
     this.#warnedOf = kind;
   }
 }

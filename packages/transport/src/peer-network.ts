@@ -12,29 +12,29 @@ import { SnapshotFetch, type SnapshotFetchOptions } from './snapshot-fetch.js';
 
 export interface PeerNetworkOptions extends PeerContext {
   readonly self: NodeId;
-  /** All members at the start; the own entry is passed over. */
+  /** The initial members. This node's own entry is ignored. */
   readonly peers: readonly PeerAddress[];
 }
 
-/** The way from this node to all others. */
+/** This node's outbound connections to its peers. */
 export interface PeerNetwork {
   /** Dials every peer, on both lanes, until `close`. */
   start(): void;
-  /** From here on these are the members: links come, go, and follow an address that changed. */
+  /** Opens and closes links to match `members` and their addresses. */
   setPeers(members: readonly PeerAddress[]): void;
-  /** Never blocks, never throws; a message that finds no room or no connection is dropped. */
+  /** Never blocks or throws. Drops the message if the queue is full or the peer is disconnected. */
   send(message: Message): void;
-  /** To every peer that is connected. */
+  /** Sends a report to every connected peer. */
   report(report: PeerReport): void;
-  /** On a connection of its own; one at a time, as a peer serves only the latest. */
+  /** Downloads over a separate connection. A peer serves only this node's latest request. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
   /** Opens a client connection to a peer, for a relay. The caller closes it. */
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial;
   /** Peers with both lanes open. */
   connected(): readonly NodeId[];
-  /** Messages dropped so far for want of room or connection. */
+  /** Total messages dropped by `send`. */
   dropped(): number;
-  /** Cancels what is being fetched. */
+  /** Closes all links and cancels snapshot downloads. */
   close(done: () => void): void;
 }
 
@@ -58,10 +58,10 @@ class LanedNetwork implements PeerNetwork {
   readonly #peers = new Map<NodeId, Peer>();
   readonly #fetches = new Set<SnapshotFetch>();
   #phase: 'new' | 'started' | 'closed' = 'new';
-  /** Links and fetches that are not over yet, also those to peers that are gone. */
+  /** Links and fetches that have not closed yet, including those of removed peers. */
   #unclosed = 0;
   #onAllClosed: (() => void) | undefined;
-  /** By links that are gone. */
+  /** Messages dropped by links that have since closed. */
   #droppedBefore = 0;
 
   constructor(options: PeerNetworkOptions) {
@@ -82,7 +82,8 @@ class LanedNetwork implements PeerNetwork {
     const others = members.filter(({ id }) => id !== this.#options.self);
     for (const [id, peer] of this.#peers) {
       const isKept = others.some((other) => other.id === id && other.address === peer.address);
-      if (!isKept) this.#disconnect(id, peer, 'UNAVAILABLE', `${id} is no peer at this address`);
+      if (!isKept)
+        this.#disconnect(id, peer, 'UNAVAILABLE', `${id} was removed or changed its address`);
     }
     for (const other of others) {
       const kept = this.#peers.get(other.id);
@@ -139,13 +140,13 @@ class LanedNetwork implements PeerNetwork {
     this.#onAllClosed = done;
     for (const fetch of this.#fetches) fetch.cancel();
     for (const [id, peer] of this.#peers) {
-      this.#disconnect(id, peer, 'SHUTTING_DOWN', 'this node is going down');
+      this.#disconnect(id, peer, 'SHUTTING_DOWN', 'this node is shutting down');
     }
     this.#finishIfClosed();
   }
 
   #connect(peer: PeerAddress): Peer {
-    const silent = errorBody('UNAVAILABLE', `${peer.id} is silent`);
+    const silent = errorBody('UNAVAILABLE', `${peer.id} stopped responding`);
     const context = this.#options;
     const bulk = new PeerLink({ ...context, peer, lane: 'bulk', onSilent: () => undefined });
     const onSilent = (): void => bulk.giveUp(silent);

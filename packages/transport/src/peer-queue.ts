@@ -1,11 +1,11 @@
 import type { Message } from './ports.js';
 
-/** Generous for everything of a message or an entry but its bytes and names. */
+/** Upper bounds for encoding overhead, excluding payloads and node ids. */
 const OVERHEAD_BYTES = 128;
 const ENTRY_OVERHEAD_BYTES = 40;
 const BYTES_PER_CHAR_MAX = 3;
 
-/** What a message takes on the wire, estimated from above. */
+/** An upper bound on a message's encoded size. */
 export function messageBytes(message: Message): number {
   const names = BYTES_PER_CHAR_MAX * (message.from.length + message.to.length);
   let bytes = OVERHEAD_BYTES + names;
@@ -16,8 +16,8 @@ export function messageBytes(message: Message): number {
 }
 
 /**
- * Messages of one lane that wait for the end of the turn. Bounded by number and by bytes; what
- * finds no room is dropped, which Raft tolerates (R-084).
+ * Buffers one lane's messages until the end of the event loop iteration. Messages over the count or
+ * byte limit are dropped, which Raft tolerates (R-084).
  */
 export class PeerQueue {
   readonly #messagesMax: number;
@@ -34,7 +34,7 @@ export class PeerQueue {
     return this.#messages.length === 0;
   }
 
-  /** @returns false: no room beside `unsentBytes`, dropped. */
+  /** Returns false if the message does not fit. `unsentBytes` counts towards the limit. */
   push(message: Message, unsentBytes: number): boolean {
     const bytes = messageBytes(message);
     if (this.#messages.length >= this.#messagesMax) return false;
@@ -44,7 +44,7 @@ export class PeerQueue {
     return true;
   }
 
-  /** All that waits, in order, cut so that no batch but a single message is above the limit. */
+  /** Empties the queue into batches. Only a single-message batch can exceed the limit. */
   drain(batchBytesMax: number): readonly (readonly Message[])[] {
     const messages = this.#messages;
     this.clear();

@@ -21,13 +21,13 @@ export interface Clock {
 }
 
 export interface Timers {
-  /** One shot; returns its cancel. */
+  /** Runs `callback` once after the delay. Returns a function that cancels it. */
   after(delayMs: number, callback: () => void): () => void;
-  /** Runs once all input that is already here has been taken: where batches form. */
+  /** Runs `callback` after pending input has been processed, which allows batching. */
   defer(callback: () => void): void;
 }
 
-/** pino's shape. */
+/** A pino-compatible logger. */
 export interface Logger {
   debug(details: object, message: string): void;
   info(details: object, message: string): void;
@@ -35,40 +35,40 @@ export interface Logger {
   error(details: object, message: string): void;
 }
 
-/** What the transport calls for peers. */
+/** Callbacks for peer connections. */
 export interface PeerHandlers {
   /** This node's own hello for a connection to `to`. */
   hello(to: NodeId, lane: PeerHello['lane']): PeerHello;
   /**
-   * A peer introduced itself (either side). An error refuses and closes the connection. Asked again
-   * for the same hello by `Listener.reviewPeers`.
+   * Checks a peer's hello, inbound or outbound. Returning an error closes the connection.
+   * `Listener.reviewPeers` calls it again for existing connections.
    */
   onHello(hello: PeerHello): ErrorBody | undefined;
-  /** Whoever answers at the address of `by` refuses this node's hello. Comes with each redial. */
+  /** The node at the address of `by` rejected this node's hello. Repeats on each redial. */
   onRefused(by: NodeId, error: ErrorBody): void;
   onMessages(from: NodeId, messages: readonly Message[]): void;
   onReport(from: NodeId, report: PeerReport): void;
-  /** A peer fetches a snapshot: send it the parts from `fromPart` on, or say why not. */
+  /** A peer requests a snapshot. Send the parts from `fromPart` on, or fail the stream. */
   onSnapshotRequest(from: NodeId, request: SnapshotRequest, stream: SnapshotStream): void;
 }
 
-/** A snapshot on its way to a peer, as whoever reads the parts from a file sees it. */
+/** The sending side of a snapshot transfer. */
 export interface SnapshotStream {
-  /** `next` is called when there is room for another part, never if the connection ends before. */
+  /** Calls `next` when another part may be sent, unless the connection closes first. */
   send(part: number, bytes: Uint8Array, next: () => void): void;
-  /** After the last part: how many the whole snapshot has, and their chained checksum. */
+  /** Ends the transfer with the total part count and chained checksum. */
   end(parts: number, checksum: number): void;
-  /** There will be no more: says why, and closes. */
+  /** Sends the error and closes the connection. */
   fail(error: ErrorBody): void;
-  /** Once, last, whoever ended it, and at once if it is over: time to close the file. */
+  /** Registers cleanup for when the stream closes. Runs immediately if it is already closed. */
   onClosed(callback: () => void): void;
 }
 
-/** What every connection to a peer needs. */
+/** Dependencies shared by all peer connections. */
 export interface PeerContext {
   readonly handlers: PeerHandlers;
   readonly timers: Timers;
-  /** [0, 1): jitter of redials. */
+  /** Returns a number in [0, 1), for reconnect jitter. */
   readonly random: () => number;
   readonly limits: WireLimits;
   readonly settings: TransportSettings;
@@ -78,19 +78,19 @@ export interface PeerContext {
 /** One client's connection as the server sees it. */
 export interface ClientConnection {
   send(frame: ServerToClientFrame): void;
-  /** Bytes handed over and not yet taken by the network. */
+  /** Bytes queued for sending. */
   bufferedBytes(): number;
   /** Stops or resumes reading from the socket. */
   setPaused?(isPaused: boolean): void;
-  /** Says why in a goodbye frame, then closes. `onClose` still follows. */
+  /** Sends the error in a goodbye frame and closes. `onClose` is still called. */
   close(error: ErrorBody): void;
 }
 
-/** What the transport calls for one client's connection; `onClose` once, last. */
+/** Callbacks for one client connection. `onClose` is called once, last. */
 export interface ClientHandlers {
   onHello(hello: ClientHello): void;
   onRequests(requests: readonly ClientRequest[]): void;
-  /** Requests of the same frame that are not valid: each is to be answered with its error. */
+  /** Receives a frame's invalid requests. Reply to each with its error. */
   onRefused(refused: readonly RefusedRequest[]): void;
   onClose(): void;
 }

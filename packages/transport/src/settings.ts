@@ -1,48 +1,47 @@
-/** Everything here has a limit; these are the transport's own, beside the wire's. */
+/** Transport timeouts and limits. Message size limits are in `WireLimits`. */
 export interface TransportSettings {
-  /** From the upgrade to the first frame, and for a dial up to the other side's first frame. */
+  /** Time allowed for the remote side's first frame, from the upgrade or the start of a dial. */
   readonly handshakeTimeoutMs: number;
-  /** Connections that have not introduced themselves yet, of clients and peers together. */
+  /** Client and peer connections that have not sent a hello yet. */
   readonly pendingHandshakesMax: number;
   /** Clients connected at once. */
   readonly clientConnectionsMax: number;
   /** Further sockets, for peers, handshakes, probes and 503 responses. Default: 1,024. */
   readonly spareSockets?: number;
   /**
-   * Client handshakes begun per window: a reconnect storm may not starve the cluster. A window is
-   * about a heartbeat.
+   * Client handshakes per window of about one heartbeat, so that mass reconnects cannot starve
+   * Raft.
    */
   readonly handshakesPerWindowMax: number;
   readonly handshakeWindowMs: number;
-  /** Pings on an idle client connection; unanswered `pingMissesMax` times in a row it is dead. */
+  /** Ping interval for clients. `pingMissesMax` consecutive misses close the connection. */
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
   /**
-   * Pings of a dialled peer connection. With four misses on the control lane a half-open peer is
-   * found within 2 to 2.5 s, and both lanes are dialled anew. On the bulk lane a ping waits behind
-   * the appends that are under way, so that its own count is longer. The listening side gives up
-   * on a connection without pings.
+   * Ping interval for outbound peer connections. By default the control lane detects a half-open
+   * peer in 2 to 2.5 s, and both lanes reconnect. The bulk lane allows more misses because pings
+   * queue behind appends. The accepting side closes after `peerSilenceMissesMax` silent intervals.
    */
   readonly peerPingMs: number;
   readonly controlMissesMax: number;
   readonly bulkMissesMax: number;
   readonly peerSilenceMissesMax: number;
-  /** Redials: full jitter over a bound that doubles up to the cap, never below the floor. */
+  /** Minimum and maximum delay of the reconnect back-off. */
   readonly redialFloorMs: number;
   readonly redialCapMs: number;
-  /** Queued and unsent bytes of a lane, the next frame included; what is above is dropped. */
+  /** Unsent bytes per lane, including the next frame. Messages over the limit are dropped. */
   readonly controlBytesMax: number;
   readonly bulkBytesMax: number;
   readonly laneMessagesMax: number;
-  /** A snapshot's parts that are sent and not taken in yet; one part is always allowed. */
+  /** Unacknowledged snapshot bytes in flight. One part is always allowed. */
   readonly snapshotWindowBytes: number;
-  /** Frames that are not whole, or not taken yet, of all clients together; OVERLOADED. */
+  /** Incomplete or queued frame bytes of all clients. Above it, the largest gets OVERLOADED. */
   readonly unfinishedBytesMax: number;
-  /** So long clients' frames are taken in one turn of the loop, ms; the others wait in turn. */
+  /** Time spent on client frames per event loop iteration. */
   readonly clientTurnMs: number;
   /** How long the other side may take to answer a close. */
   readonly closeTimeoutMs: number;
-  /** Lines of the log about peers that were refused, or said goodbye, per window. */
+  /** Log lines per window about rejected or closed inbound peer connections. */
   readonly doorLinesMax: number;
   readonly doorLinesWindowMs: number;
 }

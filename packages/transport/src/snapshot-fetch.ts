@@ -13,25 +13,25 @@ import type { PeerContext } from './ports.js';
 
 export interface SnapshotFetchOptions {
   readonly from: MemberAddress;
-  /** Of the snapshot wanted. */
+  /** The position of the requested snapshot. */
   readonly position: LogPosition;
-  /** 0, or as many parts as an earlier fetch of the same snapshot has brought. */
+  /** The number of parts already downloaded. */
   readonly fromPart: number;
   /**
-   * In order, without a gap. Call `taken` once the part is written: the other side sends no more
-   * than a window of parts ahead of that.
+   * Receives parts in order. Call `taken` after writing each one, to advance the sender's flow
+   * control window.
    */
   readonly onPart: (part: number, bytes: Uint8Array, taken: () => void) => void;
-  /** Once, last: after a failure, or when all parts are taken. Not after a cancel. */
+  /** Called once, after a failure or when all parts are written. Not called after `cancel`. */
   readonly onEnd: (result: SnapshotResult) => void;
 }
 
 export type SnapshotResult =
-  /** `parts` and their chained `checksum` are of the whole snapshot, as its owner has it. */
+  /** `parts` and `checksum` describe the sender's complete snapshot. */
   | { readonly type: 'complete'; readonly parts: number; readonly checksum: number }
   | { readonly type: 'failed'; readonly error: ErrorBody };
 
-/** Other versions may have a wider window; no window is so wide. */
+/** Tolerate senders with a larger window, up to this multiple of the local one. */
 const WINDOWS_MAX = 16;
 
 /** One attempt to get a snapshot from a peer, on a connection of its own. */
@@ -40,13 +40,13 @@ export class SnapshotFetch {
   readonly #dial: PeerDial | undefined;
   #received: number;
   #taken: number;
-  /** Received and not taken yet. */
+  /** Bytes received but not written yet. */
   #untakenBytes = 0;
   readonly #untakenBytesMax: number;
   #end: SnapshotEnd | undefined;
   #isOver = false;
 
-  /** @param onClosed once, when nothing is open any more */
+  /** @param onClosed called once, when the connection has closed */
   constructor(options: SnapshotFetchOptions, context: PeerContext, onClosed: () => void) {
     this.#options = options;
     this.#received = options.fromPart;
@@ -55,7 +55,7 @@ export class SnapshotFetch {
     const { from } = options;
     const fail = (error: ErrorBody): void => {
       onClosed();
-      // What has arrived whole needs no connection any more, only to be taken.
+      // If all parts have arrived, writing them can finish without the connection.
       if (this.#end === undefined) this.#finish({ type: 'failed', error });
     };
     this.#dial = dialPeer({
@@ -87,7 +87,7 @@ export class SnapshotFetch {
     if (frame.type === 'snapshot-part' && frame.part === this.#received) this.#onPart(frame);
     else if (frame.type === 'snapshot-end' && frame.parts === this.#received) this.#onEnd(frame);
     else {
-      const message = `a ${frame.type} came where part ${this.#received} was due`;
+      const message = `unexpected ${frame.type} frame while waiting for part ${this.#received}`;
       this.#dial?.close(errorBody('MALFORMED_FRAME', message));
     }
   }
@@ -96,7 +96,7 @@ export class SnapshotFetch {
     this.#received += 1;
     this.#untakenBytes += bytes.length;
     if (this.#untakenBytes > this.#untakenBytesMax) {
-      const message = `${this.#untakenBytes} bytes of parts came before they could be taken`;
+      const message = `sender exceeded the snapshot window with ${this.#untakenBytes} bytes`;
       this.#dial?.close(errorBody('MALFORMED_FRAME', message));
       return;
     }
@@ -127,7 +127,7 @@ export class SnapshotFetch {
   }
 
   #hangUp(): void {
-    this.#dial?.terminate(errorBody('UNAVAILABLE', 'nothing more is wanted'));
+    this.#dial?.terminate(errorBody('UNAVAILABLE', 'snapshot fetch ended'));
   }
 
   #send(frame: PeerFrame): void {

@@ -18,16 +18,13 @@ export interface SnapshotSenderOptions {
   readonly timers: Timers;
 }
 
-/**
- * The parts of a snapshot that a peer fetches, no more than a window ahead of what it has taken
- * in: neither this process nor the network fills up with them.
- */
+/** Sends snapshot parts with a flow control window, which bounds buffering on both sides. */
 export class SnapshotSender implements SnapshotStream {
   readonly #options: SnapshotSenderOptions;
-  /** Sent, and not taken in yet: the bytes of each, oldest first. */
+  /** Sizes of the unacknowledged parts, oldest first. */
   readonly #underWay: number[] = [];
   #bytesUnderWay = 0;
-  /** Taken in by the peer. */
+  /** The number of parts that the peer has acknowledged. */
   #taken: number;
   #next: (() => void) | undefined;
   #isClosed = false;
@@ -60,11 +57,11 @@ export class SnapshotSender implements SnapshotStream {
     else this.#onClosed = callback;
   }
 
-  /** The peer has taken in so many parts of the snapshot. */
+  /** Handles a cumulative acknowledgement. */
   taken(parts: number): void {
     const sent = this.#taken + this.#underWay.length;
     if (parts <= this.#taken || parts > sent) {
-      const message = `${parts} parts are taken, of ${sent} sent and ${this.#taken} taken before`;
+      const message = `invalid ack of ${parts} parts: ${sent} sent, ${this.#taken} already acknowledged`;
       this.fail(errorBody('MALFORMED_FRAME', message));
       return;
     }
@@ -73,14 +70,13 @@ export class SnapshotSender implements SnapshotStream {
     this.#askForNext();
   }
 
-  /** The connection is gone. */
   closed(): void {
     this.#isClosed = true;
     this.#next = undefined;
     this.#onClosed?.();
   }
 
-  /** A part a turn: whatever else this node has to do comes in between. */
+  /** Sends one part per event loop iteration, so that other work can run. */
   #askForNext(): void {
     const { settings, timers } = this.#options;
     const next = this.#next;
@@ -95,6 +91,9 @@ export class SnapshotSender implements SnapshotStream {
     const { socket, limits } = this.#options;
     const bytes = encodePeerFrame(frame, socket.version);
     if (bytes.length <= limits.frameBytesMax) socket.send(bytes);
-    else this.fail(errorBody('FRAME_TOO_LARGE', `a part needs a frame of ${bytes.length} bytes`));
+    else
+      this.fail(
+        errorBody('FRAME_TOO_LARGE', `snapshot frame of ${bytes.length} bytes exceeds the limit`),
+      );
   }
 }

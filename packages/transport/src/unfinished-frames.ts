@@ -1,13 +1,13 @@
 import { type ErrorBody, errorBody } from '@raftd/protocol';
 
-/** Who has begun a frame, or has whole ones that wait. */
+/** A connection with incomplete or queued frames. */
 export interface Sender {
   refuse(error: ErrorBody): void;
 }
 
 /**
- * A frame is in memory before it is whole, and nobody has to send the rest of it. What all have
- * begun together has a bound; above it, whoever has sent most of a frame is let go.
+ * Limits the memory held by incomplete frames, which a sender might never finish. Above the limit,
+ * closes the connection that holds the most.
  */
 export class UnfinishedFrames {
   readonly #bytesMax: number;
@@ -18,7 +18,7 @@ export class UnfinishedFrames {
     this.#bytesMax = bytesMax;
   }
 
-  /** So much is here of the frame that `sender` has begun; 0: it has begun none. */
+  /** Records how many bytes `sender` currently has buffered. */
   update(sender: Sender, bytes: number): void {
     const before = this.#begun.get(sender) ?? 0;
     if (bytes === before) return;
@@ -39,7 +39,7 @@ export class UnfinishedFrames {
     if (largest === undefined) return;
     this.update(largest, 0);
     const limit = this.#bytesMax;
-    const message = `more than ${limit} bytes of frames wait here; connect again`;
+    const message = `buffered client frames exceed ${limit} bytes; connect again`;
     largest.refuse(errorBody('OVERLOADED', message, { limit }));
   }
 }

@@ -3,7 +3,7 @@ import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from './resolver.js';
 
-/** Limits that both ends set. `ws` knows more of them than its published types do. */
+/** `ws` options for both sides. Some are missing from its published types. */
 export interface SocketLimits {
   readonly perMessageDeflate: false;
   readonly maxPayload: number;
@@ -14,7 +14,7 @@ export interface SocketLimits {
   readonly closeTimeout: number;
 }
 
-/** Frames are never fragmented by our side; a proxy may, within reason. */
+/** raftd never fragments messages, but a proxy might. */
 const FRAGMENTS_MAX = 64;
 const BUFFERED_CHUNKS_MAX = 64 * 1024;
 const PENDING_PONGS_MAX = 16;
@@ -32,8 +32,8 @@ export function socketLimits(frameBytesMax: number, closeTimeoutMs: number): Soc
 }
 
 /**
- * `ws` closes by itself on bytes that are no WebSocket frames and on messages over the limit, with
- * a bare code. Here such a close goes through `refuse`, which names what was wrong.
+ * `ws` closes with only a code on invalid or oversized messages. This subclass routes those closes
+ * through `refuse`, so that the remote side gets a full error.
  */
 export class NamedCloseSocket extends WebSocket {
   refuse: ((error: ErrorBody) => void) | undefined;
@@ -50,22 +50,22 @@ export class NamedCloseSocket extends WebSocket {
 function named(code: number | undefined): ErrorBody | undefined {
   switch (code) {
     case 1009:
-      return errorBody('FRAME_TOO_LARGE', 'a message is above the limit of this connection');
+      return errorBody('FRAME_TOO_LARGE', 'message exceeds the frame size limit');
     case 1002:
     case 1007:
     case 1008:
-      return errorBody('MALFORMED_FRAME', 'the bytes are not WebSocket frames as agreed');
+      return errorBody('MALFORMED_FRAME', 'received an invalid WebSocket frame');
     default:
       return undefined;
   }
 }
 
-/** The zero mask: no pass over the bytes on either side. For connections between nodes only. */
+/** A zero mask lets both sides skip masking. Used only between nodes. */
 export function zeroMask(mask: Buffer): void {
   mask.fill(0);
 }
 
-/** Starts to connect. Undefined: the address is none. */
+/** Starts connecting. Returns undefined if the address is invalid. */
 export function dial(
   address: string,
   path: string,
@@ -78,7 +78,7 @@ export function dial(
   return new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
 }
 
-/** One message as bytes; text is not ours. */
+/** Returns a binary message's bytes, or undefined for a text message. */
 export function receivedBytes(data: RawData, isBinary: boolean): Uint8Array | undefined {
   if (!isBinary) return undefined;
   if (Array.isArray(data)) return Buffer.concat(data);
