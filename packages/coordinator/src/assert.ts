@@ -1,4 +1,4 @@
-/** A broken invariant or a caller's mistake: the node must stop, so this is never caught. */
+/** Signals a bug in raftd. Never catch it: the node must stop. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
@@ -7,7 +7,7 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** The last arm of an exhaustive switch: reached only by what the types rule out. */
+/** Makes a `switch` over a union exhaustive at compile time. */
 export function assertNever(value: never): never {
   throw new AssertionError(`unexpected: ${JSON.stringify(value)}`);
 }

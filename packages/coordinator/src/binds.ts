@@ -12,8 +12,9 @@ import type { ByteString, Settings } from './types.js';
 type Bind = Extract<ClientCommand, { type: 'election-bind' }>;
 
 /**
- * From here on clients write under the prefix only with a guard of this election: a worker that
- * forgot to name its token is refused like one that has an old one. Repeating it changes nothing.
+ * Binds a key prefix to an election, or unbinds it. Writes under a bound prefix need a guard for
+ * that election, so a worker that omits its token is rejected like one with a stale token.
+ * Idempotent.
  */
 export function onBind(
   state: State,
@@ -43,7 +44,7 @@ export function onBind(
   return { type: 'done' };
 }
 
-/** A key belongs to one election at most: so no bound prefix begins with another. */
+/** Bound prefixes must not overlap, so that a key belongs to at most one election. */
 function overlapRefusal(state: State, election: string, prefix: ByteString): Refusal | undefined {
   const around = boundAround(state, prefix);
   const within = state.boundPrefixes.nextHigherKey(prefix);
@@ -54,7 +55,7 @@ function overlapRefusal(state: State, election: string, prefix: ByteString): Ref
   return invalidArgument('prefix', `overlaps one that is bound to ${owner}`);
 }
 
-/** Why this write must not happen: it names no grant of the election that its keys belong to. */
+/** Rejects a write to bound keys that has no guard for their election. */
 export function guardMissing(
   state: State,
   guards: readonly Guard[],
@@ -76,8 +77,8 @@ export function guardMissing(
 }
 
 /**
- * The bound prefix that `key` begins with. It is the last one at or before the key: whatever lies
- * between the two begins with it as well, and would overlap.
+ * Finds the bound prefix of `key`. Because prefixes do not overlap, only the last one that sorts at
+ * or before the key can match.
  */
 function boundAround(state: State, key: ByteString): ByteString | undefined {
   const before = state.boundPrefixes.getPairOrNextLower(key)?.[0];

@@ -7,18 +7,18 @@ import type {
   Settings,
 } from './types.js';
 
-/** Exactly-once identity of a client's command (dissertation §6.3). */
+/** The request id that deduplicates a client command (§6.3). */
 export interface Stamp {
   readonly session: SessionId;
   /**
-   * Cluster time at which the client was told it may open this session. An unknown session is
-   * opened by its first write only while this is younger than the session TTL, so that a late
-   * duplicate can never re-open (and re-run under) a session that has expired.
+   * The cluster time at which the client created the session. The first write opens a session only
+   * if this is within the session TTL, so a late duplicate cannot reopen an expired session and run
+   * again.
    */
   readonly openedAtMs: number;
-  /** From 1, one a command, in any order. */
+  /** Numbers the session's commands from 1. They may arrive in any order. */
   readonly sequence: number;
-  /** The lowest sequence the client still waits for (given up counts as answered). */
+  /** The lowest sequence that the client still waits for. Earlier replies can be dropped. */
   readonly mark: number;
 }
 
@@ -41,7 +41,7 @@ export interface DeleteOperation {
   readonly key: ByteString;
 }
 
-/** Deletes [start, end), `end` undefined: to the last key. */
+/** Deletes [start, end). An undefined `end` means no upper bound. */
 export interface DeleteRangeOperation {
   readonly type: 'delete-range';
   readonly start: ByteString;
@@ -57,7 +57,9 @@ export type Operation = PutOperation | DeleteOperation | DeleteRangeOperation | 
 
 export type CompareOperator = '=' | '!=' | '<' | '>';
 
-/** A missing key has version and revisions 0; it equals no value and differs from every one. */
+/**
+ * A missing key has version and revisions 0. Of the value comparisons, only `!=` is true for it.
+ */
 export type Compare =
   | {
       readonly target: 'value';
@@ -72,20 +74,20 @@ export type Compare =
       readonly operand: number;
     };
 
-/** One renewal attempt; one not above the last applied attempt of its lease changes nothing. */
+/** A renewal is ignored unless `attempt` is higher than the lease's last applied attempt. */
 export interface Renewal {
   readonly lease: LeaseId;
   readonly attempt: number;
 }
 
-/** A lease with a grace, and which of its renewals a connection carried; 0: its grant. */
+/** Identifies the last renewal that a connection delivered for a lease with a grace period. */
 export interface CarriedLease {
   readonly lease: LeaseId;
-  /** Renewals applied with that one: what is said of it holds for no later one. */
+  /** The lease's renewal count at that point, or 0 for its grant. A later renewal supersedes it. */
   readonly renewals: number;
 }
 
-/** What clients send. Each is logged with its stamp. */
+/** Commands that clients send. Each is logged with its request id. */
 export type ClientCommand =
   | (PutOperation & { readonly guards: readonly Guard[] })
   | (DeleteOperation & { readonly guards: readonly Guard[] })
@@ -101,7 +103,7 @@ export type ClientCommand =
       readonly type: 'lease-grant';
       readonly lease: LeaseId;
       readonly ttlMs: number;
-      /** See `LeaseFields`; undefined: only the TTL ends the lease. */
+      /** The grace period after a disconnect. If undefined, only the TTL applies. */
       readonly graceMs?: number | undefined;
     }
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
@@ -113,9 +115,9 @@ export type ClientCommand =
       readonly candidate: string;
       readonly metadata: Uint8Array;
       readonly campaignId: CampaignId;
-      /** Asks for a grant beside others that share it; false: for the only one. */
+      /** Requests a shared grant instead of an exclusive one. */
       readonly shared: boolean;
-      /** From 0; the higher, the earlier its turn. Nobody loses a grant over it. */
+      /** Higher priorities queue first but never preempt a holder. The minimum is 0. */
       readonly priority: number;
     }
   | {
@@ -125,7 +127,7 @@ export type ClientCommand =
       readonly campaignId: CampaignId;
     }
   | {
-      /** In place of the grant with this token, which is the sender's own. */
+      /** Replaces the sender's own grant, identified by `token`, with a new one. */
       readonly type: 'reclaim';
       readonly election: string;
       readonly token: FencingToken;
@@ -139,37 +141,37 @@ export type ClientCommand =
       readonly token: FencingToken;
     }
   | {
-      /** Ends exactly this grant, whoever asks. */
+      /** Ends the grant with `expectToken`, regardless of who owns it. */
       readonly type: 'election-evict';
       readonly election: string;
       readonly expectToken: FencingToken;
-      /** The successor does not wait until the holder must have stopped: both may act. */
+      /** Promotes the successor immediately, even though the old holder may still be running. */
       readonly now: boolean;
       readonly reason: string;
     }
   | {
-      /** The same, and the candidate named is next, whatever the order. */
+      /** Evicts the holder and moves the named candidate to the front of the queue. */
       readonly type: 'election-transfer';
       readonly election: string;
-      /** A campaign id, or the name of a candidate that waits once. */
+      /** A campaign id, or a candidate name that occurs once in the queue. */
       readonly to: string;
-      /** Undefined: whoever leads. */
+      /** If undefined, any current holder is evicted. */
       readonly expectToken: FencingToken | undefined;
       readonly now: boolean;
       readonly reason: string;
     }
-  /** Nobody leads until `election-resume`; also where there is no such election yet. */
+  /** Ends all grants and blocks new ones until `election-resume`. Creates a missing election. */
   | { readonly type: 'election-pause'; readonly election: string; readonly reason: string }
   | { readonly type: 'election-resume'; readonly election: string; readonly reason: string }
   | {
-      /** Also where there is no such election yet. What is undefined stays as it is. */
+      /** Undefined settings are left unchanged. Creates a missing election. */
       readonly type: 'election-configure';
       readonly election: string;
       readonly permits: number | undefined;
       readonly lockDelayMs: number | undefined;
     }
   | {
-      /** `bound` false: no longer. Also where there is no such election yet. */
+      /** Binds a key prefix, or unbinds it if `bound` is false. Creates a missing election. */
       readonly type: 'election-bind';
       readonly election: string;
       readonly prefix: ByteString;
@@ -178,7 +180,7 @@ export type ClientCommand =
   | { readonly type: 'session-touch' }
   | { readonly type: 'session-close' };
 
-/** What the leader itself proposes; never accepted from a client. */
+/** Commands that the leader proposes. They are never accepted from clients. */
 export type SystemCommand =
   | {
       readonly type: 'initialize';
@@ -187,14 +189,13 @@ export type SystemCommand =
       readonly featureLevel: number;
     }
   | {
-      /** Each applies iff its lease's renewal sequence is unchanged and the entry's time is due. */
+      /** A lease expires only if its renewal count is unchanged and its deadline has passed. */
       readonly type: 'expire-leases';
       readonly leases: readonly { readonly lease: LeaseId; readonly renewals: number }[];
     }
   | {
       /**
-       * The connections that carried their last renewals are closed: each lease ends after its
-       * grace, unless it was renewed since.
+       * Starts the grace period of leases whose connection closed, unless they were renewed since.
        */
       readonly type: 'shorten-leases';
       readonly leases: readonly CarriedLease[];
@@ -204,18 +205,18 @@ export type SystemCommand =
       readonly sessions: readonly { readonly session: SessionId; readonly touchedAtMs: number }[];
     }
   | {
-      /** Ends grants marked `ending` whose wait is over: the successor is promoted. */
+      /** Removes `ending` grants whose deadline has passed and promotes their successors. */
       readonly type: 'end-grants';
       readonly grants: readonly { readonly election: string; readonly token: FencingToken }[];
     }
-  /** Where a lock delay is over, the next candidates are promoted. */
+  /** Promotes the next candidates in elections whose lock delay has passed. */
   | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
   | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
   /** Frees memory: removes these elections if still vacant, and the oldest history records. */
   | { readonly type: 'trim'; readonly elections: readonly string[]; readonly handOvers: number }
   | { readonly type: 'set-wall-offset'; readonly wallOffsetMs: number }
   | { readonly type: 'raise-feature-level'; readonly level: number }
-  /** Changes nothing: every member works out the checksum of its state right after it. */
+  /** Makes every member compute its state checksum at this index. Changes no state. */
   | { readonly type: 'check-state' };
 
 /** The content of one command entry. */
@@ -223,18 +224,18 @@ export type LoggedCommand =
   | { readonly stamp: Stamp; readonly command: ClientCommand }
   | { readonly stamp: undefined; readonly command: SystemCommand };
 
-/** Bytes of the log to commands and back; handed in, because the wire format is `protocol`'s. */
+/** Encodes log commands. It is injected because `@raftd/protocol` owns the format. */
 export interface CommandCodec {
   encode(command: LoggedCommand): Uint8Array;
-  /** Throws on bytes it does not know: the node must stop, never skip. */
+  /** Throws on unknown bytes. The node must then stop instead of skipping the entry. */
   decode(payload: Uint8Array): LoggedCommand;
 }
 
-/** Not changed by anything; answered from one node's state. */
+/** A read-only request, answered from one node's state. */
 export type Query =
   | { readonly type: 'get'; readonly key: ByteString }
   | {
-      /** [start, end) in byte order, at most `limit` records a page. */
+      /** Reads [start, end) in byte order, with at most `limit` records per page. */
       readonly type: 'range';
       readonly start: ByteString;
       readonly end: ByteString | undefined;
@@ -242,8 +243,8 @@ export type Query =
     }
   | {
       /**
-       * The next page of the same revision; what it needs lives on the node that gave it. Opaque,
-       * at most two keys and 64 characters long.
+       * Reads the next page at the same revision, on the node that issued the cursor. A cursor is
+       * opaque and no longer than two keys plus 64 characters.
        */
       readonly type: 'range-next';
       readonly cursor: string;
@@ -255,14 +256,14 @@ export type Query =
       readonly type: 'election-list';
       readonly prefix: string;
       readonly limit: number;
-      /** Begins behind this name; undefined: with the first. */
+      /** Lists only names that sort after this one. */
       readonly after?: string | undefined;
     }
   | {
-      /** Where one campaign stands: asked after a reconnect. */
+      /** Returns a campaign's state. Clients use it after reconnecting. */
       readonly type: 'campaign-show';
       readonly election: string;
       readonly campaignId: CampaignId;
     }
-  /** Its last hand-overs, at most `limit` of them. */
+  /** Returns the last `limit` holder changes. */
   | { readonly type: 'election-history'; readonly election: string; readonly limit: number };

@@ -2,7 +2,9 @@ import { assertNever } from './assert.js';
 import type { Compare, CompareOperator } from './commands.js';
 import type { State } from './state.js';
 
-/** A missing key has version and revisions 0; it equals no value and differs from every one. */
+/**
+ * A missing key has version and revisions 0. Of the value comparisons, only `!=` is true for it.
+ */
 export function holds(state: State, compare: Compare): boolean {
   const record = state.keys.get(compare.key);
   switch (compare.target) {
@@ -37,7 +39,7 @@ function isOrdered(difference: number, operator: CompareOperator): boolean {
   }
 }
 
-/** Lexicographic; a prefix comes before what it begins. */
+/** Compares lexicographically; a prefix sorts first. */
 function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length);
   for (let at = 0; at < shared; at += 1) {

@@ -9,8 +9,8 @@ import type { State } from './state.js';
 import type { Settings } from './types.js';
 
 /**
- * Whoever has room by it is granted in this very entry (K-022). Fewer permits than there are
- * holders end nobody: the next one waits until enough of them have gone.
+ * Raising `permits` promotes candidates in the same entry (K-022). Lowering it evicts no holder;
+ * candidates wait until enough have left.
  */
 export function onConfigure(
   state: State,

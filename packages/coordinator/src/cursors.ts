@@ -1,10 +1,10 @@
 import type { KeyTable } from './state.js';
 import type { ByteString, Revision } from './types.js';
 
-/** So many revisions are pinned at once; the one unused for longest gives way. */
+/** Maximum number of pinned revisions. The least recently used is dropped first. */
 const CURSOR_REVISIONS_MAX = 64;
 
-/** A pin nobody asked for during this much cluster time is dropped. */
+/** A pinned revision is dropped after this much cluster time without use. */
 const CURSOR_IDLE_MS = 60_000;
 
 /** Where the next page starts. */
@@ -21,9 +21,9 @@ interface Pin {
 }
 
 /**
- * Old revisions kept for the next pages of a range. Belongs to one node, not to the replicated
- * state. A cursor says all of its position and only the keys are pinned, by their revision: the
- * same cursor can be asked twice, and one from before a restart finds the very same keys or none.
+ * Pins old revisions for paginated range reads. This state is local, not replicated. A cursor
+ * encodes its full position, so it can be retried, and after a restart it either returns the same
+ * keys or expires.
  */
 export class Cursors {
   /** In order of last use. A clone is O(1) and shares what later writes leave alone. */
@@ -43,7 +43,7 @@ export class Cursors {
     return pinned.keys;
   }
 
-  /** Called with every entry: pins must not outlive their time for want of queries. */
+  /** Called for every entry, so that pins expire even without queries. */
   dropIdle(nowMs: number): void {
     for (const [revision, pin] of this.#pins) {
       if (nowMs - pin.usedAtMs < CURSOR_IDLE_MS) return;
@@ -70,7 +70,7 @@ export function formatCursor({ revision, start, end, limit }: Position): string 
   return end === undefined ? head : `${head}-${end}`;
 }
 
-/** Undefined: nothing that `formatCursor` could have made. */
+/** Returns undefined if the cursor is malformed. */
 export function parseCursor(cursor: string): Position | undefined {
   const match = /^(\d{1,16})\.(\d{1,16})\.(\d{1,16})\./.exec(cursor);
   if (match === null) return undefined;

@@ -1,25 +1,24 @@
 import { assert } from './assert.js';
 
 /**
- * Where a thing stands in a `Deadlines`. Derived from replicated state and never part of it:
- * `heapPosition` depends on the order of insertions, so it must not reach apply's outcome.
+ * Heap bookkeeping, which is not replicated. `heapPosition` depends on insertion order, so it must
+ * never affect the result of `apply`.
  */
 export interface Timed {
   dueAtMs: number;
-  /** Index in the heap; −1: not in it. */
+  /** Index in the heap, or −1 if absent. */
   heapPosition: number;
 }
 
 /**
- * A binary heap that knows where its things are: setting, moving and clearing one is O(log n),
- * asking when nothing is due O(1). What is due stays until it is cleared, because an expiry is
- * tried until it is applied (K-006).
+ * An indexed binary heap with O(log n) updates and an O(1) check when nothing is due. Due items
+ * stay until cleared, so that an expiry is retried until it is applied (K-006).
  */
 export class Deadlines<T extends Timed> {
   readonly #heap: T[] = [];
   readonly #nameOf: (timed: T) => string;
 
-  /** Each thing in the heap has a name of its own. */
+  /** `nameOf` must return a unique name, which breaks ties. */
   constructor(nameOf: (timed: T) => string) {
     this.#nameOf = nameOf;
   }
@@ -42,7 +41,7 @@ export class Deadlines<T extends Timed> {
   clear(timed: T): void {
     if (timed.heapPosition === -1) return;
     const last = this.#heap.pop();
-    assert(last !== undefined, 'a thing with a position is in the heap');
+    assert(last !== undefined, 'item has a position but the heap is empty');
     if (last !== timed) {
       this.#place(last, timed.heapPosition);
       this.#rise(last);
@@ -52,12 +51,12 @@ export class Deadlines<T extends Timed> {
   }
 
   /**
-   * The first `max` of what is due at `nowMs`, by time and then by name; nothing is removed. Where
-   * things stand in the heap does not show: a restored replica answers like any other.
+   * Returns up to `max` due items without removing them. They are sorted by time and name, so the
+   * result does not depend on the heap layout, which differs after a restore.
    */
   due(nowMs: number, max: number): T[] {
     const found: T[] = [];
-    // Children are never earlier than their parent: the next one is a child of one found before.
+    // Best-first search: the next earliest item is always a child of one already found.
     const open: T[] = [];
     this.#open(open, 0);
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
@@ -71,7 +70,7 @@ export class Deadlines<T extends Timed> {
     return found.sort((a, b) => this.#compare(a, b)).slice(0, max);
   }
 
-  /** Into a list whose last one is the earliest. */
+  /** Inserts a heap item into `open`, which is sorted with the earliest last. */
   #open(open: T[], position: number): void {
     const timed = this.#heap[position];
     if (timed === undefined) return;

@@ -6,23 +6,23 @@ import type { State } from './state.js';
 import { tokenBaseAt } from './tokens.js';
 import type { Settings } from './types.js';
 
-/** People read grant times: a second off is corrected, jitter is not chased. */
+/** Wall times are only for display, so offset changes below this are ignored. */
 const WALL_OFFSET_TOLERANCE_MS = 1000;
 
-/** The level every member of a new cluster is sure to know; raised from there. */
+/** The level that every release supports. The leader raises it later. */
 const FEATURE_LEVEL_AT_START = 1;
 
 /**
- * Sessions are opened with the cluster time that some node has applied. Where nothing is written
- * it must not grow so old that a new session is refused: ten stamps a session's TTL.
+ * Clients open sessions with a node's applied cluster time. An idle cluster logs its time ten times
+ * per session TTL, so that new sessions are not rejected as expired.
  */
 export function isTimeStale(state: State, clusterTimeMs: number): boolean {
   const { settings } = state;
-  assert(settings !== undefined, 'a cluster begins with its settings');
+  assert(settings !== undefined, 'cluster is not initialized');
   return clusterTimeMs - state.clusterTimeMs >= settings.sessionTtlMs / 10;
 }
 
-/** What the leader should propose now. Asked again, it answers the same until applied (K-006). */
+/** The commands that the leader should propose now. They are returned until applied (K-006). */
 export function dueCommands(
   state: State,
   clusterTimeMs: number,
@@ -50,7 +50,7 @@ export function dueCommands(
   if (delayed.length > 0) {
     commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
   }
-  // Their deadline is that of a cluster with room; a crowded one looks so much ahead.
+  // Heap deadlines assume the normal retention. Look ahead if the shorter one applies.
   const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
   const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
   const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);

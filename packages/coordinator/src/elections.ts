@@ -22,8 +22,8 @@ type Campaign = Extract<ClientCommand, { type: 'campaign' }>;
 type Withdraw = Extract<ClientCommand, { type: 'withdraw' }>;
 
 /**
- * Enters the queue and answers at once. Idempotent by campaign id; a second campaign of the same
- * lease under another id is a candidate of its own and queues behind the first.
+ * Queues a candidate without waiting for a grant. Idempotent per campaign id. Another campaign id
+ * on the same lease is a separate candidate.
  */
 export function onCampaign(
   state: State,
@@ -48,7 +48,7 @@ export function onCampaign(
   return { type: 'campaign', revision: revisionAfter(state, entry), state: campaign };
 }
 
-/** Why this id cannot campaign on this lease. */
+/** Checks that this campaign id may be used on this lease. */
 export function idRefusal(
   state: State,
   settings: Settings,
@@ -77,7 +77,7 @@ function campaignRefusal(
     const isFull = state.elections.size >= settings.electionsMax;
     return isFull ? capacityReached('electionsMax', settings) : undefined;
   }
-  // One that leads is no candidate; of those that share all others count.
+  // All holders but one count towards the limit, which also bounds shared grants.
   const candidates = election.queue.size + Math.max(0, election.grants.size - 1);
   const isFull = candidates >= settings.candidatesPerElectionMax;
   return isFull ? capacityReached('candidatesPerElectionMax', settings) : undefined;
@@ -99,7 +99,7 @@ function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): v
   }
 }
 
-/** Made where there is none. Undefined: there are as many as there may be. */
+/** Gets or creates an election. Returns undefined if `electionsMax` is reached. */
 export function electionNamed(
   state: State,
   settings: Settings,
@@ -134,13 +134,13 @@ export function createElection(state: State, name: string): Election {
   return election;
 }
 
-/** At the end of the queue. */
+/** Appends a candidate to the queue. */
 export function addCandidate(state: State, election: Election, candidate: Candidate): void {
   state.elections.edit(election).queue.set(candidate.campaignId, candidate);
   state.elections.weigh(election, campaignBytes(candidate));
 }
 
-/** Whoever is less urgent goes behind him, in the order in which they stood. */
+/** Moves lower-priority candidates behind the new one, keeping their order. */
 function letPass(state: State, election: Election, { priority }: Candidate): void {
   const { queue } = state.elections.edit(election);
   for (const other of Array.from(queue.values())) {
@@ -158,8 +158,8 @@ export function addCampaignId(state: State, lease: Lease, campaignId: CampaignId
 }
 
 /**
- * Takes exactly this campaign out, wherever it stands (C7), and remembers its id in the lease, so
- * that it beats a campaign that is still on its way (C6, K-050).
+ * Removes a queued or granted campaign. The lease remembers the id, so that a delayed campaign
+ * request is rejected (K-050).
  */
 export function onWithdraw(
   state: State,
@@ -181,7 +181,7 @@ export function onWithdraw(
   return withdrawn(state, entry, 'removed', 0);
 }
 
-/** The owner resigns at once; anybody else's word leaves the holder its time to stop. */
+/** The lease owner resigns immediately. For other sessions, the holder gets time to stop. */
 function withdrawGrant(
   state: State,
   entry: Entry,
@@ -199,7 +199,7 @@ function withdrawGrant(
   return withdrawn(state, entry, 'resigned', 0);
 }
 
-/** A full lease need not remember: it refuses every new campaign, for as long as it lives. */
+/** A lease at its limit rejects all new campaigns, so it need not record the id. */
 function rememberWithdrawal(
   state: State,
   settings: Settings,
@@ -219,7 +219,7 @@ function withdrawn(
   return { type: 'withdraw', revision: revisionAfter(state, entry), outcome, waitMs };
 }
 
-/** The wait of grants marked `ending` is over; conditional, so that repeating it is harmless. */
+/** Removes `ending` grants whose deadline has passed. Safe to repeat. */
 export function onEndGrants(
   state: State,
   entry: Entry,
@@ -235,7 +235,7 @@ export function onEndGrants(
   }
 }
 
-/** Whether a delay is over, the entry's own time says when it settles (grants.ts). */
+/** Only marks the elections. `settleElections` checks the delay against the entry's time. */
 export function onEndLockDelays(
   state: State,
   entry: Entry,
@@ -247,7 +247,7 @@ export function onEndLockDelays(
   }
 }
 
-/** Only those still vacant, and for long enough by the entry's own time. */
+/** Removes the elections that, at the entry's time, have been vacant for long enough. */
 export function onRemoveElections(
   state: State,
   entry: Entry,
@@ -273,7 +273,7 @@ export function removeVacant(
   }
 }
 
-/** How long an election stays vacant before it goes. */
+/** How long a vacant election is kept. */
 export function removedAfterMs({ elections, settings, featureLevel }: State): number {
   const isCrowded = settings !== undefined && elections.size > settings.electionsMax / 2;
   const isKnown = featureLevel >= SHARING_FROM_LEVEL;

@@ -5,25 +5,25 @@ import type { Intervention, LeaseId, Revision } from './types.js';
 
 /** The log entry being applied: its time, and the changes it has made so far. */
 export interface Entry {
-  /** Cluster time of the entry, already the maximum of all before it. */
+  /** Cluster time of the entry, never lower than that of an earlier one. */
   readonly timeMs: number;
-  /** Of every change the entry makes: one revision an entry. */
+  /** The revision shared by all of the entry's changes. */
   readonly revision: Revision;
   readonly events: ChangeEvent[];
-  /** Elections this entry touched: each is settled before the entry ends (grants.ts). */
+  /** Elections that `settleElections` must process before the entry ends. */
   touched: Set<Election> | undefined;
-  /** Grants it ended, until the hand-overs are noted (history.ts). */
+  /** Ended grants that are not yet recorded in the history. */
   ended: Map<Election, EndedGrant[]> | undefined;
-  /** The operator's word that it carries, if it does. */
+  /** The operator action in this entry, if any. */
   intervention: Intervention | undefined;
-  /** What became of leases with a grace; see `Applied`. */
+  /** Changes to leases with a grace period; see `Applied`. */
   carried: Carried[] | undefined;
 }
 
 /**
- * What the entry did to a lease with a grace. `renewals`: so many were applied by now, this one by
- * its holder; 0: it was granted. Undefined: it ended, or somebody else renewed it, whose connection
- * says nothing about the holder.
+ * A change to a lease with a grace period. `renewals` is the count after a renewal by the owner, or
+ * 0 for a new lease. It is undefined if the lease ended or another session renewed it, because that
+ * session's connection says nothing about the owner.
  */
 export interface Carried {
   readonly lease: LeaseId;
@@ -47,7 +47,7 @@ export function noteCarried(entry: Entry, lease: LeaseId, renewals: number | und
   entry.carried.push({ lease, renewals });
 }
 
-/** What a reply names: the entry's own revision, or the present one if it changed nothing. */
+/** The revision to reply with: the entry's own, or the current one if nothing changed. */
 export function revisionAfter(state: State, entry: Entry): Revision {
   return entry.events.length > 0 ? entry.revision : state.revision;
 }

@@ -15,7 +15,7 @@ export type ChangeEvent =
   | {
       readonly type: 'put';
       readonly record: KeyRecord;
-      /** What the key held until now; undefined: nothing, or this watch did not ask. */
+      /** The previous record, if the key existed and the watch requested it. */
       readonly previous?: KeyRecord | undefined;
     }
   | {
@@ -40,7 +40,7 @@ export type ChangeEvent =
   | { readonly type: 'granted'; readonly leader: LeaderRecord }
   /** Guards refuse this grant from now on; its successor still waits. */
   | { readonly type: 'ending'; readonly leader: LeaderRecord }
-  /** A grant ended. Without a `granted` of the same election at the same revision: vacant. */
+  /** A grant ended. Any immediate successor has a `granted` event at the same revision. */
   | {
       readonly type: 'ended';
       readonly election: string;

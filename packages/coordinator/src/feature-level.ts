@@ -3,7 +3,9 @@ import type { Refusal } from './results.js';
 import { GRACE_FROM_LEVEL, INTERVENTIONS_FROM_LEVEL, SHARING_FROM_LEVEL } from './settings.js';
 import type { State } from './state.js';
 
-/** An older member would stop at such a command: it is not even logged while there may be one. */
+/**
+ * Rejects a command above the cluster's feature level, because an older member would exit on it.
+ */
 export function levelRefusal(state: State, command: ClientCommand): Refusal | undefined {
   const { featureLevel: level } = state;
   const required = levelOf(command);

@@ -6,7 +6,7 @@ import type { CommandResult, Refusal } from './results.js';
 import type { State } from './state.js';
 import type { Settings } from './types.js';
 
-/** Every guard's grant must be current and not ending, or nothing happens (C3, K-080). */
+/** Rejects a write unless every guard's grant is current and not ending (K-080). */
 export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | undefined {
   for (const { election, token } of guards) {
     if (grantInForce(state, election, token) === undefined) return fencedBy(state, election);
@@ -15,10 +15,10 @@ export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | 
 }
 
 /**
- * Keeps the highest token for a resource with nowhere to keep one. Succeeds only for the grant
- * that is current, so no late caller can seize the resource (K-085), and only for the election
- * the resource was first bound to, because tokens of two elections must not be compared. Nor must
- * those of shared grants: the younger would shut out the elder, which may act as well.
+ * Stores the highest token for a resource that cannot store one itself. The grant must be:
+ * - current, so that a late caller cannot take the resource (K-085);
+ * - from the election that first used the resource, as tokens of others are not comparable;
+ * - exclusive, because a newer shared holder would lock out older ones.
  */
 export function onFenceAdvance(
   state: State,
@@ -43,7 +43,7 @@ export function onFenceAdvance(
       return refused(capacityReached('fencesMax', settings));
     }
   } else {
-    assert(token >= fence.token, 'the tokens of one election only grow');
+    assert(token >= fence.token, 'fence token decreased');
   }
   state.fences.set(resource, { resource, election, token });
   return { type: 'fence-advance', token };

@@ -8,7 +8,7 @@ import type { Candidate, Election, Grant, GrantEnd, State } from './state.js';
 import { TOKEN_LIMIT } from './tokens.js';
 import type { CampaignId, FencingToken, LeaderRecord, LeaseId } from './types.js';
 
-/** Undefined also where several share the election: none of them leads. */
+/** Returns undefined if the election is vacant or shared. */
 export function leaderRecordOf(election: Election): LeaderRecord | undefined {
   const leader = oldestGrant(election)?.leader;
   return leader?.shared === true ? undefined : leader;
@@ -18,7 +18,7 @@ export function oldestGrant(election: Election | undefined): Grant | undefined {
   return election?.grants.values().next().value;
 }
 
-/** The grant of this token, if it is current and not ending: what guards and fences ask. */
+/** Returns the token's grant if it is current and not ending. */
 export function grantInForce(
   state: State,
   election: string,
@@ -28,15 +28,16 @@ export function grantInForce(
   return grant?.leader.election === election && !grant.leader.ending ? grant : undefined;
 }
 
-/** The entry changed who may lead here: it ends with `settleElections`. */
+/** Marks an election for `settleElections` at the end of the entry. */
 export function touchElection(entry: Entry, election: Election): void {
   entry.touched ??= new Set();
   entry.touched.add(election);
 }
 
 /**
- * Promotion, in the entry that made room: no herd, no gap, no other place that grants (C5). An
- * entry that ends several leases has removed all their candidates before anybody is promoted.
+ * Promotes candidates in the same entry that freed a slot, so clients need not race for it. All
+ * grants are issued here. It runs last, so candidates whose leases end in this entry are already
+ * gone.
  */
 export function settleElections(state: State, entry: Entry): void {
   if (entry.touched === undefined) return;
@@ -49,14 +50,13 @@ export function settleElections(state: State, entry: Entry): void {
   entry.touched = undefined;
 }
 
-/** How a grant or a lease ends. */
 export interface Ending {
   readonly reason: EndReason;
-  /** By its holder's own word, who has stopped: nobody need wait for a lock delay. */
+  /** The holder released it and has stopped working, so no lock delay applies. */
   readonly released: boolean;
 }
 
-/** The grant ends now; its successor, if any, is granted when the entry settles. */
+/** Removes a grant. `settleElections` then promotes any successor. */
 export function endGrant(
   state: State,
   entry: Entry,
@@ -79,9 +79,8 @@ export function endGrant(
 }
 
 /**
- * Guards refuse the grant from now on. The successor waits for the holder's own word or until the
- * lease would have run out as it stands now, whatever is renewed since: a holder that hears
- * nothing has stopped by then.
+ * Makes guards reject the grant. The successor waits until the holder resigns or the lease's
+ * current expiry passes, ignoring later renewals. A disconnected holder has stopped by then.
  */
 export function markEnding(
   state: State,
@@ -98,7 +97,7 @@ export function markEnding(
   entry.events.push({ type: 'ending', leader });
 }
 
-/** A candidate goes without a grant; the others move up one place each (K-017, K-020). */
+/** Removes a queued candidate without granting it (K-017, K-020). */
 export function leaveQueue(
   state: State,
   entry: Entry,
@@ -107,7 +106,7 @@ export function leaveQueue(
   reason: EndReason,
 ): void {
   const candidate = election.queue.get(campaignId);
-  assert(candidate !== undefined, 'a campaign without the grant is queued');
+  assert(candidate !== undefined, 'campaign is neither granted nor queued');
   state.elections.edit(election).queue.delete(campaignId);
   state.elections.weigh(election, -campaignBytes(candidate));
   releaseCampaign(state, candidate.lease, campaignId);
@@ -116,8 +115,8 @@ export function leaveQueue(
 }
 
 /**
- * As many as there is room for, in their order: nobody overtakes the first in line, so that those
- * who share never starve one who cannot. Only a lease without time left is passed over (C1, C5).
+ * Grants free slots in strict queue order, so that shared candidates cannot starve an exclusive
+ * one. Only candidates with expired leases are skipped.
  */
 function promote(state: State, entry: Entry, election: Election): readonly Grant[] {
   const granted: Grant[] = [];
@@ -125,7 +124,7 @@ function promote(state: State, entry: Entry, election: Election): readonly Grant
   if (isHeldBack || !hasRoomFor(election, { shared: true })) return granted;
   for (const candidate of election.queue.values()) {
     const lease = state.leases.get(candidate.lease);
-    assert(lease !== undefined, 'every candidate has a live lease');
+    assert(lease !== undefined, 'candidate has no lease');
     if (lease.expiresAtMs <= entry.timeMs) continue;
     if (!hasRoomFor(election, candidate)) break;
     state.elections.edit(election).queue.delete(candidate.campaignId);
@@ -136,7 +135,7 @@ function promote(state: State, entry: Entry, election: Election): readonly Grant
   return granted;
 }
 
-/** A grant that is ending still takes its place: its holder may be at work. */
+/** An ending grant still occupies its slot, because its holder may still be working. */
 export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shared'>): boolean {
   const { grants, settings } = election;
   const oldest = oldestGrant(election);
@@ -145,7 +144,7 @@ export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shar
   return shared && oldest.leader.shared && !isFull;
 }
 
-/** In place of the one before, if any. The bytes of a campaign do not change with its fate. */
+/** Adds or replaces a grant. Its size was already counted when the candidate queued. */
 export function addGrant(
   state: State,
   election: Election,
@@ -164,7 +163,7 @@ function releaseCampaign(state: State, id: LeaseId, campaignId: CampaignId): voi
   if (lease !== undefined) state.leases.edit(lease).campaigns.delete(campaignId);
 }
 
-/** The one place where tokens come from: +1 a grant, whatever election (C2). */
+/** Issues the next fencing token from the counter that all elections share. */
 function mintLeader(
   state: State,
   entry: Entry,
@@ -172,7 +171,7 @@ function mintLeader(
   candidate: Candidate,
 ): LeaderRecord {
   state.token = (state.token + 1n) as FencingToken;
-  assert(state.token < TOKEN_LIMIT, 'tokens stay below 2^53');
+  assert(state.token < TOKEN_LIMIT, 'fencing token reached 2^53');
   return {
     election: election.name,
     candidate: candidate.candidate,
@@ -187,7 +186,7 @@ function mintLeader(
   };
 }
 
-/** Whatever touches the election after it ends the delay; `due` sees to it that something does. */
+/** Clears an elapsed lock delay. `due` proposes an entry so that this runs on time. */
 function endLockDelay(state: State, entry: Entry, election: Election): void {
   const { delayedSinceMs: sinceMs, settings } = election;
   if (sinceMs === undefined || entry.timeMs < sinceMs + settings.lockDelayMs) return;
@@ -200,14 +199,14 @@ function noteVacancy(state: State, entry: Entry, election: Election): void {
   setDeadline(state, election);
 }
 
-/** An election that is not will be removed. */
+/** Elections that are not in use are eventually removed. */
 export function isInUse({ grants, queue, pause, settings }: Election): boolean {
   const { permits, lockDelayMs, prefixes } = settings;
   const isConfigured = permits > 0 || lockDelayMs > 0 || prefixes.length > 0;
   return grants.size > 0 || queue.size > 0 || pause !== undefined || isConfigured;
 }
 
-/** When time alone changes something here: a lock delay ends, or it was vacant for long enough. */
+/** Schedules the end of the lock delay, or the removal of a vacant election. */
 export function setDeadline(state: State, election: Election): void {
   const { delayedSinceMs, vacantSinceMs, settings } = election;
   const { elections } = state.deadlines;

@@ -7,7 +7,7 @@ import { handOverBytes, OVERHEAD_BYTES } from './sizes.js';
 import type { Election, Grant, PastHandOver, State } from './state.js';
 import type { HandOver, HandOverCause, PastLeader } from './types.js';
 
-/** What is left of a grant when its entry settles. */
+/** A grant that ended in the current entry. */
 export interface EndedGrant {
   readonly grant: Grant;
   readonly reason: EndReason;
@@ -21,9 +21,8 @@ export function noteEnd(entry: Entry, election: Election, ended: EndedGrant): vo
 }
 
 /**
- * Who led, who leads since, and why. Called once an entry has settled the election, with the
- * grants that this gave: the oldest that ended was followed by the first of them, and so on. Below
- * its feature level there is no history, because older members could not read a snapshot of it.
+ * Records an entry's holder changes, pairing ended grants, oldest first, with new ones. Does
+ * nothing below the required feature level, because older members could not read the snapshot.
  */
 export function noteHandOvers(
   state: State,
@@ -34,7 +33,7 @@ export function noteHandOvers(
   const ended = entry.ended?.get(election) ?? [];
   entry.ended?.delete(election);
   if (state.featureLevel < INTERVENTIONS_FROM_LEVEL) return;
-  // An operator's word is noted also where nobody's grant changed by it.
+  // Record an operator action even if no grant changed.
   const said = entry.intervention === undefined ? 0 : 1;
   const lines = Math.max(said, ended.length, granted.length);
   ended.sort((a, b) => (a.grant.leader.token < b.grant.leader.token ? -1 : 1));
@@ -66,7 +65,6 @@ function causeOf(ended: EndedGrant | undefined): HandOverCause {
   return ended.grant.ending === undefined ? 'resigned' : 'withdrawn';
 }
 
-/** The latest of all; from an entry or from a snapshot. */
 export function addHandOver(state: State, election: Election, handOver: HandOver): void {
   state.handOversNoted += 1;
   const past: PastHandOver = {
@@ -82,7 +80,7 @@ export function addHandOver(state: State, election: Election, handOver: HandOver
   election.handOvers.add(past);
 }
 
-/** The election's own oldest goes first, then the oldest of all, whosever it is. */
+/** Drops the oldest records to meet the per-election limit, then the global one. */
 function trimHistory(state: State, election: Election): void {
   const { perElectionMax, bytesMax } = state.settings?.history ?? DEFAULT_HISTORY;
   for (const oldest of election.handOvers) {
@@ -112,12 +110,12 @@ function dropHandOver(state: State, past: PastHandOver): void {
   state.elections.get(past.handOver.election)?.handOvers.delete(past);
 }
 
-/** It goes with its election, a day after the last one had left that. */
+/** Deletes the history of an election that is being removed. */
 export function forgetHistory(state: State, election: Election): void {
   for (const past of election.handOvers) dropHandOver(state, past);
 }
 
-/** Somebody who thinks that he leads was stopped: people want to know how often. */
+/** Counts fenced writes per election, for operators. */
 export function noteRefusedWrite(
   state: State,
   command: ClientCommand,
@@ -129,7 +127,7 @@ export function noteRefusedWrite(
   if (election !== undefined) state.elections.edit(election).refusedWrites += 1;
 }
 
-/** The last hand-overs within both limits, and at least one if there is any. */
+/** The latest holder changes that fit both limits. Returns at least one if any exist. */
 export function historyOf(
   election: Election,
   limits: { readonly items: number; readonly bytes: number },

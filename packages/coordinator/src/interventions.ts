@@ -15,10 +15,10 @@ import type { FencingToken, Settings } from './types.js';
 
 type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
 
-/** Above all that a candidate may ask for: whoever comes later does not pass him. */
+/** Higher than any priority that a candidate can request, so a transfer target stays first. */
 const TRANSFERRED = PRIORITY_MAX + 1;
 
-/** What operators do to an election, whoever holds it. */
+/** Operator commands, which apply regardless of who holds the election. */
 export type InterventionCommand = CommandOf<
   'election-evict' | 'election-transfer' | 'election-pause' | 'election-resume'
 >;
@@ -43,7 +43,7 @@ export function onIntervention(
   }
 }
 
-/** Exactly the grant that the operator saw, or nothing (C26). */
+/** Evicts only the grant with the expected token. */
 function onEvict(state: State, entry: Entry, command: CommandOf<'election-evict'>): CommandResult {
   const { election: name, expectToken, reason } = command;
   const election = state.elections.get(name);
@@ -59,9 +59,9 @@ function grantOf(state: State, election: string, token: FencingToken): Grant | u
 }
 
 /**
- * The order of the queue is changed, so that whatever ends the grant, the one named is next. Of
- * several that share, the one ends whose token is named; without a token all of them where the next
- * one wants to be alone, or else the oldest.
+ * Moves the target to the front of the queue, so it is next however the current grant ends. Ends
+ * the grant with the expected token. Without a token, ends all grants for an exclusive target, or
+ * the oldest for a shared one.
  */
 function onTransfer(
   state: State,
@@ -83,7 +83,7 @@ function onTransfer(
   const others = Array.from(election.queue).filter(([id]) => id !== chosen.campaignId);
   const first = { ...chosen, priority: TRANSFERRED };
   state.elections.edit(election).queue = new Map([[chosen.campaignId, first], ...others]);
-  // He may only have waited for somebody before him.
+  // A slot may already be free if the target was only blocked by the queue order.
   if (hasRoomFor(election, chosen)) touchElection(entry, election);
   const holders = Array.from(election.grants.values());
   const inTheWay = chosen.shared ? holders.slice(0, 1) : holders;
@@ -91,14 +91,14 @@ function onTransfer(
   return endByOperator(state, entry, election, { grants, now: command.now });
 }
 
-/** An id is exact. A name may stand for several campaigns, perhaps one of a dead process. */
+/** A campaign id is unique. A name may match several campaigns, including a dead process's. */
 function candidatesNamed(election: Election, to: string): readonly Candidate[] {
   const waiting = Array.from(election.queue.values());
   const exact = waiting.find(({ campaignId }) => campaignId === to);
   return exact === undefined ? waiting.filter(({ candidate }) => candidate === to) : [exact];
 }
 
-/** The kill switch. Repeated, it changes nothing and says how long is left. */
+/** Ends all grants and blocks new ones. Repeating it only reports the remaining wait. */
 function onPause(
   state: State,
   entry: Entry,
@@ -119,7 +119,7 @@ function onPause(
   return endByOperator(state, entry, election, { grants, now: false });
 }
 
-/** Whoever is next leads from this entry on, or once the last holder must have stopped. */
+/** Promotes the next candidate now, or once any ending grant has ended. */
 function onResume(
   state: State,
   entry: Entry,
@@ -136,8 +136,8 @@ function onResume(
 }
 
 /**
- * A holder may be at work until its lease runs out as it stands now: its successor waits till
- * then, or for the holder's own word, unless the operator would rather have two of them.
+ * A holder may keep working until its lease's current expiry. The successor waits for that or for a
+ * resignation, unless `now` accepts an overlap.
  */
 function endByOperator(
   state: State,
@@ -165,7 +165,7 @@ function endByOperator(
 
 function leaseEndOf(state: State, { leader }: Grant): number {
   const lease = state.leases.get(leader.lease);
-  assert(lease !== undefined, 'every holder has a live lease');
+  assert(lease !== undefined, 'holder has no lease');
   return lease.expiresAtMs;
 }
 
@@ -174,7 +174,7 @@ function intervened(
   entry: Entry,
   left: { readonly waitMs: number; readonly overlapMs: number },
 ): CommandResult {
-  // Before the reply is made: promotion raises the revision that it names.
+  // Promote first, because that can raise the revision in the reply.
   settleElections(state, entry);
   return { type: 'intervention', revision: revisionAfter(state, entry), ...left };
 }

@@ -25,7 +25,7 @@ export function onDelete(state: State, entry: Entry, operation: DeleteOperation)
   return { type: 'delete', revision: revisionAfter(state, entry), deleted };
 }
 
-/** Deletes up to an entry's limit and says whether there is `more`: the caller repeats. */
+/** Deletes at most `keysPerEntryMax` keys. The client repeats the command while `more` is set. */
 export function onDeleteRange(
   state: State,
   entry: Entry,
@@ -37,8 +37,8 @@ export function onDeleteRange(
 }
 
 /**
- * Why this put must not happen. `attaching`: keys that earlier operations of the same transaction
- * bind to the same lease.
+ * Validates a put. `attaching` counts the keys that earlier operations in the transaction attach to
+ * the same lease.
  */
 export function putRefusal(
   state: State,
@@ -56,12 +56,12 @@ export function putRefusal(
   return isFull ? capacityReached('keysPerLeaseMax', settings) : undefined;
 }
 
-/** After `putRefusal` only. A put without a lease takes the key from the lease it had. */
+/** Call `putRefusal` first. A put without a lease detaches the key from its previous lease. */
 export function putKey(state: State, entry: Entry, operation: PutOperation): KeyRecord {
   const { key, value, lease } = operation;
   const previous = state.keys.get(key);
   const record: KeyRecord = {
-    // The text that the map holds already: a key is kept once.
+    // Reuse the map's string, so that the key is stored only once.
     key: previous === undefined ? key : previous.key,
     value: ownBytes(value),
     createRevision: previous === undefined ? entry.revision : previous.createRevision,

@@ -51,7 +51,6 @@ export function onLeaseGrant(
   return { type: 'lease-grant', lease: id, ttlMs };
 }
 
-/** Granted just now, or restored: it holds nothing yet. */
 export function addLease(state: State, fields: LeaseFields): Lease {
   const lease: Lease = {
     id: fields.id,
@@ -90,7 +89,7 @@ export function onLeaseRenew(
     }
   }
   const applied = command.renewals.map((renewal) => renew(state, entry, session, renewal));
-  // After promotion, so that a renewal which brings its candidate a grant names it.
+  // Promote first, so that the reply includes grants that this renewal made possible.
   settleElections(state, entry);
   return {
     type: 'lease-renew',
@@ -101,8 +100,8 @@ export function onLeaseRenew(
 }
 
 /**
- * True if the attempt moved the expiry. An expired lease that no entry has ended yet lives on,
- * and this renewal saves it.
+ * Returns true if the lease was extended. An overdue lease can be renewed until an entry expires
+ * it.
  */
 function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal): boolean {
   const lease = state.leases.get(renewal.lease);
@@ -117,7 +116,7 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
     noteCarried(entry, lease.id, session === lease.owner ? lease.renewals : undefined);
   }
   if (hadTimeLeft) return true;
-  // It was passed over while it had no time left: its turn may have come.
+  // Its candidates were skipped while the lease was overdue and may be eligible now.
   for (const { election } of campaignsOf(state, lease)) touchElection(entry, election);
   return true;
 }
@@ -142,8 +141,8 @@ function renewalResult(
 }
 
 /**
- * The owner's word ends the lease at once, for it has stopped its work. Anybody else's only marks
- * the grants: the holder may be at work until its lease runs out, so the successor waits till then.
+ * The owner has stopped its work, so its revoke takes effect immediately. Another session's revoke
+ * marks the grants as ending, and successors wait until the lease would have expired.
  */
 export function onLeaseRevoke(
   state: State,
@@ -173,14 +172,14 @@ function becomeEnding(state: State, entry: Entry, lease: Lease): void {
   }
 }
 
-/** Ends the lease with everything it holds; whoever is next is granted in the same entry. */
+/** Removes a lease with its campaigns and keys. Successors are promoted in the same entry. */
 export function endLease(state: State, entry: Entry, lease: Lease, end: Ending): void {
   const { reason } = end;
   for (const { campaignId, election, grant } of campaignsOf(state, lease)) {
     if (grant === undefined) leaveQueue(state, entry, election, campaignId, reason);
     else endGrant(state, entry, election, grant, end);
   }
-  // In byte order: the order of the set is not replicated.
+  // Sort the keys, because the set's order differs between replicas.
   const keys = Array.from(lease.keys).sort(byCodeUnits);
   for (const key of keys) deleteKey(state, entry, key, reason);
   state.leases.delete(lease.id);
@@ -188,7 +187,7 @@ export function endLease(state: State, entry: Entry, lease: Lease, end: Ending):
   if (lease.graceMs !== undefined) noteCarried(entry, lease.id, undefined);
 }
 
-/** A lease revoked by somebody else was only waiting for its grants. */
+/** Removes a lease that another session revoked, once its last grant has ended. */
 export function endLeaseIfReleased(state: State, entry: Entry, id: LeaseId): void {
   const lease = state.leases.get(id);
   if (lease === undefined || !lease.ending || lease.campaigns.size > 0) return;
@@ -196,8 +195,8 @@ export function endLeaseIfReleased(state: State, entry: Entry, id: LeaseId): voi
 }
 
 /**
- * Each expiry applies iff its lease was not renewed since the leader decided (K-001, K-012) and
- * the entry's time is due. What would touch more keys than an entry may waits for the next one.
+ * Expires leases that are overdue and were not renewed since the proposal (K-001, K-012). Leases
+ * that would exceed `keysPerEntryMax` are left for a later entry.
  */
 export function onExpireLeases(
   state: State,
@@ -219,8 +218,8 @@ export function onExpireLeases(
 }
 
 /**
- * The grace counts from the entry, whose time is not before the connection closed, and its end is
- * an expiry like any other: a renewal that is applied before saves the lease, for its whole TTL.
+ * Moves each expiry forward to the end of the grace period, counted from this entry and so never
+ * from before the disconnect. A renewal before then restores the full TTL.
  */
 export function onShortenLeases(
   state: State,
@@ -250,16 +249,16 @@ export function liveGrants(state: State, lease: Lease): LiveGrant[] {
 interface Campaign {
   readonly campaignId: CampaignId;
   readonly election: Election;
-  /** Undefined: queued. */
+  /** Undefined while the campaign is queued. */
   readonly grant: Grant | undefined;
 }
 
-/** A copy, because what is done with a campaign often ends it. */
+/** Returns a copy, because callers remove campaigns while iterating. */
 function campaignsOf(state: State, lease: Lease): Campaign[] {
   const campaigns: Campaign[] = [];
   for (const [campaignId, name] of lease.campaigns) {
     const election = state.elections.get(name);
-    assert(election !== undefined, 'the election of a live campaign exists');
+    assert(election !== undefined, 'campaign has no election');
     campaigns.push({ campaignId, election, grant: election.grants.get(campaignId) });
   }
   return campaigns;

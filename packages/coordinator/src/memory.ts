@@ -13,12 +13,12 @@ const ELECTION_BYTES = 1_280;
 const FENCE_BYTES = 1_024;
 const SESSION_BYTES = 512;
 
-// Memory per byte that such records take in a snapshot.
+// Bytes of memory per snapshot byte, by kind of record.
 const CANDIDACY_FACTOR = 6;
 const HISTORY_FACTOR = 3;
 const REPLY_FACTOR = 2;
 
-/** A value may grow within one such step at any time, so that counters can still be updated. */
+/** Growth within one step of this size is free, so counters can be updated even at the quota. */
 const VALUE_STEP_BYTES = 64;
 
 /** Estimated bytes of memory. */
@@ -30,7 +30,7 @@ export interface MemoryUse {
   readonly history: number;
 }
 
-/** The memory that a command would add, and what for. */
+/** The memory that a command would add, and its quota category. */
 export interface Growth {
   /** Keys, new elections and new fences are `data`. Existing elections need the other two. */
   readonly kind: 'data' | 'leadership' | 'sessions';

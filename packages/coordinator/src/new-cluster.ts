@@ -8,25 +8,25 @@ import { TOKEN_BASE_LIMIT } from './tokens.js';
 import type { FencingToken } from './types.js';
 
 /**
- * The state of one cluster becomes the first of another: restored from a backup, or forced out of
- * a minority. Whoever held something then does not know of it and holds nothing now; his tokens
- * are below every one to come (C2). What nobody holds stays: plain keys, elections, fences.
+ * Prepares the state for a new cluster, after a restore or a forced recovery. Ends all leases,
+ * grants and sessions, and starts tokens above all earlier ones. Elections, fences and keys without
+ * a lease are kept.
  */
 export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal | undefined {
   if (state.settings === undefined) {
-    return invalidArgument('cluster', 'was never initialized: there is nothing to begin anew from');
+    return invalidArgument('cluster', 'was never initialized, so it has no state to recover');
   }
   if (tokenBase <= state.token || tokenBase >= TOKEN_BASE_LIMIT) {
     const reason =
-      `must be above ${state.token}, the last token known, and below ${TOKEN_BASE_LIMIT}, so ` +
-      'that enough are left';
+      `must be above ${state.token}, the last token known, and below ${TOKEN_BASE_LIMIT}, ` +
+      'to leave room for new tokens';
     return invalidArgument('tokenBase', reason);
   }
   const entry = beginEntry(state);
   for (const lease of Array.from(state.leases.values())) {
     endLease(state, entry, lease, { reason: 'lease-revoked', released: false });
   }
-  // Nobody is left to be promoted.
+  // No candidates remain, so this promotes none.
   settleElections(state, entry);
   for (const session of Array.from(state.sessions.values())) {
     state.sessions.delete(session.id);

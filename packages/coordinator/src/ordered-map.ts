@@ -13,7 +13,7 @@ const BTree: DefaultOf<typeof sortedBtree> =
 /** A map in code-unit order of its keys: byte order for byte strings. `clone()` is O(1). */
 export type OrderedMap<K extends string, V> = InstanceType<typeof BTree<K, V>>;
 
-/** Explicit, because the library's default comparator asks for types on every call. */
+/** Faster than the library's default comparator, which checks types on every call. */
 export function byCodeUnits(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

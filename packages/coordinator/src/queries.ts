@@ -10,10 +10,13 @@ import type { ElectionRecord, LeaseRecord, QueryResult } from './results.js';
 import type { Election, KeyTable, Lease, State } from './state.js';
 import type { HolderRecord, KeyRecord, LeaderRecord } from './types.js';
 
-/** Items of one answer; more are asked for by cursor or not at all. */
+/** Maximum number of items per page. */
 const PAGE_ITEMS_MAX = 10_000;
 
-/** A page of keys ends with the one that reaches this: it then fits a frame with any last value. */
+/**
+ * A page ends with the record that reaches this size, so it fits a frame even with the largest
+ * value.
+ */
 const PAGE_BYTES_MAX = 1024 * 1024;
 
 export function answerQuery(state: State, cursors: Cursors, query: Query): QueryResult {
@@ -55,7 +58,7 @@ export function answerQuery(state: State, cursors: Cursors, query: Query): Query
   }
 }
 
-/** [start, end) of one revision; the rest of it is pinned if there is any. */
+/** Reads one page and pins the revision if more pages follow. */
 function page(state: State, cursors: Cursors, keys: KeyTable, from: Position): QueryResult {
   const { revision, end } = from;
   const limit = itemLimit(from.limit);
@@ -117,7 +120,7 @@ function electionRecord(election: Election): ElectionRecord {
   return { election: name, leader, holders, queue, paused, settings };
 }
 
-/** There may be thousands: without their metadata all of them fit one answer. */
+/** Omits the metadata, so that thousands of shared holders fit in one reply. */
 function holderRecord(leader: LeaderRecord): HolderRecord {
   const { candidate, holder, lease, token, grantedAtMs, grantedAtWallMs, ending } = leader;
   return { candidate, holder, lease, token, grantedAtMs, grantedAtWallMs, ending };
@@ -144,7 +147,7 @@ function* electionsAfter(
   }
 }
 
-/** As many as were asked for and fit; one that is larger than a page comes alone. */
+/** Returns items up to the count and byte limits. An oversized item is returned alone. */
 function firstPage<T, R>(
   all: Iterable<T>,
   limit: number,
@@ -163,7 +166,7 @@ function firstPage<T, R>(
   return { items, more: false };
 }
 
-/** A limit that makes no sense asks for as much as there may be. */
+/** An invalid or zero limit means the maximum. */
 function itemLimit(limit: number): number {
   const isSensible = Number.isSafeInteger(limit) && limit > 0;
   return isSensible ? Math.min(limit, PAGE_ITEMS_MAX) : PAGE_ITEMS_MAX;

@@ -10,9 +10,9 @@ import type { Candidate, Election, Lease, State } from './state.js';
 import type { SessionId, Settings } from './types.js';
 
 /**
- * A holder that gave itself up, because it could not know whether its lease still lived, takes its
- * place back: exactly that grant ends, and the same candidate is granted anew, under another id on
- * another lease, before whoever waits. Only its own session may say so: it has stopped its work.
+ * Lets a holder that stopped because its lease was in doubt keep its place. Ends its grant and
+ * issues a new one, with a new campaign id and lease, ahead of the queue. Only the owning session
+ * may do this, because only it knows that the work has stopped.
  */
 export function onReclaim(
   state: State,
@@ -25,7 +25,7 @@ export function onReclaim(
   const refusal = levelRefusal(state, command) ?? emptyName({ election: name, campaignId });
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
-  // One without time would be passed over, and the place lost to the next in line.
+  // An overdue lease would be skipped, and the grant would go to the next candidate.
   if (lease === undefined || lease.expiresAtMs <= entry.timeMs) {
     return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
   }

@@ -3,13 +3,13 @@ import type { SnapshotCodec, SnapshotHead, SnapshotRecords } from './snapshot-pa
 import type { State } from './state.js';
 import { StateBuilder } from './state-builder.js';
 
-/** A state built from the parts of a snapshot, beside the one that stands until `finish`. */
+/** Builds a state from snapshot parts. The current state stays in use until `finish`. */
 export class StateRestore {
   readonly #codec: SnapshotCodec;
   readonly #featureLevelMax: number;
   readonly #replace: (state: State) => void;
   #builder: StateBuilder | undefined;
-  /** Of the snapshot; its head says it, and every part repeats it. */
+  /** The snapshot index, which every part must repeat. */
   #index = 0;
   #partsTaken = 0;
 
@@ -20,7 +20,7 @@ export class StateRestore {
   }
 
   /**
-   * One part after the other, in the order in which the snapshot gave them.
+   * Adds the next part, in snapshot order.
    * @throws {SnapshotError}
    */
   add(bytes: Uint8Array): void {
@@ -34,8 +34,8 @@ export class StateRestore {
   }
 
   /**
-   * The machine goes on from the snapshot's index. Once.
-   * @throws {SnapshotError} and the machine stands where it stood.
+   * Replaces the current state with the restored one. Call it once.
+   * @throws {SnapshotError} leaving the current state unchanged.
    */
   finish(): void {
     expectWhole(this.#builder !== undefined, 'there is no snapshot to restore');
@@ -45,12 +45,12 @@ export class StateRestore {
   }
 
   #begin(head: SnapshotHead): void {
-    expectWhole(this.#partsTaken === 0, 'another snapshot begins before the end of this one');
+    expectWhole(this.#partsTaken === 0, 'unexpected second snapshot header');
     const { appliedIndex, featureLevel } = head;
     expectWhole(
       featureLevel <= this.#featureLevelMax,
-      `the snapshot needs feature level ${featureLevel}, ` +
-        `this node knows up to ${this.#featureLevelMax}: upgrade it`,
+      `the snapshot needs feature level ${featureLevel}, but this node supports up to ` +
+        `${this.#featureLevelMax}: upgrade it`,
     );
     this.#index = appliedIndex;
     this.#builder = new StateBuilder(head);
@@ -61,7 +61,7 @@ export class StateRestore {
     const isNext = part === this.#partsTaken && appliedIndex === this.#index;
     expectWhole(
       builder !== undefined && isNext,
-      `part ${part} at index ${appliedIndex} came where part ${this.#partsTaken} belongs`,
+      `got part ${part} at index ${appliedIndex}, expected part ${this.#partsTaken}`,
     );
     for (const record of records) builder.add(record);
   }

@@ -17,36 +17,36 @@ export type Refusal =
   | {
       readonly code: 'FENCED';
       readonly election: string;
-      /** Of the grant that is current, the oldest of several; undefined: there is none. */
+      /** The token of the oldest current grant, if any. */
       readonly current: FencingToken | undefined;
     }
-  /** The keys belong to this election: who writes them names its grant. */
+  /** The keys are bound to this election, so writes need a guard for it. */
   | { readonly code: 'GUARD_REQUIRED'; readonly election: string }
-  /** The grant is shared: its token orders nothing, and fences no outside resource. */
+  /** The operation needs an exclusive grant, but this one is shared. */
   | { readonly code: 'NOT_EXCLUSIVE'; readonly election: string }
   | { readonly code: 'LEASE_NOT_FOUND'; readonly lease: LeaseId }
   /** The id was used before, by another request: lease ids are never reused. */
   | { readonly code: 'LEASE_EXISTS'; readonly lease: LeaseId }
-  /** Somebody else ended this lease: nothing more can be bound to it. */
+  /** Another session revoked the lease, so nothing can be attached to it. */
   | { readonly code: 'LEASE_ENDING'; readonly lease: LeaseId }
   | { readonly code: 'CAMPAIGN_WITHDRAWN'; readonly campaignId: CampaignId }
-  /** The id stands for another campaign already. */
+  /** Another campaign already uses this id. */
   | { readonly code: 'CAMPAIGN_EXISTS'; readonly campaignId: CampaignId }
-  /** Nobody of this name waits in the election. */
+  /** No queued candidate has this name or campaign id. */
   | {
       readonly code: 'CANDIDATE_NOT_FOUND';
       readonly election: string;
       readonly candidate: string;
     }
   | { readonly code: 'SESSION_EXPIRED' }
-  /** Below the lowest sequence the client said it waits for. */
+  /** The client had already stopped waiting for this sequence number. */
   | { readonly code: 'STALE_REQUEST'; readonly sequence: number; readonly mark: number }
   | { readonly code: 'SESSION_WINDOW_FULL'; readonly sequence: number; readonly limit: number }
-  /** It was applied once, successfully; only its reply is no longer kept. */
+  /** The command succeeded earlier, but its reply was not cached. */
   | { readonly code: 'REPLY_DROPPED'; readonly sequence: number }
-  /** The request itself is too large, and always will be. */
+  /** The request is too large. Retrying does not help. */
   | { readonly code: 'LIMIT_EXCEEDED'; readonly field: string; readonly limit: number }
-  /** There is no room for one more, for now: `what` names the setting that bounds them. */
+  /** The cluster is currently at the limit set by the setting `what`. */
   | { readonly code: 'CAPACITY_REACHED'; readonly what: string; readonly limit: number }
   | { readonly code: 'INVALID_ARGUMENT'; readonly field: string; readonly reason: string }
   | { readonly code: 'FEATURE_UNAVAILABLE'; readonly required: number; readonly level: number };
@@ -59,7 +59,7 @@ export type OperationResult =
   | { readonly type: 'delete-range'; readonly deleted: number; readonly more: boolean }
   | { readonly type: 'get'; readonly record: KeyRecord | undefined };
 
-/** A live grant of a lease, named by every renewal; one not named, or ending, is lost. */
+/** Every renewal lists the lease's grants. A grant that is missing or ending is lost. */
 export interface LiveGrant {
   readonly election: string;
   readonly campaignId: CampaignId;
@@ -73,14 +73,14 @@ export type RenewalResult =
       readonly lease: LeaseId;
       readonly attempt: number;
       /**
-       * This very attempt moved the lease's expiry; only then may its sender move his deadline.
-       * False: an attempt as high was applied before, or the lease is ending.
+       * Whether this attempt extended the lease. Only then may the client extend its own deadline.
+       * False if the attempt is outdated or the lease is ending.
        */
       readonly applied: boolean;
-      /** The highest attempt applied to the lease, whoever sent it: the next one goes above. */
+      /** The highest attempt applied from any sender. The next attempt must be higher. */
       readonly lastAttempt: number;
       readonly ttlMs: number;
-      /** True: somebody else revoked the lease. */
+      /** Whether another session revoked the lease. */
       readonly ending: boolean;
       readonly grants: readonly LiveGrant[];
     }
@@ -118,24 +118,24 @@ export type CommandResult =
   | {
       readonly type: 'withdraw';
       readonly revision: Revision;
-      /** `not-found`: remembered, so that a campaign still in flight is refused. */
+      /** With `not-found` the id is still recorded, so that a delayed campaign is rejected. */
       readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
       readonly waitMs: number;
     }
   | { readonly type: 'fence-advance'; readonly token: FencingToken }
   | {
-      /** What an operator's command came to. */
+      /** The result of an operator command. */
       readonly type: 'intervention';
       readonly revision: Revision;
-      /** After this, nobody holds the grant that it ended any more; till then nobody follows. */
+      /** The maximum time until the grant ends and a successor can be promoted. */
       readonly waitMs: number;
-      /** So long the last holder may still believe that it leads, beside its successor. */
+      /** How long the old holder may keep acting alongside its successor. */
       readonly overlapMs: number;
     }
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly refusal: Refusal };
 
-/** Where one campaign stands. `absent`: never heard of, withdrawn, or its lease has ended. */
+/** `absent` means that the campaign is unknown, was withdrawn or lost its lease. */
 export type CampaignState =
   | { readonly state: 'granted'; readonly leader: LeaderRecord }
   | { readonly state: 'queued'; readonly position: number }
@@ -144,7 +144,7 @@ export type CampaignState =
 export interface LeaseRecord {
   readonly lease: LeaseId;
   readonly ttlMs: number;
-  /** Cluster time left as of the state asked; ≤ 0: expiry is under way, a renewal still wins. */
+  /** Remaining cluster time. At 0 or below, expiry is pending but a renewal can still succeed. */
   readonly remainingMs: number;
   /** Number of the last renewal attempt applied (0: none). */
   readonly attempt: number;
@@ -155,9 +155,9 @@ export interface LeaseRecord {
 
 export interface ElectionRecord {
   readonly election: string;
-  /** Undefined: vacant, or several share it. */
+  /** Undefined if the election is vacant or shared. */
   readonly leader: LeaderRecord | undefined;
-  /** The leader alone, or all that share, the oldest first. */
+  /** All current holders, oldest first. */
   readonly holders: readonly HolderRecord[];
   readonly queue: readonly QueuedCandidate[];
   readonly paused: boolean;
@@ -166,21 +166,21 @@ export interface ElectionRecord {
 
 export interface ElectionHistory {
   readonly election: string;
-  /** The last ones, in order of time. */
+  /** The latest holder changes, oldest first. */
   readonly handOvers: readonly HandOver[];
-  /** There are older ones than those asked for. */
+  /** Whether older records exist. */
   readonly more: boolean;
   readonly pause: Pause | undefined;
-  /** Guarded writes refused because their grant was not, or no longer, in force. */
+  /** The number of guarded writes rejected with `FENCED`. */
   readonly refusedWrites: number;
 }
 
-/** `revision`: the state that answered. */
+/** `revision` identifies the state that was read. */
 export type QueryResult =
   | { readonly type: 'get'; readonly revision: Revision; readonly record: KeyRecord | undefined }
   | {
       readonly type: 'range';
-      /** Of the page's pinned state: equal over all pages of one cursor. */
+      /** The same for all pages of one range. */
       readonly revision: Revision;
       readonly records: readonly KeyRecord[];
       /** Present when there is more. */
@@ -214,5 +214,5 @@ export type QueryResult =
       readonly revision: Revision;
       readonly history: ElectionHistory | undefined;
     }
-  /** The pages' pinned state is gone (node restarted, too many cursors, too old): start again. */
+  /** The revision is no longer pinned (restart, timeout or too many cursors). Restart the range. */
   | { readonly type: 'cursor-expired' };

@@ -6,12 +6,12 @@ import { replyBytes } from './sizes.js';
 import { REPLY_NOT_KEPT, type Session, type SessionFields, type State } from './state.js';
 import type { Settings } from './types.js';
 
-/** Run it under this session, or answer at once (duplicate, stale, expired …). */
+/** Either run the command in this session, or reply without running it. */
 export type Admission =
   | { readonly type: 'run'; readonly session: Session }
   | { readonly type: 'answer'; readonly result: CommandResult };
 
-/** The exactly-once check that precedes everything else a stamped command does (§6.3, K-024). */
+/** Deduplicates a client command before it runs (§6.3, K-024). */
 export function admit(state: State, entry: Entry, settings: Settings, stamp: Stamp): Admission {
   const malformed = stampRefusal(stamp);
   if (malformed !== undefined) return answer(malformed);
@@ -36,7 +36,7 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   return { type: 'answer', result: kept };
 }
 
-/** Refusals are kept whatever the budget: they tell the caller that nothing happened. */
+/** Caches a reply. Refusals bypass the size limit, because a dropped reply implies success. */
 export function keepReply(
   state: State,
   session: Session,
@@ -56,8 +56,8 @@ export function keepReply(
 }
 
 /**
- * A renewal is never deduplicated and does not need its session: attempt numbers order it, and a
- * live lease must not end over the bookkeeping of something else. It touches a session that lives.
+ * Keeps the session alive if it exists. Renewals are ordered by attempt number and need no session,
+ * so an expired session cannot cost a client its lease.
  */
 export function touchByRenewal(state: State, entry: Entry, settings: Settings, stamp: Stamp): void {
   const session = state.sessions.get(stamp.session);
@@ -66,8 +66,8 @@ export function touchByRenewal(state: State, entry: Entry, settings: Settings, s
 }
 
 /**
- * Leaves a tombstone for as long as a late duplicate could open the session anew, also where the
- * session was never seen: close is a barrier (K-050). Repeating it changes nothing.
+ * Closes a session, even an unknown one, and keeps a tombstone until no late duplicate can reopen
+ * it (K-050). Idempotent.
  */
 export function onSessionClose(
   state: State,
@@ -80,7 +80,7 @@ export function onSessionClose(
   let session = state.sessions.get(stamp.session);
   if (session === undefined) {
     const refusal = openingRefusal(state, entry, settings, stamp);
-    // Too old to be opened: nothing to close, nothing to remember.
+    // The session is too old to be reopened, so it needs no tombstone.
     if (refusal?.code === 'SESSION_EXPIRED') return { type: 'done' };
     if (refusal !== undefined) return refused(refusal);
     session = openSession(state, entry, stamp);
@@ -93,7 +93,7 @@ export function onSessionClose(
   return { type: 'done' };
 }
 
-/** Conditional on what the leader saw, so that a touch in between wins (K-025, K-026). */
+/** Skips sessions that were used after the leader proposed their expiry (K-025, K-026). */
 export function onExpireSessions(
   state: State,
   entry: Entry,
@@ -110,16 +110,16 @@ export function onExpireSessions(
 }
 
 /**
- * An open session lives a TTL from its last command; the tombstone of a closed one as long as
- * `openingRefusal` would still let a late duplicate in.
+ * An open session expires one TTL after its last command. A tombstone expires once `openingRefusal`
+ * would reject the session anyway.
  */
 export function endsAtMs(session: Session, settings: Settings): number {
   return (session.closed ? session.openedAtMs : session.touchedAtMs) + settings.sessionTtlMs;
 }
 
 /**
- * "Unknown" must never mean "new client" (K-025): a session is opened only while it is younger
- * than the time after which an untouched one has been forgotten.
+ * An unknown session may be an expired one (K-025), so it is opened only if it is younger than the
+ * session TTL.
  */
 function openingRefusal(
   state: State,
@@ -138,7 +138,7 @@ function openSession(state: State, entry: Entry, stamp: Stamp): Session {
   return addSession(state, { id, openedAtMs, touchedAtMs: entry.timeMs, mark: 1, closed: false });
 }
 
-/** Opened just now, or restored: no reply is kept yet, and no deadline set. */
+/** Inserts a new or restored session. The caller sets its deadline. */
 export function addSession(state: State, fields: SessionFields): Session {
   const session: Session = {
     id: fields.id,
@@ -164,7 +164,7 @@ function touch(state: State, entry: Entry, settings: Settings, session: Session)
   state.deadlines.sessions.set(session, endsAtMs(session, settings));
 }
 
-/** Replies below the mark are answered for good. */
+/** Drops the cached replies below the new watermark. */
 function advanceMark(state: State, session: Session, mark: number, window: number): void {
   if (mark <= session.mark) return;
   const draft = state.sessions.edit(session);

@@ -1,10 +1,10 @@
 import type { CommandResult, ElectionRecord, LeaseRecord, OperationResult } from './results.js';
 import type { ElectionSettings, HandOver, KeyRecord, LeaderRecord, PastLeader } from './types.js';
 
-/** What anything costs beside its strings and bytes: a rough figure, the same everywhere. */
+/** Approximate size of a record, excluding its strings and byte arrays. */
 export const OVERHEAD_BYTES = 64;
 
-/** Bytes charged to a session for a kept reply. Deterministic: part of apply. */
+/** The size charged to a session for a cached reply. `apply` depends on it. */
 export function replyBytes(result: CommandResult): number {
   if (result.type === 'txn') {
     return result.results.reduce((sum, part) => sum + operationBytes(part), OVERHEAD_BYTES);
@@ -24,12 +24,12 @@ export function recordBytes(record: Pick<KeyRecord, 'key' | 'value'>): number {
   return OVERHEAD_BYTES + record.key.length + record.value.byteLength;
 }
 
-/** Of a candidate in a queue and, once it is granted, of the leader it has become. */
+/** The size of a campaign, whether queued or granted. */
 export function campaignBytes({ candidate, metadata }: CampaignContent): number {
   return 2 * OVERHEAD_BYTES + candidate.length + metadata.byteLength;
 }
 
-/** Of an operator's word that is kept: why a grant is ending, why an election is paused. */
+/** The size of a stored operator reason. */
 export function reasonBytes(said: { readonly reason: string } | undefined): number {
   return said === undefined ? 0 : OVERHEAD_BYTES + said.reason.length;
 }
@@ -38,7 +38,7 @@ export function prefixBytes({ prefixes }: ElectionSettings): number {
   return prefixes.reduce((sum, prefix) => sum + prefix.length, 0);
 }
 
-/** Beside the overhead of the record. */
+/** Excludes `OVERHEAD_BYTES` for the record itself. */
 export function handOverBytes({ election, from, to, reason }: HandOver): number {
   return election.length + reason.length + pastLeaderBytes(from) + pastLeaderBytes(to);
 }
@@ -60,7 +60,7 @@ export function leaderBytes(leader: LeaderRecord): number {
   );
 }
 
-/** Of an answer: who waits and who holds have a row each. */
+/** The approximate size of an election in a query reply. */
 export function electionRecordBytes(record: ElectionRecord): number {
   const { election, leader, holders, queue, settings } = record;
   let bytes = OVERHEAD_BYTES + election.length + prefixBytes(settings);

@@ -1,4 +1,4 @@
-/** Parts that are no whole snapshot, or one that this node cannot take. Nothing has changed. */
+/** The snapshot is incomplete, inconsistent or unsupported. The current state is unchanged. */
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }

@@ -10,13 +10,13 @@ import type {
 } from './types.js';
 
 /**
- * Of what the parts say. Raised with every change of them that a feature level does not announce:
- * older code then refuses to read on. `FEATURE_LEVEL` is raised along with it, though apply may do
- * the same: members compare the checksums of their parts where their builds support one level.
+ * Increment this for format changes that no feature level gates, so that older releases reject the
+ * snapshot. Raise `FEATURE_LEVEL` too, because members that support the same level compare snapshot
+ * checksums.
  */
 export const SNAPSHOT_FORMAT = 1;
 
-/** Part 0: the counters, and how much follows. */
+/** Part 0: the counters and the number of records of each kind. */
 export interface SnapshotHead extends Readonly<Counters> {
   readonly type: 'head';
   readonly format: typeof SNAPSHOT_FORMAT;
@@ -28,7 +28,9 @@ export interface SnapshotHead extends Readonly<Counters> {
   readonly keys: number;
 }
 
-/** Parts from 1 on, each naming its snapshot and its place, so that none is lost or swapped. */
+/**
+ * Every later part carries its snapshot index and part number, to detect missing or mixed parts.
+ */
 export interface SnapshotRecords {
   readonly type: 'records';
   readonly appliedIndex: number;
@@ -39,28 +41,28 @@ export interface SnapshotRecords {
 export type SnapshotPart = SnapshotHead | SnapshotRecords;
 
 /**
- * Sessions, leases, elections, fences, hand-overs and keys, in this order. What can be
- * long stands in records of its own behind the one it belongs to, which says how many they are.
+ * Records appear in this order: sessions, leases, elections, fences, history, keys. Long lists are
+ * stored as separate records after their parent, which holds the count.
  */
 export type SnapshotRecord =
   | { readonly type: 'session'; readonly session: SessionFields; readonly replies: number }
   | {
       readonly type: 'reply';
       readonly sequence: number;
-      /** Undefined: applied successfully, reply not kept. */
+      /** Undefined if the command succeeded but its reply was not cached. */
       readonly result: CommandResult | undefined;
     }
   | { readonly type: 'lease'; readonly lease: LeaseFields; readonly campaignIds: number }
   | {
       readonly type: 'campaign-id';
       readonly campaignId: CampaignId;
-      /** Where the campaign lives; undefined: it is over or was withdrawn before it began. */
+      /** Undefined if the campaign has ended or was withdrawn. */
       readonly election: string | undefined;
     }
   | {
       readonly type: 'election';
       readonly name: string;
-      /** Its exclusive grant, as it stood here before there were others. */
+      /** The exclusive grant. It is inline for compatibility with older snapshots. */
       readonly leader: LeaderRecord | undefined;
       readonly ending: GrantEnd | undefined;
       readonly vacantSinceMs: number | undefined;
@@ -79,19 +81,18 @@ export type SnapshotRecord =
     }
   | { readonly type: 'candidate'; readonly candidate: Candidate }
   | { readonly type: 'fence'; readonly fence: Fence }
-  /** The oldest first, whichever election they are of. */
+  /** History records of all elections, oldest first. */
   | { readonly type: 'hand-over'; readonly handOver: HandOver }
   | { readonly type: 'key'; readonly key: KeyRecord };
 
-/** What a decoder returns: the error is for people. */
 export type DecodedPart =
   | { readonly ok: true; readonly value: SnapshotPart }
   | { readonly ok: false; readonly error: { readonly message: string } };
 
-/** Parts to bytes and back; handed in like the `CommandCodec`. */
+/** Encodes snapshot parts. It is injected, like `CommandCodec`. */
 export interface SnapshotCodec {
-  /** Equal parts have equal bytes, on every node: replicas compare them. */
+  /** Must be deterministic, because replicas compare the bytes. */
   encode(part: SnapshotPart): Uint8Array;
-  /** What it returns may go on using `bytes`: whoever hands them over leaves them as they are. */
+  /** The result may refer to `bytes`, so the caller must not modify them. */
   decode(bytes: Uint8Array): DecodedPart;
 }

@@ -15,7 +15,7 @@ import type { Counters, Election, Fence, Lease, PastHandOver, Session, State } f
 import { REPLY_NOT_KEPT } from './state.js';
 import type { KeyRecord } from './types.js';
 
-/** A part ends before the record that would take it above one of these. */
+/** Size limits of one snapshot part. */
 const PART_BYTES_MAX = 64 * 1024;
 const PART_RECORDS_MAX = 1000;
 
@@ -24,7 +24,7 @@ interface Records<R> {
   values(): Iterable<R>;
 }
 
-/** The replicated state to whoever reads all of it: the living one, or one as it was. */
+/** A read-only view of the current state or of a snapshot. */
 export interface StateView extends Readonly<Counters> {
   readonly sessions: Records<Session>;
   readonly leases: Records<Lease>;
@@ -35,8 +35,8 @@ export interface StateView extends Readonly<Counters> {
 }
 
 /**
- * The one rendering of the state. Its bytes depend on nothing but the state, where the parts end
- * included: they are what a snapshot consists of and what replicas compare.
+ * Serializes the state. The bytes and part boundaries depend only on the state, because replicas
+ * compare them.
  */
 export function* partsOf(view: StateView, codec: SnapshotCodec): Generator<Uint8Array, void> {
   const { appliedIndex } = view;
@@ -80,9 +80,8 @@ function headOf(view: StateView): SnapshotHead {
 }
 
 /**
- * What changes with every command comes first, so that little is saved for a slow reader, and
- * keys, of which there are most, last. Entries may be applied between any two records: so what
- * belongs to a session, a lease or an election is listed before the first record of it goes out.
+ * Frequently changed records come first, which minimizes copy-on-write. Entries may be applied
+ * between yields, so each parent's children are copied before the parent is yielded.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
   for (const session of view.sessions.values()) yield* sessionRecords(session);
@@ -130,7 +129,7 @@ function* electionRecords(election: Election): Generator<SnapshotRecord, void> {
   for (const candidate of queue) yield { type: 'candidate', candidate };
 }
 
-/** Rough bytes of a record. All of them add up to `sizeBytes`. */
+/** The approximate size of a record. The sum over all records equals `sizeBytes`. */
 function sizeOf(record: SnapshotRecord): number {
   switch (record.type) {
     case 'session':
@@ -156,7 +155,7 @@ function sizeOf(record: SnapshotRecord): number {
   }
 }
 
-/** What operators have said of an election. */
+/** The size of an election's pause reason and bound prefixes. */
 function settingBytes({ pause, settings }: Extract<SnapshotRecord, { type: 'election' }>): number {
   return reasonBytes(pause) + prefixBytes(settings);
 }
@@ -168,7 +167,7 @@ function grantBytes(
   return (leader === undefined ? 0 : campaignBytes(leader)) + reasonBytes(ending?.intervention);
 }
 
-/** As maintained by the chapters: to ask costs nothing. */
+/** The approximate snapshot size, in constant time from running totals. */
 export function sizeBytes(state: State): number {
   const { keyBytes, sessions, leases, elections, fences } = state;
   const records = sessions.size + leases.size + elections.size + fences.size;
@@ -176,7 +175,7 @@ export function sizeBytes(state: State): number {
   return keyBytes + hanging + records * OVERHEAD_BYTES + historyBytes(state);
 }
 
-/** The same, counted: for the invariants. */
+/** Recomputes `sizeBytes` from the records, for invariant checks. */
 export function countBytes(view: StateView): number {
   let bytes = 0;
   for (const record of recordsOf(view)) bytes += sizeOf(record);

@@ -3,12 +3,11 @@ import { partsOf } from './snapshot-walk.js';
 import type { State } from './state.js';
 
 /**
- * The whole replicated state as it was at one index, taken in no time and read in parts while
- * entries go on being applied. Costs memory for what changes meanwhile: read it to its end, or
- * release it.
+ * A copy-on-write snapshot, created in constant time and read in parts while entries are applied.
+ * It retains old versions of changed records, so read it to the end or release it.
  */
 export class StateSnapshot {
-  /** Of the last entry in it. */
+  /** The index of the last entry included. */
   readonly index: number;
   readonly #tables: readonly { release(): void }[];
   #parts: Generator<Uint8Array, void> | undefined;
@@ -26,8 +25,8 @@ export class StateSnapshot {
   }
 
   /**
-   * The next part: 64 KiB at most, unless a single record is larger. Undefined: that was all, or
-   * the snapshot is released.
+   * Returns the next part, or undefined at the end or after `release`. A part has at most 64 KiB
+   * unless a single record is larger.
    */
   next(): Uint8Array | undefined {
     const part = this.#parts?.next();
@@ -38,7 +37,7 @@ export class StateSnapshot {
     return part.value;
   }
 
-  /** Lets go of what it holds; also before its end, and twice if need be. */
+  /** Frees the snapshot. Safe to call early or repeatedly. */
   release(): void {
     this.#parts = undefined;
     for (const table of this.#tables) table.release();

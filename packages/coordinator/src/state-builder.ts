@@ -21,7 +21,7 @@ import type { CampaignId, HandOver, KeyRecord, LeaderRecord, LeaseId } from './t
 
 type RecordOf<T extends SnapshotRecord['type']> = Extract<SnapshotRecord, { type: T }>;
 
-/** The order in which they come; what belongs to a record follows it at once. */
+/** Top-level record kinds in snapshot order. Child records directly follow their parent. */
 const KINDS = ['session', 'lease', 'election', 'fence', 'hand-over', 'key'] as const;
 type Kind = (typeof KINDS)[number];
 
@@ -29,26 +29,26 @@ interface Names {
   has(name: string): boolean;
 }
 
-/** An election has many hand-overs. */
+/** Disables the duplicate check, because an election has many history records. */
 const NO_NAMES: Names = new Set<string>();
 
 /**
- * A state from the records of a snapshot. The chapters' own functions make them, so that what is
- * derived (deadlines, bytes, the keys of a lease) is as it would be had the log been applied.
+ * Builds a state from snapshot records. It uses the same functions as `apply`, so derived data such
+ * as deadlines and sizes comes out the same.
  */
 export class StateBuilder {
   readonly #state: State = createState();
-  /** Records that the head has announced and that have not come. */
+  /** Records that the header announced but that have not been read yet. */
   readonly #missing: Record<Kind, number>;
   #kind: Kind = 'session';
-  /** Records still to come that belong to the last one of `#kind`. */
+  /** Child records still expected for the current parent. */
   #following = 0;
   #session: Session | undefined;
   #lease: Lease | undefined;
   #election: Election | undefined;
   /** Shared grants of `#election` still to come, before its queue. */
   #sharing = 0;
-  /** Campaigns named by their leases and not yet by their elections. */
+  /** Campaigns listed by a lease but not yet seen in an election. */
   #unclaimed = 0;
 
   constructor(head: SnapshotHead) {
@@ -87,7 +87,7 @@ export class StateBuilder {
         return this.#addCandidate(record);
       case 'fence':
         this.#begin('fence', record.fence.resource, this.#state.fences, 0);
-        expectWhole(record.fence.token <= this.#state.token, 'a fence is above all tokens');
+        expectWhole(record.fence.token <= this.#state.token, 'fence token is too high');
         this.#state.fences.set(record.fence.resource, record.fence);
         return;
       case 'hand-over':
@@ -117,14 +117,14 @@ export class StateBuilder {
       expectWhole(isLater, `${kind} ${name} comes after a ${this.#kind}`);
       this.#kind = kind;
     }
-    expectWhole(!known.has(name), `${kind} ${name} comes twice`);
+    expectWhole(!known.has(name), `duplicate ${kind} ${name}`);
     this.#missing[kind] -= 1;
     this.#following = following;
   }
 
-  /** What comes now belongs to the last record of that kind. */
+  /** Counts a child record of the current parent. */
   #follow(kind: Kind): void {
-    expectWhole(this.#kind === kind && this.#following > 0, `something belongs to no ${kind}`);
+    expectWhole(this.#kind === kind && this.#following > 0, `child record has no parent ${kind}`);
     this.#following -= 1;
   }
 
@@ -140,7 +140,7 @@ export class StateBuilder {
     this.#follow('session');
     const session = this.#session;
     const isNew = session?.replies.has(sequence) === false;
-    expectWhole(session !== undefined && isNew, `reply ${sequence} comes twice`);
+    expectWhole(session !== undefined && isNew, `duplicate reply ${sequence}`);
     this.#state.sessions.edit(session).replies.set(sequence, result ?? REPLY_NOT_KEPT);
     if (result !== undefined) this.#state.sessions.weigh(session, replyBytes(result));
   }
@@ -149,7 +149,7 @@ export class StateBuilder {
     this.#follow('lease');
     const lease = this.#lease;
     const isNew = lease?.campaignIds.has(campaignId) === false;
-    expectWhole(lease !== undefined && isNew, `campaign ${campaignId} comes twice`);
+    expectWhole(lease !== undefined && isNew, `duplicate campaign ${campaignId}`);
     addCampaignId(this.#state, lease, campaignId);
     if (election === undefined) return;
     this.#state.leases.edit(lease).campaigns.set(campaignId, election);
@@ -159,7 +159,7 @@ export class StateBuilder {
   #addElection(record: RecordOf<'election'>): void {
     const { name, leader, ending, vacantSinceMs, pause, sharing, queue } = record;
     this.#begin('election', name, this.#state.elections, sharing + queue);
-    expectWhole(leader === undefined || sharing === 0, `${name} is held alone and is not`);
+    expectWhole(leader === undefined || sharing === 0, `${name} is both exclusive and shared`);
     const election = createElection(this.#state, name);
     this.#election = election;
     this.#sharing = sharing;
@@ -169,29 +169,35 @@ export class StateBuilder {
     this.#state.elections.weigh(election, reasonBytes(pause) + prefixBytes(settings));
     for (const prefix of settings.prefixes) this.#state.boundPrefixes.set(prefix, name);
     setDeadline(this.#state, election);
-    expectWhole(leader !== undefined || ending === undefined, `${name} is ending and is not`);
-    expectWhole(leader?.shared !== true, `${name} is held alone and is not`);
+    expectWhole(leader !== undefined || ending === undefined, `${name} is ending without a grant`);
+    expectWhole(leader?.shared !== true, `${name} is both exclusive and shared`);
     if (leader !== undefined) this.#addGrant(election, leader, ending);
     const isVacant = sharing + queue === 0 && !isInUse(election);
-    expectWhole(isVacant === (vacantSinceMs !== undefined), `${name} is vacant and is not`);
+    expectWhole(
+      isVacant === (vacantSinceMs !== undefined),
+      `${name} has an inconsistent vacancy time`,
+    );
   }
 
   #addSharedGrant({ leader, ending }: RecordOf<'shared-grant'>): void {
     this.#follow('election');
     const election = this.#election;
     const isAnnounced = this.#sharing > 0 && leader.shared;
-    expectWhole(election !== undefined && isAnnounced, 'a shared grant is of no election');
+    expectWhole(election !== undefined && isAnnounced, 'unexpected shared grant');
     this.#sharing -= 1;
     this.#addGrant(election, leader, ending);
   }
 
   #addGrant(election: Election, leader: LeaderRecord, ending: GrantEnd | undefined): void {
     const { name, pause } = election;
-    expectWhole(leader.ending === (ending !== undefined), `${name} is ending and is not`);
-    expectWhole(pause === undefined || leader.ending, `${name} is paused and led`);
-    expectWhole(leader.token <= this.#state.token, `the leader of ${name} is above all tokens`);
-    expectWhole(!this.#state.grants.has(leader.token), `token ${leader.token} comes twice`);
-    expectWhole(!election.grants.has(leader.holder), `holder ${leader.holder} comes twice`);
+    expectWhole(
+      leader.ending === (ending !== undefined),
+      `${name} has an inconsistent ending flag`,
+    );
+    expectWhole(pause === undefined || leader.ending, `${name} is paused but has an active holder`);
+    expectWhole(leader.token <= this.#state.token, `the token of ${name} is too high`);
+    expectWhole(!this.#state.grants.has(leader.token), `duplicate token ${leader.token}`);
+    expectWhole(!election.grants.has(leader.holder), `duplicate holder ${leader.holder}`);
     this.#claim(name, leader.lease, leader.holder);
     addGrant(this.#state, election, { ...leader, metadata: ownBytes(leader.metadata) }, ending);
     const bytes = campaignBytes(leader) + reasonBytes(ending?.intervention);
@@ -202,14 +208,14 @@ export class StateBuilder {
     this.#follow('election');
     const election = this.#election;
     const { campaignId, lease } = candidate;
-    expectWhole(this.#sharing === 0, `candidate ${campaignId} comes before who holds`);
+    expectWhole(this.#sharing === 0, `candidate ${campaignId} precedes a shared grant`);
     const isNew = election?.queue.has(campaignId) === false && !election.grants.has(campaignId);
-    expectWhole(election !== undefined && isNew, `candidate ${campaignId} comes twice`);
+    expectWhole(election !== undefined && isNew, `duplicate candidate ${campaignId}`);
     this.#claim(election.name, lease, campaignId);
     addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
-  /** Each campaign of a lease is in exactly one election, and there once. */
+  /** Each campaign of a lease must appear exactly once in its election. */
   #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
     const lease = this.#state.leases.get(id);
     const isKnown = lease?.campaigns.get(campaignId) === election;
@@ -220,7 +226,7 @@ export class StateBuilder {
   #addHandOver(handOver: HandOver): void {
     const { election: name } = handOver;
     const election = this.#state.elections.get(name);
-    expectWhole(election !== undefined, `a hand-over is of no election ${name}`);
+    expectWhole(election !== undefined, `history refers to unknown election ${name}`);
     this.#begin('hand-over', name, NO_NAMES, 0);
     addHandOver(this.#state, election, handOver);
   }

@@ -2,9 +2,8 @@ import type { SnapshotCodec } from './snapshot-parts.js';
 import { partsOf, type StateView } from './snapshot-walk.js';
 
 /**
- * Digest of everything replicated, which is what a snapshot taken now would consist of: equal on
- * all replicas at equal index, or one of them is wrong. For checkers, not for security. O(state):
- * not on the path of a request.
+ * A non-cryptographic hash of the snapshot bytes, equal on all replicas at the same index. It reads
+ * the whole state, so do not use it to serve requests.
  */
 export function stateHash(view: StateView, codec: SnapshotCodec): string {
   let low = 0x811c9dc5;

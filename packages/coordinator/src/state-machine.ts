@@ -57,25 +57,25 @@ import type { FencingToken, Revision, Settings } from './types.js';
 const TIME_ONLY = new Uint8Array();
 
 export interface CoordinatorOptions {
-  /** How commands stand in the log. What `decode` returns must never be written to again. */
+  /** Encodes log commands. Decoded values must not be modified afterwards. */
   readonly codec: CommandCodec;
-  /** How the state stands in a snapshot. */
+  /** Encodes snapshot parts. */
   readonly snapshotCodec: SnapshotCodec;
   /** The highest feature level this node applies. Default: `FEATURE_LEVEL`. */
   readonly featureLevelMax?: number;
-  /** What this node, as the first leader of a cluster, sets. Default: `DEFAULT_SETTINGS`. */
+  /** Used if this node is the cluster's first leader. Default: `DEFAULT_SETTINGS`. */
   readonly settings?: Settings;
 }
 
 export interface Applied {
   readonly result: CommandResult;
-  /** Undefined where the entry changed neither keys nor elections. */
+  /** Undefined if the entry changed no key or election. */
   readonly changes: Changes | undefined;
-  /** All replicas work out the checksum of their state as it is now. */
+  /** The replica must compute its state checksum at this index. */
   readonly checksState?: boolean;
   /**
-   * What became of leases with a grace, in order. The leader keeps in mind which connection brought
-   * their last renewals, and says by `connectionsLost` when it closes.
+   * Changes to leases with a grace period, in order. The leader tracks which connection last
+   * renewed each, and proposes `connectionsLost` when it closes.
    */
   readonly carried?: readonly Carried[] | undefined;
 }
@@ -83,8 +83,8 @@ export interface Applied {
 const CHECKS_STATE: Applied = { result: { type: 'done' }, changes: undefined, checksState: true };
 
 /**
- * The replicated state machine. Deterministic: whatever `apply` reads is in the log before. Reads
- * no clock; cluster time is what the leader stamped into the entries.
+ * The deterministic, replicated state machine. `apply` depends only on the log. It reads no clock:
+ * cluster time comes from the entries.
  */
 export class Coordinator {
   readonly #codec: CommandCodec;
@@ -102,15 +102,16 @@ export class Coordinator {
   }
 
   /**
-   * One committed entry, each index once and in order. An empty payload carries time only. Throws
-   * where the node must stop, because going on would make it differ from the others: bytes or a
-   * feature level it does not know, a gap, a broken invariant. Everything a client can cause is a
-   * `refused` result, the same on all replicas (K-028).
+   * Applies the next committed entry. An empty payload only advances time. Client errors produce
+   * the same `refused` result on every replica (K-028).
+   *
+   * Throws if continuing would make this replica diverge: unknown bytes, an unsupported feature
+   * level, an index gap or a broken invariant.
    */
   apply(index: number, clusterTimeMs: number, payload: Uint8Array): Applied {
     const state = this.#state;
     assert(index === state.appliedIndex + 1, `entry ${index} after ${state.appliedIndex}`);
-    assert(Number.isSafeInteger(clusterTimeMs), `cluster time ${clusterTimeMs} is whole ms`);
+    assert(Number.isSafeInteger(clusterTimeMs), `cluster time ${clusterTimeMs} is not an integer`);
     const logged = payload.length === 0 ? undefined : this.#codec.decode(payload);
     state.appliedIndex = index;
     if (clusterTimeMs > state.clusterTimeMs) state.clusterTimeMs = clusterTimeMs;
@@ -126,20 +127,20 @@ export class Coordinator {
     const { carried } = entry;
     if (entry.events.length === 0) return { result, changes: undefined, carried };
     state.revision = entry.revision;
-    // A copy: `push` leaves an array room for 16 more, and a hundred thousand changes are kept.
+    // Copy to drop the spare capacity left by `push`, since watches retain many of these arrays.
     const changes = { revision: entry.revision, events: entry.events.slice() };
     return { result, changes, carried };
   }
 
-  /** From the state as applied; changes nothing that is replicated. */
+  /** Reads the applied state without changing it. */
   query(query: Query): QueryResult {
     return answerQuery(this.#state, this.#cursors, query);
   }
 
   /**
-   * Encoded commands the leader should propose now, at its own reading of both clocks. Level-
-   * triggered: answered again until applied. Until `initialized`, nothing else may be proposed.
-   * An empty payload among them is a time entry, due about once a minute where nothing is written.
+   * The encoded commands that the leader should propose now. They are returned until applied.
+   * Before `initialized`, propose nothing else. An idle cluster gets an empty payload about once a
+   * minute, which advances time.
    */
   due(
     clusterTimeMs: number,
@@ -157,7 +158,7 @@ export class Coordinator {
     return commands.map((command) => this.#codec.encode({ stamp: undefined, command }));
   }
 
-  /** What to propose once every member supports `level`; undefined: nothing to raise. */
+  /** The command to propose once every member supports `level`, or undefined if none is needed. */
   raiseFeatureLevel(level: number): Uint8Array | undefined {
     if (!this.initialized || level <= this.#state.featureLevel) return undefined;
     const command: SystemCommand = { type: 'raise-feature-level', level };
@@ -165,39 +166,36 @@ export class Coordinator {
   }
 
   /**
-   * Why a client's command must not be logged yet: some member may not know it, and would stop.
-   * The leader asks before it proposes.
+   * Rejects a command above the cluster's feature level. The leader must check this before
+   * proposing, because an older member would exit on the entry.
    */
   unavailable(command: ClientCommand): Refusal | undefined {
     return levelRefusal(this.#state, command);
   }
 
-  /** The command after which `apply` says `checksState`; undefined: not all members know it. */
+  /** The `check-state` command, or undefined if the feature level is too low. */
   checkState(): Uint8Array | undefined {
     if (this.#state.featureLevel < CHECKS_FROM_LEVEL) return undefined;
     return this.#codec.encode({ stamp: undefined, command: { type: 'check-state' } });
   }
 
   /**
-   * What to propose once the connections that carried these renewals are closed: from its entry on
-   * the graces of the leases run. Nothing else may propose it, and nothing before they are closed.
+   * The command that starts these leases' grace periods. Propose it only after the connections that
+   * delivered the renewals have closed.
    */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array {
     return this.#codec.encode({ stamp: undefined, command: { type: 'shorten-leases', leases } });
   }
 
   /**
-   * The state as applied now, in no time: it is read in parts while entries go on being applied.
-   * Equal bytes on all replicas at equal index. Several may be open at once; release each.
+   * Takes a snapshot in constant time. Its bytes are equal on all replicas at the same index.
+   * Several may be open at once; release each one.
    */
   snapshot(): StateSnapshot {
     return new StateSnapshot(this.#state, this.#snapshotCodec);
   }
 
-  /**
-   * Takes the parts of a snapshot. Until its `finish` this machine goes on as it is; after it, it
-   * is the one of which the snapshot was taken, but for the pages of ranges that this node pinned.
-   */
+  /** Starts a restore. `finish` replaces the state and drops pinned range cursors. */
   beginRestore(): StateRestore {
     return new StateRestore(this.#snapshotCodec, this.#featureLevelMax, (state) => {
       this.#state = state;
@@ -215,21 +213,24 @@ export class Coordinator {
     return growthOf(this.#state, stamp, command);
   }
 
-  /** Rough bytes of a snapshot taken now: how long a log is worth keeping. Costs nothing. */
+  /** The approximate snapshot size, used to schedule snapshots. Takes constant time. */
   get sizeBytes(): number {
     return sizeBytes(this.#state);
   }
 
   /**
-   * For a restored backup and for a cluster forced out of a minority, before it serves anybody and
-   * never by an entry: ends every lease, grant and session, and starts the tokens at `tokenBase`
-   * (see `tokenBaseAt`), which must be above all that the state knows of.
+   * Ends all leases, grants and sessions, and restarts tokens at `tokenBase`, which must exceed the
+   * last token (see `tokenBaseAt`). Call it only offline, when restoring a backup or forcing a new
+   * cluster.
    */
   beginNewCluster({ tokenBase }: { readonly tokenBase: FencingToken }): Refusal | undefined {
     return beginNewCluster(this.#state, tokenBase);
   }
 
-  /** Leases live: the leader logs time at least every 250 ms, for the next one to start from. */
+  /**
+   * While leases exist, the leader logs its time every 250 ms so that a successor can resume from
+   * it.
+   */
   needsTime(): boolean {
     return this.#state.leases.size > 0;
   }
@@ -267,7 +268,7 @@ export class Coordinator {
 
   #settings(): Settings {
     const { settings } = this.#state;
-    assert(settings !== undefined, 'the first command of a cluster is `initialize`');
+    assert(settings !== undefined, 'the first command must be `initialize`');
     return settings;
   }
 

@@ -19,34 +19,30 @@ import type {
   Settings,
 } from './types.js';
 
-/** A lease without what it holds. */
 export interface LeaseFields {
   readonly id: LeaseId;
   readonly ttlMs: number;
-  /** The session that asked for it: only its word ends a live grant at once. */
+  /** The session that created the lease. Only it can release a grant without a wait. */
   readonly owner: SessionId;
-  /**
-   * Cluster time of the grant's or last renewal's entry + TTL. Goes back only where a lease has a
-   * grace and its connection closed.
-   */
+  /** Cluster time of the grant or last renewal, plus the TTL. Only a grace period shortens it. */
   readonly expiresAtMs: number;
-  /** Renewals applied: what an expiry is conditional on (K-001, K-012). */
+  /** The number of applied renewals. An expiry applies only if it is unchanged (K-001, K-012). */
   readonly renewals: number;
   /** The highest renewal attempt applied. */
   readonly attempt: number;
-  /** Revoked by another session: nothing new binds to it, renewals move nothing. */
+  /** Revoked by another session. Renewals and new keys or campaigns are not accepted. */
   readonly ending: boolean;
-  /** So long it outlives the connection of its last renewal, instead of its TTL. */
+  /** How long the lease survives after the connection that last renewed it closes. */
   readonly graceMs?: number | undefined;
 }
 
-/** What holds grants and keys; lives until an entry ends it. Chapter: leases.ts. */
+/** A lease owns keys and campaigns. It exists until a log entry removes it. */
 export interface Lease extends LeaseFields, Timed, Noted {
-  /** The keys whose record names this lease: derived from them. */
+  /** The attached keys, derived from the key records. */
   readonly keys: Set<ByteString>;
   /** Live candidacies, granted or queued, with their elections. */
   readonly campaigns: ReadonlyMap<CampaignId, string>;
-  /** Every id that campaigned or was withdrawn: none of them starts again. Only grows. */
+  /** All campaign ids used or withdrawn on this lease. They cannot be reused. */
   readonly campaignIds: ReadonlySet<CampaignId>;
 }
 
@@ -61,104 +57,103 @@ export interface Candidate {
   readonly priority: number;
 }
 
-/** Never changed but for its place among the deadlines: another one takes its place. */
+/** Immutable apart from its heap fields. An update replaces the object. */
 export interface Grant extends Timed {
   readonly leader: LeaderRecord;
-  /** Set once somebody else ended it; `leader.ending` says the same. */
+  /** Set, together with `leader.ending`, once another session has ended the grant. */
   readonly ending: GrantEnd | undefined;
 }
 
 export interface GrantEnd {
   readonly endsAtMs: number;
   readonly reason: EndReason;
-  /** Whose word it was, where it was an operator's. */
+  /** The operator action that ended the grant, if any. */
   readonly intervention?: Intervention | undefined;
 }
 
-/** A hand-over in line with those of all elections. Chapter: history.ts. */
+/** A record in the global history of holder changes. */
 export interface PastHandOver extends Noted {
-  /** Derived: unique on this node, and no more than that. */
+  /** A local id, which is not replicated. */
   readonly id: string;
   readonly handOver: HandOver;
 }
 
-/** Chapters: elections.ts, grants.ts. Every candidate and holder has a live lease. */
+/** Every candidate and holder has a live lease. */
 export interface Election extends Timed, Noted {
   readonly name: string;
-  /** The oldest first: one that is exclusive, or any number that are shared. */
+  /** One exclusive grant or any number of shared ones, oldest first. */
   readonly grants: ReadonlyMap<CampaignId, Grant>;
-  /** By priority, then in order of arrival; no holder is among them. */
+  /** Waiting candidates, ordered by priority and then by arrival. */
   readonly queue: ReadonlyMap<CampaignId, Candidate>;
   readonly settings: ElectionSettings;
-  /** Cluster time of the end after which a lock delay runs. */
+  /** The cluster time at which the current lock delay started. */
   readonly delayedSinceMs: number | undefined;
-  /** Cluster time since when there is neither holder nor queue nor pause nor any setting. */
+  /** The cluster time since which the election has had no holder, queue, pause or settings. */
   readonly vacantSinceMs: number | undefined;
-  /** While set nobody is promoted, and a grant that is still there is ending. */
+  /** While paused, no candidate is promoted and all remaining grants are ending. */
   readonly pause: Pause | undefined;
   readonly refusedWrites: number;
-  /** The oldest first: derived from them. */
+  /** This election's history, oldest first. Derived from `State.handOvers`. */
   readonly handOvers: Set<PastHandOver>;
 }
 
-/** What an outside resource may rely on; outlives elections and leases. Chapter: fences.ts. */
+/** The highest token used for an external resource. It outlives elections and leases. */
 export interface Fence {
   readonly resource: string;
   readonly election: string;
   readonly token: FencingToken;
 }
 
-/** Applied successfully, reply not kept: the session's replies grew too big. */
+/** Marks a successful command whose reply did not fit in the session's cache. */
 export const REPLY_NOT_KEPT = 'reply-not-kept';
 
-/** A session without its replies. */
 export interface SessionFields {
   readonly id: SessionId;
   readonly openedAtMs: number;
   readonly touchedAtMs: number;
-  /** The highest mark seen: everything below is answered. */
+  /** The watermark: the client needs no replies below this sequence. */
   readonly mark: number;
   /** A tombstone, kept until no late duplicate could open the session again. */
   readonly closed: boolean;
 }
 
-/** Chapter: sessions.ts. Every kept sequence is in [mark, mark + window). */
+/** All cached sequences are in [mark, mark + window). */
 export interface Session extends SessionFields, Timed, Noted {
-  /** Their bytes are the session's `bytes`: what its budget is charged with. */
+  /** Cached replies by sequence. Their total size is the session's `bytes`. */
   readonly replies: ReadonlyMap<number, CommandResult | typeof REPLY_NOT_KEPT>;
 }
 
-/** The replicated values that are no records. */
+/** The scalar part of the replicated state. */
 export interface Counters {
   appliedIndex: number;
   clusterTimeMs: number;
-  /** Wall time = cluster time + this, for people only. */
+  /** Added to cluster time to get wall time, for display only. */
   wallOffsetMs: number;
   revision: Revision;
-  /** The last token granted: every later one is above it (C2). */
+  /** The last token issued. All later tokens are higher. */
   token: FencingToken;
   /** 0 and undefined until `initialize`. */
   featureLevel: number;
   settings: Settings | undefined;
 }
 
-/** Everything replicated. Plain data; each part is changed by its chapter only. */
+/** The replicated state and the indexes derived from it. */
 export interface State extends Counters {
   readonly keys: KeyTable;
   /** Rough bytes of all keys with their values. */
   keyBytes: number;
   readonly leases: Table<LeaseId, Lease>;
   readonly elections: Table<string, Election>;
-  /** The same elections in byte order: derived. */
+  /** Derived index of elections, sorted by name. */
   readonly electionNames: OrderedMap<string, Election>;
-  /** Every current grant, whatever election: derived. A guard is found at once among many. */
+  /** Derived index of all grants by token, for checking guards. */
   readonly grants: Map<FencingToken, Grant>;
-  /** Every bound prefix with the name of its election: derived. Chapter: binds.ts. */
+  /** Derived index from bound prefix to election name. */
   readonly boundPrefixes: OrderedMap<ByteString, string>;
   readonly fences: OrderedMap<string, Fence>;
-  /** Of all elections, the oldest first. */
+  /** The history of all elections, oldest first. */
   readonly handOvers: Table<string, PastHandOver>;
-  /** How many this node has noted: gives them their ids. Derived. */
+  /** A local counter for history record ids. */
   handOversNoted: number;
   readonly sessions: Table<SessionId, Session>;
   readonly deadlines: DeadlineIndex;
@@ -169,7 +164,7 @@ export interface DeadlineIndex {
   readonly leases: Deadlines<Lease>;
   readonly sessions: Deadlines<Session>;
   readonly endingGrants: Deadlines<Grant>;
-  /** Those where a lock delay runs, and vacant ones: none is both. */
+  /** Elections that are either in a lock delay or vacant. */
   readonly elections: Deadlines<Election>;
 }
 
@@ -198,7 +193,7 @@ export function createState(): State {
     grants: new Map(),
     boundPrefixes: createOrderedMap(),
     fences: createOrderedMap(),
-    // Never changed, so never copied.
+    // History records are immutable and need no copy.
     handOvers: new Table((handOver) => handOver),
     handOversNoted: 0,
     sessions: new Table((session) => ({ ...session, replies: new Map(session.replies) })),

@@ -5,7 +5,7 @@ import type { CommandResult } from './results.js';
 import type { State } from './state.js';
 import { TOKEN_LIMIT } from './tokens.js';
 
-/** The first command of every cluster: its limits, and a token base above all earlier clusters. */
+/** Sets a new cluster's limits and a token base above that of any earlier cluster. */
 export function onInitialize(
   state: State,
   featureLevelMax: number,
@@ -14,7 +14,7 @@ export function onInitialize(
   const { tokenBase, settings, featureLevel } = command;
   // Two leaders in a row may both have proposed it.
   if (state.settings !== undefined) {
-    return refused(invalidArgument('initialize', 'this cluster is initialized already'));
+    return refused(invalidArgument('initialize', 'this cluster is already initialized'));
   }
   if (tokenBase < 0n || tokenBase >= TOKEN_LIMIT) {
     return refused(invalidArgument('tokenBase', `must be from 0 to below ${TOKEN_LIMIT}`));
@@ -26,7 +26,7 @@ export function onInitialize(
   return { type: 'done' };
 }
 
-/** Only ever up: what older code cannot apply is allowed once every member can (K-029). */
+/** Enables features once every member supports them. The level never decreases (K-029). */
 export function onRaiseFeatureLevel(
   state: State,
   featureLevelMax: number,
@@ -37,10 +37,11 @@ export function onRaiseFeatureLevel(
   return { type: 'done' };
 }
 
-/** Going on would mean to apply entries that this code does not understand. */
+/** Stops a node that could not apply the entries that follow. */
 function assertFeatureLevel(level: number, featureLevelMax: number): void {
   assert(
     Number.isSafeInteger(level) && level >= 1 && level <= featureLevelMax,
-    `the log needs feature level ${level}, this node knows up to ${featureLevelMax}: upgrade it`,
+    `the log needs feature level ${level}, but this node supports up to ` +
+      `${featureLevelMax}: upgrade it`,
   );
 }

@@ -1,17 +1,17 @@
-/** What a table notes on its records: derived, never replicated. */
+/** Bookkeeping that a `Table` stores on each record. It is not replicated. */
 export interface Noted {
-  /** Rough bytes of all that hangs on the record. */
+  /** The approximate size of the record's variable-length data. */
   bytes: number;
-  /** How many views had been taken when the record came in or was last saved for one. */
+  /** The view counter when the record was inserted or last copied. */
   savedAt: number;
-  /** How many views had been taken when it was deleted; 0: it is there. */
+  /** The view counter when the record was deleted, or 0 if it is live. */
   goneAt: number;
-  /** Its neighbours in order of arrival. */
+  /** Links in insertion order. */
   previous: this | undefined;
   next: this | undefined;
 }
 
-/** A record to whoever may write it. Only `Table.edit` makes one. */
+/** A writable record, obtained from `Table.edit`. */
 export type Draft<R> = {
   -readonly [F in keyof R]: R[F] extends ReadonlyMap<infer K, infer V>
     ? Map<K, V>
@@ -21,10 +21,9 @@ export type Draft<R> = {
 };
 
 /**
- * Records by name, in order of arrival, of which a view can be taken in no time. Whoever reads
- * gets a record without write access; whoever writes asks `edit`, which first saves what open
- * views still have to show. So the living record stays one and the same object, and nothing that
- * `apply` does can depend on whether somebody takes a snapshot.
+ * An insertion-ordered map with constant-time copy-on-write views. Records are read-only until
+ * passed to `edit`, which first copies them for open views. The live record keeps its identity, so
+ * open snapshots cannot affect `apply`.
  */
 export class Table<K extends string, R extends Noted> {
   readonly #copy: (record: R) => R;
@@ -33,11 +32,11 @@ export class Table<K extends string, R extends Noted> {
   #viewsTaken = 0;
   #first: R | undefined;
   #last: R | undefined;
-  /** Deleted, and still in line between their neighbours for the views that are open. */
+  /** Deleted records that stay linked until all views are released. */
   #gone: R[] = [];
   #bytes = 0;
 
-  /** `copy`: no later change of the record may reach it. */
+  /** `copy` must return a copy that later edits cannot affect. */
   constructor(copy: (record: R) => R) {
     this.#copy = copy;
   }
@@ -63,7 +62,7 @@ export class Table<K extends string, R extends Noted> {
     return this.#records.values();
   }
 
-  /** `name` must be free. */
+  /** `name` must not be in the table. */
   insert(name: K, record: R): void {
     record.savedAt = this.#viewsTaken;
     record.previous = this.#last;
@@ -84,19 +83,19 @@ export class Table<K extends string, R extends Noted> {
     else this.#unlink(record);
   }
 
-  /** The same record, to be written until the entry ends. */
+  /** Makes the record writable for the rest of the current entry. */
   edit(record: R): Draft<R> {
     if (record.savedAt !== this.#viewsTaken) this.#save(record);
     return record as Draft<R>;
   }
 
-  /** More, or less, hangs on the record than before. */
+  /** Adds `bytes`, which may be negative, to the record's size. */
   weigh(record: R, bytes: number): void {
     record.bytes += bytes;
     this.#bytes += bytes;
   }
 
-  /** All records as they are now. To be walked to its end, or released. */
+  /** Opens a view of the current records. Iterate it to the end or release it. */
   view(): TableView<R> {
     this.#viewsTaken += 1;
     const view: TableView<R> = new TableView({
@@ -117,7 +116,7 @@ export class Table<K extends string, R extends Noted> {
     this.#gone = [];
   }
 
-  /** Once a view and record, and never while no view is open. */
+  /** Copies the record for each open view that has no copy yet. */
   #save(record: R): void {
     let saved: R | undefined;
     for (const view of this.#views) {
@@ -147,9 +146,9 @@ interface TableState<R> {
   readonly onRelease: () => void;
 }
 
-/** A table as it was. Shares with the living one whatever has not changed since. */
+/** A point-in-time view that shares unchanged records with the table. */
 export class TableView<R extends Noted> {
-  /** Records that have changed since, as they were. */
+  /** The old versions of records that have changed. */
   readonly saved: Map<R, R> = new Map();
   readonly #state: TableState<R>;
 
@@ -166,8 +165,8 @@ export class TableView<R extends Noted> {
   }
 
   /**
-   * Goes on where it stood, whatever was changed meanwhile; but each record must be read at once,
-   * before the next entry is applied. Released at its end.
+   * The table may change between steps, but each yielded record must be read before the next entry
+   * is applied. Releases the view at the end.
    */
   *values(): Generator<R, void> {
     const { first, last, takenAt } = this.#state;
@@ -179,7 +178,7 @@ export class TableView<R extends Noted> {
     this.release();
   }
 
-  /** Nothing more is saved for it. */
+  /** Stops copying records for this view. */
   release(): void {
     this.saved.clear();
     this.#state.onRelease();

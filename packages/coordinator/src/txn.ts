@@ -12,10 +12,7 @@ import type { ByteString, LeaseId, Settings } from './types.js';
 
 type Transaction = Extract<ClientCommand, { type: 'txn' }>;
 
-/**
- * compare … then … else …: all or nothing, one revision (C25). Whatever could refuse an operation
- * is found before the first one runs.
- */
+/** Runs a transaction atomically at one revision. All validation precedes the first operation. */
 export function onTxn(
   state: State,
   entry: Entry,
@@ -33,7 +30,7 @@ export function onTxn(
   return { type: 'txn', revision: revisionAfter(state, entry), succeeded, results };
 }
 
-/** Of what is going to be done, not of the other branch. */
+/** Checks only the branch that will run. */
 function guardsMissing(
   state: State,
   guards: readonly Guard[],
@@ -47,8 +44,8 @@ function guardsMissing(
 }
 
 /**
- * Counts on the safe side: a key that two operations touch counts twice, and one that an earlier
- * operation of the same transaction takes from a lease still counts there.
+ * Counts conservatively: a key touched twice counts twice, and a key detached earlier in the
+ * transaction still counts towards its lease.
  */
 function operationsRefusal(
   state: State,
@@ -73,7 +70,7 @@ function operationsRefusal(
   return undefined;
 }
 
-/** A get returns what stands there now or what an earlier operation of the transaction put. */
+/** Limits the size of `get` results, taking earlier writes in the transaction into account. */
 function replyRefusal(
   state: State,
   settings: Settings,

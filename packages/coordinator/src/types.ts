@@ -1,7 +1,7 @@
-/** Bytes as a string of one character (0–255) a byte: compares in byte order, usable as a key. */
+/** A string with one character (0–255) per byte. It sorts in byte order and works as a map key. */
 export type ByteString = string & { readonly brand: 'ByteString' };
 
-/** Raised by every change of keys or elections; renewals and time entries leave it. From 1. */
+/** Counts changes to keys and elections, from 1. Renewals and time entries do not raise it. */
 export type Revision = number & { readonly brand: 'Revision' };
 
 /** Chosen at random by the client, never reused. */
@@ -10,10 +10,12 @@ export type LeaseId = string & { readonly brand: 'LeaseId' };
 /** Chosen at random by the client for one campaign; `holder` in a leader record. */
 export type CampaignId = string & { readonly brand: 'CampaignId' };
 
-/** Chosen at random by the client for its exactly-once window (not what holds grants). */
+/**
+ * A random, client-chosen id that scopes request deduplication. Grants belong to leases instead.
+ */
 export type SessionId = string & { readonly brand: 'SessionId' };
 
-/** Grows with every grant in the whole cluster; exact below 2^53, a decimal string outside. */
+/** Increases with every grant in the cluster. Always below 2^53; a decimal string in JSON. */
 export type FencingToken = bigint & { readonly brand: 'FencingToken' };
 
 export interface KeyRecord {
@@ -26,37 +28,37 @@ export interface KeyRecord {
   readonly lease: LeaseId | undefined;
 }
 
-/** One of those who may act now. */
+/** A current holder of an election. */
 export interface HolderRecord {
   readonly candidate: string;
   readonly holder: CampaignId;
   readonly lease: LeaseId;
   readonly token: FencingToken;
   readonly grantedAtMs: number;
-  /** Wall-clock time of the grant, ms since 1970: for people, never for decisions. */
+  /** Unix time of the grant in milliseconds, for display only. */
   readonly grantedAtWallMs: number;
-  /** True once somebody else ended the grant: guards refuse it, the successor still waits. */
+  /** Another session ended the grant. Guards reject it, but the successor is still waiting. */
   readonly ending: boolean;
 }
 
-/** A grant as it was given. Whoever has one that is not shared leads. */
+/** A grant. The holder of an exclusive grant is the election's leader. */
 export interface LeaderRecord extends HolderRecord {
   readonly election: string;
   readonly metadata: Uint8Array;
-  /** Others may hold the election as well: nobody leads it. */
+  /** Whether other candidates may hold the election at the same time. */
   readonly shared: boolean;
 }
 
-/** Set by command, and the same for every candidate. All 0: what an election is by itself. */
+/** Per-election settings. They default to 0 or empty. */
 export interface ElectionSettings {
-  /** So many shared grants are given at once; 0: any number. */
+  /** The maximum number of shared holders, or 0 for no limit. */
   readonly permits: number;
   /**
-   * So long nobody follows a holder that neither released its grant nor acknowledged its end: for
-   * resources that check no token, and writes that are still on their way to them.
+   * How long successors wait after a grant ends without a release by its holder. This lets
+   * in-flight writes drain from resources that do not check tokens.
    */
   readonly lockDelayMs: number;
-  /** Under them clients write only with a guard of this election. None overlaps another one. */
+  /** Key prefixes that can be written only with a guard for this election. They never overlap. */
   readonly prefixes: readonly ByteString[];
 }
 
@@ -66,14 +68,11 @@ export interface QueuedCandidate {
   readonly campaignId: CampaignId;
   readonly lease: LeaseId;
   readonly position: number;
-  /** It waits for a grant beside others, not for the only one. */
+  /** Whether the candidate requested a shared grant. */
   readonly shared: boolean;
 }
 
-/**
- * Limits that apply reads. Replicated: they come with the `initialize` command, so that every
- * replica refuses the same things.
- */
+/** State machine limits. `initialize` replicates them, so all replicas enforce the same ones. */
 export interface Settings {
   readonly keysPerEntryMax: number;
   readonly keysPerLeaseMax: number;
@@ -85,36 +84,33 @@ export interface Settings {
   readonly fencesMax: number;
   readonly sessionsMax: number;
   readonly sessionTtlMs: number;
-  /** A sequence may be ahead of the lowest unanswered one by less than this. */
+  /** A sequence number must be less than this far ahead of the lowest unanswered one. */
   readonly sessionWindow: number;
-  /** Beyond this many bytes of kept replies a session keeps outcomes only. */
+  /** Reply cache size per session. Above it, only the outcome of a command is kept. */
   readonly sessionReplyBytesMax: number;
   readonly withdrawalsPerLeaseMax: number;
   /**
-   * What the gets of one transaction may return, in bytes. Within a reply's bound with room to
-   * spare: what was applied must be able to say so.
+   * The total size of a transaction's `get` results. It is well below the frame limit, so that the
+   * reply to an applied transaction can be delivered.
    */
   readonly txnReplyBytesMax: number;
-  /**
-   * Absent in a cluster that did not set it, as in every one begun before feature level 3, whose
-   * members could not read it: `DEFAULT_HISTORY` holds.
-   */
+  /** Optional, because members below feature level 3 cannot read it. Default: `DEFAULT_HISTORY`. */
   readonly history?: HistoryLimits | undefined;
 }
 
-/** The settings that are one number each. */
+/** The names of the numeric settings. */
 export type NumericSetting = Exclude<keyof Settings, 'history'>;
 
-/** What is kept of the past. Beyond either, the oldest hand-over goes. */
+/** The oldest history records are dropped when either limit is exceeded. */
 export interface HistoryLimits {
   readonly perElectionMax: number;
-  /** Of all elections together. */
+  /** The total for all elections. */
   readonly bytesMax: number;
 }
 
 /** Why leadership changed. */
 export type HandOverCause =
-  /** Nobody led, and a candidate was there. */
+  /** A candidate took a free slot. */
   | 'campaigned'
   | 'resigned'
   /** Another session withdrew the holder's campaign. */
@@ -123,16 +119,15 @@ export type HandOverCause =
   | 'lease-revoked'
   | InterventionCause;
 
-/** What operators can do to an election. */
 export type InterventionCause = 'evicted' | 'transferred' | 'paused' | 'resumed';
 
-/** An operator's word, with the reason he gave. */
+/** An operator action and the reason given for it. */
 export interface Intervention {
   readonly cause: InterventionCause;
   readonly reason: string;
 }
 
-/** Whoever led, or leads since: what is left of a leader record. */
+/** A holder as recorded in the history. */
 export interface PastLeader {
   readonly candidate: string;
   readonly holder: CampaignId;
@@ -140,23 +135,23 @@ export interface PastLeader {
 }
 
 /**
- * One change of who leads. Neither `from` nor `to`: an operator's word that changed nothing about
- * that, such as the pause of a vacant election.
+ * A change of holder. `from` and `to` are both undefined for an operator action that changed no
+ * grant, such as pausing a vacant election.
  */
 export interface HandOver {
   readonly election: string;
   readonly from: PastLeader | undefined;
-  /** Undefined: nobody followed at once. */
+  /** Undefined if there was no immediate successor. */
   readonly to: PastLeader | undefined;
   readonly cause: HandOverCause;
-  /** The operator's words; empty where he said nothing, or had no part in it. */
+  /** The operator's reason, or an empty string. */
   readonly reason: string;
   readonly atMs: number;
-  /** Wall-clock time, ms since 1970: for people, never for decisions. */
+  /** Unix time in milliseconds, for display only. */
   readonly atWallMs: number;
 }
 
-/** Nobody is promoted until an operator resumes the election. */
+/** No candidate is promoted until an operator resumes the election. */
 export interface Pause {
   readonly reason: string;
   readonly sinceMs: number;
