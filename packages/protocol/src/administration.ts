@@ -23,8 +23,6 @@ import {
 } from './members.js';
 import { MEMBER_CHANGE, REPLY } from './tags.js';
 
-/** What operators ask for and are told: members, transfers, backups, checks. */
-
 const ANY = Number.MAX_SAFE_INTEGER;
 
 export function packMemberChange(change: MemberChange): readonly unknown[] {

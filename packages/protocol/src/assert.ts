@@ -1,9 +1,9 @@
-/** A broken assumption of this code itself: never caught, ends the process. */
+/** A failed assertion is a bug. Never catch it: the process must exit. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(`assertion failed: ${message}`);
 }
 
-/** Closes a `switch` over a union: a new variant does not compile until it is handled. */
+/** Makes a `switch` over a union exhaustive at compile time. */
 export function assertNever(value: never): never {
   throw new Error(`unreachable variant: ${String(value)}`);
 }

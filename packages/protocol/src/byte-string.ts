@@ -1,15 +1,15 @@
 import type { ByteString } from '@raftd/coordinator';
 
 /**
- * Keys are bytes on the wire and a string of one character (0–255) a byte in memory: such strings
- * compare in byte order and serve as map keys.
+ * Converts a key to a string with one character (0–255) per byte, which sorts in byte order and
+ * works as a map key.
  */
 export function byteString(bytes: Uint8Array): ByteString {
   const { buffer, byteOffset, byteLength } = bytes;
   return Buffer.from(buffer, byteOffset, byteLength).toString('latin1') as ByteString;
 }
 
-/** The bytes of a key. Throws where a character stands for no byte: it is not a `ByteString`. */
+/** Converts a key back to bytes. Throws if a character is above 255. */
 export function bytesOf(text: ByteString): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let position = 0; position < text.length; position += 1) {
@@ -20,12 +20,12 @@ export function bytesOf(text: ByteString): Uint8Array {
   return bytes;
 }
 
-/** What people write as a key: its UTF-8 bytes. */
+/** Encodes text as a UTF-8 key. */
 export function utf8ByteString(text: string): ByteString {
   return Buffer.from(text, 'utf8').toString('latin1') as ByteString;
 }
 
-/** First key after all that start with `prefix`; undefined: they reach to the last key. */
+/** The first key after all keys with this prefix, or undefined if there is none. */
 export function prefixEnd(prefix: ByteString): ByteString | undefined {
   for (let last = prefix.length - 1; last >= 0; last -= 1) {
     const code = prefix.charCodeAt(last);

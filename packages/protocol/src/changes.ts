@@ -65,12 +65,12 @@ function packChangeEvent(event: ChangeEvent): readonly unknown[] {
   }
 }
 
-/** A field only for watches that asked for it. */
+/** The previous record is sent only to watches that requested it. */
 function packPrevious({ previous }: { readonly previous?: KeyRecord | undefined }): unknown[] {
   return previous === undefined ? [] : [packKeyRecord(previous)];
 }
 
-/** The field at `at`, if the event has one more than `at` of them. */
+/** Reads the optional trailing field at position `at`. */
 function readPrevious(fields: readonly unknown[], at: number): { readonly previous?: KeyRecord } {
   return fields.length === at + 1 ? { previous: readKeyRecord(fields[at]) } : {};
 }

@@ -11,14 +11,14 @@ import { CLIENT_FRAME } from './tags.js';
 import { PROTOCOL_VERSION, type ProtocolVersion } from './versions.js';
 import { arrayItems } from './wire-shape.js';
 
-/** A requests frame as the server takes it: what is valid, and what is to be answered at once. */
+/** A decoded requests frame, split into valid and invalid requests. */
 export interface DecodedRequests extends ReadRequests {
   readonly type: 'requests';
 }
 
 export type DecodedClientFrame = ClientHello | DecodedRequests;
 
-/** A frame of requests that nobody has looked into yet: `decodeRequests` does, also in parts. */
+/** Requests that are not validated yet. Pass the rows, or slices of them, to `decodeRequests`. */
 export interface PackedRequests {
   readonly type: 'packed-requests';
   readonly rows: readonly unknown[];
@@ -40,18 +40,18 @@ export function encodeClientFrame(
   }
 }
 
-/** Values of a request outside its payload, which is bytes here: the widest is a watch's row. */
+/** The most msgpack values in one request (a watch). A command payload counts as one. */
 const VALUES_PER_REQUEST = 12;
 
-/** Before anything is decoded: what is refused as a whole must cost next to nothing. */
+/** Checks the request count before decoding, so that rejecting a frame is cheap. */
 function checkRequestsCount(bytes: Uint8Array, countMax: number): void {
-  // `[tag, requests]`, both headers of one byte.
+  // In `[tag, requests]`, the outer header and the tag take one byte each.
   if (bytes[1] !== CLIENT_FRAME.requests) return;
   const count = arrayItems(bytes, 2);
   if (count > countMax) throw exceeded('requests', countMax, count);
 }
 
-/** What a client sent. Never throws; an error here closes the connection. */
+/** Decodes a client frame. Never throws. On an error, close the connection. */
 export function decodeClientFrame(
   bytes: Uint8Array,
   limits: WireLimits,
@@ -64,7 +64,7 @@ export function decodeClientFrame(
   return decodeRequests(frame.rows, limits);
 }
 
-/** The same, for whoever has more to do than to read a thousand requests at once. */
+/** Like `decodeClientFrame`, but leaves the requests to be validated in slices. */
 export function openClientFrame(
   bytes: Uint8Array,
   limits: WireLimits,
@@ -94,7 +94,7 @@ export function openClientFrame(
   });
 }
 
-/** Of the rows of a frame, all or some. */
+/** Validates some or all rows of a `PackedRequests` frame. */
 export function decodeRequests(
   rows: readonly unknown[],
   limits: WireLimits,

@@ -8,18 +8,18 @@ import { packSystemCommand, readSystemCommand } from './system-commands.js';
 import { SYSTEM_COMMAND_FIRST } from './tags.js';
 import type { ShapeBounds } from './wire-shape.js';
 
-/** The bytes of a command entry. The same command has the same bytes, always. */
+/** Encodes a command entry. The encoding is deterministic. */
 export function encodeCommand(logged: LoggedCommand): Uint8Array {
   if (logged.stamp === undefined) return retain(pack(packSystemCommand(logged.command)));
   return retain(pack(packClientCommand(logged.stamp, logged.command)));
 }
 
-/** A client's command as bytes: what travels in a `command` request and is logged as it is. */
+/** Encodes the payload of a `command` request. The server logs these bytes unchanged. */
 export function encodeClientCommand(stamp: Stamp, command: ClientCommand): Uint8Array {
   return encodeCommand({ stamp, command });
 }
 
-/** Any command of the log, the leader's own included. */
+/** Decodes a client or system command. */
 export function decodeCommand(
   payload: Uint8Array,
   limits: WireLimits = UNLIMITED,
@@ -31,11 +31,11 @@ export function decodeCommand(
   });
 }
 
-/** A command as a client may send it, within the limits. Throws `DecodeFault`. */
+/** Decodes a command from a client, rejecting system commands. Throws `DecodeFault`. */
 export function readClientPayload(payload: Uint8Array, limits: WireLimits): LoggedCommand {
   const fields = unpackCommand(payload, limits);
   if (isSystem(fields)) {
-    throw invalid('command', 'is of the kind that only a leader may propose');
+    throw invalid('command', 'may only be proposed by the leader');
   }
   return readClientCommand(fields, limits);
 }
@@ -44,7 +44,7 @@ function isSystem(fields: readonly unknown[]): boolean {
   return typeof fields[0] === 'number' && fields[0] >= SYSTEM_COMMAND_FIRST;
 }
 
-/** Deepest: a transaction's operation; the widest: all renewals of a client, or a transaction. */
+/** The deepest nesting is an operation inside a transaction. */
 const COMMAND_DEPTH_MAX = 4;
 
 function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknown[] {
@@ -59,24 +59,23 @@ function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknow
 const validated = new WeakMap<Uint8Array, LoggedCommand>();
 
 /**
- * Remembers what a payload was found to say when it was validated at the door, so that apply on
- * the same node need not read it again. Only ever what a decoder returned: a replica without the
- * memory reads the same.
+ * Caches a validated payload, so that this node need not decode it again to apply it. Pass only
+ * decoder output, so that other replicas get the same result.
  */
 export function rememberValidated(payload: Uint8Array, logged: LoggedCommand): void {
   validated.set(payload, logged);
 }
 
 /**
- * The coordinator's view of the log. `decode` uses no limits, since replicas with different ones
- * must read the same, and throws on what it does not know: the node stops, it never skips.
+ * The codec for log entries. `decode` ignores limits, which may differ between replicas. It throws
+ * on unknown input, because a node must stop instead of skipping an entry.
  */
 export const commandCodec: CommandCodec = {
   encode: encodeCommand,
   decode(payload: Uint8Array): LoggedCommand {
     const known = validated.get(payload);
     if (known !== undefined) {
-      // An entry is applied once; the log keeps its payload for long after.
+      // Free the cache entry now, because the log keeps the payload much longer.
       validated.delete(payload);
       return known;
     }

@@ -209,7 +209,7 @@ function readOperationResult(value: unknown): OperationResult {
   }
 }
 
-/** `[lease, attempt]` where the lease is not there, the whole row where it is. */
+/** A missing lease is encoded as just `[lease, attempt]`. */
 function packRenewalResult(result: RenewalResult): readonly unknown[] {
   const { lease, attempt } = result;
   if (result.outcome === 'not-found') return [lease, attempt];

@@ -1,13 +1,13 @@
 import type { ErrorBody, ErrorCode, ErrorDetails } from './errors.js';
 
-/** What a decoder returns; it never throws, whatever the bytes. */
+/** The result of a public decoder. Decoders never throw on bad input. */
 export type Decoded<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: ErrorBody };
 
 /**
- * How a field reader leaves the decoder it is in. Private to this package: every door turns it
- * into a value. Not an `Error`, so that hostile input does not buy a stack trace a request.
+ * Thrown by field readers and converted to a `Decoded` error by the public decoders. It is not an
+ * `Error`, so that invalid requests do not cost a stack trace each.
  */
 export class DecodeFault {
   readonly code: ErrorCode;
@@ -22,7 +22,7 @@ export class DecodeFault {
     this.details = details;
   }
 
-  /** The same fault, its field named from one level further out. */
+  /** Prefixes the field path with `outer`. */
   within(outer: string): DecodeFault {
     return new DecodeFault(this.code, `${outer}.${this.field}`, this.fact, this.details);
   }
@@ -50,7 +50,7 @@ export function unknownKind(field: string, tag: unknown): DecodeFault {
   });
 }
 
-/** Runs a decoder; a fault of the input becomes a value, a fault of the code goes on. */
+/** Runs a decoder and returns a `DecodeFault` as a value. Other exceptions propagate. */
 export function decoding<T>(decode: () => T): Decoded<T> {
   try {
     return { ok: true, value: decode() };
@@ -60,7 +60,7 @@ export function decoding<T>(decode: () => T): Decoded<T> {
   }
 }
 
-/** As `decoding`, where a bad field makes the whole frame unreadable. */
+/** Like `decoding`, but reports an invalid field as `MALFORMED_FRAME`. */
 export function decodingFrame<T>(decode: () => T): Decoded<T> {
   const decoded = decoding(decode);
   if (decoded.ok || decoded.error.code !== 'INVALID_ARGUMENT') return decoded;

@@ -23,23 +23,22 @@ import {
 } from './fields.js';
 import { packLeader, readLeader } from './records.js';
 
-/** Read by clients, whose frame bounds it, and by replicas, which read whatever others wrote. */
+/** No field limits: frames bound replies, and replicas must read any snapshot. */
 const ANY = Number.MAX_SAFE_INTEGER;
 
-/** What a candidate asks for. */
+/** The optional fields of a campaign. */
 interface Wish {
   readonly shared: boolean;
   readonly priority: number;
 }
 
-// What came with feature level 3 stands behind the rest, and only where there is something to say:
-// below that level the bytes are what older members write and read.
+// Omits default values, so that members below feature level 3 can read the row.
 
 export function packWish({ shared, priority }: Wish): readonly unknown[] {
   return shared || priority > 0 ? [shared, priority] : [];
 }
 
-/** From field `at` on, where the row ends if nothing was wished for. */
+/** Reads the optional fields at position `at` and checks the row's length. */
 export function readWish(fields: readonly unknown[], field: string, at: number): Wish {
   if (fields.length <= at) {
     expectLength(fields, field, at);
@@ -49,7 +48,7 @@ export function readWish(fields: readonly unknown[], field: string, at: number):
   return { shared: flag(fields[at], 'shared'), priority: natural(fields[at + 1], 'priority') };
 }
 
-/** What an election is until somebody configures it. */
+/** The settings of an unconfigured election. */
 export const PLAIN_ELECTION: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 export function isPlainElection({ permits, lockDelayMs, prefixes }: ElectionSettings): boolean {

@@ -7,7 +7,7 @@ import type { ProtocolVersion } from './versions.js';
 const ANY = Number.MAX_SAFE_INTEGER;
 const DETAILS_MAX = 32;
 
-/** `[code, message, [[name, value], …]]`: pairs, so that no name can reach a prototype. */
+/** `[code, message, [[name, value], …]]`. Using pairs prevents prototype pollution. */
 export function packError(error: ErrorBody, version: ProtocolVersion): readonly unknown[] {
   return [codeFor(version, error.code), error.message, Object.entries(error.details)];
 }
@@ -15,7 +15,7 @@ export function packError(error: ErrorBody, version: ProtocolVersion): readonly 
 export function readError(value: unknown): ErrorBody {
   const fields = row(value, 'error', 3);
   const code = text(fields[0], 'code', ANY);
-  if (!isErrorCode(code)) throw invalid('code', 'is no error code of this version');
+  if (!isErrorCode(code)) throw invalid('code', 'is not a known error code');
   const details = list(fields[2], 'details', DETAILS_MAX, readDetail);
   return { code, message: text(fields[1], 'message', ANY), details: Object.fromEntries(details) };
 }

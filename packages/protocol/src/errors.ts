@@ -2,16 +2,16 @@ import type { Refusal, RefusalCode } from '@raftd/coordinator';
 import { assertNever } from './assert.js';
 import { capacityFact, limitFact } from './limit-facts.js';
 
-/** What a caller may conclude. */
+/** What an error says about the outcome of a request. */
 export type ErrorClass =
-  /** Did not happen; retry as told. */
+  /** The request had no effect. */
   | 'rejected'
-  /** May have happened; retry with the same request id, at any node. */
+  /** The request may have been applied. Retry with the same request id, at any node. */
   | 'indeterminate'
-  /** Will never succeed as it stands. */
+  /** The request cannot succeed unless it is changed. */
   | 'invalid';
 
-/** Codes that come from below the state machine: raft, server, protocol, client. */
+/** Codes from Raft, the server, the protocol and the client, as opposed to the state machine. */
 export type SystemErrorCode =
   | 'NOT_LEADER'
   | 'UNAVAILABLE'
@@ -51,16 +51,16 @@ export type ErrorCode = RefusalCode | SystemErrorCode;
 
 export interface ErrorRow {
   readonly class: ErrorClass;
-  /** True where trying again, as the class tells, can succeed. */
+  /** Whether a retry can succeed. */
   readonly retryable: boolean;
-  /** One sentence: the fact, and what to do. */
+  /** What the error means and what to do about it. */
   readonly says: string;
 }
 
-/** An error as it crosses the wire. `details` are the numbers and names of the case. */
+/** An error as sent on the wire. `details` holds its machine-readable values. */
 export interface ErrorBody {
   readonly code: ErrorCode;
-  /** Lower-case fact with the numbers, for people. */
+  /** A lowercase, human-readable description. Its wording may change. */
   readonly message: string;
   readonly details: ErrorDetails;
 }
@@ -73,13 +73,13 @@ export function errorBody(code: ErrorCode, message: string, details: ErrorDetail
   return { code, message, details };
 }
 
-/** One line for logs: the code, the fact, the numbers. */
+/** Formats the code, message and details on one line. */
 export function describeError(error: ErrorBody): string {
   const details = Object.entries(error.details).map(([name, value]) => `${name}=${value}`);
   return [`${error.code}: ${error.message}`, ...details].join(' ');
 }
 
-/** A refusal of the state machine as the error that the caller sees; tokens as decimal strings. */
+/** Converts a state machine refusal to an error. Tokens become decimal strings. */
 export function refusalBody(refusal: Refusal): ErrorBody {
   switch (refusal.code) {
     case 'FENCED':
@@ -101,7 +101,7 @@ export function refusalBody(refusal: Refusal): ErrorBody {
       );
     case 'GUARD_REQUIRED': {
       const { code, election } = refusal;
-      const fact = `these keys are bound to ${election}: name its grant as the guard`;
+      const fact = `these keys are bound to ${election}: guard the write with its token`;
       return errorBody(code, fact, { election });
     }
     case 'NOT_EXCLUSIVE': {
@@ -110,15 +110,19 @@ export function refusalBody(refusal: Refusal): ErrorBody {
     }
     case 'CANDIDATE_NOT_FOUND': {
       const { code, election, candidate } = refusal;
-      const fact = `no candidate ${candidate} waits in ${election}`;
+      const fact = `candidate ${candidate} is not waiting in ${election}`;
       return errorBody(code, fact, { election, candidate });
     }
     case 'SESSION_EXPIRED':
       return errorBody(refusal.code, 'the session is unknown or has expired');
     case 'REPLY_DROPPED':
-      return errorBody(refusal.code, `request ${refusal.sequence} was applied, its reply is gone`, {
-        sequence: refusal.sequence,
-      });
+      return errorBody(
+        refusal.code,
+        `request ${refusal.sequence} was applied, but its reply was not kept`,
+        {
+          sequence: refusal.sequence,
+        },
+      );
     case 'STALE_REQUEST':
     case 'SESSION_WINDOW_FULL':
     case 'LIMIT_EXCEEDED':
@@ -148,7 +152,10 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
   switch (refusal.code) {
     case 'STALE_REQUEST': {
       const { code, sequence, mark } = refusal;
-      return errorBody(code, `request ${sequence} is below the mark ${mark}`, { sequence, mark });
+      return errorBody(code, `request ${sequence} is older than the oldest pending one (${mark})`, {
+        sequence,
+        mark,
+      });
     }
     case 'SESSION_WINDOW_FULL': {
       const { code, sequence, limit } = refusal;
@@ -180,17 +187,17 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
 const LEASE_FACTS = {
   LEASE_NOT_FOUND: 'does not exist or has ended',
   LEASE_EXISTS: 'was granted to another request',
-  LEASE_ENDING: 'is being ended by somebody else',
+  LEASE_ENDING: 'was revoked by another session',
 } as const;
 
 function campaignFact(code: 'CAMPAIGN_WITHDRAWN' | 'CAMPAIGN_EXISTS'): string {
-  return code === 'CAMPAIGN_WITHDRAWN' ? 'was withdrawn' : 'stands for another candidacy';
+  return code === 'CAMPAIGN_WITHDRAWN' ? 'was withdrawn' : 'already exists';
 }
 
 function fenced(election: string, current: bigint | undefined): ErrorBody {
   const fact =
     current === undefined
-      ? `nobody leads ${election}`
+      ? `${election} has no leader`
       : `the current token of ${election} is ${current}`;
   const details = current === undefined ? { election } : { election, current: current.toString() };
   return errorBody('FENCED', fact, details);

@@ -4,11 +4,10 @@ import { byteString } from './byte-string.js';
 import { DecodeFault, exceeded, invalid } from './decoded.js';
 
 /**
- * Readers of single fields: what comes in is whatever msgpack can say, what goes out has the type,
- * the range and the length that its name promises. Each names its field when it refuses.
+ * These readers validate decoded msgpack values. Each throws a `DecodeFault` that names the field.
  */
 
-/** An integer from 0 to 2^53 − 1. Larger than 2^32 it travels as float64, exact to 2^53. */
+/** An integer from 0 to 2^53 − 1. Values above 2^32 are encoded as exact float64. */
 export function natural(value: unknown, field: string): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0) {
     throw invalid(field, 'must be an integer from 0 to 2^53 − 1');
@@ -30,7 +29,7 @@ export function integer(value: unknown, field: string): number {
   return value === 0 ? 0 : value;
 }
 
-/** A natural with a bound of its own. */
+/** An integer from 1 to `max`. */
 export function atMost(value: unknown, field: string, max: number): number {
   const number = positive(value, field);
   if (number > max) throw exceeded(field, max, number);
@@ -49,7 +48,7 @@ export function text(value: unknown, field: string, charsMax: number): string {
   return value;
 }
 
-/** A name or an id: text that is not empty. Brands are given by what the field stands for. */
+/** A non-empty string, cast to the branded type `T`. */
 export function name<T extends string = string>(
   value: unknown,
   field: string,
@@ -60,14 +59,14 @@ export function name<T extends string = string>(
   return result as T;
 }
 
-/** A view into what was decoded; see `retain` for what outlives it. */
+/** Returns a view of the input. Use `retain` to keep it for longer than the frame. */
 export function bytes(value: unknown, field: string, bytesMax: number): Uint8Array {
   if (!(value instanceof Uint8Array)) throw invalid(field, 'must be bytes');
   if (value.length > bytesMax) throw exceeded(field, bytesMax, value.length);
   return value;
 }
 
-/** A bound of a range: any bytes, also none. */
+/** A range bound, which unlike a key may be empty. */
 export function bound(value: unknown, field: string, bytesMax: number): ByteString {
   return byteString(bytes(value, field, bytesMax));
 }
@@ -80,7 +79,7 @@ export function key(value: unknown, field: string, bytesMax: number): ByteString
 
 const TOKEN_MAX = 2n ** 63n - 1n;
 
-/** Tokens travel as 64-bit integers and are `bigint` on both sides, small ones too. */
+/** Tokens are always encoded as 64-bit integers and decoded as `bigint`. */
 export function token(value: unknown, field: string): FencingToken {
   if (typeof value !== 'bigint' || value < 0n || value > TOKEN_MAX) {
     throw invalid(field, 'must be a 64-bit integer from 0 to 2^63 − 1');
@@ -88,7 +87,6 @@ export function token(value: unknown, field: string): FencingToken {
   return value as FencingToken;
 }
 
-/** The other direction of `token`. */
 export function packToken(value: FencingToken): bigint {
   assert(value >= 0n && value <= TOKEN_MAX, `token ${value} does not fit 63 bits`);
   return value;
@@ -99,7 +97,7 @@ export function optional<T>(value: unknown, read: (present: unknown) => T): T | 
   return value === null || value === undefined ? undefined : read(value);
 }
 
-/** One of the listed words, by its position in the list. */
+/** An enum value, encoded as its position in `choices`. */
 export function choice<T>(value: unknown, field: string, choices: readonly T[]): T {
   const chosen = typeof value === 'number' ? choices[value] : undefined;
   if (chosen === undefined) throw invalid(field, `must be from 0 to ${choices.length - 1}`);
@@ -113,7 +111,7 @@ export function row(value: unknown, field: string, length: number): readonly unk
   return value;
 }
 
-/** A fixed-position array whose length its tag decides. */
+/** A non-empty array. The caller checks the length once it knows the tag. */
 export function taggedRow(value: unknown, field: string): readonly unknown[] {
   if (!Array.isArray(value) || value.length === 0) {
     throw invalid(field, 'must be an array that starts with a tag');
@@ -127,7 +125,7 @@ export function expectLength(value: readonly unknown[], field: string, length: n
   }
 }
 
-/** A list of at most `itemsMax`; a fault in an item says which one. */
+/** A list of at most `itemsMax` items. Errors include the item's index. */
 export function list<T>(
   value: unknown,
   field: string,

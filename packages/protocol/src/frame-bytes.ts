@@ -3,10 +3,10 @@ import { taggedRow } from './fields.js';
 import { unpack } from './pack.js';
 import type { ProtocolVersion } from './versions.js';
 
-/** Deepest of all frames: replies, a transaction's results, a record. */
+/** The deepest nesting is a record in a transaction result in a reply. */
 const FRAME_DEPTH_MAX = 12;
 
-/** The row of a frame within `bytesMax`. Throws `DecodeFault`. */
+/** Checks a frame's size and shape and returns its fields. Throws `DecodeFault`. */
 export function unpackFrame(
   bytes: Uint8Array,
   bytesMax: number,
@@ -24,13 +24,13 @@ function tooLarge(actual: number, limit: number): DecodeFault {
 }
 
 /**
- * The version comes right after the tag, in every version: it is read before anything that
- * another version may have arranged differently. It says what the handshake has settled.
+ * Checks a hello's version against the negotiated one. It is always the field after the tag, so it
+ * can be read before any version-specific field.
  */
 export function checkVersion(value: unknown, version: ProtocolVersion): void {
   if (value === version) return;
   if (typeof value !== 'number') throw invalid('protocolVersion', 'must be a number');
-  const fact = `is ${value}, this connection speaks ${version}`;
+  const fact = `is ${value}, but this connection uses ${version}`;
   const details = { theirs: value, ours: version };
   throw new DecodeFault('UNSUPPORTED_VERSION', 'protocolVersion', fact, details);
 }

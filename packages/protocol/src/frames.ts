@@ -24,23 +24,21 @@ export interface MemberAddress {
   readonly address: string;
 }
 
-/** A peer, and where else it may be: the log names addresses that its nodes had once. */
+/** A peer with alternative addresses, in case the one in the log is outdated. */
 export interface PeerAddress extends MemberAddress {
   readonly also?: readonly string[];
 }
 
-/** Where to go instead; a hint with an older term than one already known is ignored (K-077). */
+/** The current leader. Clients ignore a hint with an older term than they have seen (K-077). */
 export interface LeaderHint {
   readonly term: Term;
   readonly id: NodeId;
   readonly address: string;
 }
 
-// ---- the first frame each way ----
-
 export interface ClientHello {
   readonly type: 'client-hello';
-  /** The cluster this client has spoken to before; another one answers WRONG_CLUSTER. */
+  /** The cluster that the client expects. A node of any other replies WRONG_CLUSTER. */
   readonly clusterId: string | undefined;
   /**
    * The member that the client wants to reach. Any other node relays the connection to it. Nodes
@@ -56,35 +54,33 @@ export interface Welcome {
   readonly leader: LeaderHint | undefined;
   readonly members: readonly MemberAddress[];
   /**
-   * Cluster time as applied here: `openedAtMs` of a session opened on this connection. Undefined
-   * while this node has not caught up: a session opened in the past would be an expired one, so
-   * a client that needs one comes back a little later or goes to another node.
+   * The applied cluster time, used as `openedAtMs` for new sessions. Undefined while the node is
+   * catching up, because an old time would give an expired session. The client then retries or uses
+   * another node.
    */
   readonly clusterTimeMs: number | undefined;
   readonly featureLevel: number;
 }
 
-/** Last frame before a connection is closed for a reason. */
+/** The last frame on a connection. It gives the reason for closing. */
 export interface Goodbye {
   readonly type: 'goodbye';
   readonly error: ErrorBody;
 }
 
-// ---- requests, batched in frames and pipelined ----
-
 export type WatchTarget =
   | { readonly type: 'range'; readonly start: ByteString; readonly end: ByteString | undefined }
   | { readonly type: 'election'; readonly election: string }
-  /** All whose names begin so, also those that do not exist yet. */
+  /** All current and future elections whose names have this prefix. */
   | { readonly type: 'elections'; readonly prefix: string }
-  /** Only what concerns one campaign: its grant and its end. Wakes one waiter, not the herd. */
+  /** Events of one campaign only, so that a grant does not wake every waiting client. */
   | { readonly type: 'campaign'; readonly election: string; readonly campaignId: string };
 
-/** What a watch of keys shows beyond the plain events, and what it leaves out. */
+/** Filters and extra fields for a key watch. */
 export interface WatchView {
-  /** Undefined: both. */
+  /** Delivers only this event type. If undefined, delivers both. */
   readonly only: 'put' | 'delete' | undefined;
-  /** With what each key held before. */
+  /** Includes each key's previous record. */
   readonly previous: boolean;
 }
 
@@ -94,7 +90,7 @@ export type ClientRequest =
   | {
       readonly type: 'command';
       readonly requestId: number;
-      /** The very bytes that go into the log; already validated as `logged`. */
+      /** The exact bytes to log. `logged` is their validated, decoded form. */
       readonly payload: Uint8Array;
       readonly logged: LoggedCommand;
     }
@@ -109,9 +105,11 @@ export type ClientRequest =
       readonly requestId: number;
       readonly watchId: number;
       readonly target: WatchTarget;
-      /** First revision wanted; undefined: from the next one on. Below the window: COMPACTED. */
+      /**
+       * The first revision to deliver; by default the next one. If too old, fails with COMPACTED.
+       */
       readonly fromRevision: Revision | undefined;
-      /** Undefined: every event, and nothing beside. */
+      /** By default, all events are delivered, without previous records. */
       readonly view?: WatchView | undefined;
     }
   | { readonly type: 'unwatch'; readonly requestId: number; readonly watchId: number }
@@ -119,11 +117,11 @@ export type ClientRequest =
   | { readonly type: 'member-list'; readonly requestId: number }
   /** Answered by `members` once the change is committed. */
   | { readonly type: 'member-change'; readonly requestId: number; readonly change: MemberChange }
-  /** Hands the leadership over; undefined: to whoever is best placed. */
+  /** Transfers leadership to `to`, or by default to the most up-to-date voter. */
   | { readonly type: 'transfer'; readonly requestId: number; readonly to: NodeId | undefined }
   /**
-   * One part of a snapshot that the node keeps open for this connection. `id` is undefined with
-   * the first part, and from then on what the answer to it said.
+   * Reads one part of a backup. Omit `id` for the first part, then pass the id from the reply on
+   * the same connection.
    */
   | {
       readonly type: 'backup';
@@ -131,28 +129,28 @@ export type ClientRequest =
       readonly id: number | undefined;
       readonly part: number;
     }
-  /** The checksums that this node has of its state; `begin` has all members compute a new one. */
+  /** Returns the node's recent state checksums. `begin` makes all members compute a new one. */
   | { readonly type: 'state-check'; readonly requestId: number; readonly begin: boolean };
 
 export type MemberChange =
-  /** Announces a node that is to join, as a learner; nobody knows its incarnation yet. */
+  /** Registers a learner that has not started yet and so has no incarnation. */
   | {
       readonly type: 'add';
       readonly id: NodeId;
       readonly address: string;
-      /** The voter whose place it takes once it has caught up. */
+      /** The voter that it replaces after catching up. */
       readonly replaces: NodeId | undefined;
     }
-  /** A started node asks in. */
+  /** Sent by a running node that wants to join. */
   | {
       readonly type: 'join';
       readonly id: NodeId;
       readonly address: string;
       readonly incarnation: string;
-      /** It was a member before, and comes back with an empty data directory. */
+      /** The node is an existing member that has lost its data directory. */
       readonly rejoin: boolean;
     }
-  /** `force`: also where fewer than a quorum would be left alive. */
+  /** `force` allows the removal even if too few live voters would remain for a quorum. */
   | { readonly type: 'remove'; readonly id: NodeId; readonly force: boolean }
   /** Makes a learner a voter. */
   | { readonly type: 'promote'; readonly id: NodeId };
@@ -174,14 +172,13 @@ export interface NodeStatus {
   readonly revision: Revision;
   readonly version: string;
   readonly members: readonly MemberAddress[];
-  // Undefined: not known, or not told by a node of protocol version 1.
-  /** Of the latest snapshot; 0: there is none. */
+  /** The latest snapshot's index, or 0. This and the next three fields need protocol version 2. */
   readonly snapshotIndex: number | undefined;
-  /** What the log since that snapshot takes in memory. */
+  /** Memory used by the log since that snapshot. */
   readonly logBytes: number | undefined;
-  /** What the state takes in a snapshot. */
+  /** The approximate size of the state as a snapshot. */
   readonly stateBytes: number | undefined;
-  /** Left on the disk of the data directory. */
+  /** Free space on the data directory's disk. */
   readonly freeBytes: number | undefined;
   /** The estimated memory use of the state. Since protocol version 3. */
   readonly quotaUsedBytes?: number | undefined;
@@ -191,7 +188,7 @@ export interface NodeStatus {
   readonly wallMs?: number | undefined;
 }
 
-/** The checksum of a state as of one entry: equal on every member, else one has diverged. */
+/** The state checksum at a log index. A difference between members means that one has diverged. */
 export interface StateCheck {
   readonly index: LogIndex;
   readonly checksum: number;
@@ -200,28 +197,28 @@ export interface StateCheck {
 export type ReplyBody =
   | { readonly type: 'command'; readonly result: CommandResult }
   | { readonly type: 'query'; readonly result: QueryResult }
-  /** The watch stands; events follow from `revision` on. */
+  /** The watch is active and delivers events from `revision` on. */
   | { readonly type: 'watching'; readonly revision: Revision }
   | { readonly type: 'unwatched' }
   | { readonly type: 'status'; readonly status: NodeStatus }
   | {
       readonly type: 'members';
-      /** What a node that joins stores, and belongs to from then on. */
+      /** The identity that a joining node stores. */
       readonly cluster: ClusterIdentity;
       readonly configuration: Configuration;
       readonly configurationIndex: LogIndex;
       readonly committed: boolean;
     }
-  /** `leader` leads since `term`. */
+  /** The new leader and its term. */
   | { readonly type: 'transferred'; readonly term: Term; readonly leader: NodeId }
   | {
       readonly type: 'backup-part';
       readonly id: number;
-      /** With the first part only. */
+      /** Present only in the first part. */
       readonly snapshot: Snapshot | undefined;
       readonly bytes: Uint8Array;
       readonly last: boolean;
-      /** Of all parts up to this one, chained. */
+      /** The chained checksum of all parts so far. */
       readonly checksum: number;
     }
   | { readonly type: 'state-checks'; readonly checks: readonly StateCheck[] }
@@ -238,8 +235,8 @@ export interface RepliesFrame {
 }
 
 /**
- * Revisions of one watch, ordered and gapless. A revision too big for one frame spans several:
- * all but its last part say `more`; the client delivers it when complete.
+ * A watch's changes, in order and without gaps. A large revision is split across frames, with
+ * `more` set on all but the last part. The client reassembles it.
  */
 export interface EventsFrame {
   readonly type: 'events';
@@ -247,7 +244,7 @@ export interface EventsFrame {
   readonly changes: readonly (Changes & { readonly more: boolean })[];
 }
 
-/** The watch ended; resumable from the revision after the last one delivered unless COMPACTED. */
+/** Unless the error is COMPACTED, the client can resume after the last revision delivered. */
 export interface WatchEndedFrame {
   readonly type: 'watch-ended';
   readonly watchId: number;

@@ -21,10 +21,10 @@ import {
   token,
 } from './fields.js';
 
-/** Every replica must be able to read what any other has written. */
+/** No field limits, because replicas must be able to read any snapshot. */
 const ANY = Number.MAX_SAFE_INTEGER;
 
-/** By place: part of the wire format and of snapshots, so only ever appended to. */
+/** Positions are stored in snapshots and sent on the wire. Only append to this list. */
 const CAUSES: readonly HandOverCause[] = [
   'campaigned',
   'resigned',

@@ -3,7 +3,6 @@ import { expectLength, flag, name, optional, packToken, text, token } from './fi
 import type { WireLimits } from './limits.js';
 import { CLIENT_COMMAND } from './tags.js';
 
-/** What operators do to an election. */
 type Intervention = Extract<
   ClientCommand,
   { type: 'election-evict' | 'election-transfer' | 'election-pause' | 'election-resume' }

@@ -2,32 +2,32 @@ import type { ClusterIdentity, LogPosition, Member, Message, NodeId } from '@raf
 import type { Goodbye, StateCheck } from './frames.js';
 
 /**
- * Between nodes one connection carries one kind of traffic, so that the large never holds up the
- * urgent (R-085). `bulk` carries appends, `control` all else that Raft says, and reports; who needs
- * a snapshot dials `snapshot` for as long as that takes.
+ * Peers use one connection ("lane") per kind of traffic, so that large messages cannot delay urgent
+ * ones (R-085). `bulk` carries appends, and `control` other Raft messages and reports. A `snapshot`
+ * connection lasts for one download.
  */
 export type PeerLane = 'control' | 'bulk' | 'snapshot';
 
-/** First frame each way on a peer connection; every later frame inherits what it established. */
+/** The first frame in each direction on a peer connection. */
 export interface PeerHello {
   readonly type: 'peer-hello';
-  /** The `--cluster` name, a plain guard against crossed configurations. */
+  /** The `--cluster` name, which guards against connecting to the wrong cluster. */
   readonly clusterName: string;
   readonly from: Member;
-  /** Who the dialler believes it reached; anyone else refuses (R-083, R-087). */
+  /** The intended recipient. Any other node rejects the connection (R-083, R-087). */
   readonly to: NodeId;
   /** Undefined until bootstrap has formed or adopted an identity. */
   readonly cluster: ClusterIdentity | undefined;
   readonly lane: PeerLane;
   readonly featureLevel: number;
   /**
-   * Where in the log the configuration stands that its sender has: whoever knows a later one knows
-   * better who is a member. The origin from a node of protocol version 1.
+   * The log position of the sender's configuration, to compare whose is newer. Index 0 in protocol
+   * version 1.
    */
   readonly configuredAt: LogPosition;
   /**
-   * Where its sender is reached, for whoever has yet to learn of it from the log and must answer to
-   * get that. Empty from a node of protocol version 1.
+   * The sender's address, for a node that must reply before its log lists the sender. Empty in
+   * protocol version 1.
    */
   readonly address: string;
   /** The address that the sender advertises to clients. Since protocol version 3. */
@@ -41,21 +41,19 @@ export interface PeerMessagesFrame {
   readonly messages: readonly Message[];
 }
 
-/** What every node tells all others every now and then, on the control lane. */
+/** A periodic report that each node sends to its peers on the control lane. */
 export interface PeerReport {
   readonly type: 'peer-report';
-  /** Left on the disk of its data directory. */
+  /** Free space on the data directory's disk. */
   readonly freeBytes: number;
-  /** The last that it has computed. */
+  /** The sender's latest state checksum. */
   readonly checked: StateCheck | undefined;
 }
-
-// ---- /peer, lane `snapshot`: one request, then parts within a window ----
 
 export interface SnapshotRequest {
   readonly type: 'snapshot-request';
   readonly position: LogPosition;
-  /** Above 0 where an earlier connection broke after so many parts. */
+  /** The first part to send. Above 0 when resuming a download. */
   readonly fromPart: number;
 }
 
@@ -65,7 +63,7 @@ export interface SnapshotPartFrame {
   readonly bytes: Uint8Array;
 }
 
-/** The first `parts` parts are taken in: the next may come. */
+/** Acknowledges the first `parts` parts and advances the flow control window. */
 export interface SnapshotTaken {
   readonly type: 'snapshot-taken';
   readonly parts: number;
@@ -73,9 +71,9 @@ export interface SnapshotTaken {
 
 export interface SnapshotEnd {
   readonly type: 'snapshot-end';
-  /** How many the whole snapshot has. */
+  /** The total number of parts. */
   readonly parts: number;
-  /** Of all of them, chained. */
+  /** The chained checksum of all parts. */
   readonly checksum: number;
 }
 

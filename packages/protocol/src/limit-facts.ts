@@ -1,37 +1,29 @@
-/**
- * The state machine names its limits as its settings do, which nobody sees who runs into one: here
- * is what each means, and what to do.
- */
+/** User-facing messages for state machine limits, keyed by setting name. */
 const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
-  ['keysPerEntryMax', (limit) => `a transaction changes at most ${limit} keys: make several of it`],
+  ['keysPerEntryMax', (limit) => `a transaction changes at most ${limit} keys: split it up`],
   [
     'txnReplyBytesMax',
-    (limit) => `what a transaction gets has at most ${limit} bytes: get fewer keys at once`,
+    (limit) => `a transaction reads at most ${limit} bytes: get fewer keys at once`,
   ],
   ['prefix', (limit) => `an election has at most ${limit} bound prefixes: unbind one first`],
 ]);
 
-/** The request asks for too much at once. */
 export function limitFact(field: string, limit: number): string {
   return LIMITS.get(field)?.(limit) ?? `${field} is above its limit of ${limit}`;
 }
 
 const CAPACITIES: ReadonlyMap<string, string> = new Map([
-  ['leasesMax', 'leases: revoke some, or let them end'],
-  ['keysPerLeaseMax', 'keys with this lease: take another lease'],
-  ['electionsMax', 'elections: those in which nobody leads or waits make room soon'],
-  [
-    'candidatesPerElectionMax',
-    'candidates in this election: wait until some have given up or ended',
-  ],
-  ['withdrawalsPerLeaseMax', 'withdrawn candidacies with this lease: take another lease'],
-  ['fencesMax', 'fenced resources: use a name again'],
-  ['sessionsMax', 'sessions: close some clients, or wait until those of dead ones end'],
+  ['leasesMax', 'leases: revoke some or let them expire'],
+  ['keysPerLeaseMax', 'keys with this lease: use another lease'],
+  ['electionsMax', 'elections: retry once vacant ones have been removed'],
+  ['candidatesPerElectionMax', 'candidates in this election: wait until some have left'],
+  ['withdrawalsPerLeaseMax', 'campaign ids on this lease: use another lease'],
+  ['fencesMax', 'fenced resources: reuse a resource name'],
+  ['sessionsMax', 'sessions: close some clients or wait for idle sessions to expire'],
 ]);
 
-/** As many are there as there may be. */
 export function capacityFact(what: string, limit: number): string {
   const many = CAPACITIES.get(what);
-  if (many === undefined) return `${what} is reached: ${limit} are there`;
+  if (many === undefined) return `${what} has reached its limit of ${limit}`;
   return `there are already ${limit} ${many}`;
 }

@@ -1,4 +1,4 @@
-/** What one message may hold. Crossing one is LIMIT_EXCEEDED or FRAME_TOO_LARGE. */
+/** Message size limits. Exceeding one gives LIMIT_EXCEEDED or FRAME_TOO_LARGE. */
 export interface WireLimits {
   readonly frameBytesMax: number;
   readonly keyBytesMax: number;
@@ -6,7 +6,7 @@ export interface WireLimits {
   readonly txnOperationsMax: number;
   readonly txnBytesMax: number;
   readonly nameCharsMax: number;
-  /** Of what an operator says about his command. */
+  /** The length of the reason in an operator command. */
   readonly reasonCharsMax: number;
   readonly metadataBytesMax: number;
   readonly rangeLimitMax: number;
@@ -24,14 +24,14 @@ export const DEFAULT_WIRE_LIMITS: WireLimits = {
   reasonCharsMax: 1024,
   metadataBytesMax: 4 * 1024,
   rangeLimitMax: 10_000,
-  // Each is answered with the names of its lease's grants: all of them must fit one frame.
+  // Each renewal's reply lists the lease's grants, and all replies must fit in one frame.
   renewalsMax: 1_000,
   requestsPerFrameMax: 1_000,
 };
 
 /**
- * No bound of its own on any field. For bytes of the log, which every replica must read alike
- * whatever limits it was started with, and for what a server said, which its frame bounds.
+ * Used for log entries, which every replica must decode regardless of its own limits, and for
+ * server replies, which the frame size already bounds.
  */
 export const UNLIMITED: WireLimits = {
   frameBytesMax: Number.MAX_SAFE_INTEGER,

@@ -2,8 +2,6 @@ import type { LogIndex, Snapshot, Term } from '@raftd/raft';
 import { natural, row } from './fields.js';
 import { packConfiguration, readConfiguration } from './members.js';
 
-/** Places in the log, and what stands for all entries up to one. */
-
 export function index(value: unknown, field: string): LogIndex {
   return natural(value, field) as LogIndex;
 }

@@ -10,7 +10,7 @@ import type {
 import { choice, list, name, natural, optional, row, text } from './fields.js';
 import type { LeaderHint, MemberAddress } from './frames.js';
 
-/** Who is in the cluster and where. Names of nodes and addresses have one bound for all. */
+/** The length limit for node ids, cluster names and addresses. */
 export const NAME_CHARS_MAX = 512;
 const MEMBERS_MAX = 1024;
 

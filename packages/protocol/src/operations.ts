@@ -21,8 +21,6 @@ import {
 import type { WireLimits } from './limits.js';
 import { OPERATION } from './tags.js';
 
-/** The parts that commands share: operations, comparisons, guards. */
-
 export function packOperation(operation: Operation): readonly unknown[] {
   switch (operation.type) {
     case 'put':

@@ -2,8 +2,8 @@ import { type ErrorBody, errorBody } from './errors.js';
 import type { Reply } from './frames.js';
 
 /**
- * What stands for a reply that fits no frame. A command that has a result was applied: nobody may
- * be told that it was not.
+ * Replaces a reply that is too large for a frame. A command gets REPLY_DROPPED, because it was
+ * applied and must not look rejected.
  */
 export function oversizeReply({ requestId, body }: Reply, actual: number, limit: number): Reply {
   return { requestId, body: { type: 'error', error: oversize(body.type, actual, limit) } };
@@ -11,9 +11,9 @@ export function oversizeReply({ requestId, body }: Reply, actual: number, limit:
 
 function oversize(type: Reply['body']['type'], actual: number, limit: number): ErrorBody {
   if (type === 'command') {
-    const message = `applied; its reply has about ${actual} bytes, ${limit} are the most`;
+    const message = `the command was applied, but its reply of about ${actual} bytes exceeds ${limit}`;
     return errorBody('REPLY_DROPPED', message, { limit, actual });
   }
-  const message = `the reply has about ${actual} bytes, ${limit} are the most: ask for less`;
+  const message = `the reply of about ${actual} bytes exceeds ${limit}: request less data`;
   return errorBody('LIMIT_EXCEEDED', message, { field: 'reply', limit, actual });
 }

@@ -3,10 +3,8 @@ import { invalid } from './decoded.js';
 import { type ShapeBounds, shapeFault } from './wire-shape.js';
 
 /**
- * msgpackr in its plain mode: no records (they are stateful and build readers with `new
- * Function`), no extension types. Integers of 64 bits are `bigint` both ways; numbers above 2^32
- * travel as float64, exact to 2^53. `copyBuffers` is off because its copies cost 1.5 µs each on
- * Node 20; what outlives a frame goes through `retain` instead.
+ * Records are off because they are stateful and use `new Function`. Extension types are unused.
+ * `copyBuffers` is off because each copy costs 1.5 µs on Node 20; `retain` is cheaper.
  */
 const packr = new Packr({
   useRecords: false,
@@ -20,7 +18,7 @@ export function pack(value: readonly unknown[]): Uint8Array {
   return packr.pack(value);
 }
 
-/** A value whose shape was found good. Throws `DecodeFault`. Bytes in it are views of `bytes`. */
+/** Checks the shape, then decodes. Byte fields are views of `bytes`. Throws `DecodeFault`. */
 export function unpack(bytes: Uint8Array, field: string, bounds: ShapeBounds): unknown {
   let texts = undefined as Map<number, string> | undefined;
   const fault = shapeFault(bytes, bounds, (index, text) => {
@@ -53,14 +51,13 @@ function withTexts(root: unknown, texts: ReadonlyMap<number, string>): unknown {
   return visit(root);
 }
 
-/** What msgpackr reads: a part of a source. One object for all calls. */
+/** The range for msgpackr to read, reused to avoid an allocation per call. */
 const window = { start: 0, end: 0 };
 let source: Uint8Array = new Uint8Array(0);
 
 /**
- * The whole buffer that bytes are part of. msgpackr hangs a DataView on its source: kept for the
- * next call that reads the same buffer, and never hung on a payload, which lives as long as the
- * log.
+ * A cached view of the whole buffer. msgpackr attaches a DataView to its input, which would waste
+ * memory on payloads that stay in the log.
  */
 function sourceOf(buffer: ArrayBufferLike): Uint8Array {
   if (source.buffer !== buffer) source = new Uint8Array(buffer);
@@ -73,9 +70,8 @@ let slab = new ArrayBuffer(0);
 let slabUsed = 0;
 
 /**
- * A copy that does not pin the frame it was cut from. Small copies share slabs, since an
- * ArrayBuffer of its own costs more than the copy; neighbours in a slab came in together and, as
- * entries of one log, are let go together.
+ * Copies bytes so that they do not keep their frame alive. Small copies share a slab, which is
+ * cheaper than an ArrayBuffer each. Adjacent log entries are freed together, so slabs do not leak.
  */
 export function retain(view: Uint8Array): Uint8Array {
   const length = view.length;

@@ -64,7 +64,7 @@ export function encodePeerFrame(
   }
 }
 
-/** What a peer sent. Never throws; an error here closes the connection. */
+/** Decodes a peer frame. Never throws. On an error, close the connection. */
 export function decodePeerFrame(
   bytes: Uint8Array,
   limits: WireLimits,

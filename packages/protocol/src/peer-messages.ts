@@ -21,8 +21,8 @@ const ANY = Number.MAX_SAFE_INTEGER;
 const ENTRY_KINDS: readonly EntryKind[] = ['no-op', 'command', 'configuration'];
 
 /**
- * Can a node of that version read it? Version 1 knows neither snapshots nor transfers nor changes
- * of the members: what tells of them is not sent to it.
+ * Whether a peer with this version can decode the message. Version 1 has no snapshots, leadership
+ * transfers or membership changes.
  */
 export function isReadableBy(version: ProtocolVersion, message: Message): boolean {
   if (version > 1) return true;
@@ -74,11 +74,11 @@ export function packMessage(message: Message, version: ProtocolVersion): readonl
   }
 }
 
-/** Entries follow `prevIndex` without a gap, so their indexes need not travel. */
+/** Indexes are omitted because entries directly follow `prevIndex`. */
 function packEntries(message: AppendRequest): readonly unknown[] {
   const { prevIndex, entries } = message;
   return entries.map((entry, offset) => {
-    assert(entry.index === prevIndex + 1 + offset, 'the entries of an append are contiguous');
+    assert(entry.index === prevIndex + 1 + offset, 'append entries are not contiguous');
     return [entry.term, ENTRY_KINDS.indexOf(entry.kind), entry.clusterTimeMs, entry.payload];
   });
 }

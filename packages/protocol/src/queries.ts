@@ -73,7 +73,7 @@ function readKeyQuery(fields: readonly unknown[], limits: WireLimits): Query {
   }
 }
 
-/** A cursor of the coordinator spells out its next key and its end, behind three numbers. */
+/** A cursor contains three numbers, the next key and the range end. */
 function cursorCharsMax({ keyBytesMax }: WireLimits): number {
   return 2 * keyBytesMax + 64;
 }

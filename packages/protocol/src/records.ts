@@ -27,10 +27,7 @@ import {
 } from './fields.js';
 import { retain } from './pack.js';
 
-/**
- * What the state machine shows. These are read by clients only: their size is bounded by the
- * frame they came in, not field by field, since a server's limits may differ from a client's.
- */
+/** No field limits, because a server's may differ from the client's. The frame bounds the size. */
 const ANY = Number.MAX_SAFE_INTEGER;
 
 export function revision(value: unknown): Revision {
@@ -46,7 +43,7 @@ export function packKeyRecord(record: KeyRecord): readonly unknown[] {
   return [bytesOf(record.key), value, createRevision, modRevision, version, record.lease];
 }
 
-/** `keep`: makes the value outlive what was decoded. */
+/** `keep` copies the value out of the input buffer, if necessary. */
 export function readKeyRecord(value: unknown, keep: typeof retain = retain): KeyRecord {
   const fields = row(value, 'record', 6);
   return {
@@ -59,7 +56,7 @@ export function readKeyRecord(value: unknown, keep: typeof retain = retain): Key
   };
 }
 
-/** `shared` came with feature level 3 and stands there only where it is true. */
+/** `shared` is omitted if false, for members below feature level 3. */
 export function packLeader(leader: LeaderRecord): readonly unknown[] {
   return [
     leader.election,

@@ -19,7 +19,7 @@ import { revision } from './records.js';
 import { REPLY } from './tags.js';
 import type { ProtocolVersion } from './versions.js';
 
-/** `[tag, requestId, body]`; no body where the tag says all. */
+/** `[tag, requestId, body]`. `unwatched` has no body. */
 export function packReply(reply: Reply, version: ProtocolVersion): readonly unknown[] {
   const { requestId, body } = reply;
   const tag = REPLY[body.type];

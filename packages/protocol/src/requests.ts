@@ -23,7 +23,7 @@ import { packQuery, readQuery } from './queries.js';
 import { REQUEST } from './tags.js';
 import { packTarget, packView, readTarget, readView } from './watch-requests.js';
 
-/** A request that cannot be taken; its answer is this error, its connection lives on. */
+/** An invalid request. It gets this error, and the connection stays open. */
 export interface RefusedRequest {
   readonly requestId: number;
   readonly error: ErrorBody;
@@ -45,7 +45,7 @@ export function packRequest(request: ClientRequest): readonly unknown[] {
     case 'watch': {
       const target = packTarget(request.target);
       const asked = [tag, requestId, request.watchId, target, request.fromRevision];
-      // Left out where it is not needed: an older node then understands the request.
+      // Omit an unused view, so that older nodes can decode the request.
       return request.view === undefined ? asked : [...asked, packView(request.view)];
     }
     case 'unwatch':
@@ -72,8 +72,8 @@ export interface ReadRequests {
 }
 
 /**
- * All requests of a frame. One that is not valid is refused alone, as long as it says which
- * request it is; one that does not even say that makes the frame unreadable.
+ * Validates a frame's requests. An invalid request is rejected on its own, unless its id is
+ * unreadable, which makes the whole frame malformed.
  */
 export function readRequests(value: unknown, limits: WireLimits): ReadRequests {
   const requests: ClientRequest[] = [];
@@ -157,7 +157,7 @@ function readAdministration(fields: readonly unknown[], requestId: number): Clie
 }
 
 function readCommand(value: unknown, requestId: number, limits: WireLimits): ClientRequest {
-  // The copy first: what `logged` shows of the payload are views, and must be of what is logged.
+  // Copy first, so that the views in `logged` refer to the copy and not to the frame.
   const payload = retain(bytes(value, 'command', limits.txnBytesMax));
   const logged = readClientPayload(payload, limits);
   rememberValidated(payload, logged);

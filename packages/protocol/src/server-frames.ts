@@ -21,7 +21,7 @@ import { PROTOCOL_VERSION, type ProtocolVersion } from './versions.js';
 
 const ANY = Number.MAX_SAFE_INTEGER;
 
-/** One frame as it is, whatever its size. */
+/** Encodes a frame without checking its size. */
 export function encodeServerFrame(
   frame: ServerToClientFrame,
   version: ProtocolVersion = PROTOCOL_VERSION,
@@ -43,7 +43,7 @@ export function encodeServerFrame(
   }
 }
 
-/** What a server sent. Never throws; an error here closes the connection. */
+/** Decodes a server frame. Never throws. On an error, close the connection. */
 export function decodeServerFrame(
   bytes: Uint8Array,
   limits: WireLimits,

@@ -17,23 +17,23 @@ import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
 import { packSettings, readSettings } from './system-commands.js';
 import { SNAPSHOT_PART } from './tags.js';
 
-/** What this code writes, and all it reads. A new one in `coordinator` does not compile here. */
+/** The only supported format. Its type forces an update here if the coordinator's changes. */
 const FORMAT: SnapshotHead['format'] = 1;
 
-/** Deepest: a record in a transaction's result, kept as a reply. */
+/** The deepest nesting is a record in a cached transaction result. */
 const PART_DEPTH_MAX = 8;
 
-/** Equal parts have equal bytes on every replica: they are compared. */
+/** The encoding is deterministic, because replicas compare the bytes. */
 export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
   if (part.type === 'head') return retain(pack(packHead(part)));
   const tag = SNAPSHOT_PART.records;
   return retain(pack([tag, part.appliedIndex, part.part, part.records.map(packSnapshotRecord)]));
 }
 
-/** `bytes` belong to the part from now on. No limits: any replica's state is any other's. */
+/** The result refers to `bytes`. No limits apply, as replicas must read each other's snapshots. */
 export function decodeSnapshotPart(bytes: Uint8Array): Decoded<SnapshotPart> {
   return decoding(() => {
-    // An item takes a byte at least: what the bytes can hold is bound enough.
+    // Each value takes at least one byte, so the input length bounds their number.
     const bounds = { depthMax: PART_DEPTH_MAX, valuesMax: bytes.length };
     const fields = taggedRow(unpack(bytes, 'part', bounds), 'part');
     if (fields[0] === SNAPSHOT_PART.head) return readHead(fields);
@@ -69,7 +69,7 @@ function packHead(head: SnapshotHead): readonly unknown[] {
     head.elections,
     head.fences,
     head.keys,
-    // A state without a history looks as it did before there was one.
+    // Omitted if there is no history, for members below feature level 3.
     ...(head.handOvers === 0 ? [] : [head.handOvers]),
   ];
 }
@@ -97,7 +97,7 @@ function readHead(fields: readonly unknown[]): SnapshotHead {
   };
 }
 
-/** Read before anything that another format may have arranged differently. */
+/** Check the format before reading any field whose layout depends on it. */
 function readFormat(value: unknown): SnapshotHead['format'] {
   const theirs = natural(value, 'format');
   if (theirs === FORMAT) return FORMAT;

@@ -38,7 +38,7 @@ import { SNAPSHOT_RECORD } from './tags.js';
 
 type RecordOf<T extends SnapshotRecord['type']> = Extract<SnapshotRecord, { type: T }>;
 
-/** Every replica must be able to read what any other has written. */
+/** No field limits, because replicas must be able to read any snapshot. */
 const ANY = Number.MAX_SAFE_INTEGER;
 
 /** `[tag, …fields]`. */
@@ -84,10 +84,7 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   }
 }
 
-/**
- * The values of a part stay in its bytes, which hold little else and are no longer than what copies
- * would share: a million copies take a second of a start.
- */
+/** Values stay views of the part. Copying a million of them here would add a second to startup. */
 const asTheyAre = (value: Uint8Array): Uint8Array => value;
 
 export function readSnapshotRecord(value: unknown): SnapshotRecord {
@@ -139,7 +136,7 @@ function readSession(fields: readonly unknown[]): RecordOf<'session'> {
   expectLength(fields, 'session', 7);
   const session = {
     id: name<SessionId>(fields[1], 'session', ANY),
-    // May lie before the cluster's own time began.
+    // May be negative.
     openedAtMs: integer(fields[2], 'openedAtMs'),
     touchedAtMs: natural(fields[3], 'touchedAtMs'),
     mark: natural(fields[4], 'mark'),
@@ -173,7 +170,7 @@ function packEnding({ ending }: { readonly ending: Ending }): readonly unknown[]
   return [endsAtMs, REASONS.indexOf(reason), ...said];
 }
 
-/** What came with feature level 3: left out where there is nothing to say, as it was before. */
+/** Omits fields with default values, for members below feature level 3. */
 function packSinceLevel3(record: RecordOf<'election'>): readonly unknown[] {
   const { pause, refusedWrites, settings, delayedSinceMs, sharing } = record;
   const watched = [packPause(pause), refusedWrites];

@@ -130,7 +130,7 @@ function readInitialize(fields: readonly unknown[]): SystemCommand {
   };
 }
 
-/** The order of settings in their row. A setting that is not listed does not compile. */
+/** The position of each setting in its row. */
 const SETTINGS_ORDER = {
   keysPerEntryMax: 0,
   keysPerLeaseMax: 1,
@@ -153,7 +153,7 @@ const SETTING_NAMES = Object.keys(SETTINGS_ORDER) as readonly NumericSetting[];
 export function packSettings(settings: Settings): readonly unknown[] {
   const numbers = SETTING_NAMES.map((setting) => settings[setting]);
   const { history } = settings;
-  // Appended where it was set: members of a feature level below 3 read the numbers alone.
+  // Omit unset history limits, for members below feature level 3.
   return history === undefined ? numbers : [...numbers, [history.perElectionMax, history.bytesMax]];
 }
 

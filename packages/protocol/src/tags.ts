@@ -22,8 +22,8 @@ import type {
 import type { PeerFrame } from './lanes.js';
 
 /**
- * The first field of every row. Numbers are part of the wire format and of the log: never reused,
- * never renumbered. A variant without a tag does not compile.
+ * A tag is the first field of a row. Tags are sent on the wire and stored in the log, so never
+ * reuse or renumber them.
  */
 type Tags<T extends { readonly type: string }> = Readonly<Record<T['type'], number>>;
 
@@ -91,7 +91,7 @@ export const REPLY: Tags<ReplyBody> = {
   'state-checks': 10,
 };
 
-/** Below 64; the leader's own are from 64 on. */
+/** Client commands use tags below 64, and system commands the rest. */
 export const CLIENT_COMMAND: Tags<ClientCommand> = {
   put: 1,
   delete: 2,

@@ -1,21 +1,20 @@
 /**
- * The first look at bytes from outside: one pass that decodes nothing and decides whether
- * msgpackr may see them at all. What passes is a single msgpack value made only of what this
- * protocol uses (nil, booleans, integers, float64, text, bytes, arrays), complete, with every
- * declared length inside the bytes at hand, bounded in depth and in number of values.
+ * Validates untrusted bytes in one pass before msgpackr sees them. The input must be exactly one
+ * complete value of bounded depth and size, using only nil, booleans, integers, float64, strings,
+ * bytes and arrays.
  *
- * Text must be well-formed UTF-8: msgpackr reads text by three different routes and they need not
- * agree on ill-formed bytes, so two replicas could read one entry differently.
+ * Strings must be valid UTF-8. msgpackr has three string decoders that can disagree on invalid
+ * input, which could make replicas diverge.
  */
 export interface ShapeBounds {
   readonly depthMax: number;
-  /** Of all arrays together: bounds what decoding allocates. */
+  /** The total number of array items, which bounds allocation. */
   readonly valuesMax: number;
 }
 
 /**
- * What is wrong with the shape of `bytes`; undefined: nothing. `onBom` gets the bytes of each
- * string that starts with U+FEFF, and its index among all values that are not arrays.
+ * Returns what is wrong with `bytes`, or undefined. `onBom` receives each string that starts with
+ * U+FEFF, and its index among the non-array values.
  */
 export function shapeFault(
   bytes: Uint8Array,
@@ -46,7 +45,7 @@ export function shapeFault(
       continue;
     }
     position = start + arrayHeaderBytes(bytes[start]);
-    // An item takes a byte at least: a longer count than bytes left is a lie, whatever follows.
+    // Each item takes at least one byte, so a larger count cannot be valid.
     if (items > bytes.length - position) return TRUNCATED;
     values += items;
     if (values > bounds.valuesMax) return `has more than ${bounds.valuesMax} values`;
@@ -68,7 +67,7 @@ const SCALAR_FAULTS: readonly string[] = [
   'holds text that is not UTF-8',
 ];
 
-/** How many items the array that begins at `position` says to have; below 0: there is none. */
+/** The declared length of the array at `position`, or a negative number if it is not an array. */
 export function arrayItems(bytes: Uint8Array, position: number): number {
   const token = bytes[position];
   if (token === undefined) return NOT_ARRAY;
@@ -91,7 +90,7 @@ function arrayHeaderBytes(token: number | undefined): number {
   return token === 0xdc ? 3 : token === 0xdd ? 5 : 1;
 }
 
-/** Big-endian length of `width` bytes; past the end it is larger than any input. */
+/** Reads a big-endian length. If it is truncated, returns a number larger than any input. */
 function beyond(bytes: Uint8Array, position: number, width: number): number {
   let length = 0;
   for (let offset = 0; offset < width; offset += 1) {
@@ -102,7 +101,7 @@ function beyond(bytes: Uint8Array, position: number, width: number): number {
   return length;
 }
 
-/** Where the value that starts at `position` ends (maybe past the input), or a fault below 0. */
+/** The end offset of the value at `position`, possibly past the input, or a negative error code. */
 function scalarEnd(bytes: Uint8Array, position: number): number {
   const token = bytes[position];
   if (token === undefined) return Number.MAX_SAFE_INTEGER;
@@ -159,13 +158,13 @@ function textEnd(bytes: Uint8Array, start: number, length: number): number {
   return end;
 }
 
-/** Length of the multi-byte sequence at `position`, 0 where there is none (RFC 3629). */
+/** The length of the UTF-8 sequence at `position`, or 0 if it is invalid (RFC 3629). */
 function sequenceBytes(bytes: Uint8Array, position: number, end: number): number {
   const lead = bytes[position] ?? 0;
   const length = lead < 0xc2 ? 0 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : lead < 0xf5 ? 4 : 0;
   if (length === 0 || position + length > end) return 0;
   const second = bytes[position + 1] ?? 0;
-  // Overlong forms, surrogates and what lies above U+10FFFF show in the second byte.
+  // The second byte reveals overlong forms, surrogates and code points above U+10FFFF.
   const low = lead === 0xe0 ? 0xa0 : lead === 0xf0 ? 0x90 : 0x80;
   const high = lead === 0xed ? 0x9f : lead === 0xf4 ? 0x8f : 0xbf;
   if (second < low || second > high) return 0;

@@ -11,7 +11,7 @@ import type { Replica } from './replica.js';
 import type { StateChecks } from './state-checks.js';
 import { Transfers } from './transfers.js';
 
-/** What operators ask for, apart from what clients do. */
+/** Cluster administration requests. */
 export type OperatorRequest = Extract<
   ClientRequest,
   {
@@ -25,22 +25,22 @@ export interface AdministrationParts {
   readonly identity: ClusterIdentity;
   readonly replica: Replica;
   readonly checks: StateChecks;
-  /** Commands may be proposed here. */
+  /** Whether this node is the leader and accepts commands. */
   readonly isServing: () => boolean;
-  /** There is a state to answer from. */
+  /** Whether this node has caught up since it started and is not restoring a snapshot. */
   readonly hasState: () => boolean;
-  /** Has all members work out a checksum at one entry, or says why not. */
+  /** Proposes a state check. Returns an error if that is not possible. */
   readonly proposeCheck: () => ErrorBody | undefined;
   readonly otherLeader: () => LeaderHint | undefined;
 }
 
-/** A successor that fails in its turn may take so many election time-outs to be replaced … */
+/** Election timeouts to wait for a transfer, allowing for a new election if the target fails. */
 const HAND_OVER_ELECTIONS = 3;
 
-/** … but supervisors wait no more than ten seconds for a process to end, ms. */
+/** Caps that wait, because process managers often kill a process after ten seconds. */
 const HAND_OVER_MAX_MS = 5_000;
 
-/** Members, hand-overs, backups and checks: each request goes to its chapter. */
+/** Routes membership, leadership transfer, backup and state check requests. */
 export class Administration {
   readonly #parts: AdministrationParts;
   readonly #members: MemberRequests;
@@ -92,23 +92,23 @@ export class Administration {
     }
   }
 
-  /** Who leads next is about to show. */
+  /** Whether a leadership transfer is waiting for its result. */
   get isHandingOver(): boolean {
     return this.#transfers.isPending;
   }
 
-  /** A leader hands over first, so that nobody has to wait for an election. `done` comes once. */
+  /** Transfers leadership, if this node has it, to avoid an election timeout. Calls `done` once. */
   handOver(done: () => void): void {
     this.#transfers.handOver(done);
   }
 
-  /** Once a turn and once a tick. */
+  /** Called after every loop iteration and on every tick. */
   observe(): void {
     this.#transfers.observe();
     if (this.#parts.isServing() && !this.#parts.replica.isTransferring) this.#members.observe();
   }
 
-  /** Once a tick. */
+  /** Called on every tick. */
   sweep(nowMs: number): void {
     this.#backups.sweep(nowMs);
   }
@@ -117,7 +117,6 @@ export class Administration {
     this.#members.abandon();
   }
 
-  /** A client is gone. */
   forget(connection: Connection): void {
     this.#backups.forget(connection);
   }
@@ -128,17 +127,17 @@ export class Administration {
     this.#backups.stop();
   }
 
-  /** Most is the leader's to do. */
+  /** Any node serves backups and lists its checksums. Other requests need the leader. */
   #refusal(request: OperatorRequest): ErrorBody | undefined {
     const { isServing, hasState, otherLeader, checks, proposeCheck } = this.#parts;
     if (request.type === 'backup') return hasState() ? undefined : NO_STATE;
     const isForAny = request.type === 'state-check' && !request.begin;
     if (isForAny) return undefined;
     if (!isServing()) return notLeader(otherLeader());
-    // Members still at work on the last check would pass over another one.
+    // Members skip a new check while they are still computing the previous one.
     const isNewCheck = request.type === 'state-check' && !checks.isBusy;
     return isNewCheck ? proposeCheck() : undefined;
   }
 }
 
-const NO_STATE = errorBody('UNAVAILABLE', 'this node is catching up and has no state to copy yet');
+const NO_STATE = errorBody('UNAVAILABLE', 'this node is catching up and cannot serve a backup yet');

@@ -5,14 +5,14 @@ import type { ServerLimits } from './options.js';
 import type { StateMachine } from './ports.js';
 import { queryBytes, replyBytes } from './sizes.js';
 
-/** A query, from when it is here until it is answered. */
+/** A query that has not been answered yet. */
 export interface Question {
   readonly connection: Connection;
   readonly requestId: number;
   readonly query: Query;
 }
 
-/** What a command gave back: of the moment in which it was applied, whenever it leaves. */
+/** A command result that is waiting to be sent. */
 interface Result {
   readonly connection: Connection;
   readonly requestId: number;
@@ -20,31 +20,30 @@ interface Result {
   readonly bytes: number;
 }
 
-/** Smaller results leave at once: as many as may be pipelined are no burden to a connection. */
+/** Smaller results are sent immediately, because even a full pipeline of them is cheap. */
 const LARGE_RESULT_BYTES = 1024;
 
-/** Whoever takes nothing for so many ticks, while too much waits for it, is let go. */
+/** A client over its buffer limit is disconnected after this many ticks without reading. */
 const SLOW_TICKS_MAX = 100;
 
 /**
- * Answers from this node's state, so much a turn and no faster than each client reads: a page takes
- * a few bytes to ask for and a mebibyte to answer. What finds no room waits, and is answered from
- * the state of that later moment, a connection after the other. Large results of commands leave in
- * the same way.
+ * Applies backpressure to query replies and large command results, because a tiny request can
+ * produce a 1 MiB reply. Output is limited per loop iteration and by each client's read speed.
+ * Deferred queries are served round-robin from the state at that later time.
  */
 export class Answers {
   readonly #machine: StateMachine;
   readonly #limits: ServerLimits;
-  /** Of all questions that are here, also of those that wait for a quorum. */
+  /** The size of all pending queries, including those waiting for a quorum. */
   #queryBytes = 0;
-  /** For what is answered in the turn in which it may be. */
+  /** The remaining budget for immediate replies in this iteration. */
   #bytesLeft: number;
   readonly #waiting = new Map<Connection, (Question | Result)[]>();
-  /** Whose questions are next, in this order. */
+  /** Connections with deferred work, in round-robin order. */
   readonly #next = new Set<Connection>();
-  /** They left too much unread: looked at again with the next tick. */
+  /** Connections with a full send buffer, retried on the next tick. */
   readonly #slow = new Set<Connection>();
-  /** For how many ticks by now. */
+  /** How many ticks each has been blocked. */
   readonly #slowTicks = new Map<Connection, number>();
 
   constructor(machine: StateMachine, limits: ServerLimits) {
@@ -53,7 +52,7 @@ export class Answers {
     this.#bytesLeft = limits.answerBytesPerTurn;
   }
 
-  /** Every question begins here. False: refused, as too many wait. */
+  /** Admits a query. If too many are pending, replies OVERLOADED and returns false. */
   take({ connection, requestId, query }: Question): boolean {
     const { queryBytesMax } = this.#limits;
     const bytes = queryBytes(query);
@@ -65,13 +64,13 @@ export class Answers {
     return true;
   }
 
-  /** Every question that was taken ends here, once. */
+  /** Replies to an admitted query. Call it exactly once for each. */
   settle({ connection, requestId, query }: Question, body: ReplyBody): void {
     this.#queryBytes -= queryBytes(query);
     connection.reply(requestId, body);
   }
 
-  /** From the state as it stands. Undefined: there is no room now, it has to `wait`. */
+  /** Builds a reply from the current state. Returns undefined if the query must `wait`. */
   build({ connection, query }: Question): ReplyBody | undefined {
     if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
     const body = this.#answer(query);
@@ -79,10 +78,10 @@ export class Answers {
     return body;
   }
 
-  /** Replies with what a command gave back, as its client reads. */
+  /** Sends a command result, queueing it if it is large. */
   give(connection: Connection, requestId: number, body: ReplyBody): void {
     const bytes = replyBytes(body);
-    // What fits no frame is not kept: its reply only says that it is dropped.
+    // An oversized result becomes a small REPLY_DROPPED error, so it need not be queued.
     const isKept = bytes >= LARGE_RESULT_BYTES && bytes <= this.#limits.replyBytesMax;
     if (!isKept || !connection.open) {
       connection.reply(requestId, body);
@@ -92,7 +91,7 @@ export class Answers {
     this.wait({ connection, requestId, body, bytes });
   }
 
-  /** It may be answered from the state as it stands, or any later one. */
+  /** Defers a reply. A query may then be answered from any later state. */
   wait(question: Question | Result): void {
     const { connection } = question;
     const waiting = this.#waiting.get(connection);
@@ -104,13 +103,13 @@ export class Answers {
     this.#next.add(connection);
   }
 
-  /** Once a turn, before replies leave. True: there is more that could be answered at once. */
+  /** Serves deferred work once per iteration. Returns true if more is ready. */
   flush(): boolean {
     let bytesLeft = this.#limits.answerBytesPerTurn;
     this.#bytesLeft = bytesLeft;
     for (const connection of this.#next) {
       if (bytesLeft <= 0) return true;
-      // Whoever has more questions is put last, and met again by this very loop.
+      // A connection with more work is re-added at the end, where this loop visits it again.
       this.#next.delete(connection);
       if (!connection.open) this.#drop(connection, GONE);
       else if (!connection.isReading) this.#slow.add(connection);
@@ -119,7 +118,7 @@ export class Answers {
     return false;
   }
 
-  /** Once a tick. */
+  /** Called on every tick. */
   retrySlow(): void {
     for (const connection of this.#slow) {
       this.#next.add(connection);
@@ -130,7 +129,6 @@ export class Answers {
     this.#slow.clear();
   }
 
-  /** The node stops. */
   rejectAll(error: ErrorBody): void {
     for (const connection of this.#waiting.keys()) this.#drop(connection, error);
     this.#next.clear();
@@ -159,7 +157,7 @@ export class Answers {
     this.#waiting.delete(connection);
     this.#slowTicks.delete(connection);
     for (const question of waiting) {
-      // What was applied is never called refused.
+      // An applied command must never be reported as rejected.
       if ('body' in question) this.#release(question);
       else this.settle(question, { type: 'error', error });
     }
@@ -173,10 +171,9 @@ export class Answers {
   #answer(query: Query): ReplyBody {
     const result = this.#machine.query(query);
     if (result.type !== 'cursor-expired') return { type: 'query', result };
-    const error = errorBody('CURSOR_EXPIRED', 'the pages of this cursor are gone; start again');
+    const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; restart the range');
     return { type: 'error', error };
   }
 }
 
-/** Nobody hears it: the connection is closed. */
 const GONE: ErrorBody = errorBody('UNAVAILABLE', 'the connection is closed');

@@ -1,15 +1,15 @@
 import type { Entry } from '@raftd/raft';
 
 /**
- * Entries applied in one turn. A node that starts on a long log applies it in steps: a loop that
- * stood still over it would lose its leader, or its leadership, for nothing.
+ * Entries applied per loop iteration. Replaying a long log at once would block heartbeats and cause
+ * needless elections.
  */
 const PER_TURN_MAX = 2_000;
 
-/** Committed entries on their way to apply, in order; normally a turn takes all there are. */
+/** Committed entries that are waiting to be applied. */
 export class ApplyQueue {
   #batches: (readonly Entry[])[] = [];
-  /** Of the first batch: a long one is not copied for every step. */
+  /** The offset into the first batch, which avoids copying its remainder at each step. */
   #taken = 0;
   #left = PER_TURN_MAX;
 
@@ -21,7 +21,7 @@ export class ApplyQueue {
     this.#left = PER_TURN_MAX;
   }
 
-  /** They are in a snapshot that is restored instead. */
+  /** Discards the queue when a snapshot supersedes it. */
   clear(): void {
     this.#batches = [];
     this.#taken = 0;
@@ -31,7 +31,7 @@ export class ApplyQueue {
     if (committed.length > 0) this.#batches.push(committed);
   }
 
-  /** The next entries that this turn may still apply; undefined: none. */
+  /** The next entries within this iteration's budget, if any. */
   take(): readonly Entry[] | undefined {
     const [batch] = this.#batches;
     if (batch === undefined || this.#left === 0) return undefined;

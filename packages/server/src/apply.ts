@@ -7,7 +7,9 @@ import type { Proposals } from './proposals.js';
 import type { StateChecks } from './state-checks.js';
 import type { Watches } from './watches.js';
 
-/** The only code that changes the state machine: one serial executor. */
+/**
+ * Applies entries serially. Apart from a snapshot restore, nothing else changes the state (R-066).
+ */
 export class Applier {
   readonly #machine: StateMachine;
   readonly #proposals: Proposals;
@@ -32,7 +34,7 @@ export class Applier {
     this.#carriers = carriers;
   }
 
-  /** In order, each exactly once: the state, then who waits for it, then who watches it. */
+  /** Applies each entry, replies to its proposer, then notifies watches. */
   apply(entries: readonly Entry[]): void {
     for (const entry of entries) {
       const { index, term } = entry;
@@ -46,7 +48,7 @@ export class Applier {
     }
   }
 
-  /** The machine was restored: as if all entries up to the snapshot's had been applied at once. */
+  /** Updates watches and leadership after the state jumped to a snapshot. */
   restored({ index, term }: Snapshot): void {
     this.#watches.restartAfter(this.#machine.revision);
     this.#leadership.applied(index, term);

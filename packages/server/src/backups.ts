@@ -8,7 +8,7 @@ import type { StateSnapshot } from './snapshot-ports.js';
 
 type BackupRequest = Extract<ClientRequest, { readonly type: 'backup' }>;
 
-/** A state that a client reads at its own pace. */
+/** An open snapshot that a client is downloading. */
 interface Backup {
   readonly id: number;
   readonly state: StateSnapshot;
@@ -17,17 +17,17 @@ interface Backup {
   part: number;
   bytes: Uint8Array;
   checksum: number;
-  /** The part after it, so that the last one can say that it is. */
+  /** The next part, read ahead so that the last part can be flagged. */
   next: Uint8Array | undefined;
   askedAtMs: number;
 }
 
-/** A frozen state costs memory for all that changes meanwhile: nobody keeps one idly, ms. */
+/** Idle backups are dropped, because an open snapshot retains old versions of changed records. */
 const IDLE_MAX_MS = 60_000;
 
 /**
- * Consistent copies of the state for whoever saves them. The client asks for part after part, which
- * bounds what is under way; the frozen state lasts no longer than its connection.
+ * Serves consistent backups. The client requests one part at a time, which bounds buffering. A
+ * backup is released when its connection closes.
  */
 export class Backups {
   readonly #machine: StateMachine;
@@ -56,10 +56,10 @@ export class Backups {
       return;
     }
     backup.askedAtMs = nowMs;
-    // The same part again: its answer was lost.
+    // Advance only for the next part. A client may request the same part again after a lost reply.
     if (part === backup.part + 1 && backup.next !== undefined) this.#advance(backup);
     if (part !== backup.part) {
-      const message = `part ${part} was asked for after part ${backup.part}`;
+      const message = `part ${part} was requested after part ${backup.part}`;
       const details = { field: 'part', part: backup.part };
       connection.replyError(requestId, errorBody('INVALID_ARGUMENT', message, details));
       return;
@@ -74,13 +74,12 @@ export class Backups {
     });
   }
 
-  /** The client is gone. */
   forget(connection: Connection): void {
     this.#open.get(connection)?.state.release();
     this.#open.delete(connection);
   }
 
-  /** Once a tick. */
+  /** Called on every tick. */
   sweep(nowMs: number): void {
     for (const [connection, { askedAtMs }] of this.#open) {
       if (nowMs - askedAtMs > IDLE_MAX_MS) this.forget(connection);
@@ -96,7 +95,7 @@ export class Backups {
     return backup?.id === id ? backup : GONE;
   }
 
-  /** Whoever begins again has done with the one before. */
+  /** Starts a backup, replacing any that the connection has open. */
   #begin(connection: Connection, askedAtMs: number): Backup | ErrorBody {
     this.forget(connection);
     if (this.#open.size >= this.#openMax) {
@@ -131,7 +130,7 @@ export class Backups {
 
 const GONE: ErrorBody = errorBody(
   'SNAPSHOT_GONE',
-  'this node has no such backup open for this connection; begin again',
+  'this backup is no longer open on this connection; restart the backup',
 );
 
-const EMPTY: ErrorBody = errorBody('UNAVAILABLE', 'this node has no state to copy yet');
+const EMPTY: ErrorBody = errorBody('UNAVAILABLE', 'this node has no state to back up yet');

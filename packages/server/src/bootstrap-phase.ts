@@ -14,24 +14,23 @@ import type { Ports } from './ports.js';
 
 type Superseded = NonNullable<ServerOptions['superseded']>[number];
 
-/** What a member of a cluster knows better than its command line. */
+/** The membership from the log, which takes precedence over `--peers`. */
 export interface KnownMembers {
   readonly configuredAt: LogPosition;
-  /** Why this peer is not let in; undefined: it is. */
+  /** Returns an error if the peer must not connect. */
   refuse(hello: PeerHello): ErrorBody | undefined;
 }
 
 export interface BootstrapHandlers {
-  /** The identity is durable: from here on this node takes part. Once. */
+  /** Called once, when the cluster identity is durable and Raft can start. */
   readonly onMember: (identity: ClusterIdentity) => void;
-  /** From within `onMember` on. */
+  /** Returns undefined until `onMember` is called. */
   readonly members: () => KnownMembers | undefined;
 }
 
 /**
- * Who this node is, told and asked in every peer handshake. On a new data directory it drives the
- * bootstrap: it answers with its incarnation but runs no Raft, until the identity that was formed
- * or adopted is durable. Afterwards it lets in members of its own cluster only.
+ * Handles peer handshakes. With a new data directory it runs the bootstrap, and Raft does not start
+ * until the cluster identity is durable. After that it admits only members of its cluster.
  */
 export class BootstrapPhase {
   readonly #options: ServerOptions;
@@ -39,13 +38,13 @@ export class BootstrapPhase {
   readonly #rules: HelloRules;
   readonly #handlers: BootstrapHandlers;
   readonly #bootstrap: Bootstrap;
-  /** Durable; undefined until then. */
+  /** Set once the identity is durable. */
   #identity: ClusterIdentity | undefined;
   #saving = false;
   #stopped = false;
   readonly #startedAtMs: number;
   #saidThatTwoServe = false;
-  /** Listed peers whose last hello named another cluster than ours. */
+  /** Listed peers whose last hello named a different cluster. */
   readonly #foreign = new Set<NodeId>();
 
   constructor(options: ServerOptions, ports: Ports, handlers: BootstrapHandlers) {
@@ -64,7 +63,7 @@ export class BootstrapPhase {
     });
   }
 
-  /** A member starts its replica at once; a single node on a new disk forms its cluster. */
+  /** Starts an existing member immediately, or begins the bootstrap. */
   start(): void {
     if (this.#identity !== undefined) {
       this.#handlers.onMember(this.#identity);
@@ -73,7 +72,7 @@ export class BootstrapPhase {
     const peers = this.#rules.members.filter((id) => id !== this.#rules.id);
     if (peers.length > 0) {
       this.#ports.log.info(
-        { peers },
+        { event: 'waiting_for_peers', peers },
         `listening; waiting for ${peers.join(', ')} to form the cluster`,
       );
     }
@@ -115,8 +114,8 @@ export class BootstrapPhase {
   }
 
   /**
-   * A listed peer does not let this node in. Its members dial each other only: where they have
-   * formed a cluster without this one, or removed it since, nobody else would ever tell.
+   * Handles a peer's rejection. Members dial only each other, so this is how a new node learns that
+   * the cluster formed without it or has removed it.
    */
   onRefused(error: ErrorBody): void {
     if (this.#stopped) return;
@@ -125,22 +124,25 @@ export class BootstrapPhase {
       return;
     }
     if (error.code !== 'REMOVED' || this.#saving) return;
-    const help = 'correct --peers, or let this node join it by starting it with --join instead';
+    const help = 'correct --peers, or use --join to add this node';
     this.#refuse(`${error.message}: ${help}`);
   }
 
   /**
-   * Only the survivor of this very cluster can know that an operator gave it up. Who is started
-   * after that would make a second cluster, in which the same elections have other leaders. Who has
-   * run since before was there all the time, and it is the survivor that was merely cut off: what a
-   * quorum serves does not end over that mistake.
+   * Handles a peer that replaced this cluster with `--force-new-cluster`. A node started after that
+   * exits, because two clusters would elect different holders. A node that was already running only
+   * logs an error: the peer was just partitioned, and a working quorum should not stop for that
+   * mistake.
    */
   #onRefusedAsMember({ code, message, details }: ErrorBody, { clusterId }: ClusterIdentity): void {
     if (code !== 'WRONG_CLUSTER' || details['superseded'] !== clusterId) return;
     if (Number(details['supersededAtMs']) <= this.#startedAtMs) return this.#refuse(message);
     if (this.#saidThatTwoServe) return;
     this.#saidThatTwoServe = true;
-    this.#ports.log.error({}, `two clusters serve: ${message}; or stop that node, and give it up`);
+    this.#ports.log.error(
+      { event: 'split_cluster' },
+      `two clusters are running: ${message}; or stop that node and discard its data`,
+    );
   }
 
   #follow(outcome: BootstrapOutcome): void {
@@ -150,7 +152,9 @@ export class BootstrapPhase {
     else if (outcome.type === 'adopted') this.#adopt(outcome.identity);
   }
 
-  /** Formed by others with other --peers than ours: we would not even dial all its members. */
+  /**
+   * Rejects a cluster formed with different `--peers`, as this node would not dial all its members.
+   */
   #adopt(identity: ClusterIdentity): void {
     const formed = identity.members.map((member) => member.id);
     const { members: listed } = this.#rules;
@@ -180,9 +184,8 @@ export class BootstrapPhase {
   }
 
   /**
-   * One stray peer of another cluster is refused and no more. Where a majority of those listed
-   * belong to another one, it is this node that is misplaced: its data directory is of another
-   * cluster than its peers form.
+   * Rejects a peer from another cluster. If most listed peers are from another cluster, this node
+   * has the wrong data directory and exits.
    */
   #onHelloAsMember(hello: PeerHello, members: KnownMembers): ErrorBody | undefined {
     const theirs = hello.cluster?.clusterId;
@@ -198,8 +201,8 @@ export class BootstrapPhase {
       const others = [...this.#foreign].join(', ');
       const own = this.#identity?.clusterId;
       this.#refuse(
-        `${others} are of another cluster than this data directory (${own}): ` +
-          'start this node on the directory it had in their cluster, or correct --peers',
+        `${others} belong to another cluster than this data directory (${own}): start ` +
+          'this node with its data directory for that cluster, or correct --peers',
       );
     }
     return refusal;
@@ -208,8 +211,9 @@ export class BootstrapPhase {
   #sayIsOver({ clusterId: superseded, atMs }: Superseded, peer: NodeId): ErrorBody {
     const clusterId = this.#identity?.clusterId ?? '';
     const message =
-      `cluster ${superseded} was given up with --force-new-cluster, and ${this.#options.id} went ` +
-      `on as cluster ${clusterId}: start ${peer} with --rejoin, and it joins that`;
+      `cluster ${superseded} was replaced using --force-new-cluster, and ` +
+      `${this.#options.id} now runs cluster ${clusterId}: start ${peer} with --rejoin to ` +
+      'join it';
     return errorBody('WRONG_CLUSTER', message, { clusterId, superseded, supersededAtMs: atMs });
   }
 

@@ -1,31 +1,31 @@
 import type { Carried, CarriedLease, LeaseId } from '@raftd/protocol';
 import type { Connection } from './connections.js';
 
-/** What one entry says of closed connections at most: it is applied in one go. */
+/** Leases per `shorten-leases` entry, which bounds the time to apply it. */
 const BATCH_MAX = 1000;
 
 /**
- * Which connection brought the last renewal of each lease with a grace. Only what was
- * proposed by this node in its present term is known here; of all else the TTL decides.
+ * Tracks which connection last renewed each lease that has a grace period. It covers only renewals
+ * that this leader proposed in its current term. Other leases expire by their TTL.
  */
 export class Carriers {
   readonly #connections = new Map<LeaseId, Connection>();
   readonly #leases = new Map<Connection, Map<LeaseId, number>>();
-  /** Their connections are closed, and no entry says so yet. */
+  /** Leases whose connection closed and whose `shorten-leases` is not proposed yet. */
   readonly #lost = new Map<LeaseId, number>();
 
-  /** `from` brought the entry; undefined: nobody whom this node would see go. */
+  /** `from` is the connection that sent the entry, if it is known on this node. */
   applied(carried: readonly Carried[], from: Connection | undefined): void {
     for (const { lease, renewals } of carried) {
       this.#forget(lease);
       if (renewals === undefined || from === undefined) continue;
-      // It went while its renewal was being committed.
+      // The connection closed while its renewal was being committed.
       if (!from.open) this.#lost.set(lease, renewals);
       else this.#keep(from, lease, renewals);
     }
   }
 
-  /** True: there is something to propose now. */
+  /** Returns true if the connection had leases to shorten. */
   closed(connection: Connection): boolean {
     const leases = this.#leases.get(connection);
     if (leases === undefined) return false;
@@ -37,7 +37,7 @@ export class Carriers {
     return true;
   }
 
-  /** Level-triggered: answered again until `told`. */
+  /** The next batch of leases to shorten. It is returned until passed to `told`. */
   lost(): readonly CarriedLease[] {
     const leases: CarriedLease[] = [];
     for (const [lease, renewals] of this.#lost) {
@@ -47,12 +47,12 @@ export class Carriers {
     return leases;
   }
 
-  /** They stand in the log. */
+  /** Marks the leases as proposed. */
   told(leases: readonly CarriedLease[]): void {
     for (const { lease } of leases) this.#lost.delete(lease);
   }
 
-  /** Another node may lead, and take renewals that this one does not see. */
+  /** Called on losing leadership, because renewals now go to another node. */
   clear(): void {
     this.#connections.clear();
     this.#leases.clear();

@@ -1,25 +1,24 @@
 /**
- * The most that one pause between two readings may add, ms. A loop that stood still has not read
- * the renewals that arrived meanwhile; counting the stall would expire leases that are alive.
+ * The most that the clock advances between two readings. A stalled process has not read its pending
+ * renewals, so counting the stall would expire live leases.
  */
 const ELAPSED_MAX_MS = 200;
 
 /**
- * The leader's cluster time: starts at the stamp of its last log entry and adds what
- * passes on its own monotonic clock; what a stall took is discarded and never made up. It never
- * goes back. Read at least every `ELAPSED_MAX_MS` while leading, or time is lost.
+ * The leader's cluster time. It starts at the time of the last log entry and follows the local
+ * monotonic clock, skipping stalls. Read it at least every `ELAPSED_MAX_MS`, or it runs slow.
  */
 export class ClusterClock {
   #timeMs = 0;
   #readAtMs = 0;
 
-  /** Called once for each leadership, before anything is stamped. */
+  /** Call this on becoming leader, before proposing anything. */
   start(stampMs: number, nowMs: number): void {
     this.#timeMs = stampMs;
     this.#readAtMs = nowMs;
   }
 
-  /** Whole milliseconds; what a reading cuts off stays in the clock. */
+  /** Returns whole milliseconds. The fraction carries over to the next reading. */
   read(nowMs: number): number {
     const elapsedMs = nowMs - this.#readAtMs;
     if (elapsedMs > 0) {

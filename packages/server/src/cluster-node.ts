@@ -33,13 +33,13 @@ import { StateChecks } from './state-checks.js';
 import { StateQuota } from './state-quota.js';
 import { Watches } from './watches.js';
 
-/** What moves by time alone is looked at this often, ms; also keeps the cluster clock read. */
+/** The interval for timeouts and other periodic work, including reading the cluster clock. */
 const TICK_MS = 50;
 
-/** A node that is not up to date for this many election time-outs ends its watches. */
+/** A node closes its watches after lagging for this many election timeouts. */
 const LEFT_BEHIND_ELECTIONS = 2;
 
-/** A node that belongs to a cluster: its chapters, wired, and the order of one turn. */
+/** Connects the components of a cluster member and calls them in order in each loop iteration. */
 export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly identity: ClusterIdentity;
   readonly members: Members;
@@ -59,7 +59,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly #quota: StateQuota;
   readonly #carriers = new Carriers();
   readonly #administration: Administration;
-  /** Once since the start, all that was committed then was applied. */
+  /** Whether the node has been up to date at least once since it started. */
   #caughtUp = false;
   #behindSinceMs: number | undefined;
   #cancelTick: (() => void) | undefined;
@@ -125,7 +125,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       isServing: () => this.#leadership.serving,
       hasState: () => this.#hasState(),
       proposeCheck: () => this.#leadership.proposeCheck(this.#replica),
-      // One that has only just won would send whoever asks to itself.
+      // A new leader that is not serving yet must not redirect clients to itself.
       otherLeader: () => (this.#replica.role === 'leader' ? undefined : this.leaderHint()),
     });
   }
@@ -157,7 +157,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.start();
   }
 
-  /** A leader hands over first, so that nobody has to wait for an election; then `stop`. */
+  /** Stops the node, first transferring leadership to avoid an election timeout. */
   leave(done: () => void): void {
     if (this.#stopped) {
       this.stop(done);
@@ -169,7 +169,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     });
   }
 
-  /** Settles whatever waits, says so to every client; `done` once no write is in flight. */
+  /** Fails all pending requests. Calls `done` once no write is in flight. */
   stop(done: () => void): void {
     this.#stopped = true;
     this.#cancelTick?.();
@@ -202,14 +202,14 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#requests.onRequests(connection, requests);
   }
 
-  /** A client is gone: nobody is left to tell. */
+  /** Releases the watches and backups of a closed connection and starts its grace periods. */
   forget(connection: Connection): void {
     for (const watch of [...connection.watches.values()]) this.#watches.unsubscribe(watch);
     this.#administration.forget(connection);
     if (this.#carriers.closed(connection)) this.#replica.wake();
   }
 
-  /** There are replies to send: they leave at the end of a turn, together. */
+  /** Schedules a loop iteration, which sends queued replies. */
   wake(): void {
     this.#replica.wake();
   }
@@ -250,8 +250,6 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       wallMs: Math.max(0, Math.floor(this.#ports.clock.wallMs())),
     };
   }
-
-  // ---- the order of one turn; called by the replica loop ----
 
   beforePump(): void {
     this.#reads.register(this.#replica);
@@ -320,9 +318,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   /**
-   * Reads, and commands that were not proposed: they did not happen. Where another node leads they
-   * go there, and while this one hands over they wait until it is known where that is. Won and lost
-   * within one turn, leadership has neither started nor stopped; what came in between is here, too.
+   * Resolves pending reads and commands that were never proposed. They wait during a leadership
+   * transfer, then are redirected or proposed here. This also covers leadership won and lost within
+   * one iteration, which triggers no callback.
    */
   #settleUndone(): void {
     if (this.#replica.role !== 'leader') {
@@ -339,14 +337,14 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#requests.rejectHeld(error);
   }
 
-  /** Replies first: a watch's end comes after the reply that it stands. */
+  /** Flushes replies first, so that a watch is confirmed before it is ended. */
   #onRestored(snapshot: Snapshot): void {
     this.#connections.flush();
     this.#applier.restored(snapshot);
     this.#replica.restored(snapshot);
   }
 
-  /** Whoever led until now has told a successor, and whoever asked for it: let that leave first. */
+  /** Delays the exit, so that TimeoutNow and the reply to the removal can still be sent. */
   #onRemoved(fault: NodeFault): void {
     this.#ports.timers.after(this.#options.electionTimeoutMs, () => this.#fail(fault));
   }
@@ -355,14 +353,12 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.fail(fault);
   }
 
-  /** Replies first: a watch's first events come after the reply that it stands. */
+  /** Flushes replies first, so that a watch is confirmed before its first event. */
   #flush(): void {
     const moreAnswers = this.#reads.flush();
     this.#connections.flush();
     if (this.#watches.flush() || moreAnswers) this.#replica.wake();
   }
-
-  // ---- time ----
 
   readonly #tick = (): void => {
     this.#armTick();
@@ -384,7 +380,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#cancelTick = this.#ports.timers.after(TICK_MS, this.#tick);
   }
 
-  /** They would stay silent for as long as this node hears of no change: cut off, or unheard. */
+  /** Closes the watches of a lagging node, because clients cannot tell lag from inactivity. */
   #endWatchesLeftBehind(nowMs: number): void {
     if (this.#replica.isUpToDate(nowMs)) this.#behindSinceMs = undefined;
     else this.#behindSinceMs ??= nowMs;
@@ -395,7 +391,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     return this.#replica.isUpToDate(this.#ports.clock.monotonicMs());
   }
 
-  /** It may be old. While a newer one is on its way, that is known, and others have better. */
+  /**
+   * Whether stale reads are allowed. During a restore, other nodes are known to have newer data.
+   */
   #hasState(): boolean {
     return this.#caughtUp && !this.#replica.isRestoring;
   }

@@ -13,15 +13,14 @@ import type { ClientConnection } from './ports.js';
 import { replyBytes } from './sizes.js';
 import type { Watch, WatchedChanges, WatchOwner } from './watches.js';
 
-/** Who looks after all connections. */
 interface ConnectionListener {
-  /** There is a reply to send at the end of the turn. */
+  /** Called when a connection queues its first reply since the last flush. */
   onReply(connection: Connection): void;
-  /** So much more was left unread when something was sent. */
+  /** Called when a connection's unsent data grows by `bytes`. */
   onUnread(bytes: number): void;
 }
 
-/** One client's connection: what it waits for, and the replies of this turn. */
+/** A client connection, with its pending requests, watches and queued replies. */
 export class Connection implements WatchOwner {
   readonly watches: Map<number, Watch> = new Map();
   /** True once the hello was accepted; requests before it close the connection. */
@@ -31,9 +30,9 @@ export class Connection implements WatchOwner {
   #open = true;
   #replies: Reply[] = [];
   #replyBytes = 0;
-  /** When last looked at. */
+  /** The send buffer size at the last check. */
   #unreadBytes = 0;
-  /** Of results that wait until its client has read. */
+  /** The size of command results that are deferred until the client reads. */
   #heldBytes = 0;
   readonly #client: ClientConnection;
   readonly #limits: ServerLimits;
@@ -49,7 +48,7 @@ export class Connection implements WatchOwner {
     return this.#open;
   }
 
-  /** Its client takes what it asks for. Looked at once a turn: nothing leaves in between. */
+  /** Whether the send buffer has room. The size is cached while replies are queued. */
   get isReading(): boolean {
     const bytes = this.#replies.length === 0 ? this.bufferedBytes() : this.#unreadBytes;
     return this.#open && bytes <= this.#limits.answersBufferedBytesMax;
@@ -64,26 +63,26 @@ export class Connection implements WatchOwner {
     this.#client.setPaused?.(isPaused);
   }
 
-  /** Sent and not read, or kept in memory until it may be sent. */
+  /** Buffered bytes plus deferred results. */
   get owedBytes(): number {
     return this.bufferedBytes() + this.#heldBytes;
   }
 
-  /** So much more is kept for it; below 0: less. */
+  /** Adjusts the size of deferred results. `bytes` may be negative. */
   hold(bytes: number): void {
     this.#heldBytes += bytes;
     if (bytes > 0) this.#listener.onUnread(bytes);
   }
 
-  /** Its client has not read for long. */
+  /** Called when the client has not read for a long time. */
   closeIfTooMuchIsHeld(): void {
     const bytes = this.owedBytes;
     if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
   }
 
   /**
-   * Queues one reply; all replies of a turn leave together, or as soon as they fill a frame: what
-   * they hold must not pile up. Each request gets exactly one.
+   * Queues a request's only reply. Replies are sent at the end of the loop iteration, or earlier if
+   * they fill a frame.
    */
   reply(requestId: number, body: ReplyBody): void {
     this.pending -= 1;
@@ -104,13 +103,13 @@ export class Connection implements WatchOwner {
     this.reply(requestId, { type: 'error', error });
   }
 
-  /** Invalid requests are answered like all others: a client that does not read is found out. */
+  /** Replies to invalid requests through the normal path, so that buffer limits apply. */
   refuse(refused: readonly RefusedRequest[]): void {
     this.pending += refused.length;
     for (const { requestId, error } of refused) this.replyError(requestId, error);
   }
 
-  /** Sends the replies that are left at the end of the turn. */
+  /** Sends the queued replies. */
   flush(): void {
     const replies = this.#replies;
     if (replies.length === 0) return;
@@ -132,7 +131,7 @@ export class Connection implements WatchOwner {
     this.send({ type: 'watch-ended', watchId, error });
   }
 
-  /** All that a client is sent leaves here: whatever it is, what is not read has an end. */
+  /** All output goes through here, so that the buffer limit applies to every kind of frame. */
   send(frame: ServerToClientFrame): void {
     if (!this.#open) return;
     this.#client.send(frame);
@@ -142,21 +141,21 @@ export class Connection implements WatchOwner {
     else if (bytes > before) this.#listener.onUnread(bytes - before);
   }
 
-  /** Says why and closes; the transport calls back when it is gone. */
+  /** Sends the error and closes. The transport then calls `onClose`. */
   close(error: ErrorBody): void {
     if (!this.#open) return;
     this.#open = false;
     this.#client.close(error);
   }
 
-  /** The other side is gone: what still waits has nobody to tell. */
+  /** Discards queued replies after the connection has closed. */
   closed(): void {
     this.#open = false;
     this.#replies = [];
   }
 }
 
-/** What is left unread once whoever leaves most of it was let go, as a part of the limit. */
+/** Slow clients are disconnected until buffers fall to this fraction of the limit. */
 const RELIEVED_PART = 0.75;
 
 /** All client connections of the node, and those with replies to send. */
@@ -164,9 +163,11 @@ export class Connections implements ConnectionListener {
   readonly #all = new Set<Connection>();
   readonly #limits: ServerLimits;
   #dirty: Connection[] = [];
-  /** Never less than what all clients together leave unread: of what they read, nobody tells. */
+  /**
+   * An upper bound on all buffered bytes, because the transport does not report when they drain.
+   */
   #unreadBytes = 0;
-  /** Called when the first reply of a turn was queued: somebody must flush. */
+  /** Schedules a flush when the first reply is queued. */
   readonly #wake: () => void;
 
   constructor(limits: ServerLimits, wake: () => void) {
@@ -196,7 +197,7 @@ export class Connections implements ConnectionListener {
     for (const connection of dirty) connection.flush();
   }
 
-  /** What was answered since the last turn still leaves: a node that stops has no more turns. */
+  /** Flushes first, because a stopping node runs no further loop iteration. */
   closeAll(error: ErrorBody): void {
     this.flush();
     for (const connection of this.#all) connection.close(error);
@@ -213,14 +214,14 @@ export class Connections implements ConnectionListener {
     if (this.#unreadBytes > this.#limits.bufferedBytesMax) this.#relieve();
   }
 
-  /** Looks at everybody anew; if it is too much indeed, whoever leaves most unread goes first. */
+  /** Measures all buffers and disconnects the clients with the largest ones if necessary. */
   #relieve(): void {
     const open = [...this.#all].filter((connection) => connection.open);
     const unread = open.map((connection) => ({ connection, bytes: connection.owedBytes }));
     unread.sort((one, other) => other.bytes - one.bytes);
     this.#unreadBytes = 0;
     for (const { bytes } of unread) this.#unreadBytes += bytes;
-    // Down to well below the limit: looking at everybody is not to come with every frame.
+    // Go well below the limit, so that this scan does not run for every frame.
     const bytesMax = this.#limits.bufferedBytesMax * RELIEVED_PART;
     for (const { connection, bytes } of unread) {
       if (this.#unreadBytes <= bytesMax) return;

@@ -1,20 +1,20 @@
 import type { Changes } from '@raftd/protocol';
 import { keptBytes } from './sizes.js';
 
-/** Below this many dead slots the array is not worth cutting. */
+/** Compact the array only after this many slots have been dropped. */
 const CUT_AFTER = 1_024;
 
 /**
- * The last changes this node applied, bounded by events and bytes; what a watch resumes from.
- * Positions count changes from 0 at the node's start and stay valid while the window slides.
+ * A sliding window of recent changes from which watches resume, bounded by events and bytes.
+ * Positions count from 0 at startup and stay valid as the window slides.
  */
 export class EventWindow {
   readonly #eventsMax: number;
   readonly #bytesMax: number;
   #changes: (Changes | undefined)[] = [];
-  /** Of each of `#changes`, so that dropping one does not look into it again. */
+  /** The cached size of each item in `#changes`. */
   #sizes: number[] = [];
-  /** Slots of `#changes` already given up. */
+  /** The number of dropped slots at the start of `#changes`. */
   #head = 0;
   /** Position of `#changes[#head]`. */
   #firstPosition = 0;
@@ -27,7 +27,7 @@ export class EventWindow {
     this.#bytesMax = bytesMax;
   }
 
-  /** The lowest revision from which nothing is missing. */
+  /** The oldest revision that a watch can start from. */
   get lowestRevision(): number {
     return this.#lowestRevision;
   }
@@ -41,7 +41,7 @@ export class EventWindow {
     return this.#firstPosition + this.#changes.length - this.#head;
   }
 
-  /** What led to `revision` was never seen here: nothing before it can be resumed from. */
+  /** Empties the window after a snapshot restore to `revision`. */
   restartAfter(revision: number): void {
     this.#firstPosition = this.endPosition;
     this.#changes = [];
@@ -81,7 +81,7 @@ export class EventWindow {
 
   #dropFirst(): void {
     const first = this.#changes[this.#head];
-    if (first === undefined) throw new Error('window: counts say there is more than it holds');
+    if (first === undefined) throw new Error('event window counters are inconsistent');
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;

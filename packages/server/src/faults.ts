@@ -1,18 +1,18 @@
-/** Why a node must end. `cli` maps each to its exit code. */
+/** Why a node must exit. The CLI maps each code to an exit code. */
 export type FaultCode =
-  /** A write or sync failed: what the disk holds is unknown, nothing is retried. */
+  /** A write or sync failed, so the state on disk is unknown. */
   | 'STORAGE_FAILED'
-  /** The state machine refused a committed entry: going on would make replicas differ. */
+  /** A committed entry could not be applied. Continuing would make replicas diverge. */
   | 'APPLY_FAILED'
   /** This data directory does not belong to the cluster that the peers form. */
   | 'WRONG_IDENTITY'
-  /** The others have removed this node. */
+  /** This node was removed from the cluster. */
   | 'REMOVED'
   /** A snapshot that the log relies on cannot be read back. */
   | 'SNAPSHOT_UNUSABLE'
   /** The data directory lacks entries that this node has acknowledged. */
   | 'DATA_ROLLED_BACK'
-  /** A majority has another state at the same entry. */
+  /** This node's state checksum differs from that of a majority. */
   | 'STATE_DIVERGED';
 
 /** Handed to `Ports.fatal`; the node does nothing more after it. */

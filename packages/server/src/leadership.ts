@@ -8,29 +8,29 @@ import type { Clock, Logger, Ports, StateMachine } from './ports.js';
 import type { Replica } from './replica.js';
 import type { StateQuota } from './state-quota.js';
 
-/** While something lives by cluster time, the log says the time at least this often, ms. */
+/** While leases exist, the leader logs the cluster time at least this often. */
 const STAMP_EVERY_MS = 250;
 
 /**
- * Where this node's leadership stands. `elected`: it won, but its own no-op is not applied yet,
- * so it does not know all that was committed before it. `serving`: it may act (R-067).
+ * A leader is `elected` until its no-op is applied, because its state may lack earlier commits. It
+ * is then `serving` (R-067).
  */
 export type Phase =
   | { readonly type: 'none' }
   | { readonly type: 'elected'; readonly term: Term }
   | { readonly type: 'serving'; readonly term: Term };
 
-/** What ends or begins with leadership, told at once and with nothing in between. */
+/** Synchronous callbacks for leadership changes. */
 export interface LeadershipListener {
-  /** The own no-op is applied and the machine is initialized: commands may be proposed. */
+  /** The leader's no-op is applied and the cluster is initialized, so commands may be proposed. */
   onServing(): void;
-  /** Pending proposals are unknown from here on. */
+  /** The outcome of pending proposals is now unknown. */
   onLeadershipStopped(): void;
 }
 
 /**
- * Watches the role turn by turn: starts and stops leadership, runs the cluster clock, and
- * proposes what the machine wants proposed (initialize, expiries, the feature level, time).
+ * Tracks leadership, runs the cluster clock and proposes system commands: initialization, expiries,
+ * feature level changes and time entries.
  */
 export class Leadership {
   readonly #machine: StateMachine;
@@ -45,11 +45,11 @@ export class Leadership {
   #appliedTerm = 0;
   #appliedIndex = 0;
   #followedTerm = 0;
-  /** Index of the last command of the machine's own that is not applied yet; 0: none. */
+  /** The index of the last system command proposed, or 0. */
   #dueIndex = 0;
   #stampedAtMs = 0;
   readonly #stateCheckEveryMs: number;
-  /** When the members were last asked to compare their states, or leadership began. */
+  /** The time of the last state check, or of the election. */
   #checkedAtMs = 0;
 
   constructor(
@@ -68,7 +68,7 @@ export class Leadership {
     this.#announcements = announcements;
   }
 
-  /** Commands of clients may be proposed. */
+  /** Whether client commands may be proposed. */
   get serving(): boolean {
     return this.#serving;
   }
@@ -78,12 +78,12 @@ export class Leadership {
     this.#appliedTerm = term;
   }
 
-  /** A command was stamped and proposed at this time. */
+  /** Records a proposal, which postpones the next time entry. */
   stamped(nowMs: number): void {
     this.#stampedAtMs = nowMs;
   }
 
-  /** Has all members work out the checksum of their state at one entry, or says why not. */
+  /** Proposes a state check. Returns an error if that is not possible. */
   proposeCheck(replica: Replica): ErrorBody | undefined {
     const payload = this.#machine.checkState();
     if (payload === undefined) return CHECKS_UNKNOWN;
@@ -93,13 +93,13 @@ export class Leadership {
     return undefined;
   }
 
-  /** False: not for now. Its stamp is not before the connections were closed. */
+  /** Proposes starting these leases' grace periods. Returns false if it must be retried. */
   proposeLost(replica: Replica, leases: readonly CarriedLease[], nowMs: number): boolean {
     if (!this.#serving || !replica.hearsQuorum(nowMs)) return false;
     return this.#propose(replica, this.#machine.connectionsLost(leases), nowMs);
   }
 
-  /** Once a turn, after apply, and once a tick. */
+  /** Called after every loop iteration and on every tick. */
   observe(replica: Replica, listener: LeadershipListener, nowMs: number): void {
     const leads = replica.role === 'leader';
     if (this.#phase.type !== 'none' && !(leads && this.#phase.term === replica.term)) {
@@ -109,7 +109,7 @@ export class Leadership {
     if (this.#phase.type === 'none') this.#elected(replica, nowMs);
     if (this.#phase.type === 'elected' && this.#appliedTerm === this.#phase.term) {
       this.#phase = { type: 'serving', term: this.#phase.term };
-      this.#log.info({ term: this.#phase.term }, 'leading');
+      this.#log.info({ event: 'leader_ready', term: this.#phase.term }, 'serving as leader');
     }
     if (this.#phase.type !== 'serving') return;
     this.#proposeDue(replica, nowMs);
@@ -122,7 +122,7 @@ export class Leadership {
   #logLeader({ leader, term }: Replica): void {
     if (leader === undefined || term === this.#followedTerm) return;
     this.#followedTerm = term;
-    this.#log.info({ leader, term }, `following ${leader}`);
+    this.#log.info({ event: 'leader_changed', leader, term }, `following ${leader}`);
   }
 
   #elected(replica: Replica, nowMs: number): void {
@@ -131,22 +131,22 @@ export class Leadership {
     this.#dueIndex = 0;
     this.#stampedAtMs = nowMs;
     this.#checkedAtMs = nowMs;
-    this.#log.info({ term: replica.term }, 'elected');
+    this.#log.info({ event: 'leader_elected', term: replica.term }, 'elected leader');
   }
 
   #stop(listener: LeadershipListener): void {
-    this.#log.info({}, 'stepped down');
+    this.#log.info({ event: 'leader_stepped_down' }, 'stepped down as leader');
     this.#phase = { type: 'none' };
     this.#serving = false;
     listener.onLeadershipStopped();
   }
 
   /**
-   * The machine's own commands, at most one batch undecided. Each is conditional on the state it
-   * was made from, so a leader that is about to be deposed expires nothing by proposing.
+   * Proposes system commands, one batch at a time. Each is conditional on the state that it was
+   * based on, so a stale leader cannot expire a renewed lease.
    */
   #proposeDue(replica: Replica, nowMs: number): void {
-    // The clock is read even when nothing is due: what passes between readings is bounded.
+    // Read the clock even if nothing is due, because it loses time between distant readings.
     const clusterTimeMs = this.#clusterClock.read(nowMs);
     if (this.#dueIndex > this.#appliedIndex) return;
     if (!replica.hearsQuorum(nowMs)) return;
@@ -168,8 +168,8 @@ export class Leadership {
   }
 
   /**
-   * Nobody may ever ask (K-088). Not while members are of different versions: what they keep alike
-   * they might write down differently, and the minority would end.
+   * Runs the periodic state check (K-088). Skipped while members support different feature levels,
+   * because they might encode equal states differently and the minority would exit.
    */
   #checkByItself(replica: Replica, nowMs: number): void {
     this.#checkedAtMs = nowMs;
@@ -194,7 +194,7 @@ export class Leadership {
 
 const CHECKS_UNKNOWN = errorBody(
   'FEATURE_UNAVAILABLE',
-  'a member is of a version that works out no checksums; upgrade it first',
+  'a member does not support state checks; upgrade it first',
 );
 
-const NOT_NOW = errorBody('UNAVAILABLE', 'the leader takes nothing at the moment; ask again');
+const NOT_NOW = errorBody('UNAVAILABLE', 'the leader cannot accept proposals right now; try again');

@@ -11,7 +11,7 @@ import {
 import type { ServerLimits, ServerOptions } from './options.js';
 import type { Ports } from './ports.js';
 
-/** The core of a member, with what its storage holds. */
+/** Creates the Raft instance from the stored state. */
 export function makeCore(options: ServerOptions, ports: Ports, identity: ClusterIdentity): Raft {
   const raftOptions: RaftOptions = {
     ...DEFAULT_OPTIONS,
@@ -33,12 +33,12 @@ export function makeCore(options: ServerOptions, ports: Ports, identity: Cluster
   return ports.createRaft?.(raftOptions, loaded, nowMs) ?? new Raft(raftOptions, loaded, nowMs);
 }
 
-/** As much as a follower may miss without needing a snapshot: by default 16 MiB. */
+/** How far a follower may lag without needing a snapshot: 16 MiB by default. */
 function tailBytes({ snapshotLogBytesMin }: ServerLimits): number {
   return Math.ceil(snapshotLogBytesMin / 4);
 }
 
-/** Who formed the cluster: what every log begins with, also that of a node that came later. */
+/** The cluster's initial members. Nodes that join later also start from this configuration. */
 function foundingConfiguration(
   options: ServerOptions,
   { members }: ClusterIdentity,
@@ -49,7 +49,7 @@ function foundingConfiguration(
   return atListedAddresses({ members: founders }, options);
 }
 
-/** Until an entry has named the members, their addresses are those of the command line. */
+/** Addresses come from `--peers` until a configuration entry exists. */
 function withAddresses(start: LogStart, options: ServerOptions): LogStart {
   const { snapshot } = start;
   if (snapshot.configurationIndex > 0) return start;

@@ -1,22 +1,22 @@
 import type { NodeId, RaftState } from '@raftd/raft';
 
-/** A learner this close to the commit index can vote: the rest is on its way (R-050). */
+/** A learner within this many entries of the commit index can be promoted (R-050). */
 const CAUGHT_UP_ENTRIES = 1_000;
 
 /**
- * `alive`: it answered within the last election time-out; this node itself always is. `unheard`: it
- * has not answered yet, but the leader is so new that this says nothing.
+ * `alive`: the leader itself, or a member that responded within an election timeout. `unheard`: the
+ * member has not responded yet, but it is too early to call it `silent`.
  */
 export type Liveness = 'alive' | 'silent' | 'unheard';
 
-/** What the leader knows of its members, as a plan for them needs it. */
+/** The leader's view of member health, used to validate membership changes. */
 export interface MemberFacts {
   livenessOf(id: NodeId): Liveness;
-  /** It has the log but for what is on its way (§4.2.1). */
+  /** Whether the member is replicating and close to the commit index (§4.2.1). */
   isCaughtUp(id: NodeId): boolean;
 }
 
-/** As `state` says at `nowMs`. Of nobody else, where this node does not lead. */
+/** On a node that is not the leader, all other members count as silent. */
 export function memberFacts(state: Readonly<RaftState>, nowMs: number): MemberFacts {
   const { role, options, commitIndex } = state;
   const progressOf = (id: NodeId) =>
@@ -25,7 +25,7 @@ export function memberFacts(state: Readonly<RaftState>, nowMs: number): MemberFa
     livenessOf: (id) => {
       if (id === options.id) return 'alive';
       const progress = progressOf(id);
-      // Before its first answer, the contact is when the leader began to wait for that.
+      // Until the first response, `contactMs` is when the leader started tracking the member.
       if (progress === undefined || nowMs - progress.contactMs > options.electionTimeoutMs) {
         return 'silent';
       }

@@ -8,12 +8,12 @@ import {
 import type { Configuration, ConfigurationMember, NodeId } from '@raftd/raft';
 import type { MemberFacts } from './member-facts.js';
 
-/** The members as they are to be, the same object where nothing is to be done, or why not. */
+/** The target configuration, which is the same object if nothing changes, or an error. */
 export type MemberPlan =
   | { readonly type: 'planned'; readonly configuration: Configuration }
   | { readonly type: 'refused'; readonly error: ErrorBody };
 
-/** What one request of an operator, or of a node that joins, makes of the members. */
+/** Validates a membership request and computes the resulting configuration. */
 export function planChange(
   configuration: Configuration,
   change: MemberChange,
@@ -38,8 +38,8 @@ export function planChange(
 }
 
 /**
- * The learner that is ready to vote, as one, in the place of whom it replaces; undefined: none is.
- * Learners exist on their way to being voters.
+ * Promotes the first learner that is ready, removing any voter that it replaces. Returns undefined
+ * if none is ready. There are no permanent learners.
  */
 export function planPromotion(
   configuration: Configuration,
@@ -51,12 +51,12 @@ export function planPromotion(
   return ready === undefined ? undefined : promoted(configuration, ready);
 }
 
-/** It adds to the quorum at once: one that is away or far behind would only be missed (R-040). */
+/** A new voter enlarges the quorum immediately, so it must be alive and caught up (R-040). */
 function isReady({ id }: ConfigurationMember, facts: MemberFacts): boolean {
   return facts.livenessOf(id) === 'alive' && facts.isCaughtUp(id);
 }
 
-/** Announces a node that has yet to start; the same again changes nothing. */
+/** Registers a node that has not started yet. Idempotent. */
 function planAdd(
   configuration: Configuration,
   known: ConfigurationMember | undefined,
@@ -65,7 +65,7 @@ function planAdd(
   if (known !== undefined) {
     const isSame = known.address === address && known.replaces === replaces;
     if (isSame && known.incarnation === '') return planned(configuration);
-    return refuse('MEMBER_EXISTS', `${id} is a member already`);
+    return refuse('MEMBER_EXISTS', `${id} is already a member`);
   }
   const isVoter = configuration.members.some((one) => one.id === replaces && one.role === 'voter');
   if (replaces !== undefined && !isVoter) return unknown(replaces);
@@ -73,7 +73,7 @@ function planAdd(
   return addressTaken(configuration, member) ?? planned(withMember(configuration, member));
 }
 
-/** A node asks in: one that was announced, a new one, or one that comes back without its data. */
+/** Admits a registered node, a new node or a member that lost its data. */
 function planJoin(
   configuration: Configuration,
   known: ConfigurationMember | undefined,
@@ -91,16 +91,16 @@ function planJoin(
   const isReplaced = known !== undefined && ![incarnation, ''].includes(known.incarnation);
   if (!isReplaced) return planned(configured);
   if (!rejoin) {
-    const fact = `${id} is a member with another data directory; to take its place, use --rejoin`;
+    const fact = `${id} is a member with another data directory; to replace it, use --rejoin`;
     return refuse('MEMBER_EXISTS', fact);
   }
   const liveness = facts.livenessOf(id);
   if (liveness === 'unheard') return refuse('UNAVAILABLE', YET_TO_HEAR);
   if (liveness === 'alive') {
-    const fact = `${id} is alive with another data directory; stop it first`;
+    const fact = `${id} is running with another data directory; stop it first`;
     return refuse('MEMBER_EXISTS', fact, { alive: true });
   }
-  // A voter that lost its data has lost its votes: it starts again as a learner.
+  // A voter that lost its data has forgotten its votes, so it rejoins as a learner.
   return known.role === 'voter' ? keepQuorum(configured, facts) : planned(configured);
 }
 
@@ -124,25 +124,27 @@ function promoted(configuration: Configuration, learner: ConfigurationMember): C
   return { members: members.filter(({ id }) => id !== learner.replaces) };
 }
 
-/** In the place of the one with its id, or as the last. */
+/** Replaces the member with the same id, or appends it. */
 function withMember({ members }: Configuration, member: ConfigurationMember): Configuration {
   if (!members.some(({ id }) => id === member.id)) return { members: [...members, member] };
   return { members: members.map((one) => (one.id === member.id ? member : one)) };
 }
 
-/** Whoever dialled one would reach the other; only where it takes that one's place this ends. */
+/** Two members may share an address only if one is replacing the other. */
 function addressTaken(
   { members }: Configuration,
   { id, address, replaces }: ConfigurationMember,
 ): MemberPlan | undefined {
   const other = members.find((one) => one.address === address && ![id, replaces].includes(one.id));
   if (other === undefined) return undefined;
-  return refuse('MEMBER_EXISTS', `${other.id} is at ${address} already`);
+  return refuse('MEMBER_EXISTS', `${other.id} already uses the address ${address}`);
 }
 
-const YET_TO_HEAR = 'the leader is new and has yet to hear from its members; ask again';
+const YET_TO_HEAR = 'the new leader has not heard from all members yet; try again';
 
-/** Of the voters that are left, more than half must answer, or nothing commits any more. */
+/**
+ * Requires a majority of the remaining voters to be alive, so that the cluster can still commit.
+ */
 function keepQuorum(configuration: Configuration, facts: MemberFacts): MemberPlan {
   const voters = configuration.members.filter(({ role }) => role === 'voter');
   const livenesses = voters.map(({ id }) => facts.livenessOf(id));
@@ -151,14 +153,14 @@ function keepQuorum(configuration: Configuration, facts: MemberFacts): MemberPla
   if (livenesses.includes('unheard')) {
     return refuse('UNAVAILABLE', YET_TO_HEAR);
   }
-  const fact = `only ${alive} of the ${voters.length} voters that would be left answer`;
+  const fact = `only ${alive} of the ${voters.length} remaining voters are responding`;
   return refuse('QUORUM_AT_RISK', fact, { alive, voters: voters.length });
 }
 
 function notReady({ id, incarnation }: ConfigurationMember, facts: MemberFacts): string {
   if (incarnation === '') return `${id} has not joined yet`;
   const isAlive = facts.livenessOf(id) === 'alive';
-  return isAlive ? `${id} lacks too much of the log` : `${id} does not answer`;
+  return isAlive ? `${id} has not caught up` : `${id} is not responding`;
 }
 
 function planned(configuration: Configuration): MemberPlan {
@@ -166,7 +168,7 @@ function planned(configuration: Configuration): MemberPlan {
 }
 
 function unknown(id: NodeId): MemberPlan {
-  return refuse('MEMBER_UNKNOWN', `${id} is no member of this cluster`);
+  return refuse('MEMBER_UNKNOWN', `${id} is not a member of this cluster`);
 }
 
 function refuse(code: ErrorCode, fact: string, details: ErrorDetails = {}): MemberPlan {

@@ -13,7 +13,6 @@ import { OUTCOME_UNKNOWN } from './error-bodies.js';
 import type { MemberFacts } from './member-facts.js';
 import { planChange, planPromotion } from './member-plan.js';
 
-/** What the leader's part in membership needs of the replica. */
 export interface ChangedMembership {
   readonly role: Role;
   readonly term: Term;
@@ -28,13 +27,13 @@ export interface MemberRequestsParts {
   readonly replica: ChangedMembership;
   readonly facts: () => MemberFacts;
   readonly featureLevel: () => number;
-  /** Makes another node the leader; `done` once, with whether it worked. */
+  /** Transfers leadership and reports whether that succeeded. */
   readonly handOver: (done: (handedOver: boolean) => void) => void;
-  /** Whoever is to be asked instead, once this node has handed over. */
+  /** The error that redirects a client to the new leader. */
   readonly notLeader: () => ErrorBody;
 }
 
-/** Of the first version that knows configurations in the log; below it, a member would end. */
+/** Members below this feature level would exit on a configuration entry. */
 const CONFIGURATIONS_FROM_LEVEL = 2;
 
 interface Waiting {
@@ -42,12 +41,12 @@ interface Waiting {
   readonly requestId: number;
 }
 
-/** The leader's part in who is a member: one change at a time, told to whoever asked (§4). */
+/** Handles membership changes on the leader, one at a time (§4). */
 export class MemberRequests {
   readonly #parts: MemberRequestsParts;
-  /** All for one change: there is never another under way. */
+  /** Requests that are waiting for the current change to commit. */
   #waiting: Waiting[] = [];
-  /** In this term it has tried to make way for a change that removes it. */
+  /** The term in which this leader last tried a transfer before its own removal. */
   #madeWayIn: Term | undefined;
 
   constructor(parts: MemberRequestsParts) {
@@ -65,7 +64,7 @@ export class MemberRequests {
     };
   }
 
-  /** As leader. Answered once the members are as asked, whoever asked for that first. */
+  /** Replies once the requested configuration is committed, even if another request proposed it. */
   change(connection: Connection, requestId: number, change: MemberChange): void {
     const { featureLevel, replica, facts } = this.#parts;
     if (featureLevel() < CONFIGURATIONS_FROM_LEVEL) {
@@ -86,7 +85,7 @@ export class MemberRequests {
     else connection.replyError(requestId, NOT_NOW);
   }
 
-  /** Once a turn, as leader: answers what is done, and makes voters of learners that are ready. */
+  /** Replies to completed changes and promotes learners. The leader calls it in every iteration. */
   observe(): void {
     if (!this.#isSettled()) return;
     const waiting = this.#waiting;
@@ -100,7 +99,7 @@ export class MemberRequests {
     else this.#propose(next);
   }
 
-  /** Leadership is gone: another leader may finish or undo what was begun. */
+  /** Called on losing leadership. The next leader may commit or discard the pending change. */
   abandon(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -119,9 +118,9 @@ export class MemberRequests {
   }
 
   /**
-   * A leader that is to go hands over first, so that nobody waits for an election; the next one
-   * makes the change. If nobody takes over it does so itself, and leaves afterwards (§4.2.2): one
-   * attempt a term, as the cluster stands still for it.
+   * Whether to transfer leadership before a change that removes this leader, which avoids an
+   * election timeout. It is tried once per term, because it pauses writes. If it fails, the leader
+   * commits its own removal and then steps down (§4.2.2).
    */
   #makesWayFor({ members }: Configuration): boolean {
     const { self, replica } = this.#parts;
@@ -133,14 +132,14 @@ export class MemberRequests {
 
   #redirect(connection: Connection, requestId: number, change: MemberChange): void {
     this.#parts.handOver((handedOver) => {
-      // Nobody may have taken over yet, and this node have stepped down all the same.
+      // This node may have stepped down even though no successor is known yet.
       const stillLeads = !handedOver && this.#parts.replica.role === 'leader';
       if (stillLeads) this.change(connection, requestId, change);
       else connection.replyError(requestId, this.#parts.notLeader());
     });
   }
 
-  /** Committed, and not joint: nothing is under way. */
+  /** Whether the configuration is committed and not joint. */
   #isSettled(): boolean {
     const { membership, settledMembership } = this.#parts.replica;
     return membership === settledMembership && membership.halves.length === 1;
@@ -149,12 +148,12 @@ export class MemberRequests {
 
 const TOO_OLD = errorBody(
   'FEATURE_UNAVAILABLE',
-  'a member is of a version that knows no changes of members; upgrade it first',
+  'a member does not support membership changes; upgrade it first',
 );
 
 const CHANGE_PENDING = errorBody(
   'CHANGE_PENDING',
-  'another change of the members is under way; ask again once it is done',
+  'another membership change is in progress; try again when it has finished',
 );
 
-const NOT_NOW = errorBody('UNAVAILABLE', 'the leader is about to hand over; ask again');
+const NOT_NOW = errorBody('UNAVAILABLE', 'a leadership transfer is in progress; try again');

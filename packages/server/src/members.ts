@@ -16,21 +16,21 @@ import type { PeerAnnouncements } from './peer-announcements.js';
 import { PeersAhead } from './peers-ahead.js';
 import type { PeerTransport } from './ports.js';
 
-/** What this node's log says of the members at one moment. */
+/** The membership according to this node's log. */
 export interface KnownMembership {
-  /** In force: of the last configuration in the log. */
+  /** The latest configuration, which may be uncommitted. */
   readonly membership: Membership;
-  /** The last one that is known to be committed. */
+  /** The latest committed configuration. */
   readonly settledMembership: Membership;
   readonly role: Role;
-  /** Where in the log one of them comes from. */
+  /** The log position of a configuration. */
   placeOf(membership: Membership): LogPosition;
 }
 
 export interface MembersParts {
   /** Where clients reach this node. */
   readonly address: string;
-  /** By `--peers`. */
+  /** The members listed in `--peers`. */
   readonly listed: readonly MemberAddress[];
   readonly peers: PeerTransport;
   readonly announcements: PeerAnnouncements;
@@ -38,8 +38,8 @@ export interface MembersParts {
 }
 
 /**
- * Who is in the cluster, as this node's log says it: whom to dial, whom to let in, where clients
- * find them. A node that was removed finds out here, from its log or from whoever refuses it.
+ * Decides from the log which peers to dial and admit, and which addresses clients get. Also detects
+ * this node's removal, from its log or from a peer's rejection.
  */
 export class Members {
   readonly #self: Member;
@@ -48,16 +48,18 @@ export class Members {
   readonly #ahead = new PeersAhead();
   #inForce: Membership;
   #settled: Membership;
-  /** Where they come from. */
+  /** The log positions of the latest and the committed configuration. */
   #configuredAt: LogPosition;
   #settledAt: LogPosition;
-  /** Where members say that they are: they may have moved since the log named an address. */
+  /** Addresses from members' hellos, which may be newer than those in the log. */
   readonly #told = new Map<NodeId, string>();
-  /** This very node, on this disk, was in a configuration once: only then can it be removed. */
+  /**
+   * Whether this incarnation was ever a member. A joining node must not conclude it was removed.
+   */
   #wasMember = false;
   #isRemoved = false;
   #leads = false;
-  /** The transport has yet to be told of the members as they are now. */
+  /** Whether the transport needs an updated peer list. */
   #isNews = true;
 
   constructor(
@@ -89,8 +91,8 @@ export class Members {
   }
 
   /**
-   * Undefined also of a member that was gone before this node came: only the log names it. Who was
-   * there before that, and whom a new node's log does not place yet, says it in his hello.
+   * A member's peer address. Falls back to its hello if the log has none yet. Undefined for a
+   * member that left before this node joined.
    */
   addressOf(id: NodeId): string | undefined {
     if (id === this.#self.id) return this.#parts.address;
@@ -104,7 +106,7 @@ export class Members {
     return address === undefined ? [] : [{ id, address }];
   }
 
-  /** Also whom an uncommitted configuration removes: it may lead, and must be answered. */
+  /** Includes members whose removal is uncommitted, because one of them may still be the leader. */
   get #concerned(): readonly ConfigurationMember[] {
     const { members } = this.#inForce.configuration;
     const leaving = this.#settled.configuration.members.filter(
@@ -117,7 +119,7 @@ export class Members {
     return this.#configuredAt;
   }
 
-  /** Once a turn. */
+  /** Called in every loop iteration. */
   observe(known: KnownMembership): void {
     const { membership, settledMembership } = known;
     if (membership !== this.#inForce || settledMembership !== this.#settled) {
@@ -136,19 +138,20 @@ export class Members {
     if (!this.#includes(this.#self)) this.#leave(settledMembership.index);
   }
 
-  /** Why this peer is not let in; undefined: it is. */
+  /** Returns an error if the peer must not connect. */
   refuse({ from, cluster, configuredAt, address }: PeerHello): ErrorBody | undefined {
     const { clusterId } = this.#identity;
     if (cluster !== undefined && cluster.clusterId !== clusterId) {
       const message =
-        `${from.id} belongs to cluster ${cluster.clusterId}, this is ${clusterId}: correct ` +
-        '--peers; or where one of the two was given up, start its nodes with raftd --rejoin';
+        `${from.id} belongs to cluster ${cluster.clusterId}, this is ${clusterId}: ` +
+        'correct --peers, or, if one cluster replaced the other, start the old nodes with ' +
+        'raftd --rejoin';
       return errorBody('WRONG_CLUSTER', message, { clusterId });
     }
-    // Every configuration after a committed one has a higher index, whatever term stands for it.
+    // Any configuration newer than a committed one has a higher index, regardless of its term.
     const mayBeAhead = cluster !== undefined && configuredAt.index > this.#settledAt.index;
     if (mayBeAhead && isLater(configuredAt, this.#configuredAt)) {
-      // It knows of members of which this node has not heard yet, and may well lead them.
+      // The peer has a newer configuration and may be the leader, so admit it.
       const before = this.addressOf(from.id);
       this.#ahead.meet(from.id, address, configuredAt);
       if (this.addressOf(from.id) !== before) this.#isNews = true;
@@ -156,8 +159,8 @@ export class Members {
     }
     const heir = this.#inForce.configuration.members.find(({ id }) => id === from.id);
     if (this.#includes(from)) {
-      // A leader would take what it still says for what the other one has (R-026). To others it may
-      // be the leader that undoes its replacement.
+      // A leader would credit the old incarnation's acks to the new one (R-026). Followers admit
+      // it, because it may become leader and undo its replacement.
       const isReplaced = heir !== undefined && heir.incarnation !== from.incarnation;
       if (isReplaced && this.#leads) return REPLACED;
       if (address !== '' && this.#told.get(from.id) !== address) {
@@ -173,13 +176,13 @@ export class Members {
       return errorBody('WRONG_NODE', message, { id: from.id });
     }
     const { index, term } = this.#settledAt;
-    const message = `${from.id} is no member of cluster ${clusterId} as of entry ${index}`;
+    const message = `${from.id} is not a member of cluster ${clusterId} as of entry ${index}`;
     return errorBody('REMOVED', message, { configurationIndex: index, configurationTerm: term });
   }
 
   /**
-   * A peer says that this node is no member. One that has not caught up may say so of a newcomer:
-   * only whoever knows at least as much as this node does is right.
+   * Handles a REMOVED rejection. It is trusted only if the peer's configuration is at least as new
+   * as ours, because a lagging peer may not know about a new member.
    */
   onRefused(error: ErrorBody): void {
     const { configurationIndex: index, configurationTerm: term } = error.details;
@@ -190,7 +193,7 @@ export class Members {
     if (isNewer || (isSame && !isIn(this.#inForce, this.#self))) this.#leave(index);
   }
 
-  /** What an uncommitted configuration removes may still be needed: it counts until it is gone. */
+  /** A member counts until its removal is committed. */
   #includes(member: Member): boolean {
     return isIn(this.#inForce, member) || isIn(this.#settled, member);
   }
@@ -208,7 +211,7 @@ export class Members {
     announcements.setMembers(this.#inForce.configuration.members.map(({ id }) => id));
   }
 
-  /** All may have moved at once: then only the command lines know where to. */
+  /** Alternative addresses for a member. If all nodes moved at once, only `--peers` is current. */
   #elsewhere({ id, address }: MemberAddress): readonly string[] {
     const listed = this.#parts.listed.find((one) => one.id === id)?.address;
     const others = [this.#told.get(id), listed].filter((one) => one !== undefined);
@@ -225,10 +228,10 @@ export class Members {
   }
 }
 
-/** Should that be undone, it is let in again. */
+/** Retryable, because the replacement may still be undone. */
 const REPLACED = errorBody(
   'UNAVAILABLE',
-  'another data directory is about to become the member of this name',
+  'this member is being replaced by a node with a new data directory',
 );
 
 function isIn({ configuration }: Membership, { id, incarnation }: Member): boolean {

@@ -1,29 +1,29 @@
 import type { MemberAddress } from '@raftd/protocol';
 import { type ClusterIdentity, DEFAULT_LIMITS, type LoadedState, type NodeId } from '@raftd/raft';
 
-/** What one node is told at its start. Times are milliseconds of the monotonic clock. */
+/** A node's startup options. Durations are in milliseconds. */
 export interface ServerOptions {
   /** This node's name; one of `members`. */
   readonly id: NodeId;
-  /** The `--cluster` name: a plain guard against crossed configurations. */
+  /** The `--cluster` name, which guards against connecting to the wrong cluster. */
   readonly clusterName: string;
-  /** Where clients reach this node; the others reach it where `members` says. */
+  /** The address for clients. Peers use the one in `members`. */
   readonly address: string;
   /**
-   * The nodes of `--peers`, this one included; of a node that joined a cluster, its members. Once a
-   * configuration is in the log, that one counts.
+   * The nodes in `--peers`, including this one, or the members of the cluster that it joined. A
+   * configuration in the log takes precedence.
    */
   readonly members: readonly MemberAddress[];
   /** Random id of this data directory, stored durably before the node answers anyone. */
   readonly incarnation: string;
   /**
-   * Clusters that an operator gave up for the one that this node began, and when, ms since 1970:
-   * whoever still comes from one of them is told so, and ends if it was started later.
+   * Clusters that this node replaced with `--force-new-cluster`, with the Unix time of each. Their
+   * nodes are rejected, and exit if they started after that time.
    */
   readonly superseded?: readonly { readonly clusterId: string; readonly atMs: number }[];
-  /** As stored; undefined on a node that has not formed or adopted a cluster yet. */
+  /** The stored cluster identity, or undefined before bootstrap. */
   readonly identity: ClusterIdentity | undefined;
-  /** What the storage holds, already checked for contiguity; who is a member, `identity` says. */
+  /** The state loaded from storage. The initial configuration comes from `identity`. */
   readonly loaded: Omit<LoadedState, 'configuration'>;
   /** `lease`: this node, when leader, serves reads by its leader lease. Default `quorum`. */
   readonly reads: 'quorum' | 'lease';
@@ -31,16 +31,16 @@ export interface ServerOptions {
   readonly heartbeatMs: number;
   /** Base of the campaign timer, drawn from [base, 2·base). Default 300. */
   readonly electionTimeoutMs: number;
-  /** The state machine's feature level that this build supports; peers are told. */
+  /** The highest feature level that this build supports. It is announced to peers. */
   readonly featureLevel: number;
   /** Version of the software, shown in `status`. */
   readonly version: string;
-  /** Collision-free and equal on every node: makes the cluster id at bootstrap. */
+  /** Derives the cluster id. Must be collision-resistant and the same on every node. */
   readonly hash: (text: string) => string;
   readonly limits: ServerLimits;
 }
 
-/** Everything has a bound; crossing it is the typed error named here. */
+/** Resource limits. Each comment ends with the error returned when the limit is exceeded. */
 export interface ServerLimits {
   /** The largest state that this node has memory for. Default: no limit. QUOTA_EXCEEDED. */
   readonly stateQuotaBytes?: number;
@@ -50,61 +50,58 @@ export interface ServerLimits {
   readonly relaysMax?: number;
   /** Requests of one connection that wait for their reply. TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
-  /** Commands held between election and the start of leadership, all connections. OVERLOADED. */
+  /** Commands queued while a leader is starting up or transferring leadership. OVERLOADED. */
   readonly heldCommandsMax: number;
-  /** Bytes of the same; as much as may wait to be committed. OVERLOADED. */
+  /** Total size of those queued commands. OVERLOADED. */
   readonly heldBytesMax: number;
   /** Watches of one connection. TOO_MANY_WATCHES. */
   readonly watchesPerConnectionMax: number;
   /** Watches of the node. TOO_MANY_WATCHES. */
   readonly watchesMax: number;
   /**
-   * Watched ranges that every change is compared with. Those who watch the same one share it, and
-   * all prefixes of one length count as one. TOO_MANY_WATCHES.
+   * Distinct watched ranges, each of which is checked on every change. All prefixes of the same
+   * length count as one. TOO_MANY_WATCHES.
    */
   readonly watchedRangesMax: number;
-  /** Revisions kept for resuming watches; older ones answer COMPACTED. */
+  /** Events kept for resuming watches. COMPACTED. */
   readonly windowEventsMax: number;
-  /** Bytes of the same. */
+  /** Total size of those events. COMPACTED. */
   readonly windowBytesMax: number;
-  /** States kept as they were for clients that save them, all connections. OVERLOADED. */
+  /** Backups in progress on this node. OVERLOADED. */
   readonly backupsMax: number;
   /** Unsent bytes of a connection above which its watches end. SLOW_CONSUMER. */
   readonly watchBufferedBytesMax: number;
   /**
-   * Unsent bytes of a connection above which its queries, and large results of its commands, wait
-   * until it has read. No error. Well below `watchBufferedBytesMax`: they end no watch.
+   * Unsent bytes of a connection above which its queries and large results are deferred, without an
+   * error. Keep it well below `watchBufferedBytesMax`, so that replies do not end watches.
    */
   readonly answersBufferedBytesMax: number;
   /** Unsent bytes of a connection above which it is closed. SLOW_CONSUMER. */
   readonly connectionBufferedBytesMax: number;
-  /**
-   * The same of all connections together: whoever leaves most unread is closed, until what is left
-   * is well below. SLOW_CONSUMER.
-   */
+  /** Unsent bytes of all connections. Those with the most are closed first. SLOW_CONSUMER. */
   readonly bufferedBytesMax: number;
   /**
-   * Bytes of answers that one turn builds for queries that are new, and as many for those that had
-   * to wait, all connections together. The others follow in the next turns.
+   * Reply bytes built per loop iteration, once for new queries and once for deferred ones. The rest
+   * wait for later iterations.
    */
   readonly answerBytesPerTurn: number;
-  /** Queries that wait for their answer, all connections together, in bytes. OVERLOADED. */
+  /** Total size of pending queries. OVERLOADED. */
   readonly queryBytesMax: number;
-  /** Frames are cut at about this size; at most half of what the other side accepts. */
+  /** Output is split into frames of about this size. At most half of the receiver's frame limit. */
   readonly frameBytesTarget: number;
-  /** A single reply above this would not fit a frame. LIMIT_EXCEEDED; REPLY_DROPPED: applied. */
+  /** Size of one reply. LIMIT_EXCEEDED for a query, REPLY_DROPPED for an applied command. */
   readonly replyBytesMax: number;
   /**
-   * A snapshot is made once the log has grown by as much as the state takes, within these bounds,
-   * bytes. At twice that the leader answers OVERLOADED.
+   * A snapshot is taken when the log has grown by the size of the state, clamped to these bounds.
+   * At twice that size the leader returns OVERLOADED.
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
-  /** A proposal without an outcome for this long answers OUTCOME_UNKNOWN, ms. */
+  /** Time for a proposal to be applied. OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;
-  /** The leader has all members compare their states this often, ms. */
+  /** The interval between automatic state checks. */
   readonly stateCheckEveryMs: number;
-  /** A read not confirmed within this many election time-outs answers UNAVAILABLE. */
+  /** Election timeouts allowed for confirming a read. UNAVAILABLE. */
   readonly readTimeoutElections: number;
 }
 

@@ -8,7 +8,7 @@ export interface HelloRules {
   readonly members: readonly NodeId[];
 }
 
-/** Refuses what can never be a peer of this node: another cluster's name, addressee, itself. */
+/** Rejects a hello with the wrong cluster name or recipient, or with this node's own id. */
 export function refuseHello(hello: PeerHello, rules: HelloRules): ErrorBody | undefined {
   if (hello.clusterName !== rules.clusterName) {
     const message = `this is cluster "${rules.clusterName}", not "${hello.clusterName}"`;
@@ -18,13 +18,13 @@ export function refuseHello(hello: PeerHello, rules: HelloRules): ErrorBody | un
     return errorBody('WRONG_NODE', `this is ${rules.id}, not ${hello.to}`, { id: rules.id });
   }
   if (hello.from.id === rules.id) {
-    return errorBody('WRONG_NODE', `${rules.id} is this node itself`);
+    return errorBody('WRONG_NODE', `the peer has the same id as this node (${rules.id})`);
   }
   return undefined;
 }
 
-/** While a cluster forms, only those that `--peers` names take part. */
+/** During bootstrap, only nodes listed in `--peers` may connect. */
 export function refuseUnlisted({ from }: PeerHello, rules: HelloRules): ErrorBody | undefined {
   if (rules.members.includes(from.id)) return undefined;
-  return errorBody('WRONG_NODE', `${from.id} is none of the peers of ${rules.id}`);
+  return errorBody('WRONG_NODE', `${from.id} is not in the --peers list of ${rules.id}`);
 }

@@ -2,16 +2,15 @@ import type { PeerReport, StateCheck } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import type { PeerTransport, StateMachine, Storage } from './ports.js';
 
-/** How often a node says how it is, ms. */
 const REPORT_EVERY_MS = 1_000;
 
-/** A member that is gone says nothing more: what it said last must not hold up the others. */
+/** Reports expire, so that a dead member's full disk does not block writes. */
 const REPORT_COUNTS_MS = 5 * REPORT_EVERY_MS;
 
-/** What must be free on every voter's disk beside the state and a full log, bytes. */
+/** Free space that every voter needs in addition to one snapshot and a full log. */
 const SPARE_BYTES = 256 * 1024 * 1024;
 
-/** A node that cannot tell must not hold up the others either. */
+/** Unknown free space counts as unlimited, so that it does not block writes. */
 const PLENTY = Number.MAX_SAFE_INTEGER;
 
 interface Heard {
@@ -19,7 +18,7 @@ interface Heard {
   readonly atMs: number;
 }
 
-/** What members tell each other beside Raft: room on their disks, and checksums of their states. */
+/** Exchanges free disk space and state checksums with peers. */
 export class PeerReports {
   readonly #self: NodeId;
   readonly #machine: StateMachine;
@@ -29,7 +28,10 @@ export class PeerReports {
   #freeBytes: number | undefined;
   #shortOfSpace: NodeId | undefined;
   #checked: StateCheck | undefined;
-  /** When to report next; undefined while the disk is being asked: one that hangs is asked once. */
+  /**
+   * When to report next. Undefined during a disk query, so that queries to a hung disk do not pile
+   * up.
+   */
   #dueMs: number | undefined = 0;
   #stopped = false;
 
@@ -47,26 +49,25 @@ export class PeerReports {
     this.#peers = ports.peers;
   }
 
-  /** Of this node's own disk; undefined where it is not known. */
+  /** Free space on the local disk, if known. */
   get freeBytes(): number | undefined {
     return this.#freeBytes;
   }
 
   /**
-   * A voter whose disk could not take the state once more and a full log beside it: writes are
-   * refused before any disk is full, and go on by themselves once there is room. As of the last
-   * tick, so that asking costs nothing.
+   * A voter that lacks space for another snapshot and a full log, as of the last tick. Writes are
+   * rejected while there is one, so that no disk fills up.
    */
   get shortOfSpace(): NodeId | undefined {
     return this.#shortOfSpace;
   }
 
-  /** Once a tick. */
+  /** Called on every tick. */
   observe(nowMs: number, voters: readonly NodeId[], logCapBytes: number): void {
     for (const [id, { atMs }] of this.#heard) {
       if (nowMs - atMs > REPORT_COUNTS_MS) this.#heard.delete(id);
     }
-    // All members have the same state: nobody's word is needed for its size.
+    // All members have the same state, so the local size applies to each.
     const needed = this.#machine.sizeBytes + logCapBytes + SPARE_BYTES;
     this.#shortOfSpace = voters.find((id) => this.#freeBytesOf(id) < needed);
     if (this.#dueMs === undefined || nowMs < this.#dueMs) return;
@@ -78,7 +79,7 @@ export class PeerReports {
     });
   }
 
-  /** The checksum of this node's state: said at once, and again with each report. */
+  /** Sends a new state checksum immediately and repeats it in later reports. */
   checked(check: StateCheck): void {
     this.#checked = check;
     this.#send();

@@ -1,7 +1,7 @@
 import type { MemberAddress } from '@raftd/protocol';
 import { isLater, type LogIndex, type LogPosition, type NodeId } from '@raftd/raft';
 
-/** More of them than this is no cluster that has moved on, but noise. */
+/** Bounds memory. No real cluster has this many unknown members. */
 const PEERS_MAX = 64;
 
 interface Peer extends MemberAddress {
@@ -9,8 +9,8 @@ interface Peer extends MemberAddress {
 }
 
 /**
- * Peers that know of later members than this node's log, at the addresses that they name
- * themselves. One of them may lead, and this node must answer it to get the log that says so.
+ * Tracks peers whose configuration is newer than this node's. One may be the leader, and this node
+ * needs its address to reply and catch up.
  */
 export class PeersAhead {
   readonly #peers = new Map<NodeId, Peer>();
@@ -23,7 +23,7 @@ export class PeersAhead {
     return this.#peers.get(id)?.address;
   }
 
-  /** Where two processes claim one id, the one that knows more counts, else the first. */
+  /** If two processes claim one id, the newer configuration wins. On a tie the first is kept. */
   meet(id: NodeId, address: string, configuredAt: LogPosition): void {
     const known = this.#peers.get(id);
     if (known === undefined && this.#peers.size >= PEERS_MAX) return;
@@ -31,7 +31,7 @@ export class PeersAhead {
     if (address !== '') this.#peers.set(id, { id, address, configuredAt });
   }
 
-  /** This node's own log says by now what they knew. */
+  /** Drops peers whose configuration the local log has reached. */
   forgetUpTo(place: LogPosition, settledIndex: LogIndex): void {
     for (const [id, { configuredAt }] of this.#peers) {
       const isSettled = configuredAt.index <= settledIndex;

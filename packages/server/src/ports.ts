@@ -37,7 +37,7 @@ import type {
 } from '@raftd/protocol';
 import type { SnapshotStore, StateRestore, StateSnapshot } from './snapshot-ports.js';
 
-/** Everything the replica cannot do by itself is handed in here; all of it is plain callbacks. */
+/** The server's injected dependencies. All are callback-based, so that they can be simulated. */
 export interface Ports {
   readonly clock: Clock;
   readonly timers: Timers;
@@ -48,22 +48,19 @@ export interface Ports {
   readonly machine: StateMachine;
   readonly log: Logger;
   readonly checksum: Checksum;
-  /** A fault no node survives (failed disk, unknown command): ends the process. */
+  /** Exits the process after an unrecoverable error, such as a disk failure. */
   readonly fatal: (error: Error) => void;
-  /**
-   * Makes the core; default: `new Raft(…)`. Whoever watches or checks the core hands in one whose
-   * inputs he sees; it must behave as the real one.
-   */
+  /** Replaces `new Raft(…)`, so that the simulator can observe the instance. */
   readonly createRaft?: (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
 }
 
-/** CRC-32 of `bytes`, seeded with that of what came before; 0: nothing did. */
+/** CRC-32 of `bytes`, seeded with the previous checksum or 0. */
 export type Checksum = (bytes: Uint8Array, before: number) => number;
 
 export interface Clock {
   /** Never goes back, unaffected by wall-clock steps. */
   monotonicMs(): number;
-  /** Milliseconds since 1970; for people and the token base only. */
+  /** Unix time in milliseconds. It never decides an expiry or a timeout. */
   wallMs(): number;
 }
 
@@ -74,23 +71,23 @@ export interface Timers {
   defer(callback: () => void): void;
 }
 
-/** As `LogStore` of `storage`. One write in flight at a time; `done` exactly once, later. */
+/** The part of `LogStore` that the server uses. Only one write may be in flight. */
 export interface Storage {
   append(write: LogWrite, done: (error: Error | undefined) => void): void;
   saveIdentity(identity: ClusterIdentity, done: (error: Error | undefined) => void): void;
   readonly snapshots: SnapshotStore;
-  /** Left on the disk; undefined where nobody knows. */
+  /** Reports free disk space, or undefined if unknown. */
   freeBytes(done: (bytes: number | undefined) => void): void;
 }
 
 export interface PeerTransport {
-  /** Never blocks, never throws; a message that finds no room or no connection is dropped. */
+  /** Never blocks or throws. Drops the message if the queue is full or the peer is disconnected. */
   send(message: Message): void;
-  /** To every peer that is connected. */
+  /** Sends a report to every connected peer. */
   report(report: PeerReport): void;
-  /** From here on these are the members: whom to talk to, and whom to let in. */
+  /** Updates the peers to dial and rechecks existing inbound connections. */
   setPeers(members: readonly PeerAddress[]): void;
-  /** On a connection of its own; one at a time. */
+  /** Downloads a snapshot over a separate connection, one at a time. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
   /** Without it the node does not relay, and answers every client itself. */
   readonly dialClient?: DialClient | undefined;
@@ -180,9 +177,9 @@ export interface ClientHandlers {
   onClose(): void;
 }
 
-/** Any deterministic machine; `coordinator` is the one that ships. */
+/** A deterministic state machine. `Coordinator` is the production implementation. */
 export interface StateMachine {
-  /** An empty payload carries time only. Throws where the node must stop. */
+  /** An empty payload only advances time. Throws if the node must stop. */
   apply(
     index: number,
     clusterTimeMs: number,
@@ -190,31 +187,33 @@ export interface StateMachine {
   ): {
     readonly result: CommandResult;
     readonly changes: Changes | undefined;
-    /** At this very entry all members compare the checksums of their states. */
+    /** The node must compute its state checksum at this index. */
     readonly checksState?: boolean;
-    /** Leases that hang on the connection which brought their last renewal. */
+    /** Changes to leases with a grace period. */
     readonly carried?: readonly Carried[] | undefined;
   };
   query(query: Query): QueryResult;
-  /** Commands the leader should propose now; an empty one is a time entry. Level-triggered. */
+  /**
+   * Commands that the leader should propose, returned until applied. An empty one advances time.
+   */
   due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
   /** The state quota applies only to a machine that has both of these estimates. */
   memoryUse?(): MemoryUse;
   growthOf?(stamp: Stamp, command: ClientCommand): Growth;
   /** The command that raises the feature level to what every member supports, if any. */
   raiseFeatureLevel(level: number): Uint8Array | undefined;
-  /** Why this command must not be logged yet: a member may be too old to apply it. */
+  /** Rejects a command that some member may be too old to apply. */
   unavailable(command: ClientCommand): Refusal | undefined;
-  /** The command that says so of renewals whose connections are closed. */
+  /** The command that starts the grace periods of leases whose connections closed. */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array;
-  /** Something lives that needs cluster time to pass the next leader on. */
+  /** Whether the leader must log its time regularly, so that a successor can resume from it. */
   needsTime(): boolean;
-  /** The command at which all members work out the checksum of their state, if all know it. */
+  /** The state check command, or undefined if some member does not support it. */
   checkState(): Uint8Array | undefined;
-  /** The state as applied now, in no time; read while entries go on being applied. */
+  /** Takes a snapshot in constant time. It can be read while entries are applied. */
   snapshot(): StateSnapshot;
   beginRestore(): StateRestore;
-  /** Roughly what a snapshot taken now would take. */
+  /** The approximate snapshot size. */
   readonly sizeBytes: number;
   readonly revision: number;
   readonly clusterTimeMs: number;

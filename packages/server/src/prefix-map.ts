@@ -1,10 +1,7 @@
-/** Up to so many prefixes of one length are compared with a name rather than looked up by it. */
+/** Up to this many prefixes of one length, a linear scan is used instead of a map lookup. */
 const COMPARED_MAX = 8;
 
-/**
- * Values by prefix. Whoever asks for those of a name pays for each length that a prefix has, not
- * for each prefix.
- */
+/** A multimap keyed by prefix. Lookup time depends on the number of distinct prefix lengths. */
 export class PrefixMap<V> {
   readonly #byLength = new Map<number, Map<string, Set<V>>>();
 
@@ -24,7 +21,7 @@ export class PrefixMap<V> {
     if (prefixes.size === 0) this.#byLength.delete(prefix.length);
   }
 
-  /** Those of all prefixes of `name`. */
+  /** Visits the values of every prefix of `name`. */
   forEach(name: string, visit: (value: V) => void): void {
     for (const [length, prefixes] of this.#byLength) {
       if (length > name.length) continue;

@@ -10,7 +10,7 @@ import type { Answers } from './answers.js';
 import type { Connection } from './connections.js';
 import { OUTCOME_UNKNOWN } from './error-bodies.js';
 
-/** Somebody who waits for an entry; a retry adds another to the same entry. */
+/** A request that is waiting for an entry. Retries are added to the same list. */
 interface Waiter {
   readonly connection: Connection;
   readonly requestId: number;
@@ -21,7 +21,7 @@ interface Pending {
   readonly index: LogIndex;
   readonly term: Term;
   readonly stamp: Stamp;
-  /** Who asked first. */
+  /** The connection of the first attempt. */
   readonly connection: Connection;
   readonly deadlineMs: number;
   waiters: Waiter | undefined;
@@ -29,22 +29,22 @@ interface Pending {
 
 const OVERWRITTEN: ErrorBody = errorBody(
   'NOT_LEADER',
-  'another leader took the place of this entry: it did not happen',
+  'another leader overwrote this entry, so the command was not applied',
 );
 
 const TIMED_OUT: ErrorBody = errorBody(
   'OUTCOME_UNKNOWN',
-  'no quorum decided in time; repeat with the same request id',
+  'the command was not committed in time; retry with the same request id',
 );
 
 /**
- * What this node proposed and has not answered yet, by log index. Each entry settles exactly
- * once (R-065): its own (index, term) applied → its result; another term applied at its index →
- * it did not happen; leadership lost or time out while undecided → unknown, at once, so that the
- * client asks the next leader with the same request id rather than wait here.
+ * Tracks unanswered proposals by log index. Each is resolved exactly once (R-065):
+ * - with its result, if its index is applied with the same term;
+ * - as rejected, if its index is applied with another term;
+ * - as unknown on timeout or loss of leadership, so the client can retry elsewhere without delay.
  */
 export class Proposals {
-  /** In order of index, hence of deadline: sweeping looks at the front only. */
+  /** Ordered by index and so by deadline, which lets `sweep` stop early. */
   readonly #byIndex = new Map<LogIndex, Pending>();
   readonly #bySession = new Map<string, Map<number, Pending>>();
   readonly #answers: Answers;
@@ -59,7 +59,7 @@ export class Proposals {
     return this.#byIndex.size;
   }
 
-  /** A retry of a request that is still pending here waits for that one: never logged twice. */
+  /** Attaches a retry to its pending proposal, so that it is not logged twice. */
   join(stamp: Stamp, connection: Connection, requestId: number): boolean {
     const pending = this.#bySession.get(stamp.session)?.get(stamp.sequence);
     if (pending === undefined) return false;
@@ -92,8 +92,7 @@ export class Proposals {
   }
 
   /**
-   * Called by apply for every entry, whoever proposed it. Returns the connection that brought it,
-   * if this node proposed it in its present leadership and somebody still waits for it.
+   * Called for every applied entry. Returns the connection that sent it, if it was pending here.
    */
   applied(index: LogIndex, term: Term, result: CommandResult): Connection | undefined {
     const pending = this.#byIndex.get(index);
@@ -104,7 +103,7 @@ export class Proposals {
     return pending.term === term ? pending.connection : undefined;
   }
 
-  /** Leadership is gone, or the node stops: whatever is undecided is unknown from here on. */
+  /** Fails all pending proposals when the node loses leadership or stops. */
   abandonAll(error: ErrorBody = OUTCOME_UNKNOWN): void {
     const body: ReplyBody = { type: 'error', error };
     for (const pending of this.#byIndex.values()) this.#settle(pending, body);
@@ -131,7 +130,6 @@ export class Proposals {
     const session = this.#bySession.get(stamp.session);
     if (session?.get(stamp.sequence) !== pending) return;
     session.delete(stamp.sequence);
-    // An idle session costs nothing; a busy one keeps its map.
     if (session.size === 0) this.#bySession.delete(stamp.session);
   }
 }

@@ -11,27 +11,24 @@ interface Round {
   readonly reads: readonly Read[];
 }
 
-/** What reads need of the replica. */
 export interface ReadSource {
   readonly appliedIndex: LogIndex;
   readIndex(): number | 'NOT_LEADER' | 'NOT_READY' | 'OVERLOADED';
-  /** Undefined: no lease holds right now. */
+  /** Returns undefined if the leader lease is not valid. */
   leaseReadIndex(): LogIndex | undefined;
 }
 
 const NOT_CONFIRMED: ErrorBody = errorBody(
   'UNAVAILABLE',
-  'no quorum confirmed that this node still leads',
+  'no quorum confirmed that this node is still the leader',
 );
 
 /**
- * Linearizable reads (§6.4). What arrived in one turn shares one confirmation; a read is
- * answered only after a round that began once it was here, and once the state has reached the
- * round's index (R-055 to R-060). With `lease`, the turn's reads are answered at once while the
- * leader lease holds, and only if it still holds after the answers are built.
+ * Linearizable reads (§6.4). Reads from one loop iteration share a heartbeat round that starts
+ * after they arrived, and are answered once its index is applied (R-055 to R-060). In `lease` mode
+ * they are answered immediately if the lease is valid before and after building the replies.
  *
- * A read that is confirmed may wait for its client to read: every later state has, like the one of
- * the confirmation, all that was written before the read came.
+ * A confirmed read may be deferred, because later states also contain all earlier writes.
  */
 export class Reads {
   readonly #answers: Answers;
@@ -46,7 +43,7 @@ export class Reads {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Not confirmed yet. */
+  /** The number of unconfirmed reads. */
   get count(): number {
     let count = this.#waiting.length;
     for (const round of this.#rounds.values()) count += round.reads.length;
@@ -59,17 +56,17 @@ export class Reads {
     this.#waiting.push({ connection, requestId, query, deadlineMs: nowMs + this.#timeoutMs });
   }
 
-  /** Asked for the state that is here, whoever leads. */
+  /** Answers from the local state without confirming leadership. */
   addStale(question: Question): void {
     if (this.#answers.take(question)) this.#answer(question);
   }
 
-  /** Asks for one round for all that wait; called once a turn, by a node that serves. */
+  /** Requests one read index for all waiting reads. Called once per iteration. */
   register(source: ReadSource): void {
     if (this.#waiting.length === 0) return;
     if (this.#lease && this.#serveByLease(source)) return;
     const readId = source.readIndex();
-    // Refused, they wait on: the turn's role check rejects them, or a later turn asks again.
+    // On failure the reads stay queued, to be redirected or retried in a later iteration.
     if (typeof readId === 'string') return;
     this.#rounds.set(readId, { reads: this.#waiting });
     this.#waiting = [];
@@ -83,7 +80,7 @@ export class Reads {
     for (const read of round.reads) this.#answer(read);
   }
 
-  /** The leader hands over: whether these are answered here shows once that has failed. */
+  /** Requeues reads that a leadership transfer aborted, in case the transfer fails. */
   retry(readId: number): void {
     const round = this.#rounds.get(readId);
     if (round === undefined) return;
@@ -99,7 +96,7 @@ export class Reads {
     this.#reject(round.reads, error);
   }
 
-  /** What no quorum has confirmed yet. */
+  /** Rejects all unconfirmed reads. */
   rejectAll(error: ErrorBody): void {
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -107,7 +104,7 @@ export class Reads {
     for (const readId of [...this.#rounds.keys()]) this.aborted(readId, error);
   }
 
-  /** Once a turn, before replies leave. True: there is more that could be answered at once. */
+  /** Serves deferred replies once per iteration. Returns true if more are ready. */
   flush(): boolean {
     return this.#answers.flush();
   }
@@ -121,7 +118,7 @@ export class Reads {
     this.#answers.retrySlow();
     for (const [readId, round] of this.#rounds) {
       const first = round.reads[0];
-      // Rounds are in order of time: the first that is in time ends the search.
+      // Rounds are ordered by deadline, so stop at the first that has not expired.
       if (first !== undefined && first.deadlineMs > nowMs) break;
       this.aborted(readId, NOT_CONFIRMED);
     }
@@ -137,8 +134,8 @@ export class Reads {
     if (index === undefined || source.appliedIndex < index) return false;
     const reads = this.#waiting;
     const bodies = reads.map((read) => this.#answers.build(read));
-    // The loop may have stood still while the answers were built: only a lease that holds now
-    // proves that nobody else could have written before they were read.
+    // Check the lease again: if the process stalled while building the replies, another leader may
+    // have accepted writes.
     if (source.leaseReadIndex() === undefined) return false;
     this.#waiting = [];
     for (const [at, read] of reads.entries()) {

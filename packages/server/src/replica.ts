@@ -30,7 +30,7 @@ import type { Ports } from './ports.js';
 import type { ReadSource } from './reads.js';
 import { rollbackFault } from './rollback.js';
 
-/** A turn that goes on applying what an earlier `Ready` committed. */
+/** An empty `Ready`, used to continue applying a backlog. */
 const NOTHING_NEW: Ready = {
   write: undefined,
   messages: [],
@@ -42,23 +42,23 @@ const NOTHING_NEW: Ready = {
   fetch: undefined,
 };
 
-/** What the loop calls, in this order within a turn. */
+/** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
-  /** Everything that arrived is in; last chance to ask for reads before the outputs are taken. */
+  /** Called after all input is processed and before `Ready` is taken. Register reads here. */
   beforePump(): void;
-  /** Throws where the node must stop. */
+  /** Throws if the node must stop. */
   apply(entries: readonly Entry[]): void;
-  /** The machine is to be as this snapshot says; `replica.restored` once it is. */
+  /** Restore the state machine from this snapshot, then call `replica.restored`. */
   restore(snapshot: Snapshot): void;
-  /** This node lacks what a peer has in a snapshot; `replica.installSnapshot` once it is here. */
+  /** Download this snapshot, then call `replica.installSnapshot`. */
   fetch(fetch: SnapshotFetch): void;
   readConfirmed(readId: number): void;
   readAborted(readId: number): void;
-  /** This leader goes by other members from now on, also for the messages of this very turn. */
+  /** The leader changed the configuration. Called before messages to new members are sent. */
   membersChanged(): void;
-  /** Outputs are handed over and applied: role changes, replies, events. */
+  /** Called after all `Ready` values are processed. Handle role changes and send replies here. */
   afterPump(nowMs: number): void;
-  /** The node ends here: whoever waits is told that the outcome is unknown. */
+  /** The node is about to exit. Fail pending requests with an unknown outcome. */
   failed(): void;
 }
 
@@ -69,10 +69,9 @@ interface WriteInFlight {
 }
 
 /**
- * The replica loop: the only code that calls `raft`. Inputs (peer messages, proposals, reads,
- * time, write completions) change the core and mark the turn; one turn runs once all input that
- * is already here has been taken, which is where batches form. A completed write runs its turn
- * at once, so that nothing waits between the disk and the network.
+ * The replica loop, and the only code that drives `Raft`. Each input schedules an iteration
+ * ("turn") that runs after all pending input, which batches the work. A completed write runs one
+ * immediately, to minimize commit latency.
  */
 export class Replica implements ReadSource {
   readonly #raft: Raft;
@@ -97,9 +96,7 @@ export class Replica implements ReadSource {
     this.#handlers = handlers;
   }
 
-  // ---- what others may know ----
-
-  /** To look at, never to change. */
+  /** Callers must not modify the state. */
   get state(): Readonly<RaftState> {
     return this.#raft.state;
   }
@@ -124,7 +121,7 @@ export class Replica implements ReadSource {
     return this.#raft.leader();
   }
 
-  /** What is applied here is current but for what is on its way: no restart, no partition. */
+  /** Whether the applied state lags by no more than normal replication delay. */
   isUpToDate(nowMs: number): boolean {
     return this.#raft.isUpToDate(nowMs);
   }
@@ -139,39 +136,39 @@ export class Replica implements ReadSource {
     return this.#raft.hearsQuorum(nowMs, { beside: false });
   }
 
-  /** In force: of the last configuration in the log. */
+  /** The latest configuration, which may be uncommitted. */
   get membership(): Membership {
     return this.#raft.state.membership;
   }
 
-  /** The last one that is known to be committed: it can no longer be undone. */
+  /** The latest committed configuration. */
   get settledMembership(): Membership {
     const { membership, supersededMemberships, commitIndex } = this.#raft.state;
     if (membership.index <= commitIndex) return membership;
     return supersededMemberships.findLast(({ index }) => index <= commitIndex) ?? membership;
   }
 
-  /** Where in the log a membership comes from. */
+  /** The log position of a configuration. */
   placeOf(membership: Membership): LogPosition {
     return placeOf(this.#raft.state, membership);
   }
 
-  /** Of the log that no snapshot covers yet. */
+  /** Size of the log after the last snapshot. */
   get logBytes(): number {
     return this.#raft.logBytes;
   }
 
-  /** Of it, what a snapshot taken now would cover. */
+  /** The part of `logBytes` that a snapshot taken now would cover. */
   get appliedLogBytes(): number {
     return this.#raft.appliedLogBytes;
   }
 
-  /** Where the latest snapshot ends; 0: there is none. */
+  /** The latest snapshot's index, or 0. */
   get snapshotIndex(): LogIndex {
     return this.#raft.state.start?.snapshot.index ?? NO_INDEX;
   }
 
-  /** What a snapshot stands for is on its way into the machine, or about to be. */
+  /** Whether a snapshot restore is pending or in progress. */
   get isRestoring(): boolean {
     return this.#raft.state.installation !== undefined;
   }
@@ -180,8 +177,6 @@ export class Replica implements ReadSource {
     const { role } = this.#raft.state;
     return role.type === 'leader' && role.transfer !== undefined;
   }
-
-  // ---- inputs ----
 
   onMessages(messages: readonly Message[]): void {
     if (this.#stopped) return;
@@ -194,7 +189,7 @@ export class Replica implements ReadSource {
     this.wake();
   }
 
-  /** Stamps and proposes; only a leader whose cluster clock runs may call it. */
+  /** Proposes an entry at the current cluster time. The cluster clock must have been started. */
   propose(
     payload: Uint8Array,
     kind: EntryKind,
@@ -226,7 +221,7 @@ export class Replica implements ReadSource {
     this.wake();
   }
 
-  /** The machine is as this snapshot says. */
+  /** Reports that the state machine was restored from this snapshot. */
   restored({ index }: Snapshot): void {
     if (this.#stopped) return;
     this.#appliedIndex = index;
@@ -257,14 +252,14 @@ export class Replica implements ReadSource {
     return this.#raft.leaseReadIndex(this.#ports.clock.monotonicMs());
   }
 
-  /** Queues one turn behind the input that is already here. */
+  /** Schedules an iteration to run after pending input. */
   wake(): void {
     if (this.#turnQueued || this.#stopped) return;
     this.#turnQueued = true;
     this.#ports.timers.defer(this.#queuedTurn);
   }
 
-  /** Takes no more input; `done` once no write is in flight. */
+  /** Stops accepting input. Calls `done` once no write is in flight. */
   stop(done: () => void): void {
     this.#stopped = true;
     this.#cancelTimer?.();
@@ -272,8 +267,6 @@ export class Replica implements ReadSource {
     if (this.#writing === undefined) done();
     else this.#whenIdle.push(done);
   }
-
-  // ---- the turn ----
 
   readonly #queuedTurn = (): void => {
     this.#turnQueued = false;
@@ -283,7 +276,7 @@ export class Replica implements ReadSource {
   #turn(): void {
     if (this.#stopped) return;
     const nowMs = this.#ports.clock.monotonicMs();
-    // A loop that stood still learns so before it serves anything (lost time).
+    // Fire overdue timers first, so that a stalled node notices before it serves anything.
     if (nowMs >= this.#deadlineMs()) this.#raft.tick(nowMs);
     this.#yieldIfDiskStalls(nowMs);
     this.#handlers.beforePump();
@@ -294,9 +287,8 @@ export class Replica implements ReadSource {
   }
 
   /**
-   * A leader whose disk has not answered for an election time-out only delays a cluster that can
-   * do without it: it makes way. That it can is proved by what the others
-   * have committed and this disk lacks: where all disks stand still, another leader is no better.
+   * Steps down if a write has taken an election timeout and the others have committed entries
+   * without this node. If all disks are stalled, a new leader would not help.
    */
   #yieldIfDiskStalls(nowMs: number): void {
     if (this.#writing === undefined) return;
@@ -307,11 +299,9 @@ export class Replica implements ReadSource {
   }
 
   /**
-   * Obeys each Ready, in this order and nowhere else. The durability rule: what is in
-   * `messagesAfterWrite` (votes, acknowledgements, own campaigns) says that something is on this
-   * disk, so it leaves only once what `#append` was given is durable; a leader's appends are in
-   * `messages` and leave beside its own write (§10.2.1); `committed` holds only what a quorum and
-   * this disk have.
+   * Processes each `Ready`. Votes, vote requests and acknowledgements are in `messagesAfterWrite`
+   * and must wait until the write is durable. A leader's appends are sent in parallel with its own
+   * write (§10.2.1).
    */
   #pump(): void {
     this.#applyQueue.beginTurn();
@@ -338,7 +328,7 @@ export class Replica implements ReadSource {
     this.#ports.storage.append(write, this.#onWritten);
   }
 
-  /** What is still to be applied is in the snapshot (R-066). */
+  /** Discards unapplied entries, which the snapshot covers (R-066). */
   #restore(snapshot: Snapshot): void {
     this.#applyQueue.clear();
     this.#handlers.restore(snapshot);
@@ -348,7 +338,7 @@ export class Replica implements ReadSource {
     for (const message of messages) this.#ports.peers.send(message);
   }
 
-  /** True: more is committed than one turn applies; the next one goes on. */
+  /** Returns true if entries remain for the next iteration. */
   #apply(committed: readonly Entry[]): boolean {
     this.#applyQueue.add(committed);
     for (;;) {
@@ -401,7 +391,7 @@ export class Replica implements ReadSource {
     this.#turn();
   };
 
-  /** Fail-stop: nothing more leaves this node, and nothing more is promised. */
+  /** Stops all Raft activity and exits. */
   fail(fault: NodeFault): void {
     if (this.#stopped) return;
     this.#stopped = true;
@@ -410,13 +400,11 @@ export class Replica implements ReadSource {
     this.#ports.fatal(fault);
   }
 
-  // ---- time ----
-
   #deadlineMs(): number {
     return this.#raft.nextDeadlineMs() ?? Number.POSITIVE_INFINITY;
   }
 
-  /** One timer: it is moved only when it would fire too late; firing early costs one turn. */
+  /** Reschedules the timer only for an earlier deadline. Firing early just costs one iteration. */
   #armTimer(nowMs: number): void {
     const deadlineMs = this.#deadlineMs();
     if (deadlineMs >= this.#timerAtMs) return;
@@ -432,7 +420,7 @@ export class Replica implements ReadSource {
     this.#turn();
   };
 
-  /** The first turn: arms the timer, and tells the core the time. */
+  /** Runs the first iteration, which starts the timer. */
   start(): void {
     this.#turn();
   }

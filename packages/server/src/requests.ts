@@ -39,26 +39,26 @@ export interface RequestParts {
   readonly watches: Watches;
   readonly administration: Administration;
   readonly quota: StateQuota;
-  /** A voter whose disk is too full for more; undefined: there is room. */
+  /** A voter whose disk is nearly full, if any. */
   readonly shortOfSpace: () => string | undefined;
   readonly leaderHint: () => LeaderHint | undefined;
-  /** What it applies lags behind the cluster, for two election time-outs by now. */
+  /** Whether this node has lagged for at least two election timeouts. */
   readonly isLeftBehind: () => boolean;
-  /** What is applied here is current but for what is on its way. */
+  /** Whether the applied state lags by no more than normal replication delay. */
   readonly isUpToDate: () => boolean;
-  /** There is a state to answer from, old as it may be. */
+  /** Whether stale reads can be served. */
   readonly hasState: () => boolean;
   readonly status: () => NodeStatus;
 }
 
 const NO_STATE: ErrorBody = errorBody(
   'UNAVAILABLE',
-  'this node is catching up and has no state to answer from yet',
+  'this node is catching up and cannot serve reads yet',
 );
 
 const CATCHING_UP: ErrorBody = errorBody(
   'WATCH_INTERRUPTED',
-  'this node has not caught up yet; watch at another node, or a little later',
+  'this node has not caught up yet; watch on another node or try again later',
 );
 
 const FULL = {
@@ -87,7 +87,7 @@ function isUrgent(command: ClientCommand): boolean {
   }
 }
 
-/** So far above what else may be held, or in flight from one client, urgent commands still are. */
+/** Urgent commands may exceed the queue and pipelining limits by this factor. */
 const URGENT_HEADROOM = 1.25;
 
 function headroomOf(request: ClientRequest): number {
@@ -107,10 +107,10 @@ function takesRoom(command: ClientCommand): boolean {
   }
 }
 
-/** The only code that knows the types of requests: each goes to its chapter. */
+/** Applies request limits and routes each request to its handler. */
 export class Requests {
   readonly #parts: RequestParts;
-  /** Commands that came while the leader could not propose yet, or not for now, in order. */
+  /** Commands queued while the leader is starting up or transferring leadership. */
   #held: HeldCommand[] = [];
   #heldBytes = 0;
   #stopping = false;
@@ -126,7 +126,7 @@ export class Requests {
   onRequests(connection: Connection, requests: readonly ClientRequest[]): void {
     const { pipelinedRequestsMax } = this.#parts.limits;
     for (const request of requests) {
-      // The answers to the first ones may have been more than its client reads.
+      // Replies to earlier requests may have closed a slow client's connection.
       if (!connection.open) return;
       connection.pending += 1;
       if (connection.pending > pipelinedRequestsMax * headroomOf(request)) {
@@ -201,10 +201,7 @@ export class Requests {
     const { clock, leadership, proposals, replica, leaderHint, quota } = this.#parts;
     const { requestId, logged, payload } = request;
     if (logged.stamp === undefined) {
-      const error = errorBody(
-        'UNKNOWN_REQUEST',
-        `${logged.command.type} is not a client's command`,
-      );
+      const error = errorBody('UNKNOWN_REQUEST', `${logged.command.type} is not a client command`);
       connection.replyError(requestId, error);
       return;
     }
@@ -218,7 +215,7 @@ export class Requests {
     }
     const full = takesRoom(command) ? this.#parts.shortOfSpace() : undefined;
     if (full !== undefined) {
-      const message = `the disk of ${full} is nearly full; writes go on once there is room`;
+      const message = `the disk of ${full} is nearly full; writes resume once space is freed`;
       connection.replyError(requestId, errorBody('QUOTA_EXCEEDED', message, { id: full }));
       return;
     }
@@ -235,7 +232,7 @@ export class Requests {
       if (growth !== undefined) quota.proposed(connection, command, growth, proposed.index);
       leadership.stamped(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {
-      // Soon there is another leader to go to, or this one goes on.
+      // Queue the command until the leadership transfer succeeds or fails.
       this.#hold(connection, request);
     } else if (proposed.code === 'NOT_LEADER') {
       connection.replyError(requestId, notLeader(leaderHint()));
@@ -248,7 +245,7 @@ export class Requests {
     const { reads, replica, leaderHint, clock } = this.#parts;
     const { requestId, query } = request;
     if (request.consistency === 'stale') {
-      // After a restart an empty answer would be no older state: it would be none.
+      // A node that has just restarted would answer from an empty state.
       if (!this.#parts.hasState()) connection.replyError(requestId, NO_STATE);
       else reads.addStale({ connection, requestId, query });
     } else if (!this.#leads()) connection.replyError(requestId, notLeader(leaderHint()));
@@ -260,7 +257,7 @@ export class Requests {
 
   #onWatch(connection: Connection, request: WatchRequest): void {
     const { requestId, fromRevision } = request;
-    // "From now" on a node that replays would be "from then": history would come as news.
+    // A node that is replaying its log would deliver old events as new ones.
     const isFromNow = fromRevision === undefined;
     if (this.#parts.isLeftBehind() || (isFromNow && !this.#parts.isUpToDate())) {
       connection.replyError(requestId, CATCHING_UP);
@@ -271,12 +268,12 @@ export class Requests {
     else connection.reply(requestId, { type: 'watching', revision: subscribed.revision });
   }
 
-  /** The leader may propose: what was held goes first, in the order it came. */
+  /** Proposes the queued commands in order of arrival. */
   proposeHeld(): void {
     for (const { connection, request } of this.#takeHeld()) this.#propose(connection, request);
   }
 
-  /** They were never proposed: they did not happen. */
+  /** Rejects the queued commands, which were never proposed. */
   rejectHeld(error: ErrorBody): void {
     for (const { connection, request } of this.#takeHeld()) {
       connection.replyError(request.requestId, error);

@@ -9,9 +9,8 @@ import { PeerAnnouncements } from './peer-announcements.js';
 import type { ClientConnection, ClientHandlers, PeerHandlers, DialClient, Ports } from './ports.js';
 import { Relay } from './relay.js';
 
-/** One node: first the bootstrap (once in the life of its data directory), then the replica. */
+/** A raftd node. It bootstraps a new data directory, then runs the replica. */
 export class Server {
-  /** For the peer transport. */
   readonly peerHandlers: PeerHandlers;
   readonly #options: ServerOptions;
   readonly #ports: Ports;
@@ -56,14 +55,14 @@ export class Server {
     };
   }
 
-  /** Starts the replica, or the bootstrap where this data directory has none yet. */
+  /** Starts the replica, bootstrapping first if necessary. */
   start(): void {
     this.#bootstrap.start();
   }
 
   /**
-   * Hands over what it leads, refuses new work, settles what waits, closes the clients; `done`
-   * when the disk is quiet.
+   * Transfers leadership, fails pending requests and closes client connections. Calls `done` once
+   * no write is in flight.
    */
   stop(done: () => void): void {
     this.#stopping = true;
@@ -77,7 +76,7 @@ export class Server {
     else node.leave(finish);
   }
 
-  /** A client connected; its frames go to the handlers given back. */
+  /** Registers a client connection and returns the handlers for its frames. */
   acceptClient(client: ClientConnection): ClientHandlers {
     const connection = this.#connections.open(client);
     return {
@@ -131,7 +130,10 @@ export class Server {
   }
 
   #join(identity: ClusterIdentity): void {
-    this.#ports.log.info({ clusterId: identity.clusterId }, 'member of a cluster');
+    this.#ports.log.info(
+      { event: 'member_started', clusterId: identity.clusterId },
+      'started as a cluster member',
+    );
     const node = new ClusterNode(
       this.#options,
       this.#ports,
@@ -203,7 +205,7 @@ export class Server {
 
 function takesRequests(connection: Connection): boolean {
   if (!connection.welcomed) {
-    connection.close(errorBody('MALFORMED_FRAME', 'requests before the hello'));
+    connection.close(errorBody('MALFORMED_FRAME', 'received requests before the hello'));
   }
   return connection.open;
 }

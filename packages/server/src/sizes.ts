@@ -9,12 +9,12 @@ import type {
   ReplyBody,
 } from '@raftd/protocol';
 
-/** What a row costs on the wire beside its texts and bytes, generously. */
+/** An upper bound on a row's encoded size, excluding strings and byte arrays. */
 const ROW_BYTES = 96;
 
-// Estimates from above, used only to cut frames and to bound buffers; the codec has the last word.
+// These upper-bound estimates are used only to split frames and limit buffers.
 
-/** As UTF-8. */
+/** An upper bound on the UTF-8 size. */
 function textBytes(...texts: readonly (string | undefined)[]): number {
   let bytes = 0;
   for (const text of texts) {
@@ -24,7 +24,7 @@ function textBytes(...texts: readonly (string | undefined)[]): number {
   return bytes;
 }
 
-/** Of a UTF-16 unit. A surrogate pair takes four bytes, fewer than its halves count here. */
+/** UTF-8 bytes per UTF-16 unit. A surrogate pair is overestimated as six. */
 function unitBytes(unit: number): number {
   if (unit < 0x80) return 1;
   return unit < 0x800 ? 2 : 3;
@@ -58,7 +58,7 @@ function sum<T>(items: readonly T[], bytesOf: (item: T) => number): number {
   return bytes;
 }
 
-/** As it is sent. */
+/** The size on the wire, including any previous record. */
 export function eventBytes(event: ChangeEvent): number {
   const isOfKey = event.type === 'put' || event.type === 'delete';
   const previous = isOfKey && event.previous !== undefined ? recordBytes(event.previous) : 0;
@@ -83,7 +83,7 @@ function changeBytes(event: ChangeEvent): number {
   }
 }
 
-/** As they are kept: what a key held before is mostly what an event before it shows. */
+/** The size in memory. Previous records are usually shared with earlier events and not counted. */
 export function keptBytes(events: readonly ChangeEvent[]): number {
   let bytes = 0;
   for (const event of events) bytes += changeBytes(event);
@@ -114,7 +114,7 @@ function commandResultBytes(result: CommandResult): number {
   }
 }
 
-/** As it waits to be answered. */
+/** The size of a pending query. */
 export function queryBytes(query: Query): number {
   switch (query.type) {
     case 'get':

@@ -14,13 +14,12 @@ interface Arrived {
   readonly taken: () => void;
 }
 
-/** Until the next attempt, ms. The leader's offers come with each heartbeat. */
+/** Retry delays by cause. Without them, every heartbeat would trigger a new attempt. */
 const RETRY_MS = { peer: 500, ownDisk: 10_000 } as const;
 
 /**
- * Fetches the snapshot that this node lacks from its leader, on a connection of its own, and hands
- * it to the replica once it is durable and whole. Where a connection breaks, the next offer of the
- * same snapshot goes on from the parts that are here.
+ * Downloads a snapshot from the leader and passes it to the replica once it is durable. An
+ * interrupted download resumes when the same snapshot is offered again.
  */
 export class SnapshotFetcher {
   readonly #storage: Storage;
@@ -51,8 +50,8 @@ export class SnapshotFetcher {
   }
 
   /**
-   * Comes with every offer. What is on its way from the same node may end first, even if that has a
-   * newer one by now: it keeps the log that follows (`newBase` in raft).
+   * Called for every offer. A download from the same node continues even if it now has a newer
+   * snapshot, because the leader keeps the entries that follow (see `newBase` in raft).
    */
   fetch(fetch: SnapshotFetch): void {
     if (this.#fetching?.fetch.from === fetch.from) return;
@@ -68,7 +67,7 @@ export class SnapshotFetcher {
     });
   }
 
-  /** What has arrived is kept, for the next attempt. */
+  /** Cancels the download and keeps its parts for the next attempt. */
   stop(): void {
     this.#fetching?.cancel();
     this.#fetching = undefined;
@@ -77,7 +76,10 @@ export class SnapshotFetcher {
   #receive(fetching: Fetching, writer: SnapshotWriter, from: MemberAddress): void {
     const { snapshot } = fetching.fetch;
     const { index } = snapshot;
-    this.#log.info({ index, from: from.id, part: writer.parts }, 'fetching a snapshot');
+    this.#log.info(
+      { event: 'snapshot_fetch_started', index, from: from.id, part: writer.parts },
+      'fetching a snapshot',
+    );
     const arrived: Arrived[] = [];
     const writeNext = (): void => {
       const [next] = arrived;
@@ -114,7 +116,7 @@ export class SnapshotFetcher {
     }
     if (writer.checksum !== result.checksum || writer.parts !== result.parts) {
       writer.abort();
-      this.#fail('peer', 'it did not arrive as it was sent');
+      this.#fail('peer', 'checksum or part count mismatch');
       return;
     }
     writer.finish((error) => {
@@ -131,6 +133,6 @@ export class SnapshotFetcher {
   #fail(whose: keyof typeof RETRY_MS, reason: string): void {
     this.stop();
     this.#retryAtMs = this.#clock.monotonicMs() + RETRY_MS[whose];
-    this.#log.warn({ reason }, 'a snapshot could not be fetched');
+    this.#log.warn({ event: 'snapshot_fetch_failed', reason }, 'failed to fetch a snapshot');
   }
 }

@@ -4,27 +4,26 @@ import type { ServerLimits } from './options.js';
 import type { Logger, StateMachine, Storage, Timers } from './ports.js';
 import type { SnapshotWriter, StateSnapshot } from './snapshot-ports.js';
 
-/** What the maker needs of the replica. */
 export interface CompactedLog {
-  /** Applied since the last snapshot; what is not would stay in the log after another one. */
+  /** Log bytes applied since the last snapshot. Only these can be compacted. */
   readonly appliedLogBytes: number;
-  /** All since then. */
+  /** All log bytes since the last snapshot. */
   readonly logBytes: number;
-  /** What a snapshot taken now stands for; undefined while there is nothing to take. */
+  /** Metadata for a snapshot of the applied state, or undefined if nothing is applied. */
   snapshotPoint(): Snapshot | undefined;
   compact(snapshot: Snapshot): void;
   limitLog(bytes: number): void;
-  /** To whoever is best placed; without effect on a follower. */
+  /** Transfers to the most up-to-date voter. Does nothing on a follower. */
   transferLeadership(to: undefined): unknown;
 }
 
-/** The log may grow to this many times the size that is worth a snapshot; then it is closed. */
+/** The leader rejects commands once the log reaches this multiple of the snapshot threshold. */
 const LOG_CAP_FACTOR = 2;
 
-/** Of that size: by then somebody else has to lead who can write snapshots. */
+/** At this multiple, a leader that cannot write snapshots transfers leadership. */
 const HAND_OVER_FACTOR = 1.5;
 
-/** After a snapshot that could not be written, ms. */
+/** The delay after a failed snapshot. */
 const RETRY_MS = 10_000;
 
 interface Making {
@@ -35,9 +34,8 @@ interface Making {
 }
 
 /**
- * Makes snapshots of this node's own state, so that the log need not be kept from its beginning
- * (§5.1). The state is frozen in no time and written part by part, each behind the input that
- * came meanwhile: no event waits for it.
+ * Writes snapshots so that the log can be compacted (§5.1). It yields to the event loop between
+ * parts, so requests are not blocked.
  */
 export class SnapshotMaker {
   readonly #machine: StateMachine;
@@ -48,7 +46,7 @@ export class SnapshotMaker {
   readonly #replica: CompactedLog;
   #making: Making | undefined;
   #retryAtMs = 0;
-  /** The latest cannot be read back. */
+  /** The latest snapshot is unreadable. */
   #isDamaged = false;
 
   constructor(
@@ -69,18 +67,18 @@ export class SnapshotMaker {
     this.#replica = replica;
   }
 
-  /** How large the log may grow before the state is worth writing down, bytes. */
+  /** The log size that triggers a snapshot. */
   get thresholdBytes(): number {
     const { snapshotLogBytesMin, snapshotLogBytesMax } = this.#limits;
     return Math.min(Math.max(this.#machine.sizeBytes, snapshotLogBytesMin), snapshotLogBytesMax);
   }
 
-  /** Where the leader takes no more commands, bytes. */
+  /** The log size at which the leader rejects commands. */
   get logCapBytes(): number {
     return LOG_CAP_FACTOR * this.thresholdBytes;
   }
 
-  /** Once a tick. */
+  /** Called on every tick. */
   observe(nowMs: number): void {
     this.#replica.limitLog(this.logCapBytes);
     if (this.#making !== undefined || nowMs < this.#retryAtMs) return;
@@ -89,12 +87,12 @@ export class SnapshotMaker {
     if (isWorth || (this.#isDamaged && appliedLogBytes > 0)) this.#begin(nowMs);
   }
 
-  /** The state is still here: another one takes its place before anybody needs it again. */
+  /** Schedules a new snapshot from the in-memory state to replace an unreadable one. */
   replaceDamaged(): void {
     this.#isDamaged = true;
   }
 
-  /** Also where another state is about to take the place of the one that is written. */
+  /** Aborts the snapshot in progress, on shutdown or before a restore. */
   stop(): void {
     this.#making?.writer.abort();
     this.#end();
@@ -130,19 +128,25 @@ export class SnapshotMaker {
     this.#end();
     this.#isDamaged = false;
     const { snapshot, writer } = making;
-    this.#log.info({ index: snapshot.index, parts: writer.parts }, 'made a snapshot');
+    this.#log.info(
+      { event: 'snapshot_saved', index: snapshot.index, parts: writer.parts },
+      'saved a snapshot',
+    );
     this.#replica.compact(snapshot);
   }
 
   /**
-   * No harm yet: the log goes on growing up to its cap, and another attempt may find room. But a
-   * leader that reached the cap would take nothing for as long as this lasts.
+   * Schedules a retry. A leader near its log limit transfers leadership, because it would otherwise
+   * soon reject all writes.
    */
   #onFailed(making: Making, error: Error): void {
     if (this.#making !== making) return;
     this.#end();
     this.#retryAtMs = making.sinceMs + RETRY_MS;
-    this.#log.error({ error: error.message }, 'a snapshot could not be written');
+    this.#log.error(
+      { event: 'snapshot_save_failed', error: error.message },
+      'failed to save a snapshot',
+    );
     const isUrgent = this.#replica.logBytes >= HAND_OVER_FACTOR * this.thresholdBytes;
     if (isUrgent) this.#replica.transferLeadership(undefined);
   }

@@ -1,15 +1,15 @@
 import type { LogPosition, Snapshot } from '@raftd/raft';
 
-/** As `SnapshotStore` of `storage`: files of opaque parts. One call of each in flight at a time. */
+/** Matches `SnapshotStore` in `@raftd/storage`. Readers and writers allow one call at a time. */
 export interface SnapshotStore {
-  /** Begins one of this node's own state. */
+  /** Starts a snapshot of the local state. */
   create(snapshot: Snapshot): SnapshotWriter;
-  /** Goes on with one that another node sends, after what is here of it already. */
+  /** Starts or resumes a download. */
   resume(
     snapshot: Snapshot,
     done: (error: Error | undefined, writer: SnapshotWriter | undefined) => void,
   ): void;
-  /** A finished one; neither error nor reader: there is none, or none any more. */
+  /** Opens a finished snapshot. If there is none, `done` gets neither an error nor a reader. */
   open(
     position: LogPosition,
     done: (error: Error | undefined, reader: SnapshotReader | undefined) => void,
@@ -18,10 +18,10 @@ export interface SnapshotStore {
 
 export interface SnapshotWriter {
   readonly parts: number;
-  /** Of all parts so far, chained: equal states have equal ones. */
+  /** The chained checksum of all parts so far. */
   readonly checksum: number;
   write(part: Uint8Array, done: (error: Error | undefined) => void): void;
-  /** Whole and durable once done: the log may begin after it. */
+  /** Makes the snapshot durable, so that the log can be compacted. */
   finish(done: (error: Error | undefined) => void): void;
   abort(): void;
 }
@@ -30,12 +30,12 @@ export interface SnapshotReader {
   readonly parts: number;
   readonly checksum: number;
   skipTo(part: number): void;
-  /** The caller's to keep; undefined after the last. A damaged one is an error, never data. */
+  /** Reads the next part, or undefined after the last. A damaged part is an error. */
   next(done: (error: Error | undefined, part: Uint8Array | undefined) => void): void;
   close(): void;
 }
 
-/** The state machine as it was at one entry, read in parts while it goes on. */
+/** The state at one index, readable in parts while entries are applied. */
 export interface StateSnapshot {
   readonly index: number;
   /** Undefined after the last part. */
@@ -43,7 +43,7 @@ export interface StateSnapshot {
   release(): void;
 }
 
-/** The other way: nothing changes before `finish`. Both throw on parts that are not whole. */
+/** The state changes only on `finish`. Both methods throw on invalid or missing parts. */
 export interface StateRestore {
   add(part: Uint8Array): void;
   finish(): void;

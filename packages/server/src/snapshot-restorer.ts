@@ -9,15 +9,15 @@ interface Restoring {
 }
 
 export interface RestorerHandlers {
-  /** The machine is as it was at this snapshot's index. */
+  /** The state machine is now at the snapshot's index. */
   onRestored(snapshot: Snapshot): void;
-  /** What was durable cannot be read back: the node ends. */
+  /** The snapshot is unreadable, so the node must exit. */
   onFault(fault: NodeFault): void;
 }
 
 /**
- * Brings the state machine to where a snapshot says, at a start or after an install. Part by part,
- * as the file is read: the node goes on hearing its peers.
+ * Restores the state machine at startup or after a download. It works part by part, so the node
+ * keeps responding to peers.
  */
 export class SnapshotRestorer {
   readonly #machine: StateMachine;
@@ -36,14 +36,14 @@ export class SnapshotRestorer {
     this.#handlers = handlers;
   }
 
-  /** One that is under way gives way to the newer (R-082). */
+  /** Starts a restore, canceling any that is in progress (R-082). */
   restore(snapshot: Snapshot): void {
     this.stop();
     const restoring: Restoring = { snapshot, reader: undefined };
     this.#restoring = restoring;
     this.#storage.snapshots.open(snapshot, (error, reader) => {
       if (this.#restoring !== restoring) reader?.close();
-      else if (reader === undefined) this.#fail(error ?? new Error('its file is not there'));
+      else if (reader === undefined) this.#fail(error ?? new Error('the file is missing'));
       else {
         restoring.reader = reader;
         this.#addNext(restoring, reader, this.#machine.beginRestore());
@@ -78,7 +78,10 @@ export class SnapshotRestorer {
 
   #finish({ snapshot }: Restoring): void {
     this.stop();
-    this.#log.info({ index: snapshot.index }, 'restored the state from a snapshot');
+    this.#log.info(
+      { event: 'snapshot_restored', index: snapshot.index },
+      'restored the state from a snapshot',
+    );
     this.#handlers.onRestored(snapshot);
   }
 
@@ -86,8 +89,8 @@ export class SnapshotRestorer {
     const index = this.#restoring?.snapshot.index;
     this.stop();
     const message =
-      `the snapshot at entry ${index} cannot be restored: ${cause.message}; if it stays so, ` +
-      'start this node with --rejoin, so that it is brought up to date anew';
+      `the snapshot at entry ${index} cannot be restored: ${cause.message}; if the error ` +
+      'persists, start this node with --rejoin to copy the data from the cluster';
     this.#handlers.onFault(new NodeFault('SNAPSHOT_UNUSABLE', message, cause));
   }
 }

@@ -2,7 +2,7 @@ import { errorBody, type SnapshotRequest } from '@raftd/protocol';
 import type { SnapshotStream, Storage } from './ports.js';
 import type { SnapshotReader } from './snapshot-ports.js';
 
-/** Sends a peer the snapshot it asks for, part by part, as fast as it takes them. */
+/** Streams a snapshot to a peer, with flow control. */
 export function serveSnapshot(
   storage: Storage,
   { position, fromPart }: SnapshotRequest,
@@ -12,11 +12,11 @@ export function serveSnapshot(
   storage.snapshots.open(position, (error, reader) => {
     if (reader === undefined) {
       if (error !== undefined) onDamaged(error);
-      const fact = error === undefined ? 'is no longer here' : 'cannot be read here';
+      const fact = error === undefined ? 'is no longer available' : 'cannot be read';
       stream.fail(errorBody('SNAPSHOT_GONE', `the snapshot at entry ${position.index} ${fact}`));
       return;
     }
-    // While the file was being opened, whoever asked for it may have gone.
+    // The peer may have disconnected while the file was being opened.
     let isOver = false;
     stream.onClosed(() => {
       isOver = true;
@@ -24,7 +24,7 @@ export function serveSnapshot(
     });
     if (isOver) return;
     if (fromPart > reader.parts) {
-      stream.fail(errorBody('SNAPSHOT_GONE', `that snapshot has ${reader.parts} parts`));
+      stream.fail(errorBody('SNAPSHOT_GONE', `the snapshot has only ${reader.parts} parts`));
       return;
     }
     reader.skipTo(fromPart);
@@ -32,7 +32,7 @@ export function serveSnapshot(
   });
 }
 
-/** After the end of the stream `next` does not come, and what is said to it goes nowhere. */
+/** The loop ends by itself on a closed stream, which never calls `next`. */
 function sendFrom(
   part: number,
   reader: SnapshotReader,
@@ -42,7 +42,7 @@ function sendFrom(
   reader.next((error, bytes) => {
     if (error !== undefined) {
       onDamaged(error);
-      stream.fail(errorBody('SNAPSHOT_GONE', `part ${part} of that snapshot cannot be read here`));
+      stream.fail(errorBody('SNAPSHOT_GONE', `snapshot part ${part} cannot be read`));
     } else if (bytes === undefined) stream.end(reader.parts, reader.checksum);
     else stream.send(part, bytes, () => sendFrom(part + 1, reader, stream, onDamaged));
   });

@@ -11,12 +11,12 @@ import { serveSnapshot } from './snapshot-serving.js';
 
 export interface SnapshotsHandlers {
   readonly addressOf: (id: MemberAddress['id']) => string | undefined;
-  /** The machine is as it was at this snapshot's index, whatever it was before. */
+  /** The state machine is now at the snapshot's index. */
   readonly onRestored: (snapshot: Snapshot) => void;
   readonly onFault: (fault: NodeFault) => void;
 }
 
-/** A node's snapshots: its own, those it lacks, and those it has for others (§5). */
+/** Coordinates creating, fetching, restoring and serving snapshots (§5). */
 export class Snapshots {
   readonly #ports: Ports;
   readonly #maker: SnapshotMaker;
@@ -32,12 +32,12 @@ export class Snapshots {
     });
   }
 
-  /** Where the leader takes no more commands, bytes of log. */
+  /** The log size at which the leader rejects commands. */
   get logCapBytes(): number {
     return this.#maker.logCapBytes;
   }
 
-  /** Once a tick. */
+  /** Called on every tick. */
   observe(nowMs: number): void {
     this.#maker.observe(nowMs);
   }
@@ -54,7 +54,10 @@ export class Snapshots {
   serve(request: SnapshotRequest, stream: SnapshotStream): void {
     serveSnapshot(this.#ports.storage, request, stream, (error) => {
       const details = { index: request.position.index, error: error.message };
-      this.#ports.log.error(details, 'a snapshot cannot be read; another one will replace it');
+      this.#ports.log.error(
+        { event: 'snapshot_read_failed', ...details },
+        'failed to read a snapshot; a new one will replace it',
+      );
       this.#maker.replaceDamaged();
     });
   }

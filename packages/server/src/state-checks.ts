@@ -4,7 +4,7 @@ import { NodeFault } from './faults.js';
 import type { Checksum, StateMachine, Timers } from './ports.js';
 import type { StateSnapshot } from './snapshot-ports.js';
 
-/** So many are remembered, newest last. */
+/** The number of recent checksums to keep. */
 const CHECKS_MAX = 16;
 
 export interface CheckHandlers {
@@ -13,9 +13,9 @@ export interface CheckHandlers {
 }
 
 /**
- * Whether all members have the same state. At an entry made for it each freezes its own, works out
- * its checksum between events, and tells the others; one that a quorum contradicts ends, because
- * every answer it gives may be wrong (S13).
+ * Detects diverged replicas. At a `check-state` entry, each member checksums a snapshot in the
+ * background and reports the result. A member that disagrees with a quorum exits, because its
+ * replies may be wrong.
  */
 export class StateChecks {
   readonly #machine: StateMachine;
@@ -23,7 +23,7 @@ export class StateChecks {
   readonly #checksum: Checksum;
   readonly #handlers: CheckHandlers;
   readonly #own: StateCheck[] = [];
-  /** What others said last, by member. */
+  /** The latest checksum reported by each peer. */
   readonly #others = new Map<NodeId, StateCheck>();
   #state: StateSnapshot | undefined;
 
@@ -45,12 +45,12 @@ export class StateChecks {
     return this.#own;
   }
 
-  /** One is being worked out: another one, begun now, would be passed over. */
+  /** Whether a checksum is being computed. New checks are skipped until it is done. */
   get isBusy(): boolean {
     return this.#state !== undefined;
   }
 
-  /** Right after the entry at `index` was applied. */
+  /** Call this immediately after applying the entry at `index`. */
   begin(index: LogIndex): void {
     if (this.isBusy) return;
     const state = this.#machine.snapshot();
@@ -58,7 +58,7 @@ export class StateChecks {
     this.#add(index, state, 0);
   }
 
-  /** A member said what it found. */
+  /** Compares a peer's checksum with the local one. */
   onReport(from: NodeId, check: StateCheck | undefined, membership: Membership): void {
     const isMember = membership.configuration.members.some(({ id }) => id === from);
     if (check === undefined || !isMember) return;
@@ -94,8 +94,8 @@ export class StateChecks {
 
   #diverged({ index }: StateCheck, agreeing: readonly NodeId[]): void {
     const message =
-      `the state of this node differs from that of ${agreeing.join(', ')} as of entry ${index}: ` +
-      'start it with --rejoin, so that it is brought up to date anew';
+      `the state of this node differs from that of ${agreeing.join(', ')} as of entry ` +
+      `${index}: start it with --rejoin to copy the data from the cluster`;
     this.#handlers.onFault(new NodeFault('STATE_DIVERGED', message));
   }
 }

@@ -24,7 +24,7 @@ const IDLE_LEASES_MAX = 64;
 const WARN_ABOVE_SHARE = 0.8;
 const WARN_RESET_SHARE = 0.7;
 
-/** Refuses commands, before they are proposed, that the smallest voter has no memory for. */
+/** Rejects commands before they are proposed if they would exceed the lowest quota of any voter. */
 export class StateQuota {
   readonly #machine: StateMachine;
   readonly #log: Logger;
@@ -64,7 +64,10 @@ export class StateQuota {
     if (usedBytes < quotaBytes * WARN_RESET_SHARE) this.#hasWarned = false;
     if (this.#hasWarned || usedBytes < quotaBytes * WARN_ABOVE_SHARE) return;
     this.#hasWarned = true;
-    this.#log.warn({ usedBytes, quotaBytes }, 'the state uses more than 80% of its quota');
+    this.#log.warn(
+      { event: 'state_quota_nearly_full', usedBytes, quotaBytes },
+      'the state uses more than 80% of its quota',
+    );
   }
 
   refusal(connection: Connection, command: ClientCommand, growth: Growth): ErrorBody | undefined {

@@ -3,16 +3,15 @@ import type { NodeId, Term, TransferRequested } from '@raftd/raft';
 import type { Connection } from './connections.js';
 import type { Timers } from './ports.js';
 
-/** What a hand-over of the leadership needs of the replica. */
 export interface TransferredLeadership {
   readonly term: Term;
   readonly leader: NodeId | undefined;
-  /** Asked to, and not done or given up yet. */
+  /** Whether a transfer is in progress. */
   readonly isTransferring: boolean;
   transferLeadership(to: NodeId | undefined): TransferRequested;
 }
 
-/** Who leads since which term, another than this node; undefined: nobody took over in time. */
+/** The new leader and its term, or undefined if the transfer failed. */
 type Successor = { readonly id: NodeId; readonly term: Term } | undefined;
 
 type Rejected = Extract<TransferRequested, { readonly type: 'rejected' }>;
@@ -23,7 +22,7 @@ interface Waiting {
   readonly cancelTimer: () => void;
 }
 
-/** Who waits for another leader, until there is one or nobody took over in time (§3.10). */
+/** Starts leadership transfers and waits for their result (§3.10). */
 export class Transfers {
   readonly #self: NodeId;
   readonly #replica: TransferredLeadership;
@@ -35,7 +34,7 @@ export class Transfers {
     self: NodeId,
     replica: TransferredLeadership,
     timers: Timers,
-    /** The core gives up after an election time-out; a successor that fails may take longer. */
+    /** Longer than Raft's own transfer timeout, to allow for an election if the target fails. */
     patienceMs: number,
   ) {
     this.#self = self;
@@ -44,12 +43,12 @@ export class Transfers {
     this.#patienceMs = patienceMs;
   }
 
-  /** Who leads next is about to show. */
+  /** Whether a transfer is waiting for its result. */
   get isPending(): boolean {
     return this.#waiting.size > 0;
   }
 
-  /** As leader. */
+  /** Handles an operator's transfer request on the leader. */
   request(connection: Connection, requestId: number, to: NodeId | undefined): void {
     const requested = this.#replica.transferLeadership(to);
     if (requested.type === 'rejected') {
@@ -66,8 +65,8 @@ export class Transfers {
   }
 
   /**
-   * Hands over to whoever is best placed. `done` comes once, at once where there is nothing to
-   * hand over or nobody to take it.
+   * Transfers to the most up-to-date voter. Calls `done` immediately if this node is not the leader
+   * or is the only voter.
    */
   handOver(done: (successor: Successor) => void): void {
     this.#replica.transferLeadership(undefined);
@@ -75,7 +74,7 @@ export class Transfers {
     else done(undefined);
   }
 
-  /** Once a turn and once a tick. */
+  /** Called after every loop iteration and on every tick. */
   observe(): void {
     if (this.#waiting.size === 0) return;
     const { term, leader, isTransferring } = this.#replica;
@@ -87,12 +86,12 @@ export class Transfers {
     }
   }
 
-  /** This node will not see who takes over. */
+  /** Reports pending transfers as failed, because this node will not see their result. */
   stop(): void {
     for (const waiting of this.#waiting) this.#settle(waiting, undefined);
   }
 
-  /** The timer is apart from the clock: it bounds the wait also where that stands still. */
+  /** Uses a timer instead of the clock, so that the wait ends even if the clock is frozen. */
   #await(done: Waiting['done']): void {
     const giveUp = (): void => this.#settle(waiting, undefined);
     const cancelTimer = this.#timers.after(this.#patienceMs, giveUp);
@@ -109,10 +108,11 @@ export class Transfers {
 
 function refusal(code: Rejected['code'], to: NodeId | undefined): ErrorBody {
   if (code === 'TRANSFERRING') {
-    return errorBody('TRANSFER_FAILED', 'the leadership is being handed over already');
+    return errorBody('TRANSFER_FAILED', 'a leadership transfer is already in progress');
   }
-  const fact = to === undefined ? 'there is no other voter' : `${to} is no other voter`;
+  const fact =
+    to === undefined ? 'there is no other voter' : `${to} is not a voter or is already the leader`;
   return errorBody('TRANSFER_FAILED', fact);
 }
 
-const NOBODY_TOOK_OVER = errorBody('TRANSFER_FAILED', 'nobody took over in time');
+const NOBODY_TOOK_OVER = errorBody('TRANSFER_FAILED', 'the leadership transfer timed out');

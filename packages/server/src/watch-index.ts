@@ -1,7 +1,6 @@
 import { type ChangeEvent, prefixEnd, type WatchTarget } from '@raftd/protocol';
 import { addTo, PrefixMap, removeFrom } from './prefix-map.js';
 
-/** What the index needs to know of a watch. */
 export interface Targeted {
   readonly target: WatchTarget;
 }
@@ -31,7 +30,9 @@ function subjectOf(event: ChangeEvent): Subject {
   }
 }
 
-/** Does this event concern this target? The slow twin of the index; catching up uses it. */
+/**
+ * Matches one event against one target. Watches that are catching up use this instead of the index.
+ */
 export function concerns(event: ChangeEvent, target: WatchTarget): boolean {
   return isAbout(subjectOf(event), target);
 }
@@ -57,9 +58,8 @@ function isWithin(key: string, { start, end }: Range): boolean {
 }
 
 /**
- * Finds the watches of an event without looking at all of them: those of one name, and of all that
- * begin alike, by map, so that thousands who wait or observe cost nothing to each other. Only other
- * ranges are looked at one by one, each once, however many watch it.
+ * Finds the watches that match an event. Exact names and prefixes use map lookups, so the cost does
+ * not grow with the number of watches. Other ranges are scanned, once per distinct range.
  */
 export class WatchIndex<W extends Targeted> {
   readonly #keys = new Map<string, Set<W>>();
@@ -136,8 +136,8 @@ export class WatchIndex<W extends Targeted> {
 }
 
 /**
- * What every change is looked up in because of this target: the same for all that share the work.
- * Undefined: nothing that would not be looked up anyway.
+ * Identifies the extra lookup that this target adds to every change. Targets that share a lookup
+ * get the same key. Returns undefined for exact names, which add none.
  */
 export function searchOf(target: WatchTarget): string | undefined {
   if (target.type === 'elections') return `elections by ${target.prefix.length}`;
@@ -145,7 +145,7 @@ export function searchOf(target: WatchTarget): string | undefined {
   return isPrefix(target) ? `keys by ${target.start.length}` : nameOf(target);
 }
 
-/** The end of a range of exactly one key is the very next key in byte order. */
+/** A single-key range ends at the next key in byte order. */
 function isOneKey({ start, end }: Range): boolean {
   return end === `${start}\0`;
 }

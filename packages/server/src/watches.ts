@@ -23,67 +23,70 @@ export interface WatchOwner {
   bufferedBytes(): number;
 }
 
-/** What a client asks for. */
 export interface WatchRequest {
   readonly watchId: number;
   readonly target: WatchTarget;
   readonly view?: WatchView | undefined;
-  /** Undefined: from the next one on. */
+  /** Defaults to the next revision. */
   readonly fromRevision: Revision | undefined;
 }
 
-/** One subscription. All fields but the first five are `Watches`' own. */
+/** One subscription. Only `Watches` may use the mutable fields. */
 export interface Watch {
   readonly owner: WatchOwner;
   readonly watchId: number;
   readonly target: WatchTarget;
   readonly view: WatchView;
-  /** Nothing below it is ever delivered, however far behind this node is (K-038, K-043). */
+  /** Earlier revisions are never delivered, even if this node is lagging (K-038, K-043). */
   readonly fromRevision: number;
-  /** Next position of the window to look at; undefined once the watch follows live. */
+  /** The next window position to read, or undefined once the watch has caught up. */
   position: number | undefined;
   /** Events of the revision that is being published. */
   events: ChangeEvent[];
-  /** To send at the end of the turn. */
+  /** Changes to send at the end of the loop iteration. */
   outbox: WatchedChanges[];
   outboxBytes: number;
-  /** Its client knows that it has everything up to here. */
+  /** The last revision sent to the client, as events or as a progress notification. */
   toldRevision: number;
 }
 
-/** Looked at in one turn while a watch catches up, so that a long resume starves nobody. */
+/**
+ * Changes that one watch may replay per iteration, so that a long resume does not starve others.
+ */
 const CATCH_UP_CHANGES = 1_000;
 
-/** The same of all together, in changes and frames: after a node's end all its watches resume. */
+/** The budget for all watches together, because many resume at once when another node fails. */
 const CATCH_UP_CHANGES_PER_TURN = 10_000;
 const CATCH_UP_FRAMES_PER_TURN = 8;
 
-/** Sent in one turn to those that follow live; the others catch up in the next ones. */
+/** Frames per iteration for caught-up watches. The rest switch to replaying from the window. */
 const LIVE_FRAMES_PER_TURN = 16;
 
-/** After this time, or this part of the window, clients hear how far they are. */
+/**
+ * Progress notifications are sent at this interval, or after a quarter of the window is written.
+ */
 const PROGRESS_MS = 10_000;
 const PROGRESS_PART = 4;
 
 /**
- * Ordered, gapless, resumable event streams. A watch that starts in the past first walks the
- * window in steps, as fast as its connection takes it, and then follows live through the index.
+ * Ordered, gapless, resumable event streams. A watch from a past revision replays the event window
+ * at its client's pace, then receives new events through the index.
  */
 export class Watches {
   readonly #limits: ServerLimits;
   readonly #window: EventWindow;
   readonly #index = new WatchIndex<Watch>();
   readonly #catchingUp = new Set<Watch>();
-  /** What those have looked at, and queued, in this turn. */
+  /** The replay budget used in this iteration. */
   #caughtUp = { changes: 0, bytes: 0 };
   readonly #touched: Watch[] = [];
   #unsent: Watch[] = [];
   readonly #all = new Set<Watch>();
-  /** What every change is looked up in, and for how many watches. */
+  /** The number of watches per `searchOf` key. */
   readonly #searches = new Map<string, number>();
   /** The last revision applied here. */
   #revision = 0;
-  /** When clients last heard how far they are. */
+  /** The time and revision of the last progress notification. */
   #progress = { atMs: 0, revision: 0 };
 
   constructor(limits: ServerLimits) {
@@ -95,7 +98,7 @@ export class Watches {
     return this.#all.size;
   }
 
-  /** Answers the revision from which the watch stands, or why it does not. */
+  /** Returns the watch's first revision, or an error. */
   subscribe(
     owner: WatchOwner,
     { watchId, target, view = PLAIN, fromRevision: from }: WatchRequest,
@@ -134,7 +137,7 @@ export class Watches {
     watch.outbox = [];
   }
 
-  /** Called by apply, once a revision, in order. */
+  /** Called once per applied revision, in order. */
   publish(changes: Changes): void {
     this.#window.push(changes);
     this.#revision = changes.revision;
@@ -149,8 +152,8 @@ export class Watches {
   }
 
   /**
-   * The state jumped to `revision`: whoever missed something has to look for it elsewhere. Who
-   * waits for later ones has not.
+   * After a snapshot restore, ends the watches that missed events. Those that start after
+   * `revision` continue.
    */
   restartAfter(revision: number): void {
     if (revision === this.#revision) return;
@@ -161,7 +164,7 @@ export class Watches {
     this.#revision = revision;
   }
 
-  /** Sends what the turn produced. True: more of the past waits and could go at once. */
+  /** Sends queued events. Returns true if more replay work is ready. */
   flush(): boolean {
     let bytesLeft = LIVE_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
     for (const watch of this.#takeUnsent()) {
@@ -180,7 +183,10 @@ export class Watches {
     return unsent;
   }
 
-  /** Instead of what the turn has for it, it gets the same from the window. False: it cannot. */
+  /**
+   * Drops a watch's queued events, to replay them later. Returns false if they have left the
+   * window.
+   */
   #fallBehind(watch: Watch): boolean {
     const [first] = watch.outbox;
     if (first === undefined || first.revision < this.#window.lowestRevision) return false;
@@ -194,8 +200,8 @@ export class Watches {
   }
 
   /**
-   * Says to whoever follows and has seen nothing lately up to where there was nothing to see. From
-   * there it resumes after a reconnect, however much was written elsewhere: C13.
+   * Sends the current revision to idle watches. They resume from there after a reconnect, so writes
+   * to other keys do not cause COMPACTED.
    */
   tellProgress(nowMs: number): void {
     const { atMs, revision } = this.#progress;
@@ -223,7 +229,7 @@ export class Watches {
     watch.events.push(shown);
   };
 
-  /** True: there is more to look at and room to send it. */
+  /** Replays events within this iteration's budget. Returns true if more are ready. */
   #catchUpInTurn(): boolean {
     const bytesMax = CATCH_UP_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
     this.#caughtUp = { changes: 0, bytes: 0 };
@@ -236,19 +242,19 @@ export class Watches {
       if (changes >= CATCH_UP_CHANGES_PER_TURN || bytes >= bytesMax) return true;
       if (!this.#catchUp(watch)) continue;
       more = true;
-      // Those that had no turn yet come first in the next one.
+      // Move it to the end, so that other watches go first next time.
       this.#catchingUp.delete(watch);
       this.#catchingUp.add(watch);
     }
     return more;
   }
 
-  /** The same of one. */
+  /** Replays one batch for a watch. Returns true if more are ready. */
   #catchUp(watch: Watch): boolean {
     if (watch.owner.bufferedBytes() > this.#limits.frameBytesTarget) return false;
     let position = watch.position ?? this.#window.endPosition;
     if (position < this.#window.firstPosition) {
-      // It fell behind the window while it was catching up: said, never skipped (K-036).
+      // The window moved past this watch. Report the gap instead of skipping it (K-036).
       this.#end(watch, this.#compacted());
       return false;
     }
@@ -276,7 +282,7 @@ export class Watches {
     return false;
   }
 
-  /** Queues one revision, in parts that fit a frame; all parts but the last say `more`. */
+  /** Queues one revision in frame-sized parts, with `more` set on all but the last. */
   #deliver(watch: Watch, revision: Revision, events: readonly ChangeEvent[]): void {
     watch.toldRevision = revision;
     if (watch.outbox.length === 0) this.#unsent.push(watch);
@@ -319,7 +325,7 @@ export class Watches {
     this.#sendFrame(watch, start === 0 ? outbox : outbox.slice(start));
   }
 
-  /** False: the client leaves too much unread, and the watch has ended. */
+  /** Ends the watch and returns false if the client has too much unread data. */
   #sendFrame(watch: Watch, changes: readonly WatchedChanges[]): boolean {
     const bytes = watch.owner.bufferedBytes();
     if (bytes > this.#limits.watchBufferedBytesMax) {
@@ -338,7 +344,7 @@ export class Watches {
   #refusal(owner: WatchOwner, watchId: number, target: WatchTarget): ErrorBody | undefined {
     const { watchesPerConnectionMax, watchesMax, watchedRangesMax } = this.#limits;
     if (owner.watches.has(watchId)) {
-      const message = `watch ${watchId} stands already on this connection`;
+      const message = `watch ${watchId} already exists on this connection`;
       return errorBody('INVALID_ARGUMENT', message, { field: 'watchId', watchId });
     }
     if (owner.watches.size >= watchesPerConnectionMax) {
@@ -365,18 +371,20 @@ export class Watches {
 
   #compacted(): ErrorBody {
     const revision = this.#window.lowestRevision;
-    return errorBody('COMPACTED', `events before revision ${revision} are gone`, { revision });
+    return errorBody('COMPACTED', `events before revision ${revision} are no longer available`, {
+      revision,
+    });
   }
 }
 
 const JUMPED: ErrorBody = errorBody(
   'WATCH_INTERRUPTED',
-  'this node took over the state of another one; resume the watch, here or elsewhere',
+  'this node restored a snapshot; resume the watch on any node',
 );
 
 const PLAIN: WatchView = { only: undefined, previous: false };
 
-/** The event as this watch asked to see it; undefined: not at all. */
+/** Applies the watch's view to an event. Returns undefined if it is filtered out. */
 function shownIn({ only, previous }: WatchView, event: ChangeEvent): ChangeEvent | undefined {
   if (event.type !== 'put' && event.type !== 'delete') return event;
   if (only !== undefined && only !== event.type) return undefined;
