@@ -47,7 +47,7 @@ test('a survivor of three goes on alone, once, and the others come back to it', 
   for (const { code, stderr } of await Promise.all(old)) {
     expect([code, stderr], 'no second cluster').toEqual([
       13,
-      expect.stringMatching(/raftd: WRONG_IDENTITY: .* was given up .* --rejoin/),
+      expect.stringMatching(/raftd: WRONG_IDENTITY: .* was replaced .* --rejoin/),
     ]);
   }
   for (const id of ['n1', 'n3']) await cluster.startNode(id, ['--rejoin']);

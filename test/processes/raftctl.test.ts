@@ -245,7 +245,7 @@ test('what is bound to an election is written by its holder only', async () => {
   });
   const refused = await raftctl('put', 'ledger/1', 'x');
   expect(refused.code).toBe(4);
-  expect(refused.stderr).toMatch(/bound to ledger: name its grant as the guard/);
+  expect(refused.stderr).toMatch(/bound to ledger: guard the write with its token/);
   const holder = stream('election', 'campaign', 'ledger');
   const token = (await holder.next())['token'] as string;
   await json('put', 'ledger/1', 'x', '--guard', `ledger:${token}`);

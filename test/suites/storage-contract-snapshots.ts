@@ -252,7 +252,7 @@ function files(make: () => StorePlace): void {
     const dropped = store.snapshots.create(snapshotAt(10, 1));
     await writeParts(dropped, partsOf(at(10, 1)));
     const writer = store.snapshots.create(snapshotAt(11, 1));
-    expect(() => dropped.write(new Uint8Array(1), () => undefined)).toThrow(/replaced/);
+    expect(() => dropped.write(new Uint8Array(1), () => undefined)).toThrow(/is closed/);
     expect(writer.parts).toBe(0);
     await writeParts(writer, partsOf(at(11, 1)));
     await finish(writer);
@@ -275,16 +275,16 @@ function files(make: () => StorePlace): void {
       isReturned = true;
     });
     await finish(writer);
-    expect(() => writer.finish(() => undefined)).toThrow(/finished/);
+    expect(() => writer.finish(() => undefined)).toThrow(/is closed/);
     const reader = await openSnapshot(store, at(10, 1));
     if (reader === undefined) throw new Error('no reader');
     const first = nextPart(reader);
     expect(() => reader.next(() => undefined)).toThrow(/in flight/);
     expect(() => reader.skipTo(1)).toThrow(/in flight/);
     expect(await first).toHaveLength(1);
-    expect(() => reader.skipTo(0)).toThrow(/passed/);
+    expect(() => reader.skipTo(0)).toThrow(/seek back/);
     reader.close();
-    expect(() => reader.next(() => undefined)).toThrow(/after close/);
+    expect(() => reader.next(() => undefined)).toThrow(/is closed/);
     await close(store);
   });
 }
@@ -300,7 +300,7 @@ function receivedFiles(make: () => StorePlace): void {
     await writeParts(first, parts.slice(0, 2));
     const second = await resume(store, snapshot);
     expect(second.parts).toBe(2);
-    expect(() => first.write(new Uint8Array(1), () => undefined)).toThrow(/replaced/);
+    expect(() => first.write(new Uint8Array(1), () => undefined)).toThrow(/is closed/);
     await writeParts(second, parts.slice(2, 4));
     const opened = await reopen(place, store);
     const third = await resume(opened.store, snapshot);

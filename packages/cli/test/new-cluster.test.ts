@@ -43,7 +43,7 @@ describe('the tokens of a state that begins anew', () => {
 
   it('are refused so near to their end that a cluster could run out of them', () => {
     const machine = machineBegunAt(Date.now() - YEAR_MS);
-    expect(() => beginAnew(machine, EMPTY, (1n << 53n) - 1n)).toThrow(/below 9\d+, so that enough/);
+    expect(() => beginAnew(machine, EMPTY, (1n << 53n) - 1n)).toThrow(/below 9\d+, to leave room/);
   });
 
   it('go on above those of a cluster that began here with a higher base, and its grants', () => {

@@ -38,9 +38,9 @@ test('each entry is applied once, in order', () => {
   expect(coordinator.appliedIndex).toBe(2);
 });
 
-test('a time that is no whole number stops the node', () => {
+test('a non-integer time stops the node', () => {
   const { coordinator } = new TestLog();
-  expect(() => coordinator.apply(2, 0.5, new Uint8Array())).toThrow('whole ms');
+  expect(() => coordinator.apply(2, 0.5, new Uint8Array())).toThrow('not an integer');
 });
 
 test('bytes that the codec does not know stop the node before anything moved (K-028)', () => {
@@ -84,7 +84,7 @@ describe('initialize', () => {
     expect(log.coordinator.initialized).toBe(false);
   });
 
-  test('with a feature level above its own stops the node', () => {
+  test('with an unsupported feature level stops the node', () => {
     const log = new TestLog({ initialize: false, featureLevelMax: 1 });
     expect(() => log.system(initialize(1n, 2))).toThrow('feature level 2');
   });
@@ -112,7 +112,7 @@ describe('the feature level (K-029)', () => {
     expect(() => log.system({ type: 'raise-feature-level', level })).toThrow('upgrade');
   });
 
-  test('of 2 allows to check the state: an entry that changes nothing but its index', () => {
+  test('of 2 enables check-state, which changes only the applied index', () => {
     const log = new TestLog();
     expect(log.coordinator.checkState()).toBeUndefined();
     log.system({ type: 'raise-feature-level', level: 2 });
@@ -124,7 +124,7 @@ describe('the feature level (K-029)', () => {
   });
 });
 
-test('the digest tells states apart that differ in anything replicated', () => {
+test('the hash differs for any difference in replicated state', () => {
   const hashes = new Set<string>();
   const log = new TestLog({ initialize: false });
   const note = (): unknown => hashes.add(log.coordinator.stateHash());
@@ -151,7 +151,7 @@ test('the digest tells states apart that differ in anything replicated', () => {
   expect(hashes.size).toBe(steps.length);
 });
 
-test('the digest does not depend on what was asked or on cursors', () => {
+test('the hash does not depend on queries or cursors', () => {
   const log = new TestLog();
   for (const at of ['a', 'b', 'c']) log.put(at);
   const before = log.coordinator.stateHash();

@@ -32,7 +32,7 @@ const guardOf = (log: TestLog, election: string) => ({
 });
 
 describe('keys bound to an election', () => {
-  test('are written by whoever names its grant, and by nobody else', () => {
+  test('can be written only with a guard for its grant', () => {
     const log = led();
     log.run(bind('a', 'jobs/'));
     expect(refusalOf(log.run(put(log, 'jobs/1')))).toEqual({
@@ -48,7 +48,7 @@ describe('keys bound to an election', () => {
     expect(log.run(put(log, 'jobs/1'))).toMatchObject({ type: 'put' });
   });
 
-  test('are guarded in every operation that a transaction does, not in what it does not', () => {
+  test('need a guard only in the transaction branch that runs', () => {
     const log = led();
     log.run(bind('a', 'jobs/'));
     const operation = {
@@ -64,7 +64,7 @@ describe('keys bound to an election', () => {
     expect(log.run({ ...asked, success: [operation], guards })).toMatchObject({ succeeded: true });
   });
 
-  test('go with their lease all the same', () => {
+  test('are still deleted with their lease', () => {
     const log = led();
     log.grantLease('l', 1_000);
     log.put('jobs/1', '1', { lease: 'l' });
@@ -98,12 +98,12 @@ describe('keys bound to an election', () => {
   });
 });
 
-/** Short texts of few letters: prefixes of each other, and neighbours, come up all the time. */
+/** Short strings from a small alphabet, so that prefixes and neighbors are common. */
 const text = fc.string({ unit: fc.constantFrom('x', 'y', '\u00ff'), minLength: 1, maxLength: 4 });
 const election = fc.constantFrom(...ELECTIONS);
 const guard = fc.constantFrom(undefined, ...ELECTIONS);
 
-test('binds and writes are refused as by looking at every prefix', () => {
+test('binds and writes are rejected as a linear scan of all prefixes would reject them', () => {
   const step = fc.oneof(
     fc.record({ type: fc.constant('bind'), election, text, bound: fc.boolean() }),
     fc.record({ type: fc.constant('put'), text, guard }),

@@ -6,7 +6,7 @@ import { TestLog } from './support.js';
 
 const EPOCH_MS = Date.UTC(2025, 0, 1);
 
-/** So that the wall clock has nothing to correct. */
+/** Sets the wall offset, so that no correction is due. */
 function settled(): TestLog {
   const log = new TestLog();
   log.tick();
@@ -15,7 +15,7 @@ function settled(): TestLog {
 }
 
 describe('initialize', () => {
-  test('alone is due in an empty cluster, its token base the time since 2025 (C2)', () => {
+  test('alone is due in an empty cluster, its token base the time since 2025', () => {
     const log = new TestLog({ initialize: false });
     log.wallMs = EPOCH_MS + 12_345.9 - log.nowMs;
     expect(log.due()).toEqual([
@@ -30,7 +30,7 @@ describe('initialize', () => {
     expect(log.due().map(({ type }) => type)).toEqual(['set-wall-offset']);
   });
 
-  test('sets what its leader was told instead of the default', () => {
+  test("uses the leader's settings instead of the defaults", () => {
     const settings = { ...DEFAULT_SETTINGS, leasesMax: 7 };
     const commands: LoggedCommand[] = [];
     const codec = {
@@ -54,7 +54,7 @@ describe('initialize', () => {
     expect(base(Date.UTC(2094, 0, 1) - EPOCH_MS)).toBeLessThan(1n << 53n);
   });
 
-  test('by a wall clock before 2025 starts at 0: too low is refused, too high never ends', () => {
+  test('with a wall clock before 2025 uses token base 0', () => {
     const log = new TestLog({ initialize: false });
     log.wallMs = 0;
     expect(log.due()).toMatchObject([{ type: 'initialize', tokenBase: 0n }]);
@@ -74,7 +74,7 @@ test('the wall offset follows the wall clock when it is off by more than a secon
   expect(log.due()).toEqual([]);
 });
 
-test('where nothing is written time is logged all the same, so that sessions can be opened', () => {
+test('an idle cluster logs its time, so that sessions can be opened', () => {
   const log = settled();
   const due = (): readonly Uint8Array[] => log.coordinator.due(log.nowMs, log.wallMs + log.nowMs);
   log.pass(59_999);
@@ -85,7 +85,7 @@ test('where nothing is written time is logged all the same, so that sessions can
   expect(due()).toEqual([]);
 });
 
-test('wall time enters no expiry (C19)', () => {
+test('wall time does not affect expiry', () => {
   const log = settled();
   log.grantLease('l', 1000);
   log.wallMs += 86_400_000;

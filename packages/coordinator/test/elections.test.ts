@@ -11,7 +11,7 @@ function threeCandidates(): TestLog {
   return log;
 }
 
-test('the first candidate is granted at once, with everything people and guards need', () => {
+test('the first candidate is granted immediately, with a full leader record', () => {
   const log = new TestLog();
   log.system({ type: 'set-wall-offset', wallOffsetMs: 1_800_000_000_000 });
   log.grantLease('l');
@@ -47,7 +47,7 @@ test('the first candidate is granted at once, with everything people and guards 
   });
 });
 
-test('those who come later queue in order of arrival (C5)', () => {
+test('later candidates queue in order of arrival', () => {
   const log = threeCandidates();
   expect(log.types()).toEqual(['queued']);
   expect(log.holder('e')).toBe('a');
@@ -57,7 +57,7 @@ test('those who come later queue in order of arrival (C5)', () => {
   ]);
 });
 
-test('the holder resigns and its successor is granted in the same entry (C5)', () => {
+test('the holder resigns and its successor is granted in the same entry', () => {
   const log = threeCandidates();
   expect(log.withdraw('e', 'a', 'a', 'a')).toMatchObject({ outcome: 'resigned', waitMs: 0 });
   expect(log.events).toMatchObject([
@@ -67,7 +67,7 @@ test('the holder resigns and its successor is granted in the same entry (C5)', (
   expect(log.queue('e')).toEqual(['c']);
 });
 
-test('the lease of the holder expires and its successor is granted in the same entry (C5)', () => {
+test('the lease of the holder expires and its successor is granted in the same entry', () => {
   const log = threeCandidates();
   log.pass(5000);
   log.renew('b', 1, 'b');
@@ -99,7 +99,7 @@ test('there is one kind of token, numbered by grant and not by arrival (K-018)',
   expect(log.tokenOf('e')).toBe(1004n);
 });
 
-test('a token is never minted on renewal or on a repeated campaign (C2)', () => {
+test('a token is never minted on renewal or on a repeated campaign', () => {
   const log = threeCandidates();
   log.renew('a', 1, 'a');
   log.campaign('e', 'a', 'a', 'a');
@@ -108,7 +108,7 @@ test('a token is never minted on renewal or on a repeated campaign (C2)', () => 
   expect(log.tokenOf('e')).toBe(1002n);
 });
 
-test('tokens go on growing where an election is removed and created anew (C2)', () => {
+test('tokens keep increasing after an election is removed and recreated', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.campaign('e', 'one', 'l');
@@ -120,7 +120,7 @@ test('tokens go on growing where an election is removed and created anew (C2)', 
   expect(log.tokenOf('e')).toBe(1002n);
 });
 
-test('candidates whose leases end together are all gone before anybody is promoted', () => {
+test('candidates whose leases end together are all removed before promotion', () => {
   const log = new TestLog();
   for (const name of ['a', 'b', 'c']) log.grantLease(name, 1000);
   log.grantLease('d', 5000);
@@ -158,7 +158,7 @@ describe('a candidate whose lease has no time left', () => {
     return log;
   }
 
-  test('is passed over and keeps its place', () => {
+  test('is skipped and keeps its position', () => {
     const log = vacantWithExpired();
     expect(log.holder('e')).toBeUndefined();
     expect(log.queue('e')).toEqual(['b']);
@@ -173,7 +173,7 @@ describe('a candidate whose lease has no time left', () => {
     expect(log.holder('e')).toBe('b');
   });
 
-  test('is overtaken by one who comes later with time', () => {
+  test('is overtaken by a later candidate with a valid lease', () => {
     const log = vacantWithExpired();
     log.grantLease('c');
     expect(log.campaign('e', 'c', 'c')).toMatchObject({ state: { state: 'granted' } });
@@ -192,7 +192,7 @@ describe('a candidate whose lease has no time left', () => {
 });
 
 describe('a campaign id', () => {
-  test('stands for one campaign: asking again tells where it stands', () => {
+  test('is idempotent: repeating the campaign returns its state', () => {
     const log = threeCandidates();
     const again = log.campaign('e', 'c', 'c', 'other-session');
     expect(again).toMatchObject({ state: { state: 'queued', position: 2 } });
@@ -213,7 +213,7 @@ describe('a campaign id', () => {
     expect(codeOf(log.campaign('f', 'a', 'a'))).toBe('CAMPAIGN_EXISTS');
   });
 
-  test('that was withdrawn never campaigns again (C6)', () => {
+  test('that was withdrawn never campaigns again', () => {
     const log = threeCandidates();
     for (const id of ['b', 'a']) {
       log.withdraw('e', id, id, id);
@@ -247,7 +247,7 @@ test('a second campaign of the same lease is a candidate of its own', () => {
 });
 
 describe('withdraw', () => {
-  test('takes out exactly the campaign that it names (C7)', () => {
+  test('takes out exactly the campaign that it names', () => {
     const log = threeCandidates();
     expect(log.withdraw('e', 'a', 'b', 'b')).toMatchObject({ outcome: 'not-found' });
     expect(log.withdraw('f', 'a', 'a', 'a')).toMatchObject({ outcome: 'not-found' });
@@ -257,7 +257,7 @@ describe('withdraw', () => {
     expect(log.queue('e')).toEqual(['c']);
   });
 
-  test('changes nothing when repeated (C7)', () => {
+  test('changes nothing when repeated', () => {
     const log = threeCandidates();
     log.withdraw('e', 'a', 'a', 'a');
     const revision = log.coordinator.revision;
@@ -276,7 +276,7 @@ describe('withdraw', () => {
     expect(log.events).toMatchObject([{ type: 'left', campaignId: 'b', reason: 'user' }]);
   });
 
-  test('always succeeds; it is the campaigns of a lease that are limited', () => {
+  test('always succeeds, even if the lease is at its campaign limit', () => {
     const log = new TestLog({ settings: { withdrawalsPerLeaseMax: 2 } });
     log.grantLease('l');
     log.campaign('e', 'one', 'l');
@@ -310,7 +310,7 @@ test('elections and candidates are limited', () => {
   expect(refusalOf(log.campaign('f', 'four', 'l'))).toMatchObject({ what: 'electionsMax' });
 });
 
-test('where a campaign stands can be asked for by id', () => {
+test("a campaign's state can be queried by id", () => {
   const log = threeCandidates();
   const ask = (election: string, id: string): unknown =>
     log.query({ type: 'campaign-show', election, campaignId: campaignId(id) });
@@ -321,7 +321,7 @@ test('where a campaign stands can be asked for by id', () => {
 });
 
 describe('a vacant election', () => {
-  test('makes room soon where there are many: a lock for each invoice is no reason to refuse one', () => {
+  test('is removed sooner if there are many elections', () => {
     const log = new TestLog({ featureLevel: 3, settings: { electionsMax: 10 } });
     for (let invoice = 0; invoice < 100; invoice += 1) {
       log.grantLease(`l${invoice}`);

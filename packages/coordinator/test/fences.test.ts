@@ -39,7 +39,7 @@ describe('guarded writes', () => {
   ];
 
   test.each(writes)(
-    '%s of an older holder is refused, naming the current token (K-079, K-080, C3)',
+    '%s of an older holder is refused, naming the current token (K-079, K-080)',
     (_name, write) => {
       const log = handedOver();
       log.put('k', 'old');
@@ -73,7 +73,7 @@ describe('guarded writes', () => {
     });
   });
 
-  test('are refused where nobody leads, and where nobody ever led', () => {
+  test('are rejected for a vacant or unknown election', () => {
     const log = handedOver();
     log.revoke('b', 'b');
     expect(refusalOf(log.put('k', 'v', { guards: [guard(1002n)] }))).toMatchObject({
@@ -97,7 +97,7 @@ describe('guarded writes', () => {
 });
 
 describe('a fence for an outside resource', () => {
-  test('is raised by the current grant, as often as it likes', () => {
+  test('can be advanced repeatedly by the current grant', () => {
     const log = handedOver();
     expect(log.advance('db', 'e', 1002n)).toEqual({ type: 'fence-advance', token: 1002n });
     expect(log.advance('db', 'e', 1002n)).toEqual({ type: 'fence-advance', token: 1002n });

@@ -18,7 +18,7 @@ describe.each([
   ['withdraw', (log: TestLog, by: string) => log.withdraw('e', 'a', 'a', by), 'user'],
   ['revoke', (log: TestLog, by: string) => log.revoke('a', by), 'lease-revoked'],
 ] as const)('%s of a live grant by another session', (_name, end, reason) => {
-  test('marks it: guards and fences refuse it at once, renewals say so, nobody follows yet', () => {
+  test('marks it as ending: guards and fences reject it, and the successor waits', () => {
     const log = heldElection();
     expect(end(log, 'operator')).toMatchObject({ outcome: 'ending', waitMs: 6000 });
     expect(log.events).toMatchObject([
@@ -44,7 +44,7 @@ describe.each([
     expect(log.events).toEqual([]);
   });
 
-  test('waits for the expiry as it stood at the mark, whatever is renewed since', () => {
+  test('waits for the expiry at the time of the request, ignoring later renewals', () => {
     const log = heldElection();
     end(log, 'operator');
     log.pass(3000);
@@ -68,7 +68,7 @@ describe.each([
     expect(log.holder('e')).toBe('b');
   });
 
-  test('is immediate where the lease has run out already', () => {
+  test('is immediate if the lease is overdue', () => {
     const log = heldElection();
     log.pass(6000);
     end(log, 'operator');
@@ -95,7 +95,7 @@ test('an early end of an ending grant is not applied', () => {
   expect(log.holder('e')).toBe('b');
 });
 
-test('a foreign withdrawal leaves the lease: it goes on and may campaign again', () => {
+test('a withdrawal by another session leaves the lease usable', () => {
   const log = heldElection();
   log.withdraw('e', 'a', 'a', 'operator');
   log.renew('a', 1, 'a');
@@ -105,7 +105,7 @@ test('a foreign withdrawal leaves the lease: it goes on and may campaign again',
   expect(log.campaign('e', 'a2', 'a', 'a')).toMatchObject({ state: { state: 'queued' } });
 });
 
-describe('a foreign revoke', () => {
+describe('a revoke by another session', () => {
   test('without a live grant ends the lease at once', () => {
     const log = heldElection();
     log.put('k', 'v', { lease: 'b' });
@@ -118,7 +118,7 @@ describe('a foreign revoke', () => {
     expect(log.showLease('b')).toBeUndefined();
   });
 
-  test('stops the lease from getting anything new and takes its places in queues', () => {
+  test('blocks new keys and campaigns, and removes queued campaigns', () => {
     const log = heldElection();
     log.campaign('f', 'b-f', 'b', 'b');
     log.campaign('f', 'a-f', 'a', 'a');
@@ -132,7 +132,7 @@ describe('a foreign revoke', () => {
     });
   });
 
-  test('lets no renewal move anything, and the renewal says so', () => {
+  test('stops renewals from extending the lease', () => {
     const log = heldElection();
     log.revoke('a', 'operator');
     expect(log.renew('a', 1, 'a')).toMatchObject({ renewals: [{ ending: true }] });
@@ -152,7 +152,7 @@ describe('a foreign revoke', () => {
     expect(log.types()).toEqual(expect.arrayContaining(['ended', 'granted', 'delete']));
   });
 
-  test('ended by the expiry of its lease says that it was revoked', () => {
+  test('is reported as a revoke when the lease expires', () => {
     const log = heldElection();
     log.revoke('a', 'operator');
     log.pass(6000);
@@ -161,7 +161,7 @@ describe('a foreign revoke', () => {
     expect(log.due().map(({ type }) => type)).not.toContain('end-grants');
   });
 
-  test('waits for all grants; the last one given back ends the lease at once', () => {
+  test('ends the lease as soon as its last grant is released', () => {
     const log = heldElection();
     log.campaign('f', 'a-f', 'a', 'a');
     log.put('k', 'v', { lease: 'a' });

@@ -10,13 +10,13 @@ function grant(log: TestLog, id = 'l', graceMs: number = GRACE_MS): CommandResul
   return log.run({ type: 'lease-grant', lease: lease(id), ttlMs: TTL_MS, graceMs });
 }
 
-/** What the leader says once it has seen the connection of that renewal close. */
+/** Applies the command that the leader proposes when the renewal's connection closes. */
 function closed(log: TestLog, renewals: number, id = 'l'): void {
   const leases = [{ lease: lease(id), renewals }];
   log.apply(log.coordinator.connectionsLost(leases));
 }
 
-/** One that leads `e` by `l`, and one that waits. */
+/** One candidate holds `e` with lease `l`, and another waits. */
 function led(): TestLog {
   const log = new TestLog({ featureLevel: 3 });
   grant(log);
@@ -38,7 +38,7 @@ test.each([199, 0, -1, 250.5, Number.NaN, TTL_MS, TTL_MS + 1])(
   },
 );
 
-test('a grace is not logged before every member knows it', () => {
+test('a grace period requires its feature level', () => {
   const command = { type: 'lease-grant', lease: lease('l'), ttlMs: TTL_MS } as const;
   const { coordinator } = new TestLog({ featureLevel: 2 });
   expect(coordinator.unavailable(command)).toBeUndefined();
@@ -60,7 +60,7 @@ describe('once the connection of its last renewal is closed, a lease with a grac
     expect(log.past('e').at(-1)).toBe('first > second: lease-expired');
   });
 
-  test('gets its whole TTL back by a renewal, until the very last entry', () => {
+  test('gets its full TTL back if it is renewed before the expiry is applied', () => {
     const log = led();
     closed(log, 0);
     log.pass(GRACE_MS);
@@ -71,7 +71,7 @@ describe('once the connection of its last renewal is closed, a lease with a grac
     expect(log.holder('e')).toBe('first');
   });
 
-  test('lives on where it was renewed since by another one', () => {
+  test('is unaffected if another connection has renewed it since', () => {
     const log = led();
     log.renew('l', 1);
     log.renew('l', 2);
@@ -79,7 +79,7 @@ describe('once the connection of its last renewal is closed, a lease with a grac
     expect(log.showLease('l')?.remainingMs).toBe(TTL_MS);
   });
 
-  test('never lives longer for it', () => {
+  test('is never extended by the grace period', () => {
     const log = led();
     log.pass(TTL_MS - 100);
     closed(log, 0);
@@ -88,7 +88,7 @@ describe('once the connection of its last renewal is closed, a lease with a grac
     expect(log.showLease('l')?.remainingMs).toBe(100);
   });
 
-  test('counts the grace from the first time that this was said', () => {
+  test('counts the grace period from the first report', () => {
     const log = led();
     closed(log, 0);
     log.pass(100);
@@ -97,7 +97,7 @@ describe('once the connection of its last renewal is closed, a lease with a grac
   });
 });
 
-test('a lease without a grace, or that is gone, has nothing to do with connections', () => {
+test('a closed connection does not affect a missing lease or one without a grace period', () => {
   const log = led();
   closed(log, 0, 'other');
   closed(log, 0, 'unknown');
@@ -116,7 +116,7 @@ test('a restored replica knows the grace', () => {
   expect(log.showLease('l')?.remainingMs).toBe(GRACE_MS);
 });
 
-describe('the leader is told', () => {
+describe('apply reports to the leader', () => {
   function carriedBy(log: TestLog, act: () => void): readonly Carried[] | undefined {
     const { coordinator } = log;
     const apply = coordinator.apply.bind(coordinator);
@@ -131,14 +131,14 @@ describe('the leader is told', () => {
     return carried;
   }
 
-  test('of each grant and renewal by the holder which connection to keep in mind', () => {
+  test('each grant and renewal by the owner', () => {
     const log = new TestLog({ featureLevel: 3 });
     expect(carriedBy(log, () => grant(log))).toEqual([{ lease: 'l', renewals: 0 }]);
     expect(carriedBy(log, () => log.renew('l', 7))).toEqual([{ lease: 'l', renewals: 1 }]);
     expect(carriedBy(log, () => log.renew('l', 7))).toBeUndefined();
   });
 
-  test('to forget it when somebody else renewed the lease, and when it ended', () => {
+  test('a renewal by another session, and the end of the lease', () => {
     const log = new TestLog({ featureLevel: 3 });
     const forget = [{ lease: 'l', renewals: undefined }];
     grant(log);
@@ -154,7 +154,7 @@ describe('the leader is told', () => {
   });
 });
 
-test('what has no grace stands in a snapshot as it did before there was one', () => {
+test('a lease without a grace period keeps its older snapshot format', () => {
   const log = new TestLog({ featureLevel: 3 });
   log.grantLease('l');
   const snapshot = log.coordinator.snapshot();

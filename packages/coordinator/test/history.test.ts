@@ -11,14 +11,14 @@ function log3(options: TestOptions = {}): TestLog {
   return log;
 }
 
-/** Somebody comes and goes: two hand-overs. */
+/** A candidate wins and resigns, which adds two history records. */
 function reign(log: TestLog, election: string, id: string): void {
   log.campaign(election, id, 'a', 'a');
   log.withdraw(election, id, 'a', 'a');
 }
 
 describe('the history of an election', () => {
-  test('names who led, who follows, when, and the reason that the operator gave', () => {
+  test('records the old and new holder, the time and the reason', () => {
     const log = log3();
     log.system({ type: 'set-wall-offset', wallOffsetMs: 1_800_000_000_000 });
     log.campaign('e', 'a', 'a', 'a');
@@ -37,7 +37,7 @@ describe('the history of an election', () => {
     });
   });
 
-  test('tells the ways in which a leadership ends from each other', () => {
+  test('distinguishes the ways in which a grant ends', () => {
     const log = log3();
     reign(log, 'e', 'resigns');
     log.campaign('e', 'a', 'a', 'a');
@@ -60,7 +60,7 @@ describe('the history of an election', () => {
     ]);
   });
 
-  test('tells a foreign withdrawal from a resignation', () => {
+  test('distinguishes a withdrawal by another session from a resignation', () => {
     const log = log3();
     log.campaign('e', 'a', 'a', 'a');
     log.withdraw('e', 'a', 'a', 'somebody');
@@ -68,7 +68,7 @@ describe('the history of an election', () => {
     expect(log.past('e').at(-1)).toBe('a > -: withdrawn');
   });
 
-  test('has every word of an operator, also where nobody led', () => {
+  test('records every operator action, even on a vacant election', () => {
     const log = log3();
     log.pause('e', 'incident 7');
     log.campaign('e', 'a', 'a', 'a');
@@ -88,7 +88,7 @@ describe('the history of an election', () => {
     expect(log.history('none')).toBeUndefined();
   });
 
-  test('counts the guarded writes of those who no longer lead, each once', () => {
+  test('counts each fenced write once', () => {
     const log = log3();
     log.campaign('e', 'a', 'a', 'a');
     const guards = [{ election: 'e', token: token(1001n) }];
@@ -103,7 +103,7 @@ describe('the history of an election', () => {
     expect(log.history('e')?.refusedWrites).toBe(2);
   });
 
-  test('shows the last ones asked for, in order, and says that there are more', () => {
+  test('returns the latest records in order and reports whether there are more', () => {
     const log = log3();
     for (const id of ['p', 'q']) reign(log, 'e', id);
     expect(log.history('e', 3)).toMatchObject({
@@ -113,7 +113,7 @@ describe('the history of an election', () => {
     expect(log.history('e', 4)?.more).toBe(false);
   });
 
-  test('goes with its election', () => {
+  test('is deleted with its election', () => {
     const log = log3();
     reign(log, 'e', 'p');
     reign(log, 'f', 'q');
@@ -126,8 +126,8 @@ describe('the history of an election', () => {
   });
 });
 
-describe('of the past is kept', () => {
-  test('for each election what its limit says, the latest', () => {
+describe('history keeps', () => {
+  test('the latest records of each election, up to the limit', () => {
     const log = log3({ settings: { history: { perElectionMax: 3, bytesMax: 1_000_000 } } });
     for (const id of ['p', 'q', 'r']) reign(log, 'e', id);
     reign(log, 'f', 's');
@@ -135,7 +135,7 @@ describe('of the past is kept', () => {
     expect(log.past('f')).toHaveLength(2);
   });
 
-  test('in all what fits the bytes: the oldest goes, whosever it is', () => {
+  test('no more than the byte limit, dropping the oldest records first', () => {
     const log = log3({ settings: { history: { perElectionMax: 100, bytesMax: 600 } } });
     reign(log, 'e', 'p');
     reign(log, 'f', 'q');
@@ -144,10 +144,10 @@ describe('of the past is kept', () => {
     expect([log.past('e').length, log.past('f').length]).toEqual([0, 4]);
   });
 
-  test('a thousand where a cluster has set no limit', () => {
+  test('1,000 records per election by default', () => {
     const log = log3();
     const { coordinator, codec } = log;
-    // Without the checks after each entry: there are many.
+    // Skip the per-entry checks, which are slow for this many entries.
     const run = (command: ClientCommand): void => {
       const payload = codec.encode({ stamp: log.nextStamp('a'), command });
       coordinator.apply(coordinator.appliedIndex + 1, log.nowMs, payload);
@@ -206,7 +206,7 @@ describe('a snapshot with a history', () => {
     return log;
   }
 
-  test('gives it back in order', () => {
+  test('restores it in order', () => {
     const log = restore(partsWith((record) => [record]));
     expect(log.past('e')).toEqual(['- > p: campaigned', 'p > -: resigned', '- > a: campaigned']);
     expect(log.history('e')?.pause).toMatchObject({ reason: 'stop' });
@@ -224,7 +224,7 @@ describe('a snapshot with a history', () => {
         if (record.type !== 'hand-over') return [record];
         return [{ ...record, handOver: { ...record.handOver, election: 'f' } }];
       },
-      /of no election f/,
+      /unknown election f/,
     ],
     [
       'somebody leads a paused election',
@@ -233,9 +233,9 @@ describe('a snapshot with a history', () => {
         const leader = { ...record.leader, ending: false };
         return [{ ...record, leader, ending: undefined }];
       },
-      /e is paused and led/,
+      /e is paused but has/,
     ],
-  ])('is refused where %s', (_what, change, fault) => {
+  ])('is rejected if %s', (_what, change, fault) => {
     expect(() => restore(partsWith(change))).toThrow(fault);
   });
 });

@@ -31,7 +31,7 @@ describe('an eviction', () => {
     expect(log.holder('e')).toBe('b');
   });
 
-  test('of another grant than the current one is refused with its token (C26)', () => {
+  test('with a stale token is rejected, and the reply has the current token', () => {
     const log = heldElection();
     const before = log.coordinator.query({ type: 'election-list', prefix: '', limit: 9 });
     expect(refusalOf(log.evict('e', 1000n))).toEqual({
@@ -60,7 +60,7 @@ describe('an eviction', () => {
     expect(codeOf(log.put('k', 'v', { guards, by: 'a' }))).toBe('FENCED');
   });
 
-  test('repeated says what is left; it may then be made at once', () => {
+  test('reports the remaining wait when repeated, and can then be forced', () => {
     const log = heldElection();
     log.evict('e', 1001n);
     log.pass(1000);
@@ -106,7 +106,7 @@ describe('a transfer', () => {
     expect(log.holder('e')).toBe('c');
   });
 
-  test('to somebody who does not wait is refused by name, and the holder stays', () => {
+  test('to an unknown candidate is rejected and keeps the holder', () => {
     const log = heldElection();
     for (const [election, candidate] of [
       ['e', 'a'],
@@ -119,7 +119,7 @@ describe('a transfer', () => {
     expect(log.show('e')?.leader).toMatchObject({ candidate: 'a', ending: false });
   });
 
-  test('to a name that waits twice asks for the campaign id, which is exact', () => {
+  test('to an ambiguous name requires the campaign id', () => {
     const log = heldElection();
     for (const id of ['before-its-crash', 'since'] as const) {
       const campaign = { type: 'campaign', election: 'e', candidate: 'worker' } as const;
@@ -142,7 +142,7 @@ describe('a transfer', () => {
 });
 
 describe('a pause', () => {
-  test('answers with the time after which nobody leads, and nobody does until it ends', () => {
+  test('reports when the grant ends and blocks promotion until resumed', () => {
     const log = heldElection();
     expect(log.pause('e')).toMatchObject({ waitMs: 6000 });
     expect(log.show('e')).toMatchObject({ paused: true, leader: { ending: true } });
@@ -156,7 +156,7 @@ describe('a pause', () => {
     expect(log.show('e')).toMatchObject({ paused: false, leader: { candidate: 'b' } });
   });
 
-  test('repeated changes nothing and says what is left; so does a second resumption', () => {
+  test('is idempotent, and so is a resume', () => {
     const log = heldElection();
     log.pause('e', 'first');
     log.pass(1000);
@@ -179,7 +179,7 @@ describe('a pause', () => {
     expect(log.holder('new')).toBe('n');
   });
 
-  test('keeps an election that is vacant, and a day of vacancy begins when it ends', () => {
+  test('keeps a vacant election until a day after the resume', () => {
     const log = new TestLog({ featureLevel: 3 });
     log.pause('e');
     log.pass(3 * DAY_MS).tick();
@@ -191,7 +191,7 @@ describe('a pause', () => {
     expect(log.show('e')).toBeUndefined();
   });
 
-  test('also begins in an election that stood vacant', () => {
+  test('also works on a vacant election', () => {
     const log = heldElection();
     for (const id of ['b', 'c', 'a']) log.withdraw('e', id, id, id);
     log.pause('e');
@@ -199,7 +199,7 @@ describe('a pause', () => {
     expect(log.show('e')).toMatchObject({ paused: true });
   });
 
-  test('makes no more elections than there may be', () => {
+  test('respects electionsMax', () => {
     const log = heldElection({ settings: { electionsMax: 1 } });
     expect(refusalOf(log.pause('f'))).toMatchObject({ what: 'electionsMax' });
     expect(codeOf(log.pause(''))).toBe('INVALID_ARGUMENT');

@@ -1,6 +1,6 @@
 import type { DecodedPart, SnapshotCodec, SnapshotPart } from '../src/index.js';
 
-/** Snapshot parts as JSON: the real format is another package's affair. */
+/** Encodes snapshot parts as JSON, because the real codec is in another package. */
 export const jsonCodec: SnapshotCodec = {
   encode: (part) => new TextEncoder().encode(jsonText(part)),
   decode: (bytes): DecodedPart => {
@@ -10,7 +10,7 @@ export const jsonCodec: SnapshotCodec = {
   },
 };
 
-/** Equal values are equal text, wherever they were made. */
+/** Canonical JSON: equal values give equal text. */
 export function jsonText(value: unknown): string {
   return JSON.stringify(value, plain);
 }

@@ -27,7 +27,7 @@ test('entries that change neither keys nor elections leave the revision', () => 
   expect(log.events).toEqual([]);
 });
 
-test('a deleted key starts again at version 1; the revision never falls (K-030, C25)', () => {
+test('a deleted key starts again at version 1; the revision never falls (K-030)', () => {
   const log = new TestLog();
   log.put('a');
   log.put('a');
@@ -41,7 +41,7 @@ test('a deleted key starts again at version 1; the revision never falls (K-030, 
   expect(log.get('a')).toMatchObject({ createRevision: 4, modRevision: 4, version: 1 });
 });
 
-test('a change says what the key held before', () => {
+test('an event includes the previous record', () => {
   const log = new TestLog();
   log.put('a', '1');
   expect(log.events).toMatchObject([{ type: 'put', previous: undefined }]);
@@ -154,7 +154,7 @@ test('a put under a lease that is not there is refused', () => {
   });
 });
 
-test('a lease carries a limited number of keys; those it has may be written on', () => {
+test('a lease at its key limit still allows updates to its keys', () => {
   const log = new TestLog({ settings: { keysPerLeaseMax: 2 } });
   log.grantLease('l');
   log.put('a', '1', { lease: 'l' });

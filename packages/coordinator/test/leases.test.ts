@@ -35,7 +35,7 @@ test('the limits themselves are granted', () => {
   expect(codeOf(log.grantLease('b', 86_400_000))).toBe('lease-grant');
 });
 
-test('an id that lives is refused to another request', () => {
+test('a lease id that is in use is rejected', () => {
   const log = new TestLog();
   log.grantLease('l');
   expect(refusalOf(log.grantLease('l', 500, 'other'))).toEqual({
@@ -51,7 +51,7 @@ test('a lease needs an id, and the number of leases is limited', () => {
   expect(refusalOf(log.grantLease('m'))).toMatchObject({ code: 'CAPACITY_REACHED', limit: 1 });
 });
 
-test('a renewal gives the whole TTL from its own entry, and it alone does', () => {
+test('only a renewal extends a lease, by the full TTL from its entry', () => {
   const log = new TestLog();
   log.grantLease('l', 1000);
   log.pass(400);
@@ -62,7 +62,7 @@ test('a renewal gives the whole TTL from its own entry, and it alone does', () =
   expect(log.showLease('l')).toMatchObject({ remainingMs: 1000, attempt: 1 });
 });
 
-test('an attempt not above the last applied changes nothing, and still tells the grants', () => {
+test('an outdated attempt changes nothing but still lists the grants', () => {
   const log = new TestLog();
   log.grantLease('l', 1000);
   log.campaign('e', 'c', 'l');
@@ -147,7 +147,7 @@ describe('expiry', () => {
     expect(log.showLease('l')).toBeDefined();
   });
 
-  test('before its time changes nothing, and of an unknown lease neither', () => {
+  test('changes nothing if it is early or the lease is unknown', () => {
     const log = new TestLog();
     log.grantLease('l', 1000);
     log.pass(999);
@@ -184,7 +184,7 @@ describe('expiry', () => {
     const log = new TestLog();
     log.grantLease('l', 10_000);
     for (let change = 1; change <= 3; change += 1) {
-      // A new leader continues from the last stamp, and one behind it moves nothing back.
+      // A new leader continues from the last logged time. An earlier time has no effect.
       log.pass(2000).time();
       log.nowMs -= 500;
       log.time();

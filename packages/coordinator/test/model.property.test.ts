@@ -7,10 +7,10 @@ import { TOKEN_BASE } from './support.js';
 
 const RUNS = 1000;
 const STEPS_MAX = 200;
-/** About ten seconds of one free core; machines that run other things too get their time. */
+/** Takes about ten seconds on an idle core. The margin is for busy machines. */
 const TIMEOUT_MS = 300_000;
 
-/** What the runs must have met, or they prove nothing: a zero fails the suite. */
+/** Situations that the runs must cover. The test fails if one never occurs. */
 const MUST_HAPPEN = [
   'grant',
   'promotion on expiry',
@@ -65,7 +65,7 @@ const MUST_HAPPEN = [
 ] as const;
 
 test(
-  `${RUNS} random histories: the coordinator and a naive model say the same (C1–C9)`,
+  `${RUNS} random histories: the coordinator agrees with a naive model`,
   () => {
     const counts = new Map<string, number>();
     const histories = fc.commands(steps, { maxCommands: STEPS_MAX, size: 'max' });

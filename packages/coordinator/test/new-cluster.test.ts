@@ -4,7 +4,7 @@ import { TestLog, token } from './support.js';
 
 const BASE = 1_000_000n;
 
-/** What either replica would do: the log goes on in both. */
+/** Starts a new cluster on both replicas. */
 function beginAnew(log: TestLog, tokenBase: bigint): unknown {
   const refusals = [log.coordinator, log.replica].map((machine) =>
     machine.beginNewCluster({ tokenBase: token(tokenBase) }),
@@ -13,7 +13,7 @@ function beginAnew(log: TestLog, tokenBase: bigint): unknown {
   return refusals[0];
 }
 
-test('whoever held something holds nothing, and what nobody held is there', () => {
+test('leases, grants and sessions end, and other data is kept', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.grantLease('m');
@@ -44,7 +44,7 @@ test('a request of the old cluster is not taken for a new one', () => {
   });
 });
 
-test('the next token is above every token of before, and fences hold on to theirs', () => {
+test('new tokens exceed all earlier ones, and fences are kept', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.campaign('billing', 'old', 'l');
@@ -72,12 +72,12 @@ test.each([0n, 1001n, 2n ** 53n])('a token base of %d is refused and changes not
   expect(log.coordinator.stateHash()).toBe(before);
 });
 
-test('a cluster that never began has nothing to begin anew from', () => {
+test('an uninitialized cluster is rejected', () => {
   const log = new TestLog({ initialize: false });
   expect(beginAnew(log, BASE)).toMatchObject({ field: 'cluster' });
 });
 
-test('the base by the wall clock is that of a first start: 4,096 a millisecond since 2025', () => {
+test('the token base grows by 4,096 per millisecond since 2025', () => {
   expect(tokenBaseAt(Date.UTC(2025, 0, 1) + 10)).toBe(40_960n);
   expect(tokenBaseAt(0)).toBe(0n);
 });

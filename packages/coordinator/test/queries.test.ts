@@ -80,7 +80,7 @@ describe('a range', () => {
     expect(second).toMatchObject({ cursor: undefined });
   });
 
-  test('answers the same cursor again the same way: a lost reply costs nothing', () => {
+  test('returns the same page when a cursor is retried', () => {
     const log = filled(5);
     const first = range(log, 2);
     log.put('k0025');
@@ -98,13 +98,10 @@ describe('a range', () => {
     expect(keysOf(next(log, first))).toEqual(['c']);
   });
 
-  test.each([0, -5, 1.5, Number.NaN])(
-    'with the senseless limit %d gives what a page may hold',
-    (limit) => {
-      const log = filled(3);
-      expect(keysOf(range(log, limit))).toHaveLength(3);
-    },
-  );
+  test.each([0, -5, 1.5, Number.NaN])('with the invalid limit %d returns a full page', (limit) => {
+    const log = filled(3);
+    expect(keysOf(range(log, limit))).toHaveLength(3);
+  });
 
   test('keys that look like cursor syntax survive it', () => {
     const log = new TestLog();
@@ -127,7 +124,7 @@ describe('a cursor', () => {
     expect(keysOf(next(log, first))).toEqual(['k001']);
   });
 
-  test('that nobody used for a minute of cluster time is expired', () => {
+  test('expires after a minute of cluster time without use', () => {
     const log = filled(4);
     const first = range(log, 1);
     log.put('z');
@@ -140,7 +137,7 @@ describe('a cursor', () => {
     expect(next(log, second)).toEqual({ type: 'cursor-expired' });
   });
 
-  test('gives way when too many revisions are pinned, the longest unused first', () => {
+  test('is evicted in LRU order if too many revisions are pinned', () => {
     const log = filled(3);
     const pages: QueryResult[] = [];
     for (let at = 0; at < 65; at += 1) {
@@ -154,7 +151,7 @@ describe('a cursor', () => {
   });
 
   test.each(['', 'x', '1.2', '1.1.5.abc', '1.1.1.axx', '99999999999999999.1.0.', '7.1.0.'])(
-    'made up as %j is expired, not a fault',
+    'that is malformed (%j) counts as expired',
     (cursor) => {
       const log = filled(3);
       expect(log.query({ type: 'range-next', cursor })).toEqual({ type: 'cursor-expired' });

@@ -25,7 +25,7 @@ function reclaim(log: TestLog, { value = 1001n, on = 'a2', id = 'again', by = 'a
 }
 
 describe('a holder that reclaims its grant', () => {
-  test('is granted anew in the same entry, by another token, before who waits', () => {
+  test('gets a new token in the same entry, ahead of the queue', () => {
     const log = withLeader();
     log.pass(9_000).grantLease('a2', 10_000, 'a');
     const leader = { candidate: 'a', holder: 'again', lease: 'a2', token: 1002n };
@@ -34,19 +34,19 @@ describe('a holder that reclaims its grant', () => {
     expect(log.queue('e')).toEqual(['b']);
     const guards = [{ election: 'e', token: token(1001n) }];
     expect(codeOf(log.put('k', 'v', { guards }))).toBe('FENCED');
-    // What it gives back then is the old lease, and no longer its place.
+    // Revoking the old lease does not affect the new grant.
     log.revoke('a', 'a');
     expect(log.show('e')).toMatchObject({ leader });
   });
 
-  test('gets it although the line is full, and although a lock delay is set', () => {
+  test('succeeds despite a full queue and a lock delay', () => {
     const log = withLeader({ settings: { candidatesPerElectionMax: 1 } });
     log.configure('e', { lockDelayMs: 5_000 });
     log.grantLease('a2', 10_000, 'a');
     expect(reclaim(log)).toMatchObject({ state: { state: 'granted' } });
   });
 
-  test('is refused where the grant has ended, is ending, or is another’s', () => {
+  test('is rejected if the grant has ended, is ending or belongs to another session', () => {
     const log = withLeader();
     log.grantLease('a2', 10_000, 'a');
     const fenced = { code: 'FENCED', election: 'e', current: 1001n };
@@ -59,7 +59,7 @@ describe('a holder that reclaims its grant', () => {
     expect(log.holders('e')).toEqual(['b']);
   });
 
-  test('keeps what it has where the new lease has no time left, or the id was used', () => {
+  test('keeps its grant if the new lease is overdue or the id was used', () => {
     const log = withLeader();
     expect(codeOf(reclaim(log))).toBe('LEASE_NOT_FOUND');
     log.grantLease('a2', 1_000, 'a');
@@ -70,7 +70,7 @@ describe('a holder that reclaims its grant', () => {
     expect(log.holders('e')).toEqual(['a']);
   });
 
-  test('has to lead alone, in a cluster whose members all know of it', () => {
+  test('needs an exclusive grant and the feature level', () => {
     const log = new TestLog({ featureLevel: 3 });
     for (const id of ['a', 'a2']) log.grantLease(id, 10_000, 'a');
     log.campaign('e', 'a', 'a', 'a', { shared: true });

@@ -46,7 +46,7 @@ test('requests of a session may arrive in any order', () => {
   expect(log.coordinator.revision).toBe(3);
 });
 
-test('a refusal is the first answer too, even when the reason is gone', () => {
+test('a retry gets the cached refusal even if its cause is gone', () => {
   const log = new TestLog();
   const command = { ...putCommand('a'), lease: 'l' as never };
   expect(codeOf(log.stamped(stamp(1), command))).toBe('LEASE_NOT_FOUND');
@@ -66,7 +66,7 @@ test('the duplicate check precedes the guard check', () => {
   expect(codeOf(log.stamped(stamp(2), { ...putCommand('a'), guards }))).toBe('FENCED');
 });
 
-test('a sequence below the highest mark is stale, whoever carried the mark', () => {
+test('a sequence below the highest watermark is stale', () => {
   const log = new TestLog();
   log.stamped(stamp(1), putCommand('a'));
   log.stamped(stamp(5, 4), putCommand('b'));
@@ -78,7 +78,7 @@ test('a sequence below the highest mark is stale, whoever carried the mark', () 
   expect(codeOf(log.stamped(stamp(4), putCommand('c')))).toBe('put');
 });
 
-test('the window starts at the mark', () => {
+test('the window starts at the watermark', () => {
   const log = new TestLog({ settings: { sessionWindow: 8 } });
   expect(codeOf(log.stamped(stamp(8), putCommand('a')))).toBe('put');
   expect(refusalOf(log.stamped(stamp(9), putCommand('a')))).toEqual({
@@ -151,7 +151,7 @@ test('an unknown session that may have been forgotten is never a new client (K-0
   expect(log.get('a')?.version).toBe(1);
 });
 
-test('a session cannot be opened with a time that is yet to come', () => {
+test('a session cannot be opened with a future time', () => {
   const log = new TestLog();
   expect(codeOf(log.stamped(stamp(1, 1, 1001), putCommand('a')))).toBe('SESSION_EXPIRED');
   expect(codeOf(log.pass(1).stamped(stamp(1, 1, 1001), putCommand('a')))).toBe('put');
@@ -192,7 +192,7 @@ test('an expiry that was decided before the session was touched changes nothing 
   expect(codeOf(log.stamped(stamp(3, 3), putCommand('a')))).toBe('put');
 });
 
-test('an expiry before its time changes nothing, and one of an unknown session neither', () => {
+test('an early expiry, or one of an unknown session, changes nothing', () => {
   const log = new TestLog();
   log.stamped(stamp(1), putCommand('a'));
   const sessions = ['s', 'unknown'].map((id) => ({ session: session(id), touchedAtMs: 1000 }));
@@ -250,13 +250,13 @@ test('the number of sessions is limited; nobody is evicted for a new one (K-025)
   expect(codeOf(log.put('a', 'v', { by: 'one' }))).toBe('put');
 });
 
-test('a copy that found no room for its session leaves no trace: a later copy may run', () => {
+test('a request rejected at the session limit can succeed on a retry', () => {
   const log = new TestLog({ settings: { sessionsMax: 1 } });
   log.put('a', 'v', { by: 'one' });
   const late = stamp(1, 1, log.pass(1_000).nowMs, 'two');
   expect(refusalOf(log.stamped(late, putCommand('b')))).toMatchObject({ what: 'sessionsMax' });
   log.pass(TTL_MS - 1_000).tick();
-  // That is why the client calls it `rejected` only where no other copy is on its way.
+  // The client therefore reports `rejected` only if no other attempt is in flight.
   expect(codeOf(log.stamped(late, putCommand('b')))).toBe('put');
 });
 
@@ -267,7 +267,7 @@ test.each([
   ['mark', { ...stamp(1), mark: 0 }],
   ['mark', { ...stamp(1), mark: 2 }],
   ['mark', { ...stamp(1), mark: Number.NaN }],
-])('a malformed stamp is refused, naming %s', (field, malformed) => {
+])('a malformed request id is rejected, naming %s', (field, malformed) => {
   const log = new TestLog();
   expect(refusalOf(log.stamped(malformed, putCommand('a')))).toMatchObject({
     code: 'INVALID_ARGUMENT',

@@ -23,7 +23,7 @@ function leave(log: TestLog, id: string): void {
 }
 
 describe('shared grants', () => {
-  test('all end where the election is transferred to one who wants it alone', () => {
+  test('all end on a transfer to an exclusive candidate', () => {
     const log = withLeases(['a', 'b', 'w']);
     share(log, 'a', 'b');
     log.campaign('e', 'w', 'w', 'w');
@@ -34,7 +34,7 @@ describe('shared grants', () => {
     expect(log.holder('e')).toBe('w');
   });
 
-  test('stand beside each other, each with a token of its own, and nobody leads', () => {
+  test('coexist with separate tokens and no leader', () => {
     const log = withLeases(['a', 'b']);
     share(log, 'a', 'b');
     expect(log.show('e')).toMatchObject({
@@ -65,7 +65,7 @@ describe('shared grants', () => {
     expect(log.show('e')).toMatchObject({ leader: { candidate: 'last' }, holders: [{}] });
   });
 
-  test('never overtake one that waits alone: it does not starve', () => {
+  test('never overtake an exclusive candidate', () => {
     const log = withLeases(['a', 'writer', 'b']);
     share(log, 'a');
     log.campaign('e', 'writer', 'writer', 'writer');
@@ -85,7 +85,7 @@ describe('shared grants', () => {
     expect([write(1001n), write(1002n)]).toEqual(['FENCED', 'put']);
   });
 
-  test('advance no fence: the younger token would shut out the elder', () => {
+  test('cannot advance a fence', () => {
     const log = withLeases(['a', 'b']);
     share(log, 'a', 'b');
     const refusal = { code: 'NOT_EXCLUSIVE', election: 'e' };
@@ -95,7 +95,7 @@ describe('shared grants', () => {
     expect(codeOf(log.advance('db', 'e', 1002n))).toBe('FENCED');
   });
 
-  test('count as candidates but for one, so that their number is limited', () => {
+  test('count towards the candidate limit, except for one', () => {
     const log = withLeases(['a', 'b', 'c'], { settings: { candidatesPerElectionMax: 1 } });
     share(log, 'a', 'b');
     expect(refusalOf(log.campaign('e', 'c', 'c', 'c', SHARED))).toMatchObject({
@@ -103,7 +103,7 @@ describe('shared grants', () => {
     });
   });
 
-  test('each have a line in the history when they change hands', () => {
+  test('each get a history record', () => {
     const log = withLeases(['writer', 'a', 'b']);
     log.campaign('e', 'writer', 'writer', 'writer');
     share(log, 'a', 'b');
@@ -150,7 +150,7 @@ describe('permits', () => {
     expect(log.holders('e')).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  test('that are lowered end nobody: the next one waits until enough have gone', () => {
+  test('that are lowered evict no holder', () => {
     const log = withLeases(['a', 'b', 'c', 'd']);
     share(log, 'a', 'b', 'c');
     log.configure('e', { permits: 2 });
@@ -179,7 +179,7 @@ describe('permits', () => {
     expect(log.queue('e')).toEqual([]);
   });
 
-  test('are kept by a grant that is ending: its holder may be at work', () => {
+  test('stay occupied by an ending grant', () => {
     const log = withLeases(['a', 'b', 'c']);
     log.configure('e', { permits: 2 });
     share(log, 'a', 'b', 'c');
@@ -199,7 +199,7 @@ describe('a lock delay', () => {
     return log;
   };
 
-  test('follows the end of a holder that said nothing, by cluster time', () => {
+  test('follows a lease expiry and runs on cluster time', () => {
     const log = delayed();
     log.pass(9000);
     log.renew('b', 1, 'b');
@@ -211,13 +211,13 @@ describe('a lock delay', () => {
     expect(log.queue('e')).toEqual(['late', 'b']);
     log.pass(1);
     expect(log.due()).toEqual([{ type: 'end-lock-delays', elections: ['e'] }]);
-    // Asked again until it is applied.
+    // The command stays due until it is applied.
     log.tick();
     expect(log.holder('e')).toBe('late');
     expect(log.due()).toEqual([]);
   });
 
-  test('follows no holder that released its grant, or acknowledged its end', () => {
+  test('does not apply if the holder released its grant or acknowledged its end', () => {
     const log = delayed();
     leave(log, 'a');
     expect(log.holder('e')).toBe('b');
@@ -240,7 +240,7 @@ describe('a lock delay', () => {
     expect(log.holder('e')).toBe('b');
   });
 
-  test('ends at once where it is taken away', () => {
+  test('ends immediately if it is set to 0', () => {
     const log = delayed();
     log.evict('e', 1001n, { now: true });
     log.configure('e', { lockDelayMs: 0 });
@@ -248,7 +248,7 @@ describe('a lock delay', () => {
     expect(log.due().map(({ type }) => type)).not.toContain('end-lock-delays');
   });
 
-  test('that nobody needed to end is over for whoever comes later', () => {
+  test('that has elapsed does not block a later candidate', () => {
     const log = delayed();
     leave(log, 'b');
     log.evict('e', 1001n, { now: true });
@@ -276,7 +276,7 @@ describe('a priority', () => {
     expect(log.holder('e')).toBe('f');
   });
 
-  test('never passes one whom an operator put first', () => {
+  test('never overtakes a transfer target', () => {
     const log = withLeases(['a', 'b', 'c']);
     log.campaign('e', 'a', 'a', 'a');
     log.campaign('e', 'b', 'b', 'b');
@@ -295,7 +295,7 @@ describe('a priority', () => {
 });
 
 describe('operators', () => {
-  test('pause all that share an election, and the longest lease says when nobody leads', () => {
+  test('pause all shared holders, waiting for the longest lease', () => {
     const log = withLeases(['a', 'b']);
     share(log, 'a', 'b');
     log.pass(4000);
@@ -318,7 +318,7 @@ describe('operators', () => {
     expect(log.holders('e')).toEqual(['b', 'c']);
   });
 
-  test('let one in who only waited for somebody before him', () => {
+  test('transfer to a candidate that only the queue order was blocking', () => {
     const log = withLeases(['a', 'writer', 'b']);
     share(log, 'a');
     log.campaign('e', 'writer', 'writer', 'writer');
@@ -329,7 +329,7 @@ describe('operators', () => {
 });
 
 describe('settings of an election', () => {
-  test('keep it while they are not the defaults; a day of vacancy begins with those', () => {
+  test('keep it from being removed until they are reset', () => {
     const log = new TestLog({ featureLevel: 3 });
     log.configure('e', { permits: 2 });
     log.configure('e', { lockDelayMs: 100 });
@@ -343,7 +343,7 @@ describe('settings of an election', () => {
     expect(log.show('e')).toBeUndefined();
   });
 
-  test('are refused where they make no sense or there is no room for another election', () => {
+  test('are rejected if they are invalid or electionsMax is reached', () => {
     const log = withLeases(['a'], { settings: { electionsMax: 1 } });
     expect(refusalOf(log.configure('', { permits: 1 }))).toMatchObject({ field: 'election' });
     expect(refusalOf(log.configure('e', { permits: -1 }))).toMatchObject({ field: 'permits' });

@@ -11,7 +11,7 @@ const STEPS_MAX = 200;
 const TIMEOUT_MS = 300_000;
 
 test(
-  `${RUNS} random histories: a snapshot stays as it was, and who is restored goes on like all`,
+  `${RUNS} random histories: snapshots are immutable and restored replicas stay equal`,
   () => {
     const counts = new Map<string, number>();
     const histories = fc.commands([...steps, ...snapshotSteps, ...snapshotSteps], {

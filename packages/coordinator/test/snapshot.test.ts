@@ -4,7 +4,7 @@ import { jsonCodec } from './json-codec.js';
 import { partsOf, restoreParts, textOf } from './model/snapshots.js';
 import { bytes, key, lease, TestLog } from './support.js';
 
-/** Something of every kind: a holder, one that is ending, a queue, a fence, kept replies. */
+/** A state with a holder, an ending grant, a queue, a fence and cached replies. */
 function filled(): TestLog {
   const log = new TestLog();
   for (const id of ['b', 'a', 'c']) log.grantLease(id, 60_000);
@@ -22,7 +22,7 @@ function filled(): TestLog {
   return log;
 }
 
-/** From here on one replica applies, and nothing is checked in between: for many entries. */
+/** Switches to one replica without per-entry checks, for speed. */
 function hasten(log: TestLog): TestLog {
   log.apply = (payload) =>
     log.coordinator.apply(log.coordinator.appliedIndex + 1, log.nowMs, payload).result;
@@ -33,7 +33,7 @@ function another(log: TestLog): Coordinator {
   return new Coordinator({ codec: log.codec, snapshotCodec: jsonCodec });
 }
 
-test('a restored machine is equal, and what its state is made of has the same bytes', () => {
+test('a restored machine is equal and produces the same snapshot bytes', () => {
   const log = filled();
   const machine = another(log);
   restoreParts(machine, partsOf(log.coordinator));
@@ -64,7 +64,7 @@ test('a machine that was never initialized is restored as such', () => {
   expect(machine.initialized).toBe(false);
 });
 
-test('pages pinned before a restore are gone: the next page could be of another history', () => {
+test('a restore expires range cursors', () => {
   const log = filled();
   const range = { type: 'range', start: key(''), end: undefined, limit: 1 } as const;
   const page = log.query(range);
@@ -89,7 +89,7 @@ describe('a slow reader', () => {
     return log;
   }
 
-  /** Changes, ends and adds some of everything, wherever the reader stands. */
+  /** Updates, removes and adds records of every kind. */
   function disturb(log: TestLog, round: number): void {
     for (let at = round; at < 2500; at += 50) {
       const by = `session-${at}`;
@@ -119,7 +119,7 @@ describe('a slow reader', () => {
     expect(textOf(partsOf(log.coordinator))).not.toBe(textOf(expected));
   });
 
-  test('does not disturb another one, nor does letting go of either', () => {
+  test('is independent of other readers and their release', () => {
     const log = crowded();
     const early = log.coordinator.snapshot();
     const earlyParts = partsOf(log.coordinator);
@@ -143,7 +143,7 @@ describe('a slow reader', () => {
   });
 });
 
-test('a part has 64 KiB at most, but for a record that alone is larger', () => {
+test('a part has at most 64 KiB unless a single record is larger', () => {
   const log = new TestLog();
   const value = new Uint8Array(20_000);
   const put = (name: string, of: Uint8Array) =>
@@ -164,7 +164,7 @@ test('a part has 64 KiB at most, but for a record that alone is larger', () => {
   ]);
 });
 
-describe('parts that are no whole snapshot are refused:', () => {
+describe('invalid snapshots are rejected:', () => {
   const log = hasten(filled());
   for (let at = 0; at < 2000; at += 1) log.put(`many-${at}`);
   const parts = partsOf(log.coordinator);
@@ -172,7 +172,7 @@ describe('parts that are no whole snapshot are refused:', () => {
   const later = partsOf(log.coordinator);
   const head = parts[0] as Uint8Array;
 
-  /** The machine that refuses has a state of its own, which must stand. */
+  /** Also checks that the failed restore leaves the existing state unchanged. */
   function expectRefused(damaged: readonly Uint8Array[], fault: RegExp): void {
     const own = new TestLog();
     own.put('own');
@@ -184,14 +184,14 @@ describe('parts that are no whole snapshot are refused:', () => {
 
   test.each([
     ['nothing', [], /no snapshot/],
-    ['no head', parts.slice(1), /part 1 at index \d+ came where part 0 belongs/],
+    ['no head', parts.slice(1), /part 1 at index \d+, expected part 0/],
     ['the head alone', [head], /1 session records are missing|session records are missing/],
-    ['one lost on the way', parts.toSpliced(1, 1), /part 2 .* came where part 1 belongs/],
+    ['one lost on the way', parts.toSpliced(1, 1), /part 2 .* expected part 1/],
     ['the last one lost', parts.slice(0, -1), /\d+ key records are missing/],
-    ['one twice', parts.toSpliced(2, 0, parts[1] as Uint8Array), /part 1 .* where part 2 belongs/],
-    ['two swapped', [head, ...parts.slice(1).reverse()], /where part 1 belongs/],
-    ['the head twice', [head, head], /another snapshot begins/],
-    ['a part of another one', parts.toSpliced(1, 1, later[1] as Uint8Array), /where part 1/],
+    ['one twice', parts.toSpliced(2, 0, parts[1] as Uint8Array), /part 1 .* expected part 2/],
+    ['two swapped', [head, ...parts.slice(1).reverse()], /expected part 1/],
+    ['the head twice', [head, head], /second snapshot header/],
+    ['a part of another one', parts.toSpliced(1, 1, later[1] as Uint8Array), /expected part 1/],
     ['bytes of something else', [bytes('?')], /part 0 cannot be read: is no JSON/],
   ])('%s', (_what, damaged, fault) => {
     expectRefused(damaged, fault);
@@ -216,23 +216,23 @@ describe('parts that are no whole snapshot are refused:', () => {
   const gone: Change = () => [];
 
   test.each<[string, Change, RegExp]>([
-    ['a session twice', only('session', twice), /records are missing before session|comes twice/],
-    ['a reply too many', only('reply', twice), /belongs to no session/],
+    ['a session twice', only('session', twice), /records are missing before session|duplicate/],
+    ['a reply too many', only('reply', twice), /no parent session/],
     [
       'a reply in place of another',
       only('reply', (record) => [{ ...record, sequence: 1 } as SnapshotRecord]),
-      /reply 1 comes twice/,
+      /duplicate reply 1/,
     ],
     ['a reply lost', only('reply', gone), /records are missing before/],
     ['a lease twice', only('lease', twice), /records are missing before lease/],
-    ['a lease lost', only('lease', gone), /belongs to no lease/],
-    ['a campaign id twice', only('campaign-id', twice), /comes twice/],
-    ['an election lost', only('election', gone), /belongs to no election/],
-    ['a candidate twice', only('candidate', twice), /comes twice/],
+    ['a lease lost', only('lease', gone), /no parent lease/],
+    ['a campaign id twice', only('campaign-id', twice), /duplicate/],
+    ['an election lost', only('election', gone), /no parent election/],
+    ['a candidate twice', only('candidate', twice), /duplicate/],
     ['a candidate lost', only('candidate', gone), /records are missing before/],
-    ['a fence twice', only('fence', twice), /fence db comes twice/],
+    ['a fence twice', only('fence', twice), /duplicate fence db/],
     ['a fence lost', only('fence', gone), /1 fence records are missing/],
-    ['a key twice', only('key', twice), /key k1 comes twice/],
+    ['a key twice', only('key', twice), /duplicate key k1/],
     [
       'keys before fences',
       only('fence', (fence) => [
@@ -255,7 +255,7 @@ describe('parts that are no whole snapshot are refused:', () => {
           ? [{ ...record, fence: { ...record.fence, token: 9_000n as never } }]
           : [],
       ),
-      /above all tokens/,
+      /is too high/,
     ],
     [
       'a leader above all tokens',
@@ -264,7 +264,7 @@ describe('parts that are no whole snapshot are refused:', () => {
           ? [{ ...record, leader: { ...record.leader, token: 9_000n as never } }]
           : [record],
       ),
-      /above all tokens/,
+      /is too high/,
     ],
     [
       'a leader without a lease',
@@ -280,14 +280,14 @@ describe('parts that are no whole snapshot are refused:', () => {
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, vacantSinceMs: 1 }] : [],
       ),
-      /is vacant and is not/,
+      /inconsistent vacancy/,
     ],
     [
       'a grant that is ending and does not say until when',
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, ending: undefined }] : [],
       ),
-      /audit is ending and is not/,
+      /audit has an inconsistent ending flag/,
     ],
     [
       'a campaign whose election does not know it',
@@ -310,7 +310,7 @@ describe('parts that are no whole snapshot are refused:', () => {
     const damaged = withHead((part) =>
       part.type === 'head' ? { ...part, featureLevel: 99 } : part,
     );
-    expectRefused(damaged, /needs feature level 99, this node knows up to \d+: upgrade it/);
+    expectRefused(damaged, /needs feature level 99, but this node supports up to \d+: upgrade it/);
   });
 
   test('sessions without settings', () => {

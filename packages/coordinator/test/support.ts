@@ -25,7 +25,7 @@ import {
 } from '../src/index.js';
 import { jsonCodec } from './json-codec.js';
 
-/** Bytes that name an object of a table: the wire format is another package's affair. */
+/** Encodes a command as an index into a table, because the real codec is in another package. */
 export class TableCodec implements CommandCodec {
   readonly #commands: LoggedCommand[] = [];
 
@@ -59,7 +59,7 @@ export type ResultOf<K extends CommandResult['type']> = Sub<CommandResult, K>;
 
 export interface TestOptions {
   readonly settings?: Partial<Settings>;
-  /** False: the log is empty. */
+  /** If false, the log starts empty. */
   readonly initialize?: boolean;
   readonly featureLevelMax?: number;
   /** Default: 1, with which every cluster begins. */
@@ -67,8 +67,8 @@ export interface TestOptions {
 }
 
 /**
- * A log with two replicas that apply it: after every entry both must be sound and equal. The
- * clock is the test's.
+ * Applies a log to two replicas and checks invariants and equality after every entry. The test
+ * controls the clock.
  */
 export class TestLog {
   readonly codec = new TableCodec();
@@ -134,7 +134,7 @@ export class TestLog {
     return { session: session(by), openedAtMs, sequence, mark: sequence };
   }
 
-  /** What a leader would do on its tick: propose and apply all that is due; `events` of it all. */
+  /** Applies all due commands, as a leader's tick would, and collects their events. */
   tick(): readonly SystemCommand[] {
     const due = this.due();
     const events: ChangeEvent[] = [];
@@ -154,8 +154,6 @@ export class TestLog {
       return logged.command;
     });
   }
-
-  // ---- verbs ----
 
   put(
     at: string,
@@ -218,7 +216,7 @@ export class TestLog {
     return this.run({ type: 'fence-advance', resource, election, token: token(value) }, by);
   }
 
-  // What operators do; each has a session of its own.
+  // Operator commands use a separate session.
 
   evict(
     election: string,
@@ -253,8 +251,6 @@ export class TestLog {
   ): CommandResult {
     return this.run({ type: 'election-configure', election, permits, lockDelayMs }, 'operator');
   }
-
-  // ---- looks ----
 
   query<K extends Query['type']>(query: Sub<Query, K>): QueryResult {
     return this.coordinator.query(query);
@@ -315,7 +311,7 @@ export class TestLog {
   }
 }
 
-/** The rest of what is due only carries time. */
+/** An empty payload only advances time. */
 export function isCommand(payload: Uint8Array): boolean {
   return payload.length > 0;
 }

@@ -119,7 +119,7 @@ describe('comparisons', () => {
   });
 });
 
-test('one refused operation refuses the whole transaction before anything changes (C25)', () => {
+test('one refused operation refuses the whole transaction before anything changes', () => {
   const log = new TestLog();
   const result = txn(log, [], [put('a'), put('b', 'v', 'no-lease')]);
   expect(refusalOf(result).code).toBe('LEASE_NOT_FOUND');
@@ -159,7 +159,7 @@ test('compare-and-set: of two writers with the same expectation one wins', () =>
   expect(text(log.get('k')?.value)).toBe('one');
 });
 
-test('what the gets return is bounded, and refused before anything runs', () => {
+test('oversized get results are rejected before any operation runs', () => {
   const log = new TestLog({ settings: { txnReplyBytesMax: 1000 } });
   log.put('a', 'x'.repeat(400));
   const reads = [get('a'), get('a'), get('a')];

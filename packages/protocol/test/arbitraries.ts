@@ -37,7 +37,7 @@ import { election, leader, sharing, wish } from './election-arbitraries.js';
 import { handOver, history, interventionCause, pause, said } from './history-arbitraries.js';
 import { check, cluster, configuration, error, snapshot } from './peer-arbitraries.js';
 
-/** Every variant of everything that crosses a wire or the log, edges included. */
+/** Generators for every wire and log variant, including edge cases. */
 
 function refusal(code: Refusal['code'], fields: Record<string, Arbitrary<unknown>> = {}) {
   return fc.record({ code: fc.constant(code), ...fields });

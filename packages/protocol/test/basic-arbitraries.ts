@@ -1,7 +1,7 @@
 import fc, { type Arbitrary } from 'fast-check';
 import { byteString, type FencingToken } from '../src/index.js';
 
-/** Brands are given by the readers; here the shape is what counts. */
+/** Casts to a branded type. Only the shape matters here. */
 export function as<T>(arbitrary: Arbitrary<unknown>): Arbitrary<T> {
   return arbitrary as Arbitrary<T>;
 }

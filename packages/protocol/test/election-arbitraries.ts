@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import type { HolderRecord, LeaderRecord } from '../src/index.js';
 import { as, bytes, few, flag, key, name, natural, option, token } from './basic-arbitraries.js';
 
-/** What a candidate asks for. */
 export const wish = { shared: flag, priority: natural };
 
 const settings = fc.record({ permits: natural, lockDelayMs: natural, prefixes: few(key) });
@@ -39,7 +38,7 @@ const fields = {
   settings: fc.oneof(plain, settings),
 };
 
-/** Whoever leads alone is the only holder; those who share are listed. */
+/** An exclusive leader is the only holder. Shared holders are listed. */
 export const election = fc.oneof(
   fc.record({ ...fields, leader: as<LeaderRecord>(leader) }).map((record) => {
     return { ...record, holders: [holderOf(record.leader)] };
@@ -53,7 +52,6 @@ function holderOf(leader: LeaderRecord): HolderRecord {
   return { candidate, holder: id, lease, token: granted, grantedAtMs, grantedAtWallMs, ending };
 }
 
-/** Of an election in a snapshot. */
 export const sharing = {
   settings: fc.oneof(plain, settings),
   delayedSinceMs: option(natural),

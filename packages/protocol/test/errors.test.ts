@@ -39,14 +39,14 @@ test('the README has every frame with its tag', () => {
   expect(frames('/peer', ['→', '←', '↔'])).toEqual(PEER_FRAME);
 });
 
-test('what is retryable is never invalid, and every row says something to do', () => {
+test('no invalid error is retryable, and every code has a description', () => {
   for (const row of Object.values(ERRORS)) {
     if (row.class === 'invalid') expect(row.retryable).toBe(false);
     expect(row.says).toMatch(/^[A-Z].*\.$/);
   }
 });
 
-test('every refusal of the state machine becomes an error of its code with its numbers', () => {
+test('every refusal becomes an error with the same code and details', () => {
   fc.assert(
     fc.property(anyRefusal, (refusal) => {
       const { code, message, details } = refusalBody(refusal);
@@ -74,13 +74,13 @@ const TOO_MANY = [
 test.each([
   ...TOO_MUCH.map((field) => ({ code: 'LIMIT_EXCEEDED', field, limit: 7 }) as const),
   ...TOO_MANY.map((what) => ({ code: 'CAPACITY_REACHED', what, limit: 7 }) as const),
-])('who runs into %o hears the limit in plain words, and what to do', (refusal) => {
+])('the message for %o explains the limit and what to do', (refusal) => {
   const { message } = refusalBody(refusal);
   expect(message).toMatch(/\b7 [a-z ]+: [a-z]/);
   expect(message).not.toMatch(/Max/);
 });
 
-test('a token in an error is a decimal string, and nobody leading has none', () => {
+test('FENCED has the token as a decimal string, or none for a vacant election', () => {
   const current = (2n ** 53n + 1n) as FencingToken;
   expect(refusalBody({ code: 'FENCED', election: 'e', current })).toEqual({
     code: 'FENCED',
@@ -89,7 +89,7 @@ test('a token in an error is a decimal string, and nobody leading has none', () 
   });
   expect(refusalBody({ code: 'FENCED', election: 'e', current: undefined })).toEqual({
     code: 'FENCED',
-    message: 'nobody leads e',
+    message: 'e has no leader',
     details: { election: 'e' },
   });
 });

@@ -37,7 +37,7 @@ const TYPED = new Set([
   'INVALID_ARGUMENT',
 ]);
 
-/** Decoding must return; what it refuses must name a field and be of the decoder's own codes. */
+/** Decoding must not throw. Its errors must name a field and use a decoder error code. */
 function check(bytes: Uint8Array, counts: { ok: number; refused: number }): void {
   for (const decode of Object.values(decoders)) {
     const decoded = decode(bytes);
@@ -121,7 +121,7 @@ const HUGE: readonly (readonly [string, readonly number[]])[] = [
 ];
 
 for (const [what, bytes] of HUGE) {
-  test(`a declared length is never believed: ${what}`, () => {
+  test(`a declared length is not trusted: ${what}`, () => {
     const before = process.memoryUsage();
     for (let round = 0; round < 100; round += 1)
       check(Uint8Array.from(bytes), { ok: 0, refused: 0 });
@@ -145,7 +145,7 @@ test('depth is bounded: a frame of nested arrays is refused at once', () => {
 test('the number of values a client may make us allocate is bounded', () => {
   const count = 4_000_000;
   const wide = new Uint8Array(count + 8);
-  // One request that has so many fields.
+  // A single request with too many fields.
   wide.set([
     0x92,
     0x02,
@@ -163,7 +163,7 @@ test('the number of values a client may make us allocate is bounded', () => {
   });
 });
 
-test('maps, extensions, float32 and ill-formed text are of no frame', () => {
+test('maps, extensions, float32 and invalid UTF-8 are rejected', () => {
   const foreign: readonly (readonly number[])[] = [
     [0x92, 0x01, 0x80],
     [0x92, 0x01, 0x81, 0xa9, 0x5f, 0x5f, 0x70, 0x72, 0x6f, 0x74, 0x6f, 0x5f, 0x5f, 0x01],

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { few, flag, name, natural, option, token } from './basic-arbitraries.js';
 
-/** What an operator says, or nothing. */
 export const said = fc.oneof(fc.constant(''), name);
 const pastLeader = fc.record({ candidate: name, holder: name, token });
 export const interventionCause = fc.constantFrom('evicted', 'transferred', 'paused', 'resumed');

@@ -33,7 +33,7 @@ function put(value: Uint8Array, at: ByteString = key): ClientCommand {
   return { type: 'put', key: at, value, lease: undefined, guards: [] };
 }
 
-/** What the door makes of one request. */
+/** Encodes one request and validates it as the server does. */
 function door(request: ClientRequest, limits: Partial<WireLimits> = {}): unknown {
   const frame = encodeClientFrame({ type: 'requests', requests: [request] });
   const decoded = decodeClientFrame(frame, { ...DEFAULT_WIRE_LIMITS, ...limits });
@@ -180,7 +180,7 @@ test('a request of an unknown kind is UNKNOWN_REQUEST, its connection lives on',
   });
 });
 
-test('a request that does not say which one it is makes the frame malformed', () => {
+test('a request without an id makes the frame malformed', () => {
   const frame = Uint8Array.of(0x92, 2, 0x91, 0x92, 5, 0xc0);
   expect(decodeClientFrame(frame, DEFAULT_WIRE_LIMITS)).toMatchObject({
     ok: false,
@@ -228,7 +228,7 @@ test('an error code of no known version is malformed', () => {
   });
 });
 
-test('byte strings and bytes are two forms of one thing', () => {
+test('byte strings and bytes convert both ways', () => {
   const bytes = Uint8Array.from({ length: 256 }, (_, value) => value);
   expect(bytesOf(byteString(bytes))).toEqual(bytes);
   expect(bytesOf(utf8ByteString('ü'))).toEqual(Uint8Array.of(0xc3, 0xbc));

@@ -2,8 +2,6 @@ import fc, { type Arbitrary } from 'fast-check';
 import { type ErrorBody, ERRORS, type ErrorCode, type PeerFrame } from '../src/index.js';
 import { as, bytes, few, flag, name, natural, option, variant } from './basic-arbitraries.js';
 
-/** What nodes say to each other, and of each other. */
-
 export const error = as<ErrorBody>(
   fc.record({
     code: fc.constantFrom(...(Object.keys(ERRORS) as ErrorCode[])),

@@ -89,7 +89,7 @@ test('every part of a snapshot reads as it was written, and has one form of byte
   );
 });
 
-test('what was validated at the door reads the same as what is read from the log', () => {
+test('a cached validated command equals the one decoded from the log', () => {
   fc.assert(
     fc.property(clientFrame, (frame) => {
       const decoded = decodeClientFrame(encodeClientFrame(frame), limits);
@@ -98,7 +98,7 @@ test('what was validated at the door reads the same as what is read from the log
         if (request.type !== 'command') continue;
         const remembered = commandCodec.decode(request.payload);
         expect(remembered).toBe(request.logged);
-        // Taken once: from here on the bytes alone speak.
+        // The cache is used once, so this decodes the bytes.
         expect(commandCodec.decode(request.payload)).not.toBe(remembered);
         expect(commandCodec.decode(request.payload.slice())).toEqual(remembered);
       }
@@ -130,7 +130,7 @@ test('tokens are exact around 2^53 and up to 2^63 − 1, numbers up to 2^53 − 
   }
 });
 
-test('a token beyond 63 bits is a fault of the caller and does not leave', () => {
+test('encoding a token above 63 bits throws', () => {
   const grants = [{ election: 'e', token: (2n ** 63n) as FencingToken }];
   const command: LoggedCommand = { stamp: undefined, command: { type: 'end-grants', grants } };
   expect(() => encodeCommand(command)).toThrow(/63 bits/);

@@ -16,7 +16,7 @@ import {
 
 const WALL_MS = Date.UTC(2026, 0, 1);
 
-/** A machine whose log went through the real codec, with something of every kind in it. */
+/** A coordinator with every kind of record, built with the real codec. */
 function lived(featureLevel = 3): Coordinator {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   const apply = (payload: Uint8Array): void => {
@@ -47,7 +47,7 @@ function lived(featureLevel = 3): Coordinator {
   const token = shown.type === 'election-show' ? shown.election?.leader?.token : undefined;
   run({ type: 'fence-advance', resource: 'db', election, token: token as FencingToken });
   run({ type: 'lease-revoke', lease: 'none' as LeaseId });
-  // Below level 3 these are refused: the state is as it was before there were operators.
+  // Below level 3 these commands are rejected.
   const said = { election, reason: 'pourquoi\u00a0?' };
   run({ type: 'election-resume', ...said });
   run({ type: 'election-transfer', ...said, to: 'second', expectToken: undefined, now: true });
@@ -68,7 +68,7 @@ function partsOf(machine: Coordinator): Uint8Array[] {
   return parts;
 }
 
-test('a machine restored from bytes is the one they were taken of', () => {
+test('a machine restored from bytes equals the original', () => {
   const machine = lived();
   const restored = new Coordinator({ codec: commandCodec, snapshotCodec });
   const restore = restored.beginRestore();

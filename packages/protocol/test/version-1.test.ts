@@ -20,10 +20,7 @@ import {
   versionOf,
 } from '../src/index.js';
 
-/**
- * Bytes that the last build of protocol version 1 wrote, and the frames it wrote them from. They
- * are frozen: whoever changes them breaks the upgrade of a running cluster.
- */
+/** Frames and their bytes in protocol version 1. Changing them breaks rolling upgrades. */
 type Frozen = readonly (readonly [bytes: string, frame: object])[];
 
 const route = { from: 'n1', to: 'n2', term: 7 };
@@ -156,7 +153,7 @@ function hex(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('hex');
 }
 
-test('what a peer of version 1 writes is read, and what it can read is written', () => {
+test('peer frames match the bytes of version 1', () => {
   const messages = MESSAGES.map(([bytes, message]) => {
     return [bytes, { type: 'peer-messages', messages: [message] }] as const;
   });
@@ -167,7 +164,7 @@ test('what a peer of version 1 writes is read, and what it can read is written',
   }
 });
 
-test('what a client of version 1 writes is read, and an older server reads what is written', () => {
+test('client frames match the bytes of version 1', () => {
   for (const [bytes, frame] of CLIENT_FRAMES) {
     const decoded = decodeClientFrame(Buffer.from(bytes, 'hex'), limits, 1);
     expect(decoded).toMatchObject({ ok: true, value: frame });
@@ -175,7 +172,7 @@ test('what a client of version 1 writes is read, and an older server reads what 
   }
 });
 
-test('what a server of version 1 writes is read, and an older client reads what is written', () => {
+test('server frames match the bytes of version 1', () => {
   for (const [bytes, frame] of SERVER_FRAMES) {
     const decoded = decodeServerFrame(Buffer.from(bytes, 'hex'), limits, 1);
     expect(decoded).toEqual({ ok: true, value: frame });
@@ -193,7 +190,7 @@ test('fields that version 1 does not have are left out for it', () => {
   expect(hex(encodeServerFrame(replies as ServerToClientFrame, 1))).toBe(SERVER_FRAMES[1]?.[0]);
 });
 
-test('messages of which version 1 knows nothing are told from the others', () => {
+test('isReadableBy identifies messages that version 1 cannot decode', () => {
   type Message = PeerMessagesFrame['messages'][number];
   for (const [, message] of MESSAGES) expect(isReadableBy(1, message as Message)).toBe(true);
   const configuration = { ...entries[1], kind: 'configuration' };
@@ -218,7 +215,7 @@ const CODES_OF_VERSION_1 = new Set(
   CLIENT_CLOSED`.split(/\s+/),
 );
 
-test('version 1 is told codes that it knows, of the class of the error', () => {
+test('version 1 gets a known error code of the same class', () => {
   for (const code of Object.keys(ERRORS) as ErrorCode[]) {
     const goodbye = { type: 'goodbye', error: errorBody(code, 'why') } as const;
     const decoded = decodeServerFrame(encodeServerFrame(goodbye, 1), limits, 1);

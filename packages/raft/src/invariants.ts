@@ -67,10 +67,7 @@ function checkPersistence(state: Readonly<RaftState>): void {
   assert(durableIndex <= writtenIndex, 'durableIndex exceeds writtenIndex');
   assert(writtenIndex <= lastIndex(log), 'writtenIndex exceeds the last index');
   assert(writtenIndex <= persistence.diskLastIndex, 'writtenIndex exceeds diskLastIndex');
-  assert(
-    persistence.durableHardState.term <= hardState.term,
-    'durable term exceeds the current term',
-  );
+  assert(persistence.durableHardState.term <= hardState.term, 'durable term is too high');
   if (inFlight === undefined) {
     assert(durableIndex === writtenIndex, 'writtenIndex is not durable after the write');
     assert(persistence.afterWriteInFlight.length === 0, 'messages wait for a finished write');

@@ -57,7 +57,7 @@ test('a slow first start adopts the cluster that was formed with it', () => {
   expect(outcome).toEqual({ type: 'adopted', identity: FORMED });
 });
 
-test('a node whose data directory was emptied is refused, and told of --rejoin', () => {
+test('a node whose data directory was emptied is rejected with a hint to use --rejoin', () => {
   const bootstrap = bootstrapOf('n3', 'wiped');
   const outcome = bootstrap.hear({ member: member('n1', 'i1'), cluster: FORMED });
   expect(outcome).toMatchObject({ type: 'refused' });
@@ -71,13 +71,13 @@ test('a node that the cluster does not list is refused', () => {
   expect(outcome.type === 'refused' && outcome.reason).toMatch(/formed without n4.*--join/);
 });
 
-test('what was settled stays settled', () => {
+test('the outcome is final', () => {
   const bootstrap = bootstrapOf('n3', 'i3');
   bootstrap.hear({ member: member('n1', 'i1'), cluster: FORMED });
   expect(bootstrap.hear(empty('n2', 'other')).type).toBe('adopted');
 });
 
-test('strangers and echoes of itself are not counted', () => {
+test('unlisted peers and the node itself are not counted', () => {
   const bootstrap = bootstrapOf('n1', 'i1');
   expect(bootstrap.hear(empty('n9', 'x'))).toEqual({ type: 'waiting' });
   expect(bootstrap.hear(empty('n1', 'x'))).toEqual({ type: 'waiting' });
@@ -87,7 +87,9 @@ test('strangers and echoes of itself are not counted', () => {
 
 test('a list that lacks the node itself, or names one twice, is refused', () => {
   const self = member('n9', 'x');
-  expect(() => new Bootstrap({ self, listed: LISTED, hash })).toThrow('lacks this node, n9');
+  expect(() => new Bootstrap({ self, listed: LISTED, hash })).toThrow(
+    'does not include this node (n9)',
+  );
   const listed = [...LISTED, 'n1' as never];
-  expect(() => new Bootstrap({ self: member('n1', 'x'), listed, hash })).toThrow('one twice');
+  expect(() => new Bootstrap({ self: member('n1', 'x'), listed, hash })).toThrow('duplicate id');
 });

@@ -8,16 +8,16 @@ import type {
 } from '../src/index.js';
 import { type Disk, type NodeSettings, TestNode } from './node.js';
 
-/** How finely time passes in `advance`, ms. */
+/** The time step of `advance`. */
 const STEP_MS = 5;
 
-/** Several nodes, a network that is told what to lose, and one clock. Nothing is random. */
+/** A deterministic cluster with one clock and scripted message loss. */
 export class Cluster {
   readonly nodes = new Map<string, TestNode>();
   nowMs = 0;
-  /** Under way; `settle` delivers in order. */
+  /** Messages in flight. `settle` delivers them in order. */
   flying: Message[] = [];
-  /** Every message delivered, for those that replay. */
+  /** All delivered messages, for replay tests. */
   readonly delivered: Message[] = [];
   readonly #cuts = new Set<string>();
   readonly #down = new Set<string>();
@@ -25,7 +25,7 @@ export class Cluster {
   #loses: (message: Message) => boolean = () => false;
   readonly #founders: readonly string[];
   readonly #settings: NodeSettings | undefined;
-  /** Snapshots that are to be fetched arrive at once, unless this says no. */
+  /** If true, snapshot fetches complete immediately. */
   canFetch = true;
 
   constructor(
@@ -43,7 +43,7 @@ export class Cluster {
     });
   }
 
-  /** A new machine starts: nobody knows it yet, and it knows who formed the cluster. */
+  /** Starts a node that is not a member yet and knows only the initial configuration. */
   join(id: string): TestNode {
     const settings = { random: () => 0.9, ...this.#settings };
     const node = new TestNode(id, this.#founders, { nowMs: this.nowMs, settings });
@@ -80,7 +80,7 @@ export class Cluster {
     this.settle();
   }
 
-  /** Makes `id` the leader, whoever it was, after everyone forgot the last one. */
+  /** Elects `id` after the others have timed out on the previous leader. */
   elect(id: string): TestNode {
     this.nowMs += 1000;
     this.campaign(id);
@@ -95,7 +95,7 @@ export class Cluster {
     this.settle();
   }
 
-  /** Delivers and persists until nothing moves; time stands still. */
+  /** Delivers and persists until idle, without advancing time. */
   settle(): void {
     for (let moved = true; moved; ) {
       moved = false;
@@ -137,7 +137,7 @@ export class Cluster {
     }
   }
 
-  /** From `from` to `to` nothing arrives any more. */
+  /** Drops all messages from `from` to `to`. */
   cutOneWay(from: string, to: string): void {
     this.#cuts.add(`${from}>${to}`);
   }
@@ -164,7 +164,7 @@ export class Cluster {
     this.#down.add(id);
   }
 
-  /** Comes back with what its disk holds. */
+  /** Restarts a node from its disk. */
   start(id: string): void {
     this.#down.delete(id);
     this.node(id).restart(this.nowMs);

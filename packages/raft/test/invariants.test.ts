@@ -27,7 +27,7 @@ function candidateState(): RaftState {
   return node.raft.fork().state;
 }
 
-/** The state after `damage` is no longer one that the core may be in. */
+/** Expects `damage` to violate an invariant. */
 function breaks(state: RaftState, damage: (state: never) => void, rule: RegExp): void {
   checkInvariants(state);
   damage(state as never);
@@ -37,38 +37,38 @@ function breaks(state: RaftState, damage: (state: never) => void, rule: RegExp):
 
 type Loose = Record<string, never>;
 
-test('each invariant speaks up when it is broken', () => {
-  breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: 9 }), /handed over/);
+test('each broken invariant is reported', () => {
+  breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: 9 }), /exceeds handed/);
   breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: -1 }), /negative/);
-  breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 1 }), /is committed/);
-  breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 9 }), /in the log/);
-  breaks(followerState(), (s: RaftState) => s.log.entries.pop(), /counted/);
+  breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 1 }), /exceeds commit/);
+  breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 9 }), /last index/);
+  breaks(followerState(), (s: RaftState) => s.log.entries.pop(), /size counts/);
   breaks(followerState(), (s: RaftState) => (s.persistence.writtenIndex = 9 as never), /written/);
   breaks(followerState(), (s: RaftState) => (s.persistence.inFlight = undefined), /durable/);
   breaks(
     leaderState(),
     (s: RaftState) => (s.hardState = { ...s.hardState, term: 0 as never }),
-    /later term/,
+    /last log term/,
   );
   breaks(
     leaderState(),
     (s: RaftState) => (s.hardState = { ...s.hardState, votedFor: undefined }),
-    /voted for itself/,
+    /not vote for itself/,
   );
   breaks(
     leaderState(),
     (s: RaftState) => s.role.type === 'leader' && (s.role.progress[0] as { next: number }).next++,
-    /sent/,
+    /next is beyond/,
   );
   breaks(
     leaderState(),
     (s: RaftState) => s.role.type === 'leader' && s.role.progress.pop(),
-    /one progress/,
+    /peer counts/,
   );
   breaks(
     candidateState(),
     (s: RaftState) => s.role.type === 'candidate' && s.role.granted.push('a' as never),
-    /own vote counts/,
+    /own vote/,
   );
   breaks(
     followerState(),
@@ -78,7 +78,7 @@ test('each invariant speaks up when it is broken', () => {
   );
 });
 
-test('a fork goes its own way, in every role', () => {
+test('a fork is independent in every role', () => {
   const cluster = new Cluster(THREE, { settings: { leaseReads: true } });
   cluster.elect('a');
   cluster.propose('a');

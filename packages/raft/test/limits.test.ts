@@ -33,7 +33,7 @@ test('beyond the log bytes a leader refuses commands, but no-ops pass', () => {
   expect(propose('no-op')).toMatchObject({ type: 'accepted', index: 3 });
 });
 
-test('what is urgent passes a full leader, up to a little above its limits', () => {
+test('urgent proposals may exceed the limits slightly', () => {
   for (const limits of [{ uncommittedBytesMax: 3000 }, { logBytesMax: 3000 }]) {
     const cluster = new Cluster(['a', 'b', 'c'], { settings: { limits } });
     const { raft } = cluster.elect('a');
@@ -50,7 +50,7 @@ test('what is urgent passes a full leader, up to a little above its limits', () 
   }
 });
 
-test('of the log only what is applied is worth a snapshot', () => {
+test('only applied entries count towards a snapshot', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { logTailBytesMax: 1 } } });
   const { raft } = cluster.elect('a');
   cluster.propose('a', 36);
@@ -70,7 +70,7 @@ test('a new leader’s no-op passes a full log', () => {
   expect(cluster.node('b').commitIndex).toBe(3);
 });
 
-test('nodes that all start with more log than they may have commit again', () => {
+test('a cluster that restarts with oversized logs still commits', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   for (let count = 0; count < 8; count += 1) cluster.propose('a', 100);
@@ -98,7 +98,7 @@ test('the cluster time of entries never decreases along the log', () => {
   ]);
 });
 
-test('the defaults are those that the README states', () => {
+test('the defaults match the documentation', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
   const section = readme.split('## Defaults\n')[1]?.split('\n## ')[0] ?? '';
   const units: Record<string, number> = { KiB: 2 ** 10, MiB: 2 ** 20 };
@@ -118,7 +118,7 @@ test('the defaults are those that the README states', () => {
   });
 });
 
-test('an option that cannot work is refused by name', () => {
+test('an invalid option is rejected by name', () => {
   const cases: [NodeSettings, string][] = [
     [{ heartbeatMs: 0 }, 'heartbeatMs'],
     [{ heartbeatMs: 1.5 }, 'heartbeatMs'],
@@ -144,11 +144,11 @@ test('an option that cannot work is refused by name', () => {
   expect(() => new TestNode('', THREE)).toThrow('id must not be empty');
 });
 
-test('a configuration without voters is a fault of whoever made it', () => {
+test('a configuration without voters throws', () => {
   const configuration = { members: [] };
   const loaded = { hardState: NO_HARD_STATE, start: undefined, entries: [], configuration };
   const options = optionsOf('a' as never);
-  expect(() => new Raft(options, loaded, 0)).toThrow('somebody votes');
+  expect(() => new Raft(options, loaded, 0)).toThrow('no voters');
 });
 
 test('a proposal costs no copy of the log: 50,000 entries in a few seconds at most', () => {

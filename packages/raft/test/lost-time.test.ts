@@ -44,7 +44,7 @@ test('after that a proposal and a read are refused as by any follower', () => {
   expect(raft.leaseReadIndex(wokeMs)).toBeUndefined();
 });
 
-test('a leader that was heard meanwhile goes on, however late its timer', () => {
+test('a leader with recent responses stays leader despite a late timer', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.heartbeatDue(cluster.nowMs + 10);
@@ -53,7 +53,7 @@ test('a leader that was heard meanwhile goes on, however late its timer', () => 
   expect(leader.role).toBe('leader');
 });
 
-test('a pause below an election timeout does not depose: the answers lie unread', () => {
+test('a stall shorter than an election timeout does not depose the leader', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.advance(45);
@@ -63,7 +63,7 @@ test('a pause below an election timeout does not depose: the answers lie unread'
   expect(leader.role).toBe('follower');
 });
 
-test('a follower that stood still does not campaign on it: heartbeats lie unread', () => {
+test('a stalled follower does not campaign, because heartbeats may be unread', () => {
   const node = new TestNode('b', THREE);
   node.step(heartbeat('a>b', 1, 1), 100);
   node.raft.tick(25_000);
@@ -73,7 +73,7 @@ test('a follower that stood still does not campaign on it: heartbeats lie unread
   expect(node.role).toBe('pre-candidate');
 });
 
-test('nor does a pre-candidate or a candidate: answers lie unread', () => {
+test('a stalled pre-candidate or candidate does not campaign again', () => {
   const node = new TestNode('a', THREE);
   node.raft.tick(300);
   node.raft.tick(25_000);
@@ -92,7 +92,7 @@ test('time never goes back, whatever is handed in', () => {
   expect(node.raft.state.nowMs).toBe(200);
 });
 
-test('electionTimeout concerns no leader', () => {
+test('electionTimeout has no effect on a leader', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.electionTimeout(cluster.nowMs);

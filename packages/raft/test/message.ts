@@ -101,7 +101,6 @@ export function heartbeatAnswer(
   return { type: 'heartbeat-response', ...envelope(route, term), round, promiseMs };
 }
 
-/** Of one type only, as that type. */
 export function only<T extends Message['type']>(
   messages: readonly Message[],
   type: T,

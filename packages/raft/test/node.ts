@@ -37,19 +37,19 @@ export interface Disk {
   entries: Entry[];
 }
 
-/** One core with a driver that keeps the rules of `Ready`, and a disk that waits to be told. */
+/** A Raft instance with a `Ready` driver and a disk whose writes the test completes. */
 export class TestNode {
   readonly id: NodeId;
   readonly voters: readonly NodeId[];
   readonly settings: NodeSettings;
   raft: Raft;
   disk: Disk;
-  /** Left the node, in order. */
+  /** Sent messages, in order. */
   sent: Message[] = [];
   applied: Entry[] = [];
-  /** The last snapshot the machine was restored from in this life. */
+  /** The last snapshot restored since the node started. */
   restored: Snapshot | undefined;
-  /** What it was last told to fetch. */
+  /** The last requested fetch. */
   fetch: SnapshotFetch | undefined;
   confirmed: ConfirmedRead[] = [];
   aborted: number[] = [];
@@ -152,7 +152,7 @@ export class TestNode {
   }
 }
 
-/** As storage does: truncate, then move the beginning, then append. */
+/** Applies a write in storage order: truncate, compact, append. */
 function writeTo(disk: Disk, { truncateFrom, start, entries }: LogWrite): void {
   const baseOf = (): number => disk.start?.base.index ?? 0;
   if (truncateFrom !== undefined) disk.entries.length = truncateFrom - baseOf() - 1;

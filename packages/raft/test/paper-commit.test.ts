@@ -6,7 +6,7 @@ import { entriesOf, hardStateOf, TestNode } from './node.js';
 const THREE = ['a', 'b', 'c'];
 const FIVE = ['a', 'b', 'c', 'd', 'e'];
 
-/** A leader of the next term that nobody has acknowledged anything to. */
+/** A new leader that has received no acknowledgements. */
 function leaderOf(voters: readonly string[], ...terms: number[]): TestNode {
   const term = terms.at(-1) ?? 0;
   const disk = { hardState: hardStateOf(term), entries: entriesOf(...terms) };
@@ -160,7 +160,7 @@ test('R-021: a bound ahead of the log counts when the entries come', () => {
   expect(node.commitIndex).toBe(3);
 });
 
-test('followers learn of a commit at once; what is lost of it the next heartbeat says', () => {
+test('followers get a commit notice immediately, and the next heartbeat covers a lost one', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.propose('a');
@@ -173,7 +173,7 @@ test('followers learn of a commit at once; what is lost of it the next heartbeat
   for (const id of THREE) expect(cluster.node(id).commitIndex).toBe(3);
 });
 
-test('a commit notice goes once, unanswered, and only to whom no append on its way will tell', () => {
+test('a commit notice is sent once, only to idle peers, and gets no reply', () => {
   const leader = leaderOf(THREE);
   leader.persist(400);
   for (const peer of ['b', 'c']) leader.step(accepted(`${peer}>a`, 1, 1), 400);
@@ -198,7 +198,7 @@ test('a commit notice goes once, unanswered, and only to whom no append on its w
   expect(follower.take()).toEqual([]);
 });
 
-test('a heartbeat says how far all is committed, and how far the follower is known to match', () => {
+test('a heartbeat carries the commit index and the match index', () => {
   const leader = leaderOf(THREE);
   leader.persist(400);
   leader.step(accepted('b>a', 1, 1), 400);
@@ -220,12 +220,12 @@ test('§3.5: a follower commits what a heartbeat says up to the match that it pr
   expect(node.commitIndex).toBe(3);
 });
 
-test('S5: entries are applied once, in order; a driver that says otherwise is stopped', () => {
+test('entries are applied once and in order, and a wrong applied index throws', () => {
   const node = new TestNode('b', THREE);
   node.step(append('a>b', 1, '0/0', entriesOf(1, 1), 2), 10);
   node.persist(10);
-  expect(() => node.raft.applied(1 as never)).toThrow(/never decreases/);
-  expect(() => node.raft.applied(3 as never)).toThrow(/handed over/);
+  expect(() => node.raft.applied(1 as never)).toThrow(/decreased/);
+  expect(() => node.raft.applied(3 as never)).toThrow(/did not return/);
 });
 
 test('§3.6.3, R-020: State Machine Safety: all nodes apply the same entries in the same order', () => {

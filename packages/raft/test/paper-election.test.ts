@@ -110,7 +110,7 @@ test('§3.4: a candidate rejects a leader of an older term and continues', () =>
   expect(node.take()).toEqual([expect.objectContaining({ term: 5, round: 0, to: 'b' })]);
 });
 
-test('§3.4: with split votes a candidate times out and starts anew, in a new term', () => {
+test('§3.4: after a split vote a candidate times out and campaigns in a new term', () => {
   const node = candidate();
   node.take();
   node.raft.tick(node.raft.nextDeadlineMs() ?? 0);

@@ -80,7 +80,7 @@ test('a late answer to an earlier round never moves the lease back', () => {
   expect(role.type === 'leader' && role.leaseEndMs).toBe(endMs);
 });
 
-test('an answer to a round that never was, or is forgotten, renews nothing', () => {
+test('a response to an unknown round does not renew the lease', () => {
   const cluster = new Cluster(THREE, { settings: LEASE });
   cluster.lose(({ type }) => type === 'heartbeat-response');
   const leader = cluster.elect('a');
@@ -110,7 +110,7 @@ test('with lease reads off a leader asks no promise and serves none', () => {
   expect(cluster.node('b').raft.leaseReadIndex(cluster.nowMs)).toBeUndefined();
 });
 
-test('a single voter needs no lease to be alone', () => {
+test('a single voter serves lease reads without promises', () => {
   const cluster = new Cluster(['a'], { settings: LEASE });
   const leader = cluster.elect('a');
   expect(leader.raft.leaseReadIndex(cluster.nowMs + 1_000_000)).toBe(1);
@@ -189,17 +189,17 @@ test('after a restart the longest promise is waited out: no vote, no pre-vote, n
   expect(node.role).toBe('pre-candidate');
 });
 
-test('a single voter does not wait after a restart: nobody else was promised anything', () => {
+test('a single voter that made no promise does not wait after a restart', () => {
   const disk = { hardState: hardStateOf(1, 'a') };
   const node = new TestNode('a', ['a'], { disk });
   node.raft.tick(0);
   expect(node.role).toBe('candidate');
 });
 
-test('but one that is left alone waits out what it promised to a leader that is to go', () => {
+test('the last remaining voter waits out its promise to a removed leader', () => {
   const cluster = new Cluster(['a', 'b'], { settings: LEASE });
   const leader = cluster.elect('a');
-  // That b holds its removal, a does not hear; that b promises on, it does.
+  // a loses b's acknowledgement of the removal but still gets its promises.
   cluster.lose((message) => message.type === 'append-accepted');
   cluster.change('a', 'b');
   cluster.advance(100);
@@ -213,7 +213,7 @@ test('but one that is left alone waits out what it promised to a leader that is 
   expect(cluster.leaders()).toEqual(['b']);
 });
 
-test('a leader whose lease is valid votes for nobody else', () => {
+test('a leader with a valid lease votes for no other node', () => {
   const cluster = new Cluster(THREE, { settings: LEASE });
   const leader = cluster.elect('a');
   leader.step(preVote('c>a', 2, '9/9'), cluster.nowMs + 250);
@@ -253,7 +253,7 @@ test('S24: while a lease is valid no other node can lead', () => {
   expect(cluster.leaders()).toEqual(['b']);
 });
 
-/** True ms from the send of a round to the end of the lease, and to the first vote for another. */
+/** Real time from sending a round to the lease's end, and to the first vote for another node. */
 function trueEnds(drift: number): { leaseMs: number; voteMs: number } {
   const cluster = new Cluster(THREE, { settings: LEASE });
   const leader = cluster.elect('a');

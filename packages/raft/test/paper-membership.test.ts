@@ -16,7 +16,7 @@ test('§4.1, R-035, R-045: a configuration is in force from the moment its entry
   expect(membersOf(cluster.node('b'))).toBe('a b c');
 });
 
-test('§4.1: it goes with its entry when another leader overwrites that', () => {
+test('§4.1: a configuration is rolled back when its entry is overwritten', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.isolate('a');
@@ -52,7 +52,7 @@ test('R-040: an empty newcomer that nobody has heard of yet does not campaign', 
   expect(newcomer.raft.nextDeadlineMs()).toBeGreaterThan(1000);
 });
 
-test('a member that has lost its data is sent the log anew, also within the term', () => {
+test('a member that lost its data gets the log again, even within the term', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.propose('a');
@@ -65,8 +65,8 @@ test('a member that has lost its data is sent the log anew, also within the term
   expect(returned.log).toBe('1/1 2/1 3/1');
 });
 
-test('who comes back with an empty disk is not the voter that had its name', () => {
-  // Once a was alone, before its disk was lost: the log that it is sent begins with that.
+test("a new incarnation does not inherit the old one's vote", () => {
+  // The log starts with a's previous incarnation as the only voter.
   const members = configuration('a').members.map((one) => ({ ...one, incarnation: 'first disk' }));
   const base = { index: 1 as never, term: 1 as never };
   const known = { configuration: { members }, configurationIndex: 1 as never };
@@ -161,7 +161,7 @@ test('R-038: one change at a time, and none before an entry of the own term is c
   expect(cluster.change('b', 'a b')).toMatchObject({ code: 'NOT_LEADER' });
 });
 
-test('a leader that restarted may find several changes of which it knows no commit', () => {
+test('a restarted leader may have several configurations above its commit index', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.join('d');
@@ -279,7 +279,7 @@ test('R-044: a joint change that loses its leader, known in part, still finds th
   cluster.elect('a');
   cluster.stop('b');
   cluster.join('d');
-  // c is in the joint configuration, and hears that it is committed; d has its end already.
+  // c has the committed joint configuration. d already has the final one.
   const endsIt = (message: Message): boolean =>
     message.type === 'append-request' && message.entries.some(({ index }) => index === 3);
   cluster.lose((message) => message.to === 'c' && endsIt(message));
@@ -298,7 +298,7 @@ test('a leader that is cut off from a removed voter still keeps its quorum', () 
   const cluster = new Cluster(['a', 'b']);
   cluster.elect('a');
   cluster.stop('b');
-  // It needs b for this one; without b it never commits, and a steps down for want of a quorum.
+  // This change needs b, so it never commits and a loses its quorum.
   cluster.change('a', 'a');
   expect(cluster.node('a').commitIndex).toBe(2);
   cluster.advance(1000);
@@ -314,7 +314,7 @@ test('a configuration is the same bytes everywhere, and any name survives them',
   expect(decodeConfiguration(payload)).toEqual(given);
 });
 
-test('bytes that are no configuration stop the node', () => {
+test('an invalid configuration payload stops the node', () => {
   const node = new TestNode('a', THREE);
   for (const text of ['[]', '{}', '[["a","",""]]', '[["a","","","king",null]]', '[7]']) {
     const payload = Uint8Array.from(text, (character) => character.charCodeAt(0));

@@ -169,7 +169,7 @@ test('a log that became shorter while a write was in flight is truncated by the 
   expect(node.disk.entries.map(({ index, term }) => `${index}/${term}`)).toEqual(['1/1', '2/2']);
 });
 
-test('what waited for a write is forgotten when the term moves on', () => {
+test('messages that wait for a write are dropped in a new term', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
   node.step(vote('c>a', 4, '0/0'), 400);

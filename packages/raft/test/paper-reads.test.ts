@@ -70,7 +70,7 @@ test('a read that comes while a round is in flight waits for the next one', () =
   expect(leader.confirmed.map((one) => one.readId)).toEqual([readId, second]);
 });
 
-test('a scheduled heartbeat is a round too: a read whose own was lost is not', () => {
+test('a scheduled heartbeat confirms a read whose round was lost', () => {
   const { cluster, leader, readId } = reading();
   const later = read(leader, cluster);
   leader.take();

@@ -94,7 +94,7 @@ test('R-014: a request that overlaps adds only what is missing, in one write', (
 test('a leader that contradicts a committed entry stops the node', () => {
   const node = follower(1, 1);
   node.step(heartbeat('b>a', 3, 1, { commit: 2 }), 100);
-  expect(() => node.step(append('b>a', 3, '1/1', [entryOf(2, 3)]), 100)).toThrow(/never/);
+  expect(() => node.step(append('b>a', 3, '1/1', [entryOf(2, 3)]), 100)).toThrow(/already sent/);
   expect(() => node.step(append('b>a', 3, '2/3', []), 100)).toThrow(/contradicts the committed/);
 });
 
@@ -207,7 +207,7 @@ test('R-016: a rejection of what is known to match is stale, also while probing'
   expect(leader.take()).toEqual([]);
 });
 
-test('an append that was lost with none to follow is found out by the next heartbeat', () => {
+test('the next heartbeat detects a lost final append', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.advance(60);
@@ -290,15 +290,15 @@ test('S8: within its term a leader only appends', () => {
   expect(leader.raft.state.log.entries.slice(0, before.length)).toEqual(before);
 });
 
-test('a peer that claims to hold more than there is is a broken invariant', () => {
+test('an acknowledgement beyond the end of the log violates an invariant', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
-  expect(() => leader.step(accepted('b>a', 1, 99), cluster.nowMs)).toThrow(/matches no more/);
+  expect(() => leader.step(accepted('b>a', 1, 99), cluster.nowMs)).toThrow(/beyond the last/);
 });
 
 test('a gap in an append is a broken invariant', () => {
   const node = follower(1);
-  expect(() => node.step(append('b>a', 3, '1/1', [entryOf(3, 3)]), 100)).toThrow(/right after/);
+  expect(() => node.step(append('b>a', 3, '1/1', [entryOf(3, 3)]), 100)).toThrow(/contiguous/);
   const other = follower(1, 3);
-  expect(() => other.step(append('b>a', 3, '2/3', [entryOf(3, 2)]), 100)).toThrow(/decrease/);
+  expect(() => other.step(append('b>a', 3, '2/3', [entryOf(3, 2)]), 100)).toThrow(/lower term/);
 });

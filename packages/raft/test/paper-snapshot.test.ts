@@ -93,7 +93,7 @@ test('R-030, R-032: who still fetches a snapshot campaigns with the log and memb
   expect(membersOf(node)).toBe('a b c d');
 });
 
-test('who has fetched a snapshot goes on from there, though the leader has a newer one by then', () => {
+test('a follower continues from its fetched snapshot even if the leader has a newer one', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   const leader = cluster.elect('a');
   cluster.stop('c');
@@ -115,7 +115,7 @@ test('who has fetched a snapshot goes on from there, though the leader has a new
   expect(follower.restored?.index).toBe(2);
   expect(follower.applied.map(({ index }) => index)).toEqual([3, 4]);
 
-  // Nobody fetches any more: the log is as short as it may be.
+  // No peer is fetching, so the log can be fully compacted.
   cluster.compact('a');
   expect(leader.log).toBe('');
 });
@@ -136,7 +136,7 @@ test('no log is kept for a peer that began to fetch a snapshot and is silent', (
   expect(leader.log).toBe('');
 });
 
-test('a read waits for its round while the entry that it is to show goes from the log', () => {
+test('a pending read survives compaction of its index', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   const leader = cluster.elect('a');
   leader.raft.readIndex(cluster.nowMs);
@@ -216,7 +216,7 @@ test('R-028 (b), R-034: an installed snapshot takes the place of the log, confli
 
 test('R-028 (c): a snapshot that contradicts what was committed here stops the node', () => {
   const node = follower([1, 1, 1], 3);
-  expect(() => node.step(offer(2, 2, 2), 20)).toThrow('a snapshot holds what was committed here');
+  expect(() => node.step(offer(2, 2, 2), 20)).toThrow('conflicts with a committed entry');
 });
 
 test('R-029: nothing is acknowledged of a snapshot before the log begins with it on disk', () => {
@@ -328,7 +328,7 @@ test('a full follower takes no entries until a snapshot has made room, then catc
   expect(follower.state.appliedIndex).toBe(5);
 });
 
-test('a full follower brings no more appends upon itself than there are heartbeats', () => {
+test('a follower with a full log gets at most one append per heartbeat', () => {
   const limits = { logBytesMax: 1_000_000, logTailBytesMax: 1 };
   const cluster = new Cluster(THREE, { settings: { limits } });
   cluster.elect('a');
@@ -342,10 +342,10 @@ test('a full follower brings no more appends upon itself than there are heartbea
   expect(appends.length).toBeLessThanOrEqual(1_000 / 50);
 });
 
-test('a full follower says once more what it holds where its leader does not know', () => {
+test('a follower with a full log repeats a lost acknowledgement', () => {
   const node = follower([1, 1, 1], 3);
   node.raft.limitLog(1);
-  // Repeated entries bring no answer, since the next ones would follow at once.
+  // Duplicate entries get no ack, which would only trigger more appends.
   node.step(append('b>a', 1, '3/1', [], 3), 20);
   while (node.persist(20));
   expect(node.take()).toEqual([]);

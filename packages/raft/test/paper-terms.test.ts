@@ -99,7 +99,7 @@ test('a message that is not for this node, or from itself, is dropped (R-087)', 
 test('two leaders in one term are a broken invariant, and the node stops', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
-  expect(() => leader.step(heartbeat('b>a', 1, 1), cluster.nowMs)).toThrow('a term has one leader');
+  expect(() => leader.step(heartbeat('b>a', 1, 1), cluster.nowMs)).toThrow('two leaders');
   const follower = cluster.node('b');
-  expect(() => follower.step(append('c>b', 1, '0/0'), 0)).toThrow('a term has one leader');
+  expect(() => follower.step(append('c>b', 1, '0/0'), 0)).toThrow('two leaders');
 });

@@ -12,7 +12,7 @@ function transfer(cluster: Cluster, to?: string) {
   return requested;
 }
 
-test('§3.10: the successor leads at once, without waiting for anybody’s timer', () => {
+test('§3.10: the target becomes leader without an election timeout', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.propose('a');
@@ -128,7 +128,7 @@ test('an ordinary request for a vote is withheld where a transferred one is not'
 test('after a failed transfer the lease is void until something later is committed', () => {
   const cluster = new Cluster(THREE, { settings: { leaseReads: true } });
   const leader = cluster.elect('a');
-  // The call to campaign is on its way, and may arrive whenever it likes.
+  // TimeoutNow is delayed and may arrive at any time.
   cluster.lose((message) => message.type === 'timeout-now');
   transfer(cluster, 'b');
   cluster.advance(600);
@@ -138,7 +138,7 @@ test('after a failed transfer the lease is void until something later is committ
   expect(leader.raft.leaseReadIndex(cluster.nowMs)).toBe(2);
 });
 
-test('a leader that knows itself unfit steps down at once, and somebody takes over', () => {
+test('stepDown takes effect immediately, and another node takes over', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.stepDown(cluster.nowMs);

@@ -21,7 +21,7 @@ import { entryOf } from './node.js';
 
 const SETTINGS = { seed: 20_261, numRuns: 300 };
 
-test('quorumValue equals the sorted twin', () => {
+test('quorumValue matches a sort-based implementation', () => {
   const values = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 1, maxLength: 9 });
   fc.assert(
     fc.property(values, (given) => {
@@ -85,7 +85,7 @@ test('the inflight window equals a naive list', () => {
   );
 });
 
-test('a long window that never empties gives its spent part back', () => {
+test('a window that never empties is still compacted', () => {
   const inflight = makeInflight();
   for (let i = 1; i <= 10_000; i += 1) {
     addInflight(inflight, i as LogIndex, 1);

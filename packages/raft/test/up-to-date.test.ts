@@ -15,7 +15,7 @@ test('a leader is up to date once its own no-op is applied', () => {
   expect(isUpToDate(cluster, 'a')).toBe(true);
 });
 
-test('after a restart of all, nobody is before an entry of the new term is applied', () => {
+test('after a full restart, no node is up to date until it applies an entry of the new term', () => {
   const cluster = new Cluster(['a', 'b', 'c']);
   cluster.elect('a');
   cluster.propose('a');
@@ -40,7 +40,7 @@ test('a follower that comes back within the term has to apply what it missed fir
   expect(node.raft.isUpToDate(2)).toBe(true);
 });
 
-test('what is on its way does not count: once up to date, it stays so while entries come', () => {
+test('entries in flight do not make a follower stale', () => {
   const cluster = new Cluster(['a', 'b', 'c']);
   cluster.elect('a');
   cluster.advance(100);
@@ -51,13 +51,13 @@ test('what is on its way does not count: once up to date, it stays so while entr
   expect(isUpToDate(cluster, 'b')).toBe(true);
 });
 
-test('a follower that is not heard is behind two election time-outs after it is sent no more', () => {
+test('a follower whose acks are lost is stale two election timeouts after appends stop', () => {
   const cluster = new Cluster(['a', 'b', 'c']);
   cluster.elect('a');
   cluster.advance(100);
   cluster.lose(({ from }) => from === 'b');
   cluster.advance(1_000);
-  // Idle, it lacks nothing; and what is sent ahead of its acknowledgements it applies.
+  // It still applies the entries that the leader pipelines without acknowledgements.
   for (let at = 0; at < 10; at += 1) cluster.propose('a');
   cluster.advance(1_000);
   expect(isUpToDate(cluster, 'b')).toBe(true);
@@ -79,7 +79,7 @@ test('a follower of an idle leader is up to date with the first heartbeat that i
   expect(node.raft.isUpToDate(0)).toBe(true);
 });
 
-test('a follower that stood still is not, until it hears its leader again', () => {
+test('a stalled follower is stale until it hears from its leader again', () => {
   const cluster = new Cluster(['a', 'b', 'c']);
   cluster.elect('a');
   cluster.advance(100);

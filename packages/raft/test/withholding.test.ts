@@ -6,7 +6,7 @@ import { TestNode } from './node.js';
 const THREE = ['a', 'b', 'c'];
 const FIVE = ['a', 'b', 'c', 'd', 'e'];
 
-/** 10 election timeouts of the default. */
+/** Ten times the longest default election timeout. */
 const LONG_MS = 10 * 600;
 
 test('§4.2.3: a request within the election timeout of hearing a leader changes nothing', () => {
@@ -64,7 +64,7 @@ test('§6.2, L6: a leader that no quorum answers for an election timeout steps d
   expect(leader.raft.leader()).toBeUndefined();
 });
 
-test('one of two peers is enough, and replayed answers are none', () => {
+test('one of two peers is enough for a quorum, but replayed responses do not count', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.isolate('c');

@@ -59,7 +59,7 @@ describe('a backup', () => {
     expect(leader.machine.revision).toBeGreaterThan(KEYS);
   });
 
-  test('gives a part again whose answer was lost, and none that is to come later', () => {
+  test('can repeat a part but cannot skip ahead', () => {
     const first = ask(undefined, 0) as Part;
     expect(ask(first.id, 0)).toEqual(first);
     const second = ask(first.id, 1) as Part;
@@ -77,7 +77,7 @@ describe('a backup', () => {
     expect(leader.machine.frozen).toBe(0);
   });
 
-  test('is freed when another one is begun, or nobody asks for a minute', () => {
+  test('is released by a new backup or after an idle minute', () => {
     const { id } = ask(undefined, 0) as Part;
     const next = ask(undefined, 0) as Part;
     expect(leader.machine.frozen).toBe(1);
@@ -87,13 +87,13 @@ describe('a backup', () => {
     expect(refusalOf(ask(next.id, 1))).toBe('SNAPSHOT_GONE');
   });
 
-  test('is one of few: each keeps an old state in memory', () => {
+  test('is rejected above backupsMax', () => {
     const replies = Array.from({ length: 5 }, () => ask(undefined, 0, cluster.client(leader)));
     const expected = [undefined, undefined, undefined, undefined, 'OVERLOADED'];
     expect(replies.map(refusalOf)).toEqual(expected);
   });
 
-  test('can be had of any node, but of none that has no state yet', () => {
+  test('is served by any node that has caught up', () => {
     const [follower] = cluster.others(leader) as [TestNode];
     expect(ask(undefined, 0, cluster.client(follower))).toMatchObject({ type: 'backup-part' });
     const restarted = cluster.restart(follower.id);

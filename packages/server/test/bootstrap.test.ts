@@ -78,7 +78,7 @@ describe('bootstrap', () => {
     ]);
   });
 
-  test('an emptied data directory is refused, and its node ends itself', () => {
+  test('a node with an emptied data directory is rejected and exits', () => {
     cluster.start();
     const wiped = { from: { id: 'n3' as NodeId, incarnation: 'another life' }, cluster: undefined };
     expect(cluster.introduce('n3', 'n1', wiped)?.code).toBe('WRONG_NODE');
@@ -118,14 +118,14 @@ describe('a member', () => {
     expect(cluster.node('n1').faults).toEqual([]);
   });
 
-  test('ends itself where a majority of its peers belong to another cluster', () => {
+  test('exits if most of its peers belong to another cluster', () => {
     const changed = { cluster: { clusterId: 'foreign', members: [] } };
     cluster.introduce('n2', 'n1', changed);
     cluster.introduce('n3', 'n1', changed);
     expect(cluster.node('n1').faults).toMatchObject([{ code: 'WRONG_IDENTITY' }]);
   });
 
-  test('ends itself once the survivor says that its cluster was given up, and then only', () => {
+  test('exits only once a peer reports that its cluster was replaced', () => {
     const own = cluster.node('n2').disk.identity?.clusterId;
     const survivorOf = (ids: readonly string[], atMs = 0): TestNode => {
       const superseded = ids.map((clusterId) => ({ clusterId, atMs }));
@@ -146,11 +146,11 @@ describe('a member', () => {
     const survivor = survivorOf(['before', own ?? '']).server.peerHandlers.onHello(hello);
     peerHandlers.onRefused('n1' as NodeId, survivor as ErrorBody);
     expect(cluster.node('n2').faults).toMatchObject([
-      { code: 'WRONG_IDENTITY', message: expect.stringMatching(/given up.*n2 with --rejoin/) },
+      { code: 'WRONG_IDENTITY', message: expect.stringMatching(/replaced.*n2 with --rejoin/) },
     ]);
   });
 
-  test('is not misplaced because nodes come from elsewhere that it does not know', () => {
+  test('keeps running when unlisted nodes of another cluster connect', () => {
     const alone = new TestCluster(time, 1);
     const node = alone.start();
     const hello = cluster.node('n2').server.peerHandlers.hello('n1' as NodeId, 'bulk');

@@ -12,13 +12,13 @@ function connect(): Connection {
   return new Connection(client, DEFAULT_SERVER_LIMITS, listener);
 }
 
-/** As the transport tells it. */
+/** Closes the connection as the transport would. */
 function close(carriers: Carriers, connection: Connection): boolean {
   connection.closed();
   return carriers.closed(connection);
 }
 
-test('a connection that closes takes the leases along whose last renewals it carried', () => {
+test('closing a connection reports the leases that it renewed last', () => {
   const carriers = new Carriers();
   const [one, other] = [connect(), connect()];
   const renewed = [
@@ -41,7 +41,7 @@ test('a connection that closed while its renewal was committed counts as well', 
   expect(carriers.lost()).toEqual([{ lease: 'a', renewals: 1 }]);
 });
 
-test('nothing is said of what another renewed since, what ended, and what another node proposed', () => {
+test('leases that were renewed elsewhere, ended or proposed by another node are not reported', () => {
   const carriers = new Carriers();
   const connection = connect();
   const leases = ['renewed', 'ended', 'elsewhere'].map(id);
@@ -56,7 +56,7 @@ test('nothing is said of what another renewed since, what ended, and what anothe
   expect(carriers.lost()).toEqual([]);
 });
 
-test('a renewal by a new connection takes back what was not told yet of the old one', () => {
+test('a renewal on a new connection cancels a pending report', () => {
   const carriers = new Carriers();
   const [old, next] = [connect(), connect()];
   carriers.applied([{ lease: id('a'), renewals: 1 }], old);
@@ -65,7 +65,7 @@ test('a renewal by a new connection takes back what was not told yet of the old 
   expect(carriers.lost()).toEqual([]);
 });
 
-test('it is said again until it stands in the log, a thousand leases at a time', () => {
+test('leases are reported until proposed, 1,000 at a time', () => {
   const carriers = new Carriers();
   const connection = connect();
   const carried = Array.from({ length: 1001 }, (_, at) => ({ lease: id(`l${at}`), renewals: 0 }));
@@ -78,7 +78,7 @@ test('it is said again until it stands in the log, a thousand leases at a time',
   expect(carriers.lost()).toEqual([{ lease: 'l1000', renewals: 0 }]);
 });
 
-test('a node that no longer leads knows of no connection', () => {
+test('losing leadership clears all connections', () => {
   const carriers = new Carriers();
   const [closed, open] = [connect(), connect()];
   carriers.applied([{ lease: id('a'), renewals: 1 }], closed);

@@ -12,7 +12,7 @@ let time: VirtualTime;
 let cluster: TestCluster;
 let leader: TestNode;
 
-/** A long log, then more cluster time than a session lives, then all nodes start again. */
+/** Writes a long log, lets more than a session TTL pass, then restarts all nodes. */
 beforeEach(() => {
   time = new VirtualTime();
   cluster = new TestCluster(time, 3);
@@ -58,7 +58,7 @@ describe('after a restart of all nodes', () => {
     }
   });
 
-  test('a watch from now on stands only once nothing old can come as new', () => {
+  test('a watch from now starts only after the node has caught up', () => {
     restartAll();
     const refused: string[] = [];
     let revision: number | undefined;
@@ -76,7 +76,7 @@ describe('after a restart of all nodes', () => {
     expect(revision).toBe(WRITES + 1);
   });
 
-  test('a watch from a revision stands at once and waits for it', () => {
+  test('a watch from a revision starts immediately and waits for it', () => {
     restartAll();
     const client = cluster.client(cluster.node('n1'));
     const fromRevision = WRITES as never;
@@ -86,7 +86,7 @@ describe('after a restart of all nodes', () => {
   });
 });
 
-test('a node that was cut off within the term names no cluster time of before', () => {
+test('a partitioned node does not report an outdated cluster time', () => {
   const [away] = cluster.others(leader) as [TestNode];
   const { term } = leader.server.status();
   cluster.isolate(away.id);

@@ -6,7 +6,7 @@ import { TestCluster, type TestNode } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';
 
 describe('cluster time', () => {
-  test('starts at the stamp it is given and counts what passes', () => {
+  test('starts at the given time and follows the clock', () => {
     const clock = new ClusterClock();
     clock.start(5_000, 100);
     expect(clock.read(100)).toBe(5_000);
@@ -110,7 +110,7 @@ describe('leadership', () => {
     expect(leader.machine.applied.filter((entry) => !entry.empty)).toHaveLength(1);
   });
 
-  test('a new leader goes on from the stamps of the log: nothing is reset', () => {
+  test('a new leader continues from the cluster time in the log', () => {
     const first = cluster.start();
     first.machine.wantsTime = true;
     for (const node of cluster.nodes.values()) node.machine.wantsTime = true;
@@ -125,7 +125,7 @@ describe('leadership', () => {
     expect(next.machine.clusterTimeMs).toBeGreaterThanOrEqual(before - 250);
   });
 
-  test('logs the time every 250 ms while something lives by it, and not otherwise', () => {
+  test('logs the time every 250 ms, but only while the state machine needs it', () => {
     const leader = cluster.start();
     time.advance(1_000);
     const idle = leader.machine.applied.length;

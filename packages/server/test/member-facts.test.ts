@@ -4,7 +4,7 @@ import { memberFacts } from '../src/member-facts.js';
 
 const LEARNER = 'n4' as NodeId;
 
-/** Of a leader whose log is committed up to `commitIndex`, and a learner that holds `match`. */
+/** Whether a learner at `match` is caught up with a leader at `commitIndex`. */
 function isCaughtUp(commitIndex: number, match: number): boolean {
   const progress = [{ id: LEARNER, match, flow: { type: 'replicate' } }];
   const role = { type: 'leader', progress };

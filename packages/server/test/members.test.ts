@@ -36,7 +36,7 @@ function joining(id: string, options: { rejoin?: boolean; incarnation?: string }
   return { type: 'join', id: id as NodeId, address: addressOf(id), incarnation, rejoin } as const;
 }
 
-/** What `raftd --join` does: asks in, stores which cluster it is, and starts. */
+/** Joins as `raftd --join` does: sends the request, stores the identity and starts. */
 function join(id: string, options: { rejoin?: boolean; incarnation?: string } = {}): TestNode {
   const change = joining(id, options);
   const reply = ask(leader, change) as Members;
@@ -71,7 +71,7 @@ function untilMembers(expected: string): void {
   time.until(`the members are ${expected}`, () => members() === expected && list().committed);
 }
 
-/** Another one, and ready to take requests. */
+/** Waits until a different leader is serving. */
 function nextLeader(former: TestNode): TestNode {
   const next = cluster.awaitLeader(former.id);
   time.advance(50);
@@ -99,7 +99,7 @@ describe('a node that joins', () => {
     expect(newcomer.server.status().members).toHaveLength(4);
   });
 
-  test('may have been announced; then it takes the place that was kept for it', () => {
+  test('can be registered in advance', () => {
     const announced = { type: 'add', id: 'n4' as NodeId, address: addressOf('n4') } as const;
     expect(refusalOf({ ...announced, replaces: undefined })).toBeUndefined();
     expect(members()).toBe('n1 n2 n3 n4?');
@@ -119,18 +119,18 @@ describe('a node that joins', () => {
     expect(again.configuration).toEqual(first.configuration);
   });
 
-  test('does not take what members that lag behind say of it for its removal', () => {
+  test('ignores REMOVED from lagging members', () => {
     const [lagging] = cluster.others(leader) as [TestNode];
     cluster.isolate(lagging.id);
     const newcomer = join('n4');
-    // It hears the newcomer, and nobody who could tell of it.
+    // This node can reach the new member but no node that knows about it.
     cluster.heal();
     cluster.network.cut(leader.id, lagging.id);
     time.advance(2_000);
     expect(newcomer.faults).toEqual([]);
     cluster.heal();
     time.until('all know it', () => lagging.server.status().members.length === 4);
-    // Said before that, heard after it.
+    // An outdated rejection arrives late.
     const late = errorBody('REMOVED', 'no member as of entry 0', {
       configurationIndex: 0,
       configurationTerm: 0,
@@ -140,7 +140,7 @@ describe('a node that joins', () => {
     expect(newcomer.faults).toEqual([]);
   });
 
-  test('is not let in while a member is of a version that would not understand', () => {
+  test('is rejected while a member is too old for membership changes', () => {
     cluster = new TestCluster(time, 3, { featureLevel: 1 });
     leader = cluster.start();
     expect(refusalOf(joining('n4'))).toBe('FEATURE_UNAVAILABLE');
@@ -171,7 +171,7 @@ describe('a node that lost its data', () => {
     expect(returned.disk.entries).toEqual(leader.disk.entries);
   });
 
-  test('is not confused with its former life, whose last words are still on their way', () => {
+  test('is not confused with delayed messages from its old incarnation', () => {
     const others = cluster.others(leader);
     const [lost] = others as [TestNode];
     const former = lost.server.peerHandlers.hello(leader.id, 'control');
@@ -186,7 +186,7 @@ describe('a node that lost its data', () => {
     expect(onHello(former)).toMatchObject({ code: 'UNAVAILABLE' });
   });
 
-  test('nor by what its former life had written as a leader that was cut off', () => {
+  test('is not confused by entries that its old incarnation wrote as an isolated leader', () => {
     const [lost] = cluster.others(leader) as [TestNode];
     const former = lost.server.peerHandlers.hello(leader.id, 'control');
     cluster.kill(lost.id);
@@ -201,7 +201,7 @@ describe('a node that lost its data', () => {
     expect(onHello({ ...former, configuredAt: at(4_000, term + 1) })).toBeUndefined();
   });
 
-  test('is not let in while its former life goes on, or where nobody else would be left', () => {
+  test('is rejected while its old incarnation runs, or if no other voter would remain', () => {
     const [one, other] = cluster.others(leader) as [TestNode, TestNode];
     const options = { rejoin: true, incarnation: 'second life' };
     expect(refusalOf(joining(one.id, options))).toBe('MEMBER_EXISTS');
@@ -233,7 +233,7 @@ describe('a node that lost its data', () => {
   });
 });
 
-test('whom a leader that was cut off wanted to remove is answered when he leads', () => {
+test('a member whose removal was never committed is accepted as leader', () => {
   const deposed = leader;
   const [other, one] = cluster.others(deposed) as [TestNode, TestNode];
   cluster.isolate(deposed.id);
@@ -249,10 +249,10 @@ test('whom a leader that was cut off wanted to remove is answered when he leads'
   expect(deposed.server.status().term).toBe(next.server.status().term);
 });
 
-test('a replacement that a leader never got committed keeps nobody out who could undo it', () => {
+test('an uncommitted replacement does not lock out the member that could undo it', () => {
   const deposed = leader;
   const [, next] = cluster.others(deposed) as [TestNode, TestNode];
-  // To the leader it is silent, but it lives.
+  // The node is running but cannot reach the leader.
   cluster.network.cut(deposed.id, next.id);
   time.advance(400);
   for (const { id } of cluster.others(deposed)) cluster.network.cut(deposed.id, id);
@@ -265,7 +265,7 @@ test('a replacement that a leader never got committed keeps nobody out who could
   expect(deposed.server.peerHandlers.onHello(hello)).toBeUndefined();
 });
 
-test('a member that moves again is heard again, whatever term stands for its configuration', () => {
+test("a member that moves again is reached regardless of its configuration's term", () => {
   const [moving] = cluster.others(leader) as [TestNode];
   join('n4');
   untilMembers('n1 n2 n3 n4');
@@ -289,7 +289,7 @@ test('a member that moves again is heard again, whatever term stands for its con
 });
 
 describe('a member that is replaced', () => {
-  test('goes in the one step in which the newcomer comes', () => {
+  test('is removed in the same change that promotes its replacement', () => {
     const [old] = cluster.others(leader) as [TestNode];
     const seen = new Set<string>();
     const change = { type: 'add', id: 'n4' as NodeId, address: addressOf('n4') } as const;
@@ -317,7 +317,7 @@ describe('a member that is replaced', () => {
     expect(members()).not.toContain(dead.id);
   });
 
-  test('hands over first where it leads', () => {
+  test('transfers leadership first if it is the leader', () => {
     const old = leader;
     const change = { type: 'add', id: 'n4' as NodeId, address: addressOf('n4') } as const;
     expect(refusalOf({ ...change, replaces: old.id })).toBeUndefined();
@@ -332,7 +332,7 @@ describe('a member that is replaced', () => {
 });
 
 describe('a member that is removed', () => {
-  test('ends by itself where it runs', () => {
+  test('exits if it is running', () => {
     const [old, other] = cluster.others(leader) as [TestNode, TestNode];
     expect(refusalOf(remove(old.id))).toBeUndefined();
     time.until('it ends', () => old.faults.length > 0);
@@ -341,7 +341,7 @@ describe('a member that is removed', () => {
     write(leader, 1);
   });
 
-  test('ends by itself once it is started, where it was down', () => {
+  test('exits on its next start if it was down', () => {
     const [old] = cluster.others(leader) as [TestNode];
     cluster.kill(old.id);
     time.advance(400);
@@ -353,7 +353,7 @@ describe('a member that is removed', () => {
     time.until('it ends again', () => again.faults.length > 0);
   });
 
-  test('hands over first where it leads, and sends whoever asked to the next leader', () => {
+  test('transfers leadership first and redirects the request', () => {
     const old = leader;
     const reply = ask(old, remove(old.id));
     expect(reply).toMatchObject({ type: 'error', error: { code: 'NOT_LEADER' } });
@@ -363,7 +363,7 @@ describe('a member that is removed', () => {
     expect(members().split(' ')).toHaveLength(2);
   });
 
-  test('is not said to be needed by a leader that has stepped down meanwhile', () => {
+  test('causes no quorum error from a leader that has stepped down', () => {
     const old = leader;
     const { term } = old.server.status();
     const client = cluster.client(old);
@@ -374,7 +374,7 @@ describe('a member that is removed', () => {
     expect(client.errorTo(request ?? 0)?.code).toBe('UNAVAILABLE');
   });
 
-  test('leaves as leader where nobody can take over: its removal first, then another leads', () => {
+  test('commits its own removal as leader if the transfer fails', () => {
     const old = leader;
     const others = cluster.others(old);
     for (const { disk } of others) disk.frozen = true;
@@ -390,7 +390,7 @@ describe('a member that is removed', () => {
     expect(members().split(' ')).toHaveLength(2);
   });
 
-  test('is not the last one that votes', () => {
+  test('cannot be the last voter', () => {
     cluster = new TestCluster(time, 1, { featureLevel: 2 });
     leader = cluster.start();
     time.advance(200);
@@ -398,7 +398,7 @@ describe('a member that is removed', () => {
     write(leader, 1);
   });
 
-  test('is not taken from a quorum that needs it, unless that is forced', () => {
+  test('cannot be needed for a quorum, unless the removal is forced', () => {
     const [dead, alive] = cluster.others(leader) as [TestNode, TestNode];
     cluster.kill(dead.id);
     time.advance(400);
@@ -408,7 +408,7 @@ describe('a member that is removed', () => {
     expect(members().split(' ')).toHaveLength(2);
   });
 
-  test('is not given up for one that a new leader has yet to hear', () => {
+  test('is kept while a new leader has not heard from the remaining voters', () => {
     const dead = leader;
     cluster.kill(dead.id);
     leader = nextLeader(dead);
@@ -420,7 +420,7 @@ describe('a member that is removed', () => {
 
   test('is still let in until that is committed', () => {
     const [old, other] = cluster.others(leader) as [TestNode, TestNode];
-    // It reaches nobody else: the removal cannot be committed, and another leader undoes it.
+    // The isolated leader cannot commit the removal, and the next leader discards it.
     cluster.isolate(leader.id);
     const client = cluster.client(leader);
     client.send({ type: 'member-change', change: remove(old.id) });
@@ -435,7 +435,7 @@ describe('a member that is removed', () => {
   });
 });
 
-test('one change at a time: another one is told to wait', () => {
+test('a second concurrent change is rejected', () => {
   for (const { disk } of cluster.others(leader)) disk.delayMs = 100;
   const client = cluster.client(leader);
   const [first, second] = client.send(
@@ -447,7 +447,7 @@ test('one change at a time: another one is told to wait', () => {
   expect(client.errorTo(second ?? 0)?.code).toBe('CHANGE_PENDING');
 });
 
-test('a change that is undecided when the leader steps down is unknown, and told once', () => {
+test('a pending change gets one OUTCOME_UNKNOWN when the leader steps down', () => {
   const client = cluster.client(leader);
   cluster.isolate(leader.id);
   const [request] = client.send({ type: 'member-change', change: joining('n4') });

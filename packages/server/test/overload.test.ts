@@ -14,7 +14,7 @@ let leader: TestNode;
 let client: TestClient;
 let sequence: number;
 
-/** A leader with as many uncommitted bytes as it takes, and followers whose disks stand still. */
+/** A leader at its limit of uncommitted bytes, with stalled follower disks. */
 beforeEach(() => {
   time = new VirtualTime();
   const cluster = new TestCluster(time, 3, {
@@ -41,7 +41,7 @@ function send(command: ClientCommand): number {
   return id ?? 0;
 }
 
-/** Undefined: it was taken and waits for its quorum. */
+/** Returns undefined if the command was accepted. */
 function refusalOf(command: ClientCommand): string | undefined {
   const request = send(command);
   time.settle();
@@ -72,7 +72,7 @@ test('with too much uncommitted, writes are refused; renewals and releases pass 
   expect(refusalOf({ type: 'election-resume', ...said })).toBeUndefined();
 });
 
-test('what the machine says some member could not apply is refused, and never logged', () => {
+test('a command above the feature level is rejected and not logged', () => {
   leader.machine.refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
   time.advance(20);
   const { length } = leader.disk.entries;

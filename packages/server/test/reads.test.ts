@@ -44,7 +44,7 @@ describe('a linearizable read by quorum', () => {
     expect(client.errorTo(get)?.code).toBe('UNAVAILABLE');
   });
 
-  test('registered before the leader steps down fails with the way to the next one', () => {
+  test('is redirected if the leader steps down', () => {
     const client = cluster.client(leader);
     cluster.isolate(leader.id);
     const get = client.get('a');
@@ -61,7 +61,7 @@ describe('a linearizable read by quorum', () => {
     expect(client.replies.size).toBe(100);
   });
 
-  test('at a follower is refused with the way to the leader; a stale one is answered there', () => {
+  test('is redirected by a follower, which serves only stale reads', () => {
     const [follower] = cluster.others(leader) as [TestNode];
     const client = cluster.client(follower);
     const linearizable = client.get('a');
@@ -82,7 +82,7 @@ describe('a linearizable read by lease', () => {
     expect(client.replyTo(get)?.type).toBe('query');
   });
 
-  test('falls back to a round where the loop stood still longer than the lease', () => {
+  test('falls back to a round after a stall longer than the lease', () => {
     const client = cluster.client(leader);
     time.stall(5_000);
     const get = client.get('a');

@@ -17,7 +17,7 @@ function start(limits: Partial<ServerLimits> = {}): void {
 
 beforeEach(() => start());
 
-/** Elected, and not serving yet: its disk takes a while. */
+/** Elects a leader whose slow disk keeps it from serving yet. */
 function electSlowly(): TestNode {
   for (const node of cluster.others(leader)) node.disk.delayMs = 30;
   cluster.isolate(leader.id);
@@ -49,7 +49,7 @@ describe('a client', () => {
     expect(cluster.client(leader).closedWith?.code).toBe('TOO_MANY_CONNECTIONS');
   });
 
-  test('that pipelines too much is told so, and served again afterwards', () => {
+  test('that exceeds the pipelining limit is rejected, then served again', () => {
     start({ pipelinedRequestsMax: 2 });
     const client = cluster.client(leader);
     const requests = client.send(...[1, 2, 3].map((at) => putRequest('a', stamp(at))));
@@ -61,7 +61,7 @@ describe('a client', () => {
     expect(client.replyTo(again)?.type).toBe('command');
   });
 
-  test('that pipelines too much is still heard where it renews its leases', () => {
+  test('that exceeds the pipelining limit can still renew leases', () => {
     start({ pipelinedRequestsMax: 4 });
     const client = cluster.client(leader);
     const logged: LoggedCommand = {
@@ -85,7 +85,7 @@ describe('a client', () => {
     expect(client.closedWith?.code).toBe('SLOW_CONSUMER');
   });
 
-  test('that is gone is forgotten: its watches end and its replies go nowhere', () => {
+  test('that disconnects loses its watches and pending replies', () => {
     const client = cluster.client(leader);
     const target = { type: 'election', election: 'e' } as const;
     client.send({ type: 'watch', watchId: 1, target, fromRevision: undefined });
@@ -140,7 +140,7 @@ describe('a request', () => {
     expect(client.replyTo(unknown ?? 0)).toEqual({ type: 'unwatched' });
   });
 
-  test('for a page whose cursor is gone says so', () => {
+  test('with an expired cursor gets CURSOR_EXPIRED', () => {
     const client = cluster.client(leader);
     const query = { type: 'range-next', cursor: 'gone' } as const;
     const [request] = client.send({ type: 'query', consistency: 'stale', query });
@@ -178,7 +178,7 @@ describe('a request', () => {
     expect(client.replyTo(held ?? 0)?.type).toBe('command');
   });
 
-  test('that keeps a lease is held where others find no room any more', () => {
+  test('to renew a lease is queued even if the queue is full', () => {
     const puts = Array.from({ length: 11 }, (_, at) => putRequest('a', stamp(at + 1)));
     start({ heldBytesMax: 10 * putRequest('a', stamp(1)).payload.length });
     const client = cluster.client(electSlowly());
@@ -194,7 +194,7 @@ describe('a request', () => {
     expect(client.replyTo(renewal ?? 0)).toBeUndefined();
   });
 
-  test('held when the election turns out to be lost did not happen', () => {
+  test('that is queued is rejected if leadership is lost', () => {
     const next = electSlowly();
     const client = cluster.client(next);
     const held = client.put('a', stamp(1));
@@ -205,8 +205,8 @@ describe('a request', () => {
 });
 
 describe('a node that stops', () => {
-  test('settles what waits, ends its watches and turns new clients away', () => {
-    // Nobody can take over.
+  test('fails pending requests, ends watches and rejects new clients', () => {
+    // Prevent a leadership transfer.
     for (const node of cluster.others(leader)) node.disk.frozen = true;
     leader.disk.delayMs = 500;
     const client = cluster.client(leader);
@@ -223,7 +223,7 @@ describe('a node that stops', () => {
     expect(client.watchEnd(1)?.code).toBe('SHUTTING_DOWN');
     expect(client.errorTo(put)?.code).toBe('OUTCOME_UNKNOWN');
     expect(client.errorTo(get)?.code).toBe('SHUTTING_DOWN');
-    // The write in flight may finish first; what comes meanwhile is answered too.
+    // The node waits for its write in flight and still replies to new requests.
     expect(stopped).toBe(false);
     const late = client.put('a', stamp(2));
     time.advance(200);

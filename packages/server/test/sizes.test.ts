@@ -87,7 +87,7 @@ const results = [
   { type: 'refused', refusal: { code: 'FENCED', election: NAME, current: TOKEN } },
 ] as unknown as CommandResult[];
 
-test.each(results)('the size of a $type result is an estimate from above', (result) => {
+test.each(results)('the size estimate of a $type result is an upper bound', (result) => {
   const body: ReplyBody = { type: 'command', result };
   expect(replyBytes(body)).toBeGreaterThanOrEqual(encodedBytes(body));
 });
@@ -102,7 +102,7 @@ const answers = [
   { type: 'campaign-show', revision: NUMBER, state: { state: 'granted', leader } },
 ] as unknown as QueryResult[];
 
-test.each(answers)('the size of a $type answer is an estimate from above', (result) => {
+test.each(answers)('the size estimate of a $type answer is an upper bound', (result) => {
   const body: ReplyBody = { type: 'query', result };
   expect(replyBytes(body)).toBeGreaterThanOrEqual(encodedBytes(body));
 });
@@ -130,7 +130,7 @@ const bodies = [
   { type: 'state-checks', checks: [{ index: NUMBER, checksum: NUMBER }] },
 ] as unknown as ReplyBody[];
 
-test.each(bodies)('the size of a $type reply is an estimate from above', (body) => {
+test.each(bodies)('the size estimate of a $type reply is an upper bound', (body) => {
   expect(replyBytes(body)).toBeGreaterThanOrEqual(encodedBytes(body));
 });
 
@@ -143,13 +143,13 @@ const events = [
   { type: 'ended', election: NAME, campaignId: NAME, lease: NAME, token: TOKEN, reason: 'user' },
 ] as unknown as ChangeEvent[];
 
-test.each(events)('the size of a $type event is an estimate from above', (event) => {
+test.each(events)('the size estimate of a $type event is an upper bound', (event) => {
   const changes = [{ revision: 1 as never, events: [event], more: false }];
   const frame = encodeServerFrame({ type: 'events', watchId: NUMBER, changes });
   expect(eventBytes(event)).toBeGreaterThanOrEqual(frame.length);
 });
 
-test('as many renewals as a command may hold have a reply that fits, with a grant each', () => {
+test('the reply to the largest renewal batch fits, with one grant per lease', () => {
   const { renewalsMax, frameBytesMax } = DEFAULT_WIRE_LIMITS;
   const renewals = Array.from({ length: renewalsMax }, () => renewal) as never;
   const body: ReplyBody = { type: 'command', result: { type: 'lease-renew', renewals } };
@@ -157,7 +157,7 @@ test('as many renewals as a command may hold have a reply that fits, with a gran
   expect(encodedBytes(body)).toBeLessThanOrEqual(frameBytesMax);
 });
 
-test('what the gets of a transaction may return fits a reply, with room for its other rows', () => {
+test('the largest transaction result fits in a reply', () => {
   const values = Array.from({ length: DEFAULT_WIRE_LIMITS.txnOperationsMax }, () => {
     return { type: 'get', record: { ...record, value: new Uint8Array(7 * 1024) } };
   });

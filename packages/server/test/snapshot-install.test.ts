@@ -13,7 +13,7 @@ let leader: TestNode;
 let away: TestNode;
 let sequence: number;
 
-/** A follower was cut off while the others wrote so much that their logs begin later than its. */
+/** Isolates a follower until the others have compacted the entries that it needs. */
 beforeEach(() => {
   time = new VirtualTime();
   cluster = new TestCluster(time, 3, {
@@ -29,7 +29,7 @@ beforeEach(() => {
   time.advance(500);
 });
 
-/** Each under a key of its own, so that the snapshot has as many parts. */
+/** Writes `count` distinct keys. Each becomes one snapshot part. */
 function write(to: TestNode, count: number): void {
   const client = cluster.client(to);
   for (let at = 0; at < count; at += 1) {
@@ -54,7 +54,7 @@ function fetchSome(parts: number): void {
   time.until('some parts are here', () => cluster.network.parts.length >= before + parts);
 }
 
-describe('a follower that lacks what is gone from the log', () => {
+describe('a follower that needs compacted entries', () => {
   test('is brought up to date by the snapshot, without a new proposal', () => {
     const { commitIndex } = leader.server.status();
     cluster.heal();
@@ -69,7 +69,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(client.welcome?.clusterTimeMs).toBeDefined();
   });
 
-  test('goes on after a broken connection from the parts that it has', () => {
+  test('resumes the download after a broken connection', () => {
     fetchSome(20);
     cluster.isolate(away.id);
     time.advance(100);
@@ -81,7 +81,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(cluster.network.parts[sent]?.part).toBe(before);
   });
 
-  test('goes on after a restart of its own, too', () => {
+  test('resumes the download after a restart', () => {
     fetchSome(20);
     const restarted = cluster.restart(away.id);
     const before = away.disk.snapshots.received?.parts.length ?? 0;
@@ -90,7 +90,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(cluster.network.parts[sent]?.part).toBe(before);
   });
 
-  test('takes what is on its way where the leader has a newer one by then', () => {
+  test('finishes its download even if the leader has a newer snapshot', () => {
     away.disk.delayMs = 20;
     const before = leader.disk.start?.snapshot.index;
     fetchSome(5);
@@ -101,7 +101,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(leader.disk.snapshots.openFiles.size).toBe(0);
   });
 
-  test('begins anew where the one that it had a part of is gone', () => {
+  test('starts over if the partly downloaded snapshot is gone', () => {
     fetchSome(20);
     cluster.isolate(away.id);
     const before = leader.disk.start?.snapshot.index;
@@ -114,7 +114,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(cluster.network.parts[sent]?.part).toBe(0);
   });
 
-  test('gets another one where the file is damaged: the leader writes its state anew', () => {
+  test("gets a new snapshot if the leader's file is damaged", () => {
     const [file] = leader.disk.snapshots.finished;
     if (file !== undefined) file.isDamaged = true;
     cluster.heal();
@@ -123,7 +123,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(leader.faults).toEqual([]);
   });
 
-  test('turns to the next leader where the one that sends is gone', () => {
+  test('fetches from the next leader if the sender fails', () => {
     fetchSome(20);
     cluster.isolate(leader.id);
     const next = cluster.awaitLeader(leader.id);
@@ -131,7 +131,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(cluster.network.parts.at(-1)?.from).toBe(next.id);
   });
 
-  test('gives up the snapshot of its own that it was making', () => {
+  test('aborts its own snapshot in progress', () => {
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));
     const { snapshots } = away.disk;
@@ -151,7 +151,7 @@ describe('a follower that lacks what is gone from the log', () => {
     expect(away.machine.frozen).toBe(0);
   });
 
-  test('does not ask again at once where its own disk takes no more', () => {
+  test('backs off if its own disk is full', () => {
     away.disk.snapshots.failing = true;
     cluster.heal();
     time.advance(2_000);
@@ -163,7 +163,7 @@ describe('a follower that lacks what is gone from the log', () => {
 });
 
 describe('while its state is restored', () => {
-  /** Its disk needs long for each part; the snapshot is there whole. */
+  /** Completes the download, then makes the restore slow. */
   function restoring(): void {
     cluster.heal();
     time.until('all parts are here', () => away.disk.snapshots.finished.length > 0);
@@ -207,7 +207,7 @@ describe('while its state is restored', () => {
     expect(client.revisions(2)).toEqual([sequence - 1, sequence]);
   });
 
-  test('the reply that a watch stands comes before its end', () => {
+  test('a watch is confirmed before it is ended', () => {
     const before = missSome();
     const client = cluster.client(away);
     const beginRestore = away.machine.beginRestore.bind(away.machine);
@@ -227,7 +227,7 @@ describe('while its state is restored', () => {
 
   const MISSED = 25;
 
-  /** It misses so much at once that its watches still stand when it gets the snapshot. */
+  /** Makes the node fall behind so quickly that its watches are still open at the restore. */
   function missSome(): number {
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));
@@ -255,7 +255,7 @@ describe('while its state is restored', () => {
 });
 
 describe('a peer that asks for a snapshot', () => {
-  /** Of the leader's latest; answers what the stream was told. */
+  /** Requests the leader's latest snapshot and returns the calls made on the stream. */
   function request(fromPart: number, options: { index?: number; isGone?: boolean } = {}): string[] {
     const snapshot = leader.disk.start?.snapshot;
     if (snapshot === undefined) throw new Error('no snapshot');
@@ -277,13 +277,13 @@ describe('a peer that asks for a snapshot', () => {
     return told;
   }
 
-  test('is sent what it lacks of it', () => {
+  test('gets the missing parts', () => {
     const all = request(0);
     expect(all.at(-1)).toBe(`end ${all.length - 1}`);
     expect(request(all.length - 2)).toEqual(all.slice(-2));
   });
 
-  test('is told where there is none, or none so long', () => {
+  test('gets an error if the snapshot or part does not exist', () => {
     expect(request(0, { index: 3 })).toEqual(['SNAPSHOT_GONE']);
     expect(request(1_000)).toEqual(['SNAPSHOT_GONE']);
   });
@@ -294,7 +294,7 @@ describe('a peer that asks for a snapshot', () => {
   });
 });
 
-describe('a node that is told to stop', () => {
+describe('a stopping node', () => {
   function stop(node: TestNode): void {
     let stopped = false;
     node.server.stop(() => {
@@ -306,7 +306,7 @@ describe('a node that is told to stop', () => {
     expect([machine.frozen, disk.snapshots.openFiles.size]).toEqual([0, 0]);
   }
 
-  test('while it fetches a snapshot lets go of it, and the sender of the file', () => {
+  test('cancels its download, and the sender closes the file', () => {
     fetchSome(10);
     const sent = cluster.network.parts.length;
     stop(away);
@@ -314,14 +314,14 @@ describe('a node that is told to stop', () => {
     expect(leader.disk.snapshots.openFiles.size).toBe(0);
   });
 
-  test('while it restores one lets go of the file', () => {
+  test('closes the snapshot that it is restoring', () => {
     cluster.heal();
     time.until('it reads', () => away.disk.snapshots.openFiles.size > 0);
     stop(away);
     expect(hasAll(away)).toBe(false);
   });
 
-  test('while it makes one lets go of the state', () => {
+  test('releases the snapshot that it is writing', () => {
     write(leader, 40);
     const [, maker] = cluster.others(leader) as [TestNode, TestNode];
     maker.disk.delayMs = 50;

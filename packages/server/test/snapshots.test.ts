@@ -5,7 +5,7 @@ import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';
 
-/** What one put of a value of this size takes in the log, roughly. */
+/** The approximate log size of one put. */
 const VALUE_BYTES = 1_000;
 const MIN = 20_000;
 const MAX = 70_000;
@@ -39,7 +39,7 @@ function put(): number {
   return send({ type: 'put', key: utf8ByteString('a'), value, lease: undefined, guards: [] });
 }
 
-/** Writes one after the other, so that each is committed and no tick sees much at once. */
+/** Writes sequentially, so that the log grows only a little per tick. */
 function write(count: number): void {
   for (let at = 0; at < count; at += 1) {
     put();
@@ -89,7 +89,7 @@ describe('a snapshot', () => {
     expect(leader.disk.snapshots.finished).toHaveLength(1);
   });
 
-  test('that cannot be written is tried again later, and harms nothing', () => {
+  test('that cannot be written is retried later', () => {
     leader.disk.snapshots.failing = true;
     write(25);
     time.advance(1_000);
@@ -104,7 +104,7 @@ describe('a snapshot', () => {
     expect(leader.faults).toEqual([]);
   });
 
-  test('is not made again of what is in one already, however much waits for a quorum', () => {
+  test('is not triggered by uncommitted entries', () => {
     write(25);
     time.advance(200);
     const before = leader.server.status().snapshotIndex;
@@ -125,14 +125,14 @@ describe('a snapshot', () => {
 describe('a log at its cap', () => {
   const lease = 'l' as LeaseId;
 
-  test('makes a leader that cannot write snapshots hand over', () => {
+  test('makes a leader that cannot write snapshots transfer leadership', () => {
     leader.disk.snapshots.failing = true;
     write(45);
     time.until('another one leads', () => leader.server.status().role !== 'leader', 15_000);
     expect(leader.faults).toEqual([]);
   });
 
-  /** Undefined: it was taken. */
+  /** Returns undefined if the command was accepted. */
   function refusalOf(command: ClientCommand): string | undefined {
     const request = send(command);
     time.advance(10);
@@ -163,14 +163,14 @@ describe('a log at its cap', () => {
 });
 
 describe('after a restart', () => {
-  test('of all nodes, a log that was allowed to a larger state is no obstacle', () => {
+  test('of all nodes, a log above the current limit does not block progress', () => {
     for (const { machine } of cluster.nodes.values()) machine.size = MAX;
     write(50);
     expect(leader.server.status().logBytes).toBeGreaterThan(2.5 * MIN);
     const ids = [...cluster.nodes.keys()];
     for (const id of ids) cluster.kill(id);
     for (const id of ids) cluster.restart(id);
-    // Each ticks, and limits its log, before anybody leads.
+    // Each node ticks and sets its log limit before a leader is elected.
     leader = cluster.awaitLeader();
     time.until('all is applied again', () => leader.machine.revision === 50);
   });

@@ -42,7 +42,7 @@ function refusalOf(command: ClientCommand): string | undefined {
   return client.errorTo(request ?? 0)?.code;
 }
 
-test('where any voter is short of space, only what takes none goes on, until there is room', () => {
+test("writes that need space are rejected while any voter's disk is nearly full", () => {
   const [full] = cluster.others(leader) as [TestNode];
   expect(refusalOf(put)).toBeUndefined();
   full.disk.free = 100 * MIB;
@@ -76,7 +76,7 @@ test('the leader’s own disk counts as well', () => {
   expect(leader.server.status().freeBytes).toBe(100 * MIB);
 });
 
-test('a member that is gone holds nobody up, nor does one that cannot tell', () => {
+test('a dead member, or one with unknown free space, does not block writes', () => {
   const [full, silent] = cluster.others(leader) as [TestNode, TestNode];
   full.disk.free = 100 * MIB;
   silent.disk.free = undefined;

@@ -39,7 +39,7 @@ describe('a check of the state', () => {
     for (const { machine } of cluster.nodes.values()) expect(machine.frozen).toBe(0);
   });
 
-  test('ends a member whose state is another than that of a quorum, and no other', () => {
+  test('stops only a member that disagrees with a quorum', () => {
     const [diverged] = cluster.others(leader) as [TestNode];
     diverged.machine.corrupt();
     check(leader, true);
@@ -61,7 +61,7 @@ describe('a check of the state', () => {
     expect(diverged.faults).toMatchObject([{ code: 'STATE_DIVERGED' }]);
   });
 
-  test('comes by itself only where all members are known to be of one version', () => {
+  test('runs automatically only if all members have the same feature level', () => {
     const levels = new PeerAnnouncements(['a', 'b'] as NodeId[], 'a' as NodeId, {
       featureLevel: 3,
     });
@@ -72,7 +72,7 @@ describe('a check of the state', () => {
     expect(levels.areAlike()).toBe(true);
   });
 
-  test('ends nobody where no quorum agrees', () => {
+  test('stops no member if no quorum agrees', () => {
     for (const [at, { machine }] of [...cluster.nodes.values()].entries()) {
       for (let times = 0; times < at; times += 1) machine.corrupt();
     }
@@ -81,7 +81,7 @@ describe('a check of the state', () => {
     for (const { faults } of cluster.nodes.values()) expect(faults).toEqual([]);
   });
 
-  test('is begun by the leader only, and not while a member knows none', () => {
+  test('needs the leader and the feature level', () => {
     const [follower] = cluster.others(leader) as [TestNode];
     expect(check(follower, true)).toMatchObject({ error: { code: 'NOT_LEADER' } });
     cluster = new TestCluster(time, 3, { featureLevel: 1 });
@@ -90,7 +90,7 @@ describe('a check of the state', () => {
     expect(check(leader, true)).toMatchObject({ error: { code: 'FEATURE_UNAVAILABLE' } });
   });
 
-  test('that is under way serves whoever asks meanwhile: nobody passes one over', () => {
+  test('in progress is shared by concurrent requests', () => {
     const before = leader.server.status().commitIndex;
     const { machine } = leader;
     const snapshot = machine.snapshot.bind(machine);

@@ -17,11 +17,11 @@ export class TestClient {
   readonly frames: ServerToClientFrame[] = [];
   readonly replies = new Map<number, ReplyBody[]>();
   closedWith: ErrorBody | undefined;
-  /** Unread, as the transport would say. */
+  /** The value of `bufferedBytes()`. */
   buffered = 0;
-  /** False: whatever it is sent from now on adds to `buffered`. */
+  /** If false, all output accumulates in `buffered`. */
   reads = true;
-  /** The most that was ever unread. */
+  /** The peak of `buffered`. */
   bufferedMost = 0;
   readonly handlers: ClientHandlers;
   #requestId = 0;
@@ -37,7 +37,7 @@ export class TestClient {
     this.handlers.onHello({ type: 'client-hello', clusterId });
   }
 
-  /** Sends requests in one frame; answers their ids. */
+  /** Sends requests in one frame and returns their ids. */
   send(...requests: readonly Unnumbered[]): readonly number[] {
     const numbered = requests.map((request) => {
       this.#requestId += 1;

@@ -20,18 +20,18 @@ export interface TestNode {
   readonly machine: TinyMachine;
   readonly disk: TestDisk;
   readonly peers: TestPeers;
-  /** The process ends with the first. */
+  /** Fatal errors. The first one stops the node. */
   readonly faults: Error[];
 }
 
-/** What a test changes of all nodes, or of one. */
+/** Option overrides for one node or all nodes. */
 export interface Overrides extends Partial<ServerOptions> {
   readonly raftLimits?: Partial<RaftLimits>;
 }
 
-/** Some nodes in one thread: loopback peers that can be cut, disks of their own, virtual time. */
+/** An in-process cluster with a fake network, fake disks and virtual time. */
 export class TestCluster {
-  /** By id, the latest process of each. */
+  /** The latest process of each node, by id. */
   readonly nodes = new Map<string, TestNode>();
   readonly network = new TestNetwork();
   readonly #time: VirtualTime;
@@ -45,7 +45,7 @@ export class TestCluster {
     this.#ids = Array.from({ length: size }, (_, at) => `n${at + 1}` as NodeId);
   }
 
-  /** All start, introduce themselves to each other, and elect. */
+  /** Starts and connects all nodes and waits for a leader. */
   start(): TestNode {
     for (const id of this.#ids) this.startNode(id);
     this.introduceAll();
@@ -75,7 +75,7 @@ export class TestCluster {
     return [...this.nodes.values()].filter((other) => other !== node);
   }
 
-  /** Whatever ran under this id before is killed; with its disk, this is a restart. */
+  /** Kills any node with this id first. Reusing its disk makes this a restart. */
   startNode(
     id: NodeId,
     overrides: Overrides = {},
@@ -127,13 +127,13 @@ export class TestCluster {
     node?.disk.crash();
   }
 
-  /** From here on the nodes dial each other, as they do in life. */
+  /** Lets the nodes dial each other. */
   introduceAll(): void {
     this.network.startDialling();
     this.#time.advance(10);
   }
 
-  /** `source` says hello to `target`, outside any connection; answers what it was told. */
+  /** Passes a hello from `source` directly to `target` and returns the result. */
   introduce(
     source: string,
     target: string,
@@ -152,7 +152,7 @@ export class TestCluster {
     }
   }
 
-  /** It hears the others and is not heard. */
+  /** Drops the node's outgoing messages only. */
   mute(id: string): void {
     for (const other of this.nodes.keys()) if (other !== id) this.network.cut(id, other);
   }
@@ -200,6 +200,4 @@ function ownAddress({ id, address, members }: ServerOptions): MemberAddress {
   return members.find((member) => member.id === id) ?? { id, address };
 }
 
-function ignore(): void {
-  // Logs are for people.
-}
+function ignore(): void {}

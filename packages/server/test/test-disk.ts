@@ -4,7 +4,7 @@ import type { Storage } from '../src/index.js';
 import { TestSnapshots } from './test-snapshots.js';
 import type { VirtualTime } from './virtual-time.js';
 
-/** How a disk completes a call: `land` changes it, and then `done` is told. */
+/** Completes a disk call later: `land` applies the change, then `done` is called. */
 export type Later = (done: (error: Error | undefined) => void, land: () => void) => void;
 
 /** A disk that keeps what was written, after `delayMs`, and outlives the processes that use it. */
@@ -12,7 +12,7 @@ export class TestDisk implements Storage {
   delayMs = 2;
   /** Set by a test: writes of the log fail. */
   failing = false;
-  /** What it says of its free space; undefined: it cannot tell. */
+  /** The reported free space, or undefined if unknown. */
   free: number | undefined;
   identity: ClusterIdentity | undefined;
   hardState: HardState = { term: NO_TERM, votedFor: undefined, promiseMs: 0 };
@@ -29,7 +29,7 @@ export class TestDisk implements Storage {
     this.snapshots = new TestSnapshots((done, land) => this.#later(done, land));
   }
 
-  /** While it is, nothing gets done; afterwards, all of it. */
+  /** A frozen disk defers all operations until it is unfrozen. */
   set frozen(frozen: boolean) {
     this.#frozen = frozen;
     const stalled = this.#stalled;
@@ -37,7 +37,7 @@ export class TestDisk implements Storage {
     for (const go of stalled) this.#time.after(0, go);
   }
 
-  /** The process that used it is gone, and with it whatever was in flight. */
+  /** Discards the operations in flight. */
   crash(): void {
     this.#life += 1;
     this.snapshots.crash();

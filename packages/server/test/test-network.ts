@@ -16,19 +16,19 @@ import type { VirtualProcess } from './virtual-time.js';
 
 const TRIP_MS = 1;
 const REDIAL_MS = 20;
-/** Sent ahead of what the other side has taken, parts. */
+/** The flow control window for snapshots. */
 const WINDOW_PARTS = 2;
 
-/** Connections between the nodes of one thread, found by address, as `transport` has them. */
+/** An in-process replacement for the transport. */
 export class TestNetwork {
   readonly #byAddress = new Map<string, TestPeers>();
   /** `from>to` pairs between which nothing passes. */
   readonly #cut = new Set<string>();
-  /** Parts of snapshots that arrived, with who sent them. */
+  /** Delivered snapshot parts and their senders. */
   readonly parts: { readonly from: NodeId; readonly part: number }[] = [];
   isDialling = false;
 
-  /** Whoever listened at that address before is gone. */
+  /** Replaces any earlier listener at the address. */
   listen(peers: TestPeers): void {
     this.#byAddress.get(peers.self.address)?.end();
     this.#byAddress.set(peers.self.address, peers);
@@ -57,7 +57,7 @@ export class TestNetwork {
   }
 }
 
-/** What one process dialled: a hello each way first, then messages one way, redialled for ever. */
+/** An outbound link, which exchanges hellos, sends messages and reconnects. */
 interface Link {
   readonly to: MemberAddress;
   there: TestPeers | undefined;
@@ -68,11 +68,11 @@ interface Link {
 export class TestPeers implements PeerTransport {
   readonly self: MemberAddress;
   readonly process: VirtualProcess;
-  /** Given once the server is made, which needs this first. */
+  /** Set after the server is created, because the server needs this object first. */
   handlers: PeerHandlers | undefined;
   readonly #network: TestNetwork;
   readonly #links = new Map<NodeId, Link>();
-  /** Who dialled this process and was let in. */
+  /** Admitted inbound peers. */
   readonly #admitted = new Map<NodeId, { readonly hello: PeerHello; readonly from: TestPeers }>();
 
   constructor(network: TestNetwork, self: MemberAddress, process: VirtualProcess) {
@@ -81,7 +81,7 @@ export class TestPeers implements PeerTransport {
     this.process = process;
   }
 
-  /** Who is dialled at the moment, at which address. */
+  /** The current outbound peers and their addresses. */
   get dialled(): readonly string[] {
     return [...this.#links.values()].map(({ to }) => to.address).sort();
   }
@@ -126,7 +126,7 @@ export class TestPeers implements PeerTransport {
     this.process.end();
   }
 
-  /** What this process says to `there` arrives a little later, if anything passes. */
+  /** Delivers to `there` after a short delay, unless the link is cut. */
   #carry(there: TestPeers, arrive: () => void): void {
     there.process.after(TRIP_MS, () => {
       if (this.#network.passes(this, there)) arrive();
@@ -138,7 +138,7 @@ export class TestPeers implements PeerTransport {
     if (isAdmitted && this.handlers !== undefined) hand(this.handlers);
   }
 
-  /** That its process is gone shows when something is to be sent. */
+  /** A dead peer is detected on the next send. */
   #connected(link: Link | undefined): TestPeers | undefined {
     if (link?.there?.process.isOver === true) {
       link.there = undefined;
@@ -180,7 +180,7 @@ export class TestPeers implements PeerTransport {
     }
   }
 
-  /** As `Listener.reviewPeers`: whoever would not be let in now has to dial again. */
+  /** Like `Listener.reviewPeers`: disconnects peers that would now be rejected. */
   #review(): void {
     for (const [id, { hello, from }] of this.#admitted) {
       if (this.handlers?.onHello(hello) === undefined) continue;
@@ -196,7 +196,7 @@ export class TestPeers implements PeerTransport {
   }
 }
 
-/** A snapshot on its way, with the window of the real transport. */
+/** A snapshot download with flow control. */
 class TestFetch implements SnapshotStream {
   readonly #network: TestNetwork;
   readonly #here: TestPeers;
@@ -269,7 +269,7 @@ class TestFetch implements SnapshotStream {
     }
   }
 
-  /** A connection that is cut is noticed with the next thing that crosses it. */
+  /** A cut connection is detected on the next delivery. */
   #arrive(handle: () => void): void {
     this.#here.process.after(TRIP_MS, () => {
       if (this.#isOver) return;
@@ -278,7 +278,7 @@ class TestFetch implements SnapshotStream {
     });
   }
 
-  /** Nor does it go unnoticed for long that the other process is gone. */
+  /** Polls to detect that the other process has died. */
   #watch(): void {
     this.#here.process.after(REDIAL_MS, () => {
       if (this.#isClosed) return;

@@ -15,9 +15,9 @@ export class TestSnapshots implements SnapshotStore {
   /** Set by a test: no part can be written any more. */
   failing = false;
   finished: File[] = [];
-  /** What another node has begun to send. */
+  /** The partial download. */
   received: File | undefined;
-  /** Files that somebody reads. */
+  /** Files with an open reader. */
   readonly openFiles = new Set<File>();
   readonly #later: Later;
 
@@ -56,7 +56,7 @@ export class TestSnapshots implements SnapshotStore {
     );
   }
 
-  /** The log begins with this one: older ones go. */
+  /** Deletes older snapshots. */
   keepFrom(position: LogPosition): void {
     if (this.#find(position) === undefined) {
       throw new Error(`the log begins with snapshot ${position.index}, which is not finished`);

@@ -23,17 +23,17 @@ type Part =
   | { readonly type: 'key'; readonly record: KeyRecord; readonly value: readonly number[] }
   | { readonly type: 'reply'; readonly request: string; readonly result: CommandResult };
 
-/** Puts, gets and a once-only table: just enough of a machine to see what the server does. */
+/** A minimal state machine with puts, gets and deduplication. */
 export class TinyMachine implements StateMachine {
   revision = 0;
   clusterTimeMs = 0;
   featureLevel = 0;
   initialized = false;
-  /** Set by a test: something here lives by cluster time. */
+  /** The result of `needsTime()`. */
   wantsTime = false;
   /** Set by a test: the next apply throws. */
   broken = false;
-  /** Set by a test: what the state is said to take; else what the keys do. */
+  /** Overrides the reported state size. */
   size: number | undefined;
   /** Set by a test: no client's command may be logged. */
   refusal: Refusal | undefined;
@@ -74,7 +74,7 @@ export class TinyMachine implements StateMachine {
       default:
         return DONE;
     }
-    // As the real one: a session that claims to be opened long ago is an expired one.
+    // Like the coordinator, treat a session that was opened long ago as expired.
     if (this.clusterTimeMs - (stamp?.openedAtMs ?? 0) >= SESSION_TTL_MS) return EXPIRED;
     const request = `${stamp?.session}/${stamp?.sequence}`;
     const known = this.#replies.get(request);
@@ -96,7 +96,7 @@ export class TinyMachine implements StateMachine {
     return { result, changes: { revision, events: [{ type: 'put', record }] } };
   }
 
-  /** Of a transaction it knows what is read. */
+  /** Only the reads of a transaction are supported. */
   #read(operations: readonly Operation[]): CommandResult {
     const results = operations.map((operation) => {
       if (operation.type !== 'get') throw new Error(`${operation.type} is nothing to read`);
@@ -144,7 +144,7 @@ export class TinyMachine implements StateMachine {
     return this.size ?? this.#keys.size * 100;
   }
 
-  /** Another state than its log says: what a check is to find. */
+  /** Makes the state diverge, for state check tests. */
   corrupt(): void {
     this.revision += 1_000;
   }

@@ -23,13 +23,13 @@ function transfer(to: string | undefined): number {
   return client.send({ type: 'transfer', to: to as NodeId | undefined })[0] ?? 0;
 }
 
-/** They answer, but write nothing: they never hold the whole log. */
+/** Followers with frozen disks respond but never catch up. */
 function freezeFollowers(frozen: boolean): void {
   for (const { disk } of others) disk.frozen = frozen;
 }
 
-describe('a hand-over', () => {
-  test('makes the one that was asked for the leader, well before any election time-out', () => {
+describe('a leadership transfer', () => {
+  test('makes the target the leader well within an election timeout', () => {
     const [, target] = others;
     const request = transfer(target.id);
     time.advance(20);
@@ -37,7 +37,7 @@ describe('a hand-over', () => {
     expect(target.server.status().role).toBe('leader');
   });
 
-  test('goes to whoever is best placed where nobody was named', () => {
+  test('chooses the most up-to-date voter by default', () => {
     const [slow, best] = others;
     slow.disk.frozen = true;
     client.put('a', stamp(1));
@@ -47,7 +47,7 @@ describe('a hand-over', () => {
     expect(client.replyTo(request)).toMatchObject({ type: 'transferred', leader: best.id });
   });
 
-  test('refuses who cannot lead, and a second one meanwhile', () => {
+  test('rejects an invalid target and a concurrent transfer', () => {
     for (const id of ['n9', leader.id]) {
       const request = transfer(id);
       time.settle();
@@ -61,7 +61,7 @@ describe('a hand-over', () => {
     expect(client.errorTo(second)?.code).toBe('TRANSFER_FAILED');
   });
 
-  test('sends what came meanwhile to the next leader', () => {
+  test('redirects queued requests to the new leader', () => {
     const request = transfer(undefined);
     const write = client.put('a', stamp(1));
     const read = client.get('a');
@@ -74,7 +74,7 @@ describe('a hand-over', () => {
     expect(client.errorTo(read)).toMatchObject({ code: 'NOT_LEADER', details: { id } });
   });
 
-  test('that nobody takes lets this leader go on with what came meanwhile', () => {
+  test('that fails lets the leader process its queued requests', () => {
     freezeFollowers(true);
     const pending = client.put('a', stamp(1));
     const early = client.get('a');
@@ -97,7 +97,7 @@ describe('a hand-over', () => {
   });
 });
 
-describe('a leader that is told to stop', () => {
+describe('a stopping leader', () => {
   function stop(): { done: boolean } {
     const stopping = { done: false };
     leader.server.stop(() => {
@@ -106,7 +106,7 @@ describe('a leader that is told to stop', () => {
     return stopping;
   }
 
-  test('hands over first: nobody waits for an election', () => {
+  test('transfers leadership first', () => {
     const write = client.put('a', stamp(1));
     const stopping = stop();
     const late = client.put('a', stamp(2));
@@ -120,7 +120,7 @@ describe('a leader that is told to stop', () => {
     expect(client.closedWith?.code).toBe('SHUTTING_DOWN');
   });
 
-  test('stays until there is another one, which may need its vote', () => {
+  test('waits for its successor, which may need its vote', () => {
     const [dead, next] = others;
     cluster.kill(dead.id);
     time.advance(100);
@@ -128,7 +128,7 @@ describe('a leader that is told to stop', () => {
     time.until('the other one leads', () => next.server.status().role === 'leader', 100);
   });
 
-  test('stops all the same where nobody takes over, even if its clock stands still', () => {
+  test('stops after a failed transfer, even with a frozen clock', () => {
     freezeFollowers(true);
     client.put('a', stamp(1));
     leader.peers.process.standsAtMs = time.monotonicMs();
@@ -137,7 +137,7 @@ describe('a leader that is told to stop', () => {
     expect(stopping.done).toBe(true);
   });
 
-  test('stops at once where there is nobody else, and twice if told twice', () => {
+  test('stops immediately as the only node, and can be stopped twice', () => {
     cluster = new TestCluster(time, 1);
     leader = cluster.start();
     expect([stop().done, stop().done]).toEqual([true, true]);
@@ -152,8 +152,8 @@ describe('a leader that is told to stop', () => {
   });
 });
 
-describe('a leader whose disk stands still', () => {
-  test('makes way for one that can write', () => {
+describe('a leader with a stalled disk', () => {
+  test('steps down in favor of a node that can write', () => {
     leader.disk.frozen = true;
     client.put('a', stamp(1));
     time.advance(400);
@@ -165,7 +165,7 @@ describe('a leader whose disk stands still', () => {
     expect(retry.replyTo(request)).toMatchObject({ type: 'command', result: { revision: 1 } });
   });
 
-  test('goes on where the disks of all others stand still too', () => {
+  test('stays leader if all disks are stalled', () => {
     leader.disk.frozen = true;
     freezeFollowers(true);
     const request = client.put('a', stamp(1));

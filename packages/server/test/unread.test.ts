@@ -74,7 +74,7 @@ describe.each([
     time.advance(100);
   });
 
-  test('fills no memory while its client does not read', () => {
+  test('uses bounded memory while its client does not read', () => {
     expect(client.bufferedMost).toBeGreaterThan(MIB);
     expect(client.bufferedMost).toBeLessThan(DEFAULT_SERVER_LIMITS.connectionBufferedBytesMax);
     expect(client.closedWith).toBeUndefined();
@@ -132,7 +132,7 @@ describe('150 transactions at once that read a mebibyte each', () => {
   });
 });
 
-test('results that wait until their clients read count for what all leave unread', () => {
+test('deferred results count towards the global buffer limit', () => {
   start('quorum', { bufferedBytesMax: 50 * MIB });
   const clients = [30, 10, 20].map((count, at) => {
     const client = cluster.client(leader);
@@ -149,7 +149,7 @@ test('results that wait until their clients read count for what all leave unread
   ]);
 });
 
-test('queries that are answered wait in turn: one who asks for much holds nobody up', () => {
+test('queries are served round-robin, so a busy client does not block others', () => {
   start('quorum');
   const { machine } = leader;
   const query = machine.query.bind(machine);
@@ -166,7 +166,7 @@ test('queries that are answered wait in turn: one who asks for much holds nobody
   expect(place).toBeLessThan(20);
 });
 
-test('queries beyond what may wait are refused, and taken again once others are answered', () => {
+test('queries above the pending limit are rejected until others are answered', () => {
   start('quorum', { queryBytesMax: 1_000, answersBufferedBytesMax: 0 });
   const client = cluster.client(leader);
   client.buffered = 1;
@@ -182,7 +182,7 @@ test('queries beyond what may wait are refused, and taken again once others are 
   expect(client.replyTo(again)?.type).toBe('query');
 });
 
-test('whose client is gone, a query that waits leaves its place to others', () => {
+test("a disconnected client's queries no longer count towards the limit", () => {
   start('quorum', { queryBytesMax: 200, answersBufferedBytesMax: 0 });
   const gone = cluster.client(leader);
   gone.buffered = 1;
@@ -230,7 +230,7 @@ describe('a client that does not read is closed', () => {
     expect(client.bufferedMost).toBeLessThan(2 * MIB);
   });
 
-  test('though it is only told how far its watch is', () => {
+  test('even if it gets only progress notifications', () => {
     start('quorum', { connectionBufferedBytesMax: 1_000, windowEventsMax: 4 });
     const client = cluster.client(leader);
     client.reads = false;
@@ -244,7 +244,7 @@ describe('a client that does not read is closed', () => {
     expect(client.closedWith?.code).toBe('SLOW_CONSUMER');
   });
 
-  test('when all together leave too much unread, those first who leave most', () => {
+  test('at the global limit, largest buffer first', () => {
     start('quorum', { bufferedBytesMax: 10 * MIB });
     const clients = [1, 5, 3, 2].map((gets) => {
       const client = cluster.client(leader);

@@ -7,7 +7,7 @@ interface Due {
   cancelled: boolean;
 }
 
-/** Time that moves only when told: timers, deferred turns and whatever else happens later. */
+/** A manually advanced clock with timers and deferred callbacks. */
 export class VirtualTime implements Clock, Timers {
   #nowMs = 1_000;
   #wallMs = 1_700_000_000_000;
@@ -38,7 +38,7 @@ export class VirtualTime implements Clock, Timers {
     this.#deferred.push(run);
   }
 
-  /** Deferred turns only: no time passes. */
+  /** Runs deferred callbacks without advancing time. */
   settle(): void {
     for (let turns = 0; this.#deferred.length > 0; turns += 1) {
       if (turns > 10_000) throw new Error('turns never end');
@@ -49,7 +49,7 @@ export class VirtualTime implements Clock, Timers {
     }
   }
 
-  /** Everything due within `forMs`, in order of time. */
+  /** Runs everything that is due within `forMs`, in order. */
   advance(forMs: number): void {
     const untilMs = this.#nowMs + forMs;
     this.settle();
@@ -71,7 +71,7 @@ export class VirtualTime implements Clock, Timers {
     }
   }
 
-  /** The loop stands still: time passes and nothing runs. */
+  /** Advances time without running anything. */
   stall(forMs: number): void {
     this.#nowMs += forMs;
   }
@@ -89,9 +89,9 @@ export class VirtualTime implements Clock, Timers {
   }
 }
 
-/** One process's share of the time: whatever it has planned ends with it. */
+/** One process's clock and timers. Killing it cancels its callbacks. */
 export class VirtualProcess implements Clock, Timers {
-  /** Set by a test: its monotonic clock stands still at this, while its timers go on. */
+  /** If set, the monotonic clock is frozen at this value while timers still fire. */
   standsAtMs: number | undefined;
   readonly #time: VirtualTime;
   #isOver = false;

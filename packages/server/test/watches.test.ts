@@ -20,7 +20,7 @@ class Owner implements WatchOwner {
   readonly frames: { readonly watchId: number; readonly changes: readonly WatchedChanges[] }[] = [];
   readonly ended = new Map<number, ErrorBody>();
   buffered = 0;
-  /** What every frame leaves unread. */
+  /** Bytes added to the send buffer per frame. */
   unreadPerFrame = 0;
 
   sendEvents(watchId: number, changes: readonly WatchedChanges[]): void {
@@ -91,7 +91,7 @@ function flushAll(): void {
 }
 
 describe('a watch', () => {
-  test('stands from the next revision and gets every one in order, a frame a turn', () => {
+  test('starts at the next revision and gets all in order, one frame per iteration', () => {
     publish(put('a'));
     expect(watch(1, EVERYTHING)).toEqual({ revision: 2 });
     publish(put('a'));
@@ -162,7 +162,7 @@ describe('a watch', () => {
     expect(owner.frames[0]?.changes[0]?.events).toHaveLength(1);
   });
 
-  test('shows only puts, or only deletes, and what was there before, where it asked for that', () => {
+  test('filters by event type and includes previous records on request', () => {
     const views: readonly (WatchView | undefined)[] = [
       undefined,
       { only: 'put', previous: false },
@@ -174,7 +174,7 @@ describe('a watch', () => {
     const gone = { type: 'delete', key: over.record.key, reason: 'user', previous: over.record };
     publish(over);
     publish(gone as ChangeEvent);
-    // One that comes late walks the window, the others follow through the index.
+    // This watch replays the window, while the others use the index.
     watch(3, EVERYTHING, 1, views[2]);
     flushAll();
     const seen = (watchId: number): readonly unknown[] =>
@@ -190,7 +190,7 @@ describe('a watch', () => {
     expect(seen(3)).toEqual([['delete', over.record]]);
   });
 
-  test('hears how far it is when much was written elsewhere, and not before it has it all', () => {
+  test('gets progress notifications only once it has caught up', () => {
     start({ windowEventsMax: 8 });
     watch(1, range('a', 'b'));
     watch(2, range('a', 'b'), 100);
@@ -213,7 +213,7 @@ describe('a watch', () => {
     expect(owner.revisions(1)).toEqual([2, 3, 4]);
   });
 
-  test('gets the same events by the index as by looking at every event', () => {
+  test('gets the same events from the index as from a linear scan', () => {
     const targets: readonly WatchTarget[] = [
       EVERYTHING,
       range('k', 'k\0'),
@@ -222,7 +222,7 @@ describe('a watch', () => {
       { type: 'range', start: utf8ByteString('k2'), end: undefined },
       prefix('k'),
       prefix('k1'),
-      // So many of one length that they are looked up rather than compared.
+      // Enough prefixes of one length to use the map lookup.
       ...Array.from({ length: 20 }, (_, at) => prefix(`k${String.fromCharCode(48 + at)}`)),
       prefix('k1/longer than any name'),
       { type: 'election', election: 'e1' },
@@ -281,7 +281,7 @@ describe('a watch', () => {
     expect(owner.buffered).toBeLessThanOrEqual(DEFAULT_SERVER_LIMITS.watchBufferedBytesMax + value);
   });
 
-  test('that resumes with a hundred others has its turn, and holds nobody up', () => {
+  test('that resumes with a hundred others gets a fair share', () => {
     for (let at = 0; at < 1_000; at += 1) publish(put('a'));
     for (let watchId = 0; watchId < 100; watchId += 1) watch(watchId, range('a', 'b'), 1);
     expect(watches.flush()).toBe(true);
@@ -297,7 +297,7 @@ describe('a watch', () => {
     expect(seen.size).toBe(100);
   });
 
-  test('that follows with a hundred others gets what is large in its turn, without a gap', () => {
+  test('gets large events without a gap when a hundred others also watch', () => {
     for (let watchId = 0; watchId < 100; watchId += 1) watch(watchId, EVERYTHING);
     const value = DEFAULT_SERVER_LIMITS.frameBytesTarget;
     publish(put('a', value));
@@ -321,7 +321,7 @@ describe('a watch', () => {
     }
   });
 
-  test('under an id that stands already on its connection is refused', () => {
+  test('with a duplicate id on its connection is rejected', () => {
     watch(1, EVERYTHING);
     expect(watch(1, EVERYTHING)).toMatchObject({ code: 'INVALID_ARGUMENT' });
   });
@@ -348,7 +348,7 @@ describe('a watch', () => {
     expect(watch(2, range('a', 'd'))).toMatchObject(refused);
   });
 
-  test('of a prefix costs no range of its own where others watch one as long', () => {
+  test('of a prefix shares one range with other prefixes of the same length', () => {
     start({ watchedRangesMax: 3 });
     const standing = { revision: 1 };
     for (let at = 0; at < 1_000; at += 1) {
@@ -403,7 +403,7 @@ describe('a watch of a node', () => {
     expect(client.errorTo(refused ?? 0)?.code).toBe('WATCH_INTERRUPTED');
   });
 
-  test('ends, resumable, at a node that hears its leader and is not heard by it', () => {
+  test('ends, resumable, on a node whose messages do not reach the leader', () => {
     const time = new VirtualTime();
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();
@@ -414,7 +414,7 @@ describe('a watch of a node', () => {
     client.send({ ...request, watchId: 7 });
     time.settle();
     cluster.mute(mute.id);
-    // More than is sent ahead of acknowledgements.
+    // Write more than the leader's in-flight window.
     for (let sequence = 1; sequence <= 300; sequence += 1) {
       cluster.client(leader).put('a', stamp(sequence));
       time.advance(10);

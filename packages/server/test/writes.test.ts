@@ -26,7 +26,7 @@ describe('a write', () => {
   test('waits for no timer: disk, one trip there and back, and the other disk are enough', () => {
     const client = cluster.client(leader);
     const request = client.put('a', stamp(1));
-    // Trip 1 ms, follower's write 2 ms, trip back 1 ms; the leader's own 2 ms are beside it.
+    // 1 ms out, 2 ms to write, 1 ms back. The leader's 2 ms write runs in parallel.
     time.advance(4);
     expect(client.replyTo(request)?.type).toBe('command');
   });
@@ -49,7 +49,7 @@ describe('a write', () => {
     expect(client.replies.size).toBe(100);
   });
 
-  test('at a follower is refused with the way to the leader', () => {
+  test('at a follower is redirected to the leader', () => {
     const [follower] = cluster.others(leader);
     time.advance(60);
     const client = cluster.client(follower as TestNode);
@@ -78,7 +78,7 @@ describe('a proposal settles exactly once (R-065)', () => {
     const request = client.put('a', stamp(1));
     time.until('it is answered', () => client.replyTo(request) !== undefined, 1_000);
     expect(client.errorTo(request)?.code).toBe('OUTCOME_UNKNOWN');
-    // Overwritten afterwards by the next leader: the answer that was given stays the only one.
+    // The next leader overwrites the entry, which must not cause a second reply.
     const next = cluster.awaitLeader(leader.id);
     cluster.client(next).put('b', stamp(1, 's2'));
     cluster.heal();
@@ -127,7 +127,7 @@ describe('a proposal settles exactly once (R-065)', () => {
   });
 
   test('a proposal that nothing decides is unknown after its time limit', () => {
-    // Everybody answers heartbeats, nobody's disk gets anything done.
+    // All nodes answer heartbeats, but their disks are stalled.
     for (const node of cluster.nodes.values()) node.disk.frozen = true;
     const client = cluster.client(leader);
     const request = client.put('a', stamp(1));
@@ -137,7 +137,7 @@ describe('a proposal settles exactly once (R-065)', () => {
 });
 
 describe('a node that starts on a long log', () => {
-  test('applies it in steps, so that its loop goes on turning', () => {
+  test('applies it in steps, without blocking the event loop', () => {
     const client = cluster.client(leader);
     for (let sequence = 1; sequence <= 5_000; sequence += 1) client.put('a', stamp(sequence));
     time.advance(500);

@@ -14,7 +14,7 @@ function sizeOf(path: string): number {
 }
 
 describe('the ballast', () => {
-  it('grows to its size step by step, takes real room, and goes on with what is there', async () => {
+  it('grows in steps, uses real disk space and resumes an existing file', async () => {
     const directory = memoryDirectory();
     const path = join(directory, 'ballast');
     writeFileSync(path, Buffer.alloc(5000));
@@ -33,7 +33,7 @@ describe('the ballast', () => {
     expect(ballast.release()).toBe(false);
   });
 
-  it('is given up where a disk is full, and what failed is tried once more', async () => {
+  it('is deleted on a full disk, and the operation is retried once', async () => {
     const directory = memoryDirectory();
     writeFileSync(join(directory, 'ballast'), 'room');
     const attempts: boolean[] = [];
@@ -46,7 +46,7 @@ describe('the ballast', () => {
     expect(attempts).toEqual([true, false]);
   });
 
-  it('is not given up for another error, nor tried again without one', async () => {
+  it('is kept for other errors, and there is no retry without a ballast', async () => {
     const directory = memoryDirectory();
     const other = new StorageError('DISK_FAILED', 'broken');
     writeFileSync(join(directory, 'ballast'), 'room');
@@ -60,7 +60,7 @@ describe('the ballast', () => {
 });
 
 describe('a store', () => {
-  it('lets the ballast grow where there is plenty of room, whenever it is asked what is free', async () => {
+  it('grows the ballast on each space check if there is plenty of space', async () => {
     const directory = memoryDirectory();
     const options = { directory, nodeId: NODE, incarnation: () => 'i', ballastBytes: 2 * MIB };
     const { store } = await openLevelStorage(options);
@@ -74,7 +74,7 @@ describe('a store', () => {
     expect(sizeOf(path)).toBe(bavail * bsize > 2048 * MIB ? MIB : 0);
   });
 
-  it('opens without its ballast where less is free than that takes', async () => {
+  it('deletes the ballast on opening if free space is below its size', async () => {
     const directory = memoryDirectory();
     await load(directory);
     const path = join(directory, 'ballast');

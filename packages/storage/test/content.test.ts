@@ -74,7 +74,7 @@ async function occupy(directory: string): Promise<() => Promise<void>> {
 }
 
 describe('retiring a directory', () => {
-  it('puts its content away, whole, and the node begins anew', async () => {
+  it('archives all data, and the node starts empty', async () => {
     const directory = await filled();
     const before = await openWhole(directory);
     const retired = await retireDirectory(directory);
@@ -84,7 +84,7 @@ describe('retiring a directory', () => {
     expect(await retireDirectory(directory)).toBe(join(directory, 'retired-2'));
   });
 
-  it('has nothing to do where there is nothing', async () => {
+  it('does nothing if there is no data', async () => {
     expect(await retireDirectory(memoryDirectory())).toBeUndefined();
     expect(await retireDirectory(join(memoryDirectory(), 'missing'))).toBeUndefined();
   });
@@ -111,7 +111,7 @@ describe('retiring a directory', () => {
     expect((await load(directory)).entries).toEqual([]);
   });
 
-  it('keeps its hands off a log directory that is somebody else’s', async () => {
+  it("leaves another program's log directory alone", async () => {
     const directory = join(memoryDirectory(), 'var');
     mkdirSync(join(directory, 'log'), { recursive: true });
     writeFileSync(join(directory, 'log', 'syslog'), 'hi');
@@ -163,7 +163,7 @@ describe('seeding a directory', () => {
     expect((await load(directory)).hardState).toEqual(hardState);
   });
 
-  it('puts away what was there before', async () => {
+  it('archives the previous data', async () => {
     const directory = await filled();
     const before = await openWhole(directory);
     const retired = await seedDirectory(seed(directory));
@@ -198,14 +198,14 @@ describe('seeding a directory', () => {
     expect((await load(half)).incarnation).toBe('second-life');
   });
 
-  it('is one content or the other, whole, after a crash at any point', async () => {
+  it('leaves either the old or the new data after a crash at any point', async () => {
     const root = memoryDirectory();
     const former = await filled();
     const before = await openWhole(former);
     const fresh = join(root, 'fresh');
     await seedDirectory(seed(fresh));
     const after = await openWhole(fresh);
-    // The moves in their order; before the first, what was made is whole but not committed.
+    // The renames in order. Before the first, the new data is complete but not committed.
     const moves: readonly (readonly [string, string])[] = [
       ['seeding', 'seeded'],
       ...['mark', 'snapshots', 'log'].flatMap((name): (readonly [string, string])[] => [

@@ -25,8 +25,8 @@ import { describeWhole, openWhole } from './whole-state.js';
 const [OWN, RECEIVED] = [snapshotAt(22, 1), snapshotAt(80, 3)];
 
 /**
- * A node takes a snapshot, lets its log begin after it, falls behind, and installs another node's.
- * Stands still after every step that a crash may follow.
+ * Takes a snapshot, compacts, then installs another node's snapshot. Yields at every possible crash
+ * point.
  */
 async function* story(store: LogStore): AsyncGenerator<string, void, undefined> {
   yield 'a new directory';
@@ -65,16 +65,16 @@ async function* fill(
   yield `${kind}: finished, and no write names it`;
 }
 
-/** The batch that removes the last runs is in flight then, and the next write waits for it. */
+/** Waits until the last purge batch is in flight. The next write waits for that batch. */
 async function purged(): Promise<void> {
   for (let turn = 1; turn <= 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
 }
 
 interface Moment {
   readonly name: string;
-  /** The directory as it was then. */
+  /** A copy of the directory at this step. */
   readonly directory: string;
-  /** What the obvious twin held then. */
+  /** The expected state, from a `MemoryStore`. */
   readonly state: string;
 }
 
@@ -85,7 +85,7 @@ async function moments(): Promise<readonly Moment[]> {
   const told: Moment[] = [];
   const twinStory = story(twin);
   for await (const name of story(store)) {
-    // At once: whatever the store does by itself begins later.
+    // Copy immediately, before any background work starts.
     const directory = join(root, `${told.length}`);
     cpSync(join(root, 'data'), directory, { recursive: true });
     await twinStory.next();
@@ -105,7 +105,7 @@ describe('a crash', () => {
     expect(told.length).toBe(14);
     for (const { name, directory, state } of told) {
       expect([name, await openWhole(directory)]).toEqual([name, state]);
-      // And again: what the first opening tidied up was not needed.
+      // Open it again to check that the first cleanup removed nothing needed.
       expect([name, await openWhole(directory)]).toEqual([name, state]);
     }
   });
@@ -120,7 +120,7 @@ describe('a crash', () => {
       const log = readFileSync(join(directory, file));
       const ends = recordEnds(log);
       const endBefore = readFileSync(join(before.directory, file)).length;
-      // Steps of one batch: of others nobody has written down what is between.
+      // Check only single-batch steps, because intermediate states are not recorded.
       if (ends.at(-2) !== endBefore) continue;
       const middle = Math.floor((endBefore + log.length) / 2);
       writeFileSync(join(before.directory, file), log.subarray(0, middle));
@@ -132,7 +132,7 @@ describe('a crash', () => {
 });
 
 describe('opening', () => {
-  it('goes on removing what the log no longer begins with', async () => {
+  it('resumes deleting compacted runs', async () => {
     const told = await moments();
     const moment = told.find(({ name }) => name === 'another snapshot in place of the log');
     if (moment === undefined) throw new Error('no such moment');
@@ -143,7 +143,7 @@ describe('opening', () => {
     expect(await runsOf(moment.directory)).toEqual([81]);
   });
 
-  it('keeps of the snapshot files what the log begins with and what is being received', async () => {
+  it('keeps only the current snapshot and the partial download', async () => {
     const kept: Record<string, string> = {};
     for (const { name, directory } of await moments()) {
       await openWhole(directory);

@@ -13,10 +13,9 @@ import {
 import { append, close, load, open, suffix } from './stage.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-/*
- * What a power cut, a bad disk or an operator can do to the files of a closed store. The one
- * rule (S30): opening gives the state after a batch at or after the last acknowledged one, or a
- * named error. Never less, and never a mixture.
+/**
+ * Corrupts the files of a closed store. Opening must return a complete state that includes every
+ * acknowledged batch, or fail with a `StorageError`.
  */
 
 /** `count` offsets below `size`, spread evenly with an odd stride. */
@@ -61,7 +60,7 @@ describe('a log that lost its end', () => {
     }
   });
 
-  it('opens with the batch before a torn one that nobody was told of', async () => {
+  it('opens at the previous batch if an unacknowledged one is torn', async () => {
     const { directory, states, marks } = await history();
     const file = writeAheadLog(directory);
     const ends = recordEnds(readFileSync(join(directory, file)));
@@ -113,7 +112,7 @@ describe('a log with a damaged middle', () => {
       const opened = await openHarmed(directory, (copy) => {
         writeFileSync(join(copy, file), Buffer.concat(without));
       });
-      // A batch that a later cut has undone leaves no trace, and its loss no difference.
+      // Losing a batch that a later truncation removed makes no difference.
       expect(['DATA_DAMAGED', states.at(-1)]).toContain(opened);
     }
   });
@@ -134,7 +133,7 @@ describe('a log with a damaged middle', () => {
     expect(new Set(await Promise.all(opened))).toEqual(new Set(['DATA_DAMAGED']));
   });
 
-  it('is not what a table is that a crash left unfinished: nobody asks for it', async () => {
+  it('is not reported for an unfinished table left by a crash', async () => {
     const { directory, states } = await history();
     await load(directory);
     const [table = ''] = readdirSync(join(directory, 'log')).filter((file) => /ldb$/.test(file));
@@ -160,14 +159,14 @@ describe('a log with a damaged middle', () => {
     expect(await openHarmed(directory, () => undefined)).toBe(states.at(-1));
   });
 
-  it('names the file and the way back, each time anew: damage does not heal', async () => {
+  it('reports the file and the recovery step on every start', async () => {
     const { directory } = await history();
     await load(directory);
     const table = readdirSync(join(directory, 'log')).find((file) => file.endsWith('.ldb'));
     flip(join(directory, 'log', table ?? ''), 900);
     for (let time = 1; time <= 3; time += 1) {
       await expect(load(directory)).rejects.toThrow(
-        /^\d+\.ldb of the log is damaged\. This node must not vote .* with raftd --rejoin/,
+        /^\d+\.ldb of the log is damaged\. This node cannot safely vote .* with raftd --rejoin/,
       );
     }
   });
@@ -184,7 +183,7 @@ describe('the mark file', () => {
     }
   });
 
-  it('is refused when neither slot is whole', async () => {
+  it('is rejected if neither slot is valid', async () => {
     const { directory } = await history();
     const opened = await openHarmed(directory, (copy) => {
       flip(join(copy, 'mark'), 12);

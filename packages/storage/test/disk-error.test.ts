@@ -6,7 +6,7 @@ function coded(code: string, message: string, cause?: Error): Error {
   return Object.assign(new Error(message, { cause }), { code });
 }
 
-describe('the error for what a disk or LevelDB says', () => {
+describe('diskError', () => {
   const cases: readonly [Error, string][] = [
     [coded('ENOSPC', 'ENOSPC: no space left on device, write'), 'DISK_FULL'],
     [coded('EDQUOT', 'EDQUOT: disk quota exceeded, write'), 'DISK_FULL'],
@@ -39,7 +39,7 @@ describe('the error for what a disk or LevelDB says', () => {
     expect(diskError(cause, 'writing')).toMatchObject({ code: 'DISK_FAILED', message });
   });
 
-  it('is the error itself where it has been named already', () => {
+  it('returns a StorageError unchanged', () => {
     const named = new StorageError('DISK_FULL', 'full');
     expect(diskError(named, 'writing')).toBe(named);
   });

@@ -8,7 +8,7 @@ import { memoryDirectory } from './temporary-directory.js';
 
 const KIB = 1024;
 
-test('what is read stays as the file has it, within a window and across some', async () => {
+test('reads match the file, within and across windows', async () => {
   const content = Buffer.from(Uint32Array.from({ length: 300 * KIB }, (_, at) => at).buffer);
   const path = join(memoryDirectory(), 'file');
   writeFileSync(path, content);

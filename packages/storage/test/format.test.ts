@@ -61,7 +61,7 @@ describe('a directory of format 1', () => {
     const file = join(directory, writeAheadLog(directory));
     const renewal = readFileSync(file);
     expect(recordEnds(renewal)).toEqual([renewal.length]);
-    // The batch, and not its mark; then less and less of the batch.
+    // Crash after the batch but before the mark file, then truncate the batch step by step.
     for (const bytes of [renewal.length, renewal.length - 1, 60, 7, 0]) {
       const copy = `${directory}-${bytes}`;
       cpSync(directory, copy, { recursive: true });

@@ -6,12 +6,12 @@ import { StorageError } from '../src/index.js';
 import { addition, append, close, describeEntries, load, open, suffix } from './stage.js';
 import { memoryDirectory } from './temporary-directory.js';
 
-/** Every kind of write: terms, votes, additions, cuts in and between runs, a bare hard state. */
+/** Covers terms, votes, appends, truncations in and between runs, and hard state alone. */
 export const WRITES: readonly LogWrite[] = [
   suffix(1, 5, 1),
   addition(6, 9, 1),
   suffix(4, 8, 2),
-  // A vote and no entry, then a cut and no entry.
+  // A vote without entries, then a truncation without entries.
   { ...suffix(9, 8, 3), truncateFrom: undefined, lastTerm: 2 as Term },
   suffix(9, 9, 3),
   suffix(1, 2, 4),
@@ -64,7 +64,7 @@ export function describeState(loaded: LoadedStore): string {
   return JSON.stringify([cluster ?? null, hardState, describeEntries(entries)]);
 }
 
-/** The state a copy of `directory` opens with after `harm`, or the code of the error. */
+/** Corrupts a copy of `directory` and returns the state that it opens with, or the error code. */
 export async function openHarmed(directory: string, harm: (copy: string) => void): Promise<string> {
   copies += 1;
   const copy = `${directory}-${copies}`;

@@ -5,7 +5,7 @@ import { LevelDatabase } from '../src/database.js';
 import { IDENTITY_KEY, LOG_RANGE, logKey, logKeyIndex, META_KEY, SEAL_KEY } from '../src/keys.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-/** Around every place where a narrower or a textual key would turn over. */
+/** Boundaries at which a narrower or decimal key would sort wrongly. */
 const EDGES: readonly number[] = [9, 99, 2 ** 8, 2 ** 16, 2 ** 31, 2 ** 32, 2 ** 40, 2 ** 52]
   .flatMap((edge) => [edge - 1, edge, edge + 1])
   .concat(1, 2, 2 ** 53 - 2, 2 ** 53 - 1);

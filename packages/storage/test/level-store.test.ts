@@ -43,7 +43,7 @@ const IDENTITY: ClusterIdentity = {
 
 const SNAPSHOT_FILE: SnapshotFile = { ...at(3, 1), parts: 1, bytes: 20, checksum: 5 };
 
-/** A store whose disk is a script: what each write does, and a list of all that was asked. */
+/** A store with a scripted disk that records all calls. */
 class Bench {
   readonly asked: string[] = [];
   writes = 0;
@@ -51,11 +51,11 @@ class Bench {
   markFails: Error | undefined = undefined;
   syncFails: Error | undefined = undefined;
   purgeFails: Error | undefined = undefined;
-  /** While set, a batch of the purge ends only with it. */
+  /** If set, purge batches wait for this promise. */
   purgeEnds: Promise<void> | undefined = undefined;
   readonly store: LevelStore;
 
-  /** `passed`: how many runs before the log's beginning were left by an earlier life. */
+  /** `passed` is the number of compacted runs left over from before a restart. */
   constructor(passed: number = 0) {
     const database: Database = {
       writeSynced: async (operations: Operation[]) => {
@@ -208,7 +208,7 @@ describe('a failed write (R-072, R-073)', () => {
     },
   );
 
-  it('tells the caller later, not inside the call', async () => {
+  it('reports the error asynchronously', async () => {
     const bench = new Bench();
     bench.diskFails = new Error('IO error: /x/000003.log: Input/output error');
     await errorOf(append(bench.store, suffix(1, 1, 1)));
@@ -224,7 +224,7 @@ describe('a failed write (R-072, R-073)', () => {
   });
 });
 
-describe('what only a bug can ask for throws', () => {
+describe('invalid use throws', () => {
   const after: readonly [string, LogWrite, RegExp][] = [
     ['a gap', addition(5, 5, 2), /entry 5 follows 3/],
     ['an overlap', addition(3, 3, 2), /entry 3 follows 3/],
@@ -258,12 +258,12 @@ describe('what only a bug can ask for throws', () => {
   it('a second cluster identity', async () => {
     const { store } = new Bench();
     await new Promise((resolve) => store.saveIdentity(IDENTITY, resolve));
-    expect(() => store.saveIdentity(IDENTITY, () => undefined)).toThrow(/stored once/);
+    expect(() => store.saveIdentity(IDENTITY, () => undefined)).toThrow(/already stored/);
   });
 });
 
-describe('a new beginning of the log', () => {
-  it('is durable before the snapshot counts, and older ones go', async () => {
+describe('a new log start', () => {
+  it('is durable before older snapshots are deleted', async () => {
     const bench = new Bench();
     await append(bench.store, suffix(1, 3, 1));
     bench.asked.length = 0;
@@ -284,14 +284,14 @@ describe('a new beginning of the log', () => {
   });
 });
 
-describe('the runs before the beginning of the log', () => {
-  it('go along with the writes that follow, some with each', async () => {
+describe('compacted runs', () => {
+  it('are deleted a few at a time with later writes', async () => {
     const bench = new Bench();
     for (let index = 1; index <= 30; index += 1) {
       await append(bench.store, index === 1 ? suffix(1, 1, 1) : addition(index, index, 1));
     }
     bench.asked.length = 0;
-    // Runs 1 to 20 are to go. Each write comes from inside `done`: the store is never idle.
+    // Runs 1 to 20 are compacted. Each write starts inside `done`, so the store is never idle.
     await new Promise<void>((resolve) => {
       const next = (index: number): void => {
         if (index > 35) resolve();
@@ -304,13 +304,13 @@ describe('the runs before the beginning of the log', () => {
     expect(batches).toEqual([11, 10, 6, 2, 2].map((count) => `batch of ${count}`));
   });
 
-  it('go in batches of their own while nothing is written', async () => {
+  it('are deleted in separate batches while the store is idle', async () => {
     const bench = new Bench(150);
     await vi.waitUntil(() => bench.asked.length === 3);
     expect(bench.asked).toEqual(['purge of 64', 'purge of 64', 'purge of 22']);
   });
 
-  it('never go beside a write: it waits for the batch in flight, and no other one begins', async () => {
+  it('are never deleted concurrently with a write', async () => {
     const bench = new Bench(100);
     let release = (): void => undefined;
     bench.purgeEnds = new Promise((resolve) => (release = resolve));
@@ -325,7 +325,7 @@ describe('the runs before the beginning of the log', () => {
     expect(bench.asked.at(-1)).toBe('purge of 28');
   });
 
-  it('fail the store if they cannot be removed: nobody knows what the disk holds then', async () => {
+  it('fail the store if deleting them fails', async () => {
     const bench = new Bench(10);
     bench.purgeFails = enospc();
     await vi.waitUntil(() => bench.asked.length === 1);
@@ -335,7 +335,7 @@ describe('the runs before the beginning of the log', () => {
     await close(bench.store);
   });
 
-  it('give back their room at once where it is short, once they are all gone', async () => {
+  it('have their space reclaimed after deletion if the disk is nearly full', async () => {
     const bench = new Bench(65);
     bench.store.freeBytes(() => undefined);
     await vi.waitUntil(() => bench.asked.length === 2);
@@ -370,7 +370,7 @@ describe('a truncation', () => {
     expect(entries).toEqual([...suffix(1, 40, 1).entries, ...suffix(41, 60, 9).entries]);
   });
 
-  it('cuts in a log that was opened anew, and in one of several runs a write', async () => {
+  it('works after reopening, and in a write of several runs', async () => {
     const directory = temporaryDirectory();
     const first = await open(directory);
     const large = 'x'.repeat(100_000);

@@ -36,12 +36,12 @@ beforeEach(() => {
   mark.close();
 });
 
-it('never vouches for a log that lacks its last batch, whichever of its bits flips', () => {
+it('detects a missing last batch with any bit flipped', () => {
   const whole = readFileSync(path);
   const wrong: string[] = [];
   for (let bit = 0; bit < whole.length * 8; bit += 1) {
     const at = Math.floor(bit / 8);
-    // What lies between the seals is never read: a bit here and there will do.
+    // The padding between the seals is never read, so sample only a few bits.
     if (at % SLOT_BYTES >= SEAL_BYTES && bit % 127 !== 0) continue;
     const harmed = Buffer.from(whole);
     harmed[at] = (harmed[at] ?? 0) ^ (1 << (bit % 8));
@@ -52,7 +52,7 @@ it('never vouches for a log that lacks its last batch, whichever of its bits fli
   expect(wrong).toEqual([]);
 });
 
-it('never vouches for a log that lacks its last batch, wherever it is cut', () => {
+it('detects a missing last batch when truncated at any offset', () => {
   const wrong: number[] = [];
   for (let bytes = readFileSync(path).length - 1; bytes >= 0; bytes -= 1) {
     truncateSync(path, bytes);
@@ -62,7 +62,7 @@ it('never vouches for a log that lacks its last batch, wherever it is cut', () =
   expect(wrong).toEqual([]);
 });
 
-/** Whether a log that ends with this seal opens beside the mark as it is. */
+/** Whether a log with this seal is accepted against the current mark file. */
 function accepts(seal: Seal): boolean {
   try {
     assertNothingLost(seal, readMark(path));

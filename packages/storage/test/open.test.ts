@@ -38,7 +38,7 @@ describe('a directory', () => {
     expect(existsSync(join(directory, 'mark'))).toBe(true);
   });
 
-  it('draws its incarnation once in its life', async () => {
+  it('generates its incarnation only once', async () => {
     const directory = temporaryDirectory();
     let drawn = 0;
     const incarnation = (): string => `life-${(drawn += 1)}`;
@@ -157,7 +157,7 @@ describe('a creation that was interrupted', () => {
     expect(MarkFile.read(join(directory, 'mark'))?.seal.sequence).toBe(1);
   });
 
-  it('is not what a log without a mark is', async () => {
+  it('is not assumed for a log without a mark file', async () => {
     const directory = temporaryDirectory();
     await load(directory);
     rmSync(join(directory, 'mark'));
@@ -166,14 +166,14 @@ describe('a creation that was interrupted', () => {
     expect(error.message).toMatch(/mark file .* is missing/);
   });
 
-  it('is not what an emptied database beside a mark is', async () => {
+  it('is not assumed for an emptied database with a mark file', async () => {
     const directory = temporaryDirectory();
     await load(directory);
     rmSync(join(directory, 'log'), { recursive: true });
     await withDatabase(directory, async () => undefined);
     const error = await errorOf(open(directory));
     expect(error.code).toBe('DATA_DAMAGED');
-    expect(error.message).toMatch(/owner of this directory is missing/);
+    expect(error.message).toMatch(/owner record is missing/);
   });
 });
 
@@ -215,7 +215,7 @@ describe('the log against the mark', () => {
     await withDatabase(directory, (database) =>
       database.writeSynced([{ type: 'del', key: SEAL_KEY }]),
     );
-    await expect(load(directory)).rejects.toThrow(/the seal of the log is missing/);
+    await expect(load(directory)).rejects.toThrow(/\(seal\) is missing/);
   });
 
   it('does not touch the mark when nothing is new', async () => {

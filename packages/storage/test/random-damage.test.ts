@@ -30,7 +30,7 @@ const SEED = Number(process.env['RAFTD_SEED'] ?? 20_261);
 const TIMES = 100;
 const RIGHT = ['whole', 'DATA_DAMAGED'];
 
-/** A log in a table file and in LevelDB's own log, and a snapshot that it begins with. */
+/** Creates a directory with a table file, a write-ahead log and a snapshot. */
 async function makeDirectory(directory: string): Promise<void> {
   const first = await open(directory);
   await settled((done) => first.store.saveIdentity(IDENTITY, done));
@@ -65,7 +65,7 @@ function random(): number {
   return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
 }
 
-/** Opens a copy with one file harmed, again and again; returns how often each outcome came. */
+/** Repeatedly opens a copy with one corrupted file and counts the outcomes. */
 async function outcomesOf(
   pristine: string,
   file: string,
@@ -86,7 +86,7 @@ async function outcomesOf(
   return outcomes;
 }
 
-it('opens with everything or is refused by name, whichever bit flips and wherever a file is cut', async () => {
+it('opens completely or reports an error, after any bit flip or truncation', async () => {
   const root = memoryDirectory();
   const pristine = join(root, 'data');
   await makeDirectory(pristine);

@@ -93,7 +93,7 @@ describe('a snapshot file', () => {
     expect(await readAll(path, file)).toEqual(['DATA_DAMAGED']);
   });
 
-  it('that cannot be written ends with that error, and the next one begins anew', async () => {
+  it('that cannot be written reports the error, and the next one starts over', async () => {
     const directory = join(memoryDirectory(), 'data');
     const { store } = await open(directory);
     const obstacle = join(directory, 'snapshots', 'making');
@@ -107,7 +107,7 @@ describe('a snapshot file', () => {
     await close(store);
   });
 
-  it('of several megabytes goes on after a restart where its last whole part ends', async () => {
+  it('of several megabytes resumes after its last valid part after a restart', async () => {
     const directory = join(memoryDirectory(), 'data');
     const part = Buffer.alloc(4 * 1024 * 1024, 'part');
     const first = await open(directory);

@@ -54,19 +54,18 @@ export function partsOf({ index, term }: LogPosition): readonly Uint8Array[] {
   return [1, 20, 3].map((times) => new Uint8Array(Buffer.from(`${index}/${term} `.repeat(times))));
 }
 
-/** Makes the file of a snapshot, whole. */
 export async function take(store: LogStore, snapshot: Snapshot): Promise<void> {
   const writer = store.snapshots.create(snapshot);
   for (const part of partsOf(snapshot)) await settled((done) => writer.write(part, done));
   await settled((done) => writer.finish(done));
 }
 
-/** The write, and the log begins after `base` from then on. */
+/** Adds a log start at `base` to the write. */
 export function beginning(write: LogWrite, snapshot: Snapshot, base: LogPosition): LogWrite {
   return { ...write, start: { snapshot, base } };
 }
 
-/** Undefined: there is none of this position. */
+/** Returns undefined if there is no snapshot at this position. */
 export function openSnapshot(
   snapshots: SnapshotStore,
   position: LogPosition,
@@ -143,12 +142,12 @@ export function suffix(from: number, to: number, term: number): LogWrite {
   };
 }
 
-/** Only entries, on top of what is there. */
+/** A write that only appends entries. */
 export function addition(from: number, to: number, term: number): LogWrite {
   return { ...suffix(from, to, term), hardState: undefined, truncateFrom: undefined };
 }
 
-/** One line an entry: large payloads compare fast and differ readably. */
+/** One line per entry, which is fast to compare and gives readable diffs. */
 export function describeEntries(entries: readonly Entry[]): readonly string[] {
   return entries.map(
     ({ index, term, kind, clusterTimeMs, payload }) =>
@@ -156,7 +155,6 @@ export function describeEntries(entries: readonly Entry[]): readonly string[] {
   );
 }
 
-/** Resolves to the error `promise` rejects with. */
 export async function errorOf(promise: Promise<unknown>): Promise<StorageError> {
   try {
     await promise;

@@ -12,7 +12,7 @@ export function temporaryDirectory(parent: string = tmpdir()): string {
   return path;
 }
 
-/** The same in memory, where there is such a place: many openings, and no disk to wait for. */
+/** Like `temporaryDirectory`, but on a RAM disk if there is one, for speed. */
 export function memoryDirectory(): string {
   return temporaryDirectory(existsSync(MEMORY) ? MEMORY : tmpdir());
 }

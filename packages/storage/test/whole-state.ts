@@ -2,7 +2,7 @@ import type { OpenStorage } from '../src/index.js';
 import { StorageError } from '../src/index.js';
 import { close, describeEntries, open, readSnapshot } from './stage.js';
 
-/** All that a node starts from, its snapshot read to the end included: one line to compare. */
+/** Describes the loaded state and the full snapshot in one comparable string. */
 export async function describeWhole({ store, loaded }: OpenStorage): Promise<string> {
   const { cluster, hardState, start, entries } = loaded;
   const snapshot = start && (await readSnapshot(store.snapshots, start.snapshot));

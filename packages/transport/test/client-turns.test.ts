@@ -57,7 +57,7 @@ describe('clients whose frames take long', () => {
     return taken;
   }
 
-  test('have one of them taken a turn, each in its order, and nobody waits for all', () => {
+  test('are served round-robin, each in order', () => {
     client('a', 20).send(1, 2, 3);
     client('b', 20).send(1, 2);
     client('c', 1).send(1);
@@ -71,7 +71,7 @@ describe('clients whose frames take long', () => {
     ]);
   });
 
-  test('are read no further until all that was read is taken', () => {
+  test('are paused until their queue is empty', () => {
     const { source, send } = client('a', 20);
     send(1);
     expect(source.isPaused).toBe(false);
@@ -83,7 +83,7 @@ describe('clients whose frames take long', () => {
     expect(source.isPaused).toBe(false);
   });
 
-  test('have nothing more taken once they are refused, and are read to their end', () => {
+  test('have their remaining input discarded once they are rejected', () => {
     const { source, send } = client('a', 20);
     send(1, 2, 3);
     source.refuse();
@@ -91,7 +91,7 @@ describe('clients whose frames take long', () => {
     expect(source.isPaused).toBe(false);
   });
 
-  test('fill no memory with frames that wait', () => {
+  test('use bounded memory for queued frames', () => {
     const { source, inbox } = client('a', 20);
     inbox.add(new Uint8Array(90));
     inbox.add(new Uint8Array(90));

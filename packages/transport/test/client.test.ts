@@ -72,7 +72,7 @@ test('one invalid request is refused alone; its connection lives on', async () =
   expect(await node.client.refused.next()).toMatchObject(refused);
 });
 
-test('a goodbye of the server is what the client hears as the reason of the close', async () => {
+test("the client reports the server's goodbye as the close reason", async () => {
   const node = await startNode(n1);
   const client = dialNode(node.address);
   const connection = await node.client.connections.next();
@@ -103,7 +103,7 @@ test('a refused connection is UNAVAILABLE and names the address and the cause', 
   });
 });
 
-test('an address that is none is INVALID_ARGUMENT', async () => {
+test('an invalid address gives INVALID_ARGUMENT', async () => {
   const client = dialNode('no port here');
   expect(await client.closes.next()).toMatchObject({ code: 'INVALID_ARGUMENT' });
 });
@@ -145,7 +145,7 @@ test('clients beyond the limit are TOO_MANY_CONNECTIONS until one leaves', async
   await dialNode(node.address).welcomes.next();
 });
 
-test('a storm of handshakes is cut to the budget of its window', async () => {
+test('handshakes are rate-limited per window', async () => {
   const slow = { ...settings, handshakesPerWindowMax: 3, handshakeWindowMs: 60_000 };
   const node = await startNode(n1, { settings: slow });
   const clients = Array.from({ length: 5 }, () => dialNode(node.address));
@@ -188,7 +188,7 @@ test('an answer larger than a frame becomes an error, not silence', async () => 
   ]);
 });
 
-test('of a frame of answers that is too large only those too large by themselves are lost', async () => {
+test('an oversized reply frame is split, and only oversized replies fail', async () => {
   const limits = { ...DEFAULT_WIRE_LIMITS, frameBytesMax: 1000 };
   const node = await startNode(n1, { limits });
   const client = dialNode(node.address);

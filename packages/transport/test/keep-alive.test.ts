@@ -50,7 +50,7 @@ test('unanswered pings in a row end it, once', () => {
   expect(armed()).toBe(0);
 });
 
-test('any sign of life starts the count again', () => {
+test('any input resets the miss count', () => {
   const { keepAlive, fire, seen } = watched(2);
   for (let interval = 0; interval < 10; interval += 1) {
     fire();

@@ -98,7 +98,7 @@ test('upgrades elsewhere, of browsers and without the subprotocol are refused', 
   expect(await get(node.port, '/client', other)).toMatchObject({ status: 426 });
 });
 
-test('a malformed upgrade gives its place back', async () => {
+test('a malformed upgrade releases its connection slot', async () => {
   const node = await startNode(n1, { settings: { ...settings, clientConnectionsMax: 1 } });
   const bad = { ...upgrade, 'sec-websocket-key': 'short' };
   expect(await get(node.port, '/client', bad)).toMatchObject({ status: 400 });
@@ -138,7 +138,7 @@ for (const path of ['/client', '/peer']) {
     raw.socket.send('hello');
     expect(await raw.end).toMatchObject({
       code: 1002,
-      reason: expect.stringMatching(/frames are binary/),
+      reason: expect.stringMatching(/must be binary/),
     });
   });
 
@@ -175,16 +175,19 @@ test('a second hello closes the connection', async () => {
   client.socket.send(encodeClientFrame(clientHello));
   expect(await client.end).toMatchObject({
     code: 1002,
-    reason: expect.stringMatching(/one hello/),
+    reason: expect.stringMatching(/second hello/),
   });
   const peer = await rawSocket(node.address, '/peer');
   const hello = encodePeerFrame(new PeerSide(n2).hello(n1, 'control'));
   peer.socket.send(hello);
   peer.socket.send(hello);
-  expect(await peer.end).toMatchObject({ code: 1002, reason: expect.stringMatching(/one hello/) });
+  expect(await peer.end).toMatchObject({
+    code: 1002,
+    reason: expect.stringMatching(/second hello/),
+  });
 });
 
-test('whoever is refused again and again fills no log', async () => {
+test('logging of rejected peers is rate-limited', async () => {
   const log = listening();
   let nowMs = 0;
   const { address } = await startNode(n1, {
@@ -202,5 +205,5 @@ test('whoever is refused again and again fills no log', async () => {
   nowMs = 1_000;
   await refused();
   expect(log.warnings.all).toHaveLength(4);
-  expect(log.warnings.all[3]).toMatchObject({ unsaid: 7 });
+  expect(log.warnings.all[3]).toMatchObject({ event: 'peer_rejected', unsaid: 7 });
 });

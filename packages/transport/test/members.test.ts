@@ -29,7 +29,7 @@ test('a peer that joins is dialled at once', async () => {
   expect(node.peer.hellos.all).toHaveLength(2);
 });
 
-test('a peer that leaves is told so and dialled no more', async () => {
+test('a removed peer is notified and no longer dialed', async () => {
   const log = listening();
   const node = await startNode(n2, { log });
   const self = new PeerSide(n1);
@@ -38,7 +38,7 @@ test('a peer that leaves is told so and dialled no more', async () => {
   network.send(heartbeat(1, n1, n2));
   network.setPeers([]);
   expect(network.connected()).toEqual([]);
-  const goodbye = { error: expect.stringMatching(/^UNAVAILABLE: n2 is no peer/) };
+  const goodbye = { event: 'peer_closed', error: expect.stringMatching(/^UNAVAILABLE: n2 /) };
   expect([await log.news.next(), await log.news.next()]).toMatchObject([goodbye, goodbye]);
   await closed(network);
   network.setPeers([{ id: n2, address: node.address }]);
@@ -56,7 +56,7 @@ test('a peer that moved is dialled at its new address', async () => {
   expect(await after.peer.messages.next()).toEqual([heartbeat(1)]);
 });
 
-test('a peer that is not where it should be is looked for where else it may be', async () => {
+test('an unreachable peer is tried at its alternative addresses', async () => {
   const [node, other] = [await startNode(n2), await startNode(n3)];
   const self = new PeerSide(n1);
   const network = startNetwork(self, n2, other.address);
@@ -66,7 +66,7 @@ test('a peer that is not where it should be is looked for where else it may be',
   expect(await node.peer.messages.next()).toEqual([heartbeat(1)]);
 });
 
-test('a node that is removed learns it from a peer that reviews who may come in', async () => {
+test('reviewPeers notifies a removed node', async () => {
   const node = await startNode(n2);
   const [self, other] = [new PeerSide(n1), new PeerSide(n3)];
   await connected(startNetwork(self, n2, node.address), self);
@@ -79,7 +79,7 @@ test('a node that is removed learns it from a peer that reviews who may come in'
     refused,
     refused,
   ]);
-  // Whoever is still a member did not notice.
+  // The remaining member did not have to reconnect.
   expect(other.hellos.all).toHaveLength(2);
   network.send(heartbeat(1, n3));
   expect(await node.peer.messages.next()).toEqual([heartbeat(1, n3)]);

@@ -6,8 +6,8 @@ type Entry = Of<'append-request'>['entries'][number];
 const term = 1 as Message['term'];
 const index = 0 as Of<'heartbeat'>['commitIndex'];
 
-// Whole messages, without casts of the whole: a field that is missing would be refused by the
-// decoder, and the test would wait for what never arrives.
+// These messages are fully typed, because the decoder would reject one with a missing field and the
+// test would hang.
 
 export function heartbeat(round: number, from = n1, to = n2): Of<'heartbeat'> {
   const indexes = { commitIndex: index, matchIndex: index };

@@ -100,13 +100,14 @@ test('R-084: a peer that does not read fills its bulk lane to the bound and no f
   expect(sent).toBeGreaterThan(settings.bulkBytesMax / 1_500_000);
 });
 
-test('another cluster, another recipient and a stranger are refused', async () => {
+test('a wrong cluster, a wrong recipient and an unknown peer are rejected', async () => {
   const node = await startNode(n2);
   const self = new PeerSide(n1);
   self.clusterName = 'other';
   const log = listening();
   startNetwork(self, n2, node.address, { log });
   expect(await log.warnings.next()).toMatchObject({
+    event: 'peer_unreachable',
     error: expect.stringMatching(/^WRONG_CLUSTER/),
   });
 
@@ -121,6 +122,7 @@ test('an address that leads to another node is refused by the dialling side', as
   const log = listening();
   startNetwork(new PeerSide(n1), 'n3' as NodeId, node.address, { log });
   expect(await log.warnings.next()).toMatchObject({
+    event: 'peer_unreachable',
     error: expect.stringMatching(/^WRONG_NODE: .* is n2/),
   });
 });
@@ -198,18 +200,18 @@ test('a dial that is not answered is given up and tried again', async () => {
 
 test('a peer that answers no pings is dialled anew, on both lanes', async () => {
   const peer = await muteNode(new PeerSide(n2));
-  // Only the control lane can find out within this test: the bulk lane goes with it.
+  // Only the control lane times out within this test. It must also reset the bulk lane.
   const fast = { ...settings, peerPingMs: 10, bulkMissesMax: 1_000_000 };
   const log = listening();
   startNetwork(new PeerSide(n1), n2, peer.address, { settings: fast, log });
   const lost = [await log.warnings.next(), await log.warnings.next()];
   for (const warning of lost) {
-    expect(warning).toMatchObject({ error: expect.stringMatching(/n2 is silent/) });
+    expect(warning).toMatchObject({ error: expect.stringMatching(/n2 stopped responding/) });
   }
   for (let dials = 0; dials < 4; dials += 1) await peer.sockets.next();
 });
 
-test('a peer that falls silent after the handshake is let go on the listening side', async () => {
+test('the listener disconnects a peer that goes silent after the handshake', async () => {
   const fast = { ...settings, peerPingMs: 10, peerSilenceMissesMax: 2 };
   const node = await startNode(n2, { settings: fast });
   const raw = await rawSocket(node.address, '/peer');

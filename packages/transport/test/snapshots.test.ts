@@ -52,12 +52,12 @@ function fetch(network: PeerNetwork, address: string, fromPart = 0): Fetched {
   return { parts, ends, cancel };
 }
 
-/** Part `part` of a snapshot of `count` parts: so many bytes of its number. */
+/** A snapshot part filled with its own part number. */
 function bytesOf(part: number, bytes = PART_BYTES): Uint8Array {
   return new Uint8Array(bytes).fill(part);
 }
 
-/** Sends parts as a file would give them; says how many were read so far. */
+/** Streams parts and reports how many have been read. */
 function serve(stream: SnapshotStream, fromPart: number, count: number): () => number {
   let read = 0;
   const next = (part: number): void => {
@@ -85,7 +85,7 @@ test('a snapshot arrives part by part, and is complete once all parts are taken'
     expect(Buffer.compare(arrived.bytes, bytesOf(part))).toBe(0);
     if (part < 39) arrived.taken();
   }
-  // All is here, and nobody keeps the file open for it, but the last part is not taken.
+  // The sender has finished and closed the file, but the last part is not written yet.
   await ended;
   expect(fetched.ends.all).toEqual([]);
   fetched.parts.all.at(-1)?.taken();
@@ -141,14 +141,14 @@ test('after a broken connection the fetch goes on from the part it has', async (
   expect(await fetched.ends.next()).toEqual({ type: 'complete', parts: 2, checksum: 77 });
 });
 
-test('a snapshot of which all parts are there already is complete at its end', async () => {
+test('a fetch that already has all parts completes', async () => {
   const { node, network } = await dialled();
   const fetched = fetch(network, node.address, 3);
   serve((await node.peer.requests.next()).stream, 3, 3);
   expect(await fetched.ends.next()).toEqual({ type: 'complete', parts: 3, checksum: 77 });
 });
 
-test('why there is no snapshot reaches who asked for it', async () => {
+test("the sender's error reaches the fetching node", async () => {
   const { node, self, network } = await dialled();
   const fetched = fetch(network, node.address);
   const { stream } = await node.peer.requests.next();
@@ -157,7 +157,7 @@ test('why there is no snapshot reaches who asked for it', async () => {
     type: 'failed',
     error: { code: 'SNAPSHOT_GONE', details: { index: 12 } },
   });
-  // The hello was accepted: nobody refused this node.
+  // The hello was accepted, so this is not reported as a rejection.
   expect(self.refusals.all).toEqual([]);
 });
 
@@ -176,7 +176,7 @@ test('a fetch that is cancelled ends at the other side, and reports nothing more
   expect(fetched.ends.all).toEqual([]);
 });
 
-test('a network that closes gives up what it fetches', async () => {
+test('closing the network cancels its fetches', async () => {
   const { node, network } = await dialled();
   const fetched = fetch(network, node.address);
   const { stream } = await node.peer.requests.next();
@@ -197,7 +197,7 @@ test('a part out of order, and an end before the last part, fail the fetch', asy
     fault((await node.peer.requests.next()).stream);
     expect(await fetched.ends.next()).toMatchObject({
       type: 'failed',
-      error: { code: 'MALFORMED_FRAME', message: expect.stringMatching(/part 0 was due/) },
+      error: { code: 'MALFORMED_FRAME', message: expect.stringMatching(/waiting for part 0/) },
     });
   }
 });
@@ -210,7 +210,7 @@ test('a part above the frame limit is named as what ended the fetch', async () =
   expect(await fetched.ends.next()).toMatchObject({ error: { code: 'FRAME_TOO_LARGE' } });
 });
 
-test('an address that is none fails the fetch', async () => {
+test('an invalid address fails the fetch', async () => {
   const { network } = await dialled();
   const fetched = fetch(network, 'no address');
   expect(fetched.ends.all).toEqual([]);
@@ -244,7 +244,7 @@ for (const [what, lane, frames] of FAULTS) {
   });
 }
 
-test('an owner that sends without end what nobody takes is given up', async () => {
+test('a sender that ignores the window is disconnected', async () => {
   const { node, network } = await dialled();
   const fetched = fetch(network, node.address);
   const { stream } = await node.peer.requests.next();

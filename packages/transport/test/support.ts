@@ -99,7 +99,7 @@ export class Arrivals<T> {
   }
 }
 
-/** One node's side for peers: admits everyone from `clusterName` c who means this node. */
+/** Peer handlers that admit any node of cluster `c` that addresses this node. */
 export class PeerSide implements PeerHandlers {
   readonly hellos = new Arrivals<PeerHello>();
   readonly messages = new Arrivals<readonly Message[]>();
@@ -108,7 +108,7 @@ export class PeerSide implements PeerHandlers {
   readonly requests = new Arrivals<Requested>();
   readonly id: NodeId;
   clusterName = 'c';
-  /** Once admitted, refused from now on. */
+  /** Peers to reject from now on. */
   readonly removed = new Set<NodeId>();
 
   constructor(id: NodeId) {
@@ -164,7 +164,7 @@ function refusal(code: 'WRONG_CLUSTER' | 'WRONG_NODE' | 'REMOVED'): ErrorBody {
   return { code, message: 'refused by the test', details: {} };
 }
 
-/** One node's side for clients: welcomes everyone, keeps what comes. */
+/** Client handlers that welcome every client and record its requests. */
 export class ClientSide {
   readonly connections = new Arrivals<ClientConnection>();
   readonly requests = new Arrivals<Parameters<ClientHandlers['onRequests']>[0]>();
@@ -298,7 +298,7 @@ export interface RawEnd {
   readonly reason: string;
 }
 
-/** A WebSocket of no manners: what it gets, and how it ended. */
+/** A raw WebSocket that records its messages and its close. */
 export async function rawSocket(
   address: string,
   path: string,
@@ -326,7 +326,7 @@ export async function rawSocket(
   return { socket, frames, end };
 }
 
-/** A TCP server that hands over its sockets and says nothing. */
+/** A TCP server that accepts connections and never responds. */
 export async function silentServer(): Promise<{
   readonly server: Server;
   readonly port: number;
@@ -344,7 +344,7 @@ export async function silentServer(): Promise<{
   return { server, port: address.port, sockets };
 }
 
-/** Both lanes are admitted by the listening side, and it is known here. */
+/** Waits until both lanes are connected on both sides. */
 export async function connected(network: PeerNetwork, self: PeerSide, peer = n2): Promise<void> {
   await self.hellos.next();
   await self.hellos.next();

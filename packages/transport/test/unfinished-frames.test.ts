@@ -7,7 +7,7 @@ import { Arrivals, dialNode, n1, type Node, settings, startNode } from './suppor
 
 const KIB = 1024;
 
-/** Upgraded by hand: what is written is what arrives. */
+/** Upgrades manually, so that the test can write raw bytes. */
 async function upgrade({ port }: Node, path: string): Promise<Socket> {
   const request = get({
     port,
@@ -25,7 +25,7 @@ async function upgrade({ port }: Node, path: string): Promise<Socket> {
   return socket;
 }
 
-/** A frame that says to have 3 MiB, and has less: RFC 6455 §5.2, with the zero mask. */
+/** Starts a zero-masked frame that declares 3 MiB but is incomplete (RFC 6455 §5.2). */
 function begin(socket: Socket, bytes: number): void {
   const header = Buffer.alloc(14);
   header.set([0x82, 0xff]);
@@ -33,7 +33,7 @@ function begin(socket: Socket, bytes: number): void {
   socket.write(Buffer.concat([header, Buffer.alloc(bytes)]));
 }
 
-test.each(['/client', '/peer'])('frames that never end fill no memory (%s)', async (path) => {
+test.each(['/client', '/peer'])('incomplete frames use bounded memory (%s)', async (path) => {
   const node = await startNode(n1, { settings: { ...settings, unfinishedBytesMax: KIB * KIB } });
   const honest = dialNode(node.address);
   await honest.welcomes.next();
@@ -50,7 +50,7 @@ test.each(['/client', '/peer'])('frames that never end fill no memory (%s)', asy
   expect(await node.client.requests.next()).toHaveLength(1);
 });
 
-test('frames that are whole, pings and pongs leave nothing to count', async () => {
+test('complete frames, pings and pongs do not count towards the limit', async () => {
   const node = await startNode(n1, {
     settings: { ...settings, clientPingMs: 1, pingMissesMax: 1_000, unfinishedBytesMax: 200 },
   });

@@ -29,7 +29,7 @@ import {
 const limits = DEFAULT_WIRE_LIMITS;
 const VERSION_1 = ['raftd.v1'];
 
-/** A listener as version 1 had it: it speaks raftd.v1, whatever else is offered. */
+/** A listener that supports only raftd.v1. */
 async function olderNode(greeting: Uint8Array): Promise<{
   readonly address: string;
   readonly frames: Arrivals<Uint8Array>;
@@ -54,7 +54,7 @@ async function olderNode(greeting: Uint8Array): Promise<{
   return { address: `127.0.0.1:${address.port}`, frames };
 }
 
-test('two of the newest version speak it', async () => {
+test('two current nodes use the newest version', async () => {
   const node = await startNode(n1);
   expect((await rawSocket(node.address, '/client')).socket.protocol).toBe('raftd.v3');
 });
@@ -72,7 +72,7 @@ test('a peer of version 1 is answered in its version, and heard', async () => {
   expect(await node.peer.messages.next()).toEqual([heartbeat(1)]);
 });
 
-test('a peer of version 1 is dialled in its version, and spared what it cannot read', async () => {
+test('a version 1 peer is not sent messages that it cannot decode', async () => {
   const greeting = encodePeerFrame(new PeerSide(n2).hello(n1, 'control'), 1);
   const node = await olderNode(greeting);
   const self = new PeerSide(n1);

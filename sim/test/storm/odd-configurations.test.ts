@@ -23,12 +23,12 @@ describe('a node whose operator mistyped its options does not start', () => {
       const members = options.members.filter(({ id }) => id !== options.id);
       return options.id === 'n2' ? { ...options, members } : options;
     });
-    expect(without).toContain('listed lacks this node, n2');
+    expect(without).toContain('listed does not include this node (n2)');
     const twice = await refusalOf((options) => {
       const members = [...options.members, ...first(options.members, 1)];
       return options.id === 'n3' ? { ...options, members } : options;
     });
-    expect(twice).toContain('listed names one twice');
+    expect(twice).toContain('listed contains a duplicate id');
   });
 
   it('where its times cannot work', async () => {
@@ -64,7 +64,7 @@ describe('a node of no cluster, or of another, is kept out', () => {
       {
         node: 'n3',
         code: 'WRONG_IDENTITY',
-        message: expect.stringContaining('n3 is no member of cluster'),
+        message: expect.stringContaining('n3 is not a member of cluster'),
       },
     ]);
   });
@@ -93,7 +93,7 @@ describe('a node of no cluster, or of another, is kept out', () => {
       {
         node: 'n3',
         code: 'WRONG_IDENTITY',
-        message: expect.stringContaining('are of another cluster than this data directory'),
+        message: expect.stringContaining('belong to another cluster than this data directory'),
       },
     ]);
   });

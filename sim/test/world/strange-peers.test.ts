@@ -78,7 +78,7 @@ describe('a node stops rather than believe', () => {
         : message;
     const world = checkedWorld({}, { tamper: boast });
     world.start();
-    expect(() => world.advance(3_000)).toThrow('a peer matches no more than there is');
+    expect(() => world.advance(3_000)).toThrow('peer acknowledged beyond the last index');
   });
 
   it('that its leader contradicts what was committed', () => {

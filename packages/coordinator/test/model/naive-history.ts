@@ -1,23 +1,22 @@
-/** What the model keeps of each election's past; the machine's limit is set to the same. */
+/** History records per election, in both the model and the coordinator. */
 export const HISTORY_MAX = 5;
 
-/** Who leads, as far as the past is concerned. */
+/** A holder as recorded in the history. */
 export interface NaiveReign {
   readonly id: string;
   readonly token: bigint | undefined;
-  /** Which word of an operator is ending it. */
+  /** The operator action that is ending the grant. */
   readonly word: string | undefined;
 }
 
 /**
- * The past as seen from outside: whoever led before an entry and does not after it was followed by
- * whoever leads then, the oldest by the oldest. The coordinator notes it where it happens; both
- * must say the same.
+ * Derives the history by comparing the holders before and after each entry, oldest first. The
+ * coordinator records changes as they happen, and both must agree.
  */
 export class NaiveHistory {
   readonly #lines = new Map<string, string[]>();
   readonly #refused = new Map<string, number>();
-  /** Operators' words that took effect in this entry. */
+  /** Operator actions that took effect in this entry. */
   readonly #said = new Map<string, string>();
   #before = new Map<string, readonly NaiveReign[]>();
 

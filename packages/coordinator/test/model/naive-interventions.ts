@@ -6,7 +6,7 @@ type Intervention = Extract<
   { type: `election-${'evict' | 'transfer' | 'pause' | 'resume'}` }
 >;
 
-/** What operators do, by the same plain lists. */
+/** Models the operator commands. */
 export function intervene(model: NaiveModel, command: Intervention): string {
   const { election } = command;
   const holders = model.holders(election);

@@ -23,18 +23,18 @@ export interface NaiveCampaign {
   readonly id: string;
   readonly election: string;
   readonly lease: string;
-  /** Undefined: queued. */
+  /** Undefined while queued. */
   token: bigint | undefined;
   endsAtMs: number | undefined;
-  /** The operator's word that is ending it. */
+  /** The operator action that is ending the grant. */
   word: string | undefined;
-  /** The number of the last transfer to it: the highest is next. */
+  /** The sequence number of the last transfer to this campaign. The highest goes first. */
   preferred: number;
   readonly shared: boolean;
   readonly priority: number;
 }
 
-/** What the model says about one entry: the reply as a line, and what happened on the way. */
+/** The model's result for one entry: the reply as text, and the situations that occurred. */
 export interface NaiveOutcome {
   readonly reply: string;
   readonly happened: readonly string[];
@@ -43,8 +43,8 @@ export interface NaiveOutcome {
 export const VACANT_MS = 86_400_000;
 
 /**
- * The coordinator's rules over plain lists, each rule as a filter over all there is: slow and
- * plainly right. One list of campaigns in order of arrival is every queue and every holder.
+ * A slow but simple reference model of the coordinator. All queues and holders are derived by
+ * filtering one list of campaigns.
  */
 export class NaiveModel {
   nowMs = 1000;
@@ -59,7 +59,7 @@ export class NaiveModel {
   readonly history = new NaiveHistory();
   readonly paused = new Set<string>();
   readonly settings = new Map<string, NaiveSettings>();
-  /** Until then nobody is promoted. */
+  /** When each election's lock delay started. */
   readonly delayedSinceMs = new Map<string, number>();
   transfers = 0;
   lastToken: bigint;
@@ -404,7 +404,7 @@ export class NaiveModel {
     this.happened.push('election removed');
   }
 
-  /** An election in use is known with the time of its last entry; a vacant one keeps it. */
+  /** Records when an election was last in use. */
   #noteVacancy(name: string): void {
     const { permits, lockDelayMs } = this.settingsOf(name);
     const isKept = this.paused.has(name) || permits > 0 || lockDelayMs > 0;
@@ -426,7 +426,7 @@ export class NaiveModel {
     );
   }
 
-  /** All of them go before anybody is promoted. */
+  /** Removes all the campaigns before promoting any successor. */
   drop(gone: readonly NaiveCampaign[], { released }: { readonly released: boolean }): number {
     this.campaigns = this.campaigns.filter((campaign) => !gone.includes(campaign));
     for (const { election, token } of gone) {
@@ -463,7 +463,7 @@ export class NaiveModel {
   }
 
   #heldBack(election: string): string | undefined {
-    // A delay that is over by now is over for good, also during a pause.
+    // An elapsed delay is cleared, even during a pause.
     const sinceMs = this.delayedSinceMs.get(election) ?? Number.NEGATIVE_INFINITY;
     const isDelayed = this.nowMs < sinceMs + this.settingsOf(election).lockDelayMs;
     if (!isDelayed) this.delayedSinceMs.delete(election);
@@ -471,7 +471,7 @@ export class NaiveModel {
     return isDelayed ? 'a lock delay' : undefined;
   }
 
-  /** The first in line whose lease has time left, if there is room for exactly that one. */
+  /** The first candidate with a valid lease, if there is a slot for it. */
   #next(election: string): NaiveCampaign | undefined {
     const queue = this.queue(election);
     const first = queue.find((c) => (this.lease(c.lease)?.expiresAtMs ?? 0) > this.nowMs);

@@ -1,7 +1,7 @@
 import type { ClientCommand, Stamp } from '../../src/index.js';
 import type { NaiveModel } from './naive-model.js';
 
-/** The holder's own session has its place back, by another campaign on a lease with time left. */
+/** Models `reclaim`: the owner replaces its grant with a new campaign on a valid lease. */
 export function reclaim(
   model: NaiveModel,
   stamp: Stamp,

@@ -6,7 +6,7 @@ interface NaiveSession {
   touchedAtMs: number;
   mark: number;
   closed: boolean;
-  /** The first reply to every sequence ever run: what counts as "once". */
+  /** The first reply for every sequence ever run. */
   readonly replies: Map<number, string>;
 }
 
@@ -21,7 +21,7 @@ export class NaiveSessions {
     this.#window = window;
   }
 
-  /** Undefined: run it. */
+  /** Returns undefined if the command should run. */
   admit(stamp: Stamp, nowMs: number): { reply: string; why: string } | undefined {
     const session = this.#findOrOpen(stamp, nowMs);
     if (session === undefined || session.closed) {

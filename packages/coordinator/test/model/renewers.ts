@@ -3,7 +3,7 @@ import { lease } from '../support.js';
 import type { NaiveModel } from './naive-model.js';
 import type { World } from './world.js';
 
-/** The lease's own client, and somebody else who renews the same lease and knows nothing of it. */
+/** The lease's owner, and an independent client that renews the same lease. */
 export const RENEWERS = ['own', 'foreign'] as const;
 type Renewer = (typeof RENEWERS)[number];
 
@@ -15,9 +15,8 @@ interface Sent {
 }
 
 /**
- * What clients believe of their leases, by the client's rule: the deadline counts from
- * the send of an attempt that the reply says was applied, and never moves back. Replies come at
- * once here, and renewals arrive late, in any order.
+ * Models clients' lease deadlines. A deadline counts from the send time of an applied renewal and
+ * never decreases. Renewals are delayed and reordered; replies are immediate.
  */
 export class Renewers {
   readonly #pending: Sent[] = [];
@@ -55,12 +54,12 @@ export class Renewers {
     if (!result.ending) world.count(`${sent.by} renewal overtaken`);
   }
 
-  /** A lease id that was granted anew is another lease. */
+  /** A reused lease id is a different lease. */
   forget(id: string): void {
     for (const by of RENEWERS) this.#untilMs.delete(`${by} ${id}`);
   }
 
-  /** What they believe in hangs on a connection that is closed. */
+  /** Caps the deadline at `untilMs` after the connection has closed. */
   closed(id: string, untilMs: number): void {
     for (const by of RENEWERS) {
       const key = `${by} ${id}`;
@@ -68,7 +67,7 @@ export class Renewers {
     }
   }
 
-  /** Nobody believes in a lease for longer than it lives (C18). */
+  /** No client's deadline may be later than the lease's expiry. */
   check(model: NaiveModel): void {
     for (const { id, expiresAtMs } of model.leases) {
       for (const by of RENEWERS) {

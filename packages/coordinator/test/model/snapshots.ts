@@ -6,7 +6,7 @@ import type { NaiveModel } from './naive-model.js';
 import { same, World } from './world.js';
 
 interface Taken {
-  /** Read at once. */
+  /** The parts, read immediately. */
   readonly parts: readonly Uint8Array[];
   /** Taken at the same moment, and read when much has changed. */
   readonly slow: StateSnapshot;
@@ -16,7 +16,7 @@ interface Taken {
 /** A world in which snapshots are taken, read slowly, and restored much later. */
 export class SnapshotWorld extends World {
   readonly #taken: Taken[] = [];
-  /** `outcomes` as text, as far as it was asked for. */
+  /** A lazily filled cache of `outcomes` as text. */
   readonly #outcomeTexts: string[] = [];
 
   take(partsAtOnce: number): void {
@@ -26,7 +26,7 @@ export class SnapshotWorld extends World {
     read(taken, partsAtOnce);
   }
 
-  /** Restores one, lets it apply what came since, and it must be like all others. */
+  /** Restores a snapshot, applies the later entries and compares it with the other replicas. */
   restore(nth: number): void {
     const [taken] = this.#taken.splice(nth % Math.max(1, this.#taken.length), 1);
     if (taken === undefined) return;
@@ -84,7 +84,7 @@ function read(taken: Taken, parts: number): void {
   }
 }
 
-/** To compare parts by: quicker than byte by byte, and readable where they differ. */
+/** Converts parts to text, which is faster to compare and gives readable diffs. */
 export function textOf(parts: readonly Uint8Array[]): string {
   return parts.map((part) => new TextDecoder().decode(part)).join('\n');
 }

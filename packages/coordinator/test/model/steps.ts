@@ -7,7 +7,7 @@ import { CLIENTS, ELECTIONS, KEYS, LEASES, same, type World } from './world.js';
 
 type Step = fc.Command<NaiveModel, World>;
 
-/** One step as data: a name, its numbers, and what it does with them. */
+/** Defines a step by its name, generated parameters and action. */
 function step<T extends object>(
   name: string,
   numbers: fc.Arbitrary<T>,
@@ -23,11 +23,11 @@ function step<T extends object>(
 const client = fc.nat(CLIENTS - 1);
 const election = fc.constantFrom(...ELECTIONS);
 const leaseId = fc.nat(LEASES - 1).map((at) => lease(`lease-${at}`));
-/** How many grants back: 0 is the newest one, whoever holds it. */
+/** Selects a recent grant, where 0 is the newest. */
 const grantsBack = fc.constantFrom(0, 0, 1, 2);
 const foreign = fc.constantFrom(false, false, true);
 
-/** The session of that lease's owner where it lives: so that most ends are not foreign. */
+/** Prefers the lease owner's session, so that most releases come from the owner. */
 function ownerOf(world: World, model: NaiveModel, id: string, otherwise: number): number {
   const owner = model.lease(id)?.owner;
   const at = world.clients.findIndex((each) => each.id === owner);
@@ -111,7 +111,7 @@ const leases: readonly fc.Arbitrary<Step>[] = [
       send(world, model, by, { type: 'lease-grant', lease: id, ttlMs, graceMs });
     },
   ),
-  // The leader saw it carry the last renewal, or the one before; it may say so much later.
+  // The closed connection carried the last renewal or the one before. The report may be late.
   step(
     'connection-closes',
     fc.record({ id: leaseId, back: fc.constantFrom(0, 0, 1), late: fc.boolean() }),
@@ -274,7 +274,7 @@ const faults: readonly fc.Arbitrary<Step>[] = [
     const before = versions(model);
     const reply = world.resend(model, logged);
     world.sent.pop();
-    // All that was sent has been applied or refused before, and once is once.
+    // Every resent command was handled before, so it must have no effect.
     if (reply !== 'done') same('keys after a retry', versions(model), before);
   }),
   step('new-session', fc.record({ client }), (world, _model, chosen) => {
@@ -333,7 +333,7 @@ const tick: fc.Arbitrary<Step> = step('tick', fc.constant({}), (world, model) =>
   }
 });
 
-/** Seldom, for everything but vacant elections is gone after it. */
+/** Rare, because a day later only vacant elections remain. */
 const day: fc.Arbitrary<Step> = step(
   'pass-a-day',
   fc.nat(15).map((rare) => ({ rare })),

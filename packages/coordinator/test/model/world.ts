@@ -17,7 +17,7 @@ import { Renewers } from './renewers.js';
 /** Short, so that sessions expire while leases live. */
 export const SESSION_TTL_MS = 20_000;
 export const SESSION_WINDOW = 6;
-/** A digest reads the whole state; what differs once stays different until `replay`. */
+/** Hashing reads the whole state, so do it rarely. `replay` catches any remaining difference. */
 const DIGEST_EVERY = 8;
 export const CLIENTS = 3;
 export const LEASES = 4;
@@ -34,8 +34,8 @@ interface ClientSide {
 export type Logged = Extract<LoggedCommand, { stamp: Stamp }>;
 
 /**
- * Two replicas fed the same entries, and what clients and leaders remember. Every entry also goes
- * to the model, and both must say the same.
+ * Feeds the same entries to two replicas and the model, and checks that they agree. Also holds
+ * client and leader state.
  */
 export class World {
   readonly codec = new TableCodec();
@@ -48,12 +48,12 @@ export class World {
   readonly renewers = new Renewers();
   lastResult: CommandResult | undefined;
   readonly log: { readonly timeMs: number; readonly payload: Uint8Array }[] = [];
-  /** What each entry of the log came to. */
+  /** The result of each log entry. */
   readonly outcomes: Applied[] = [];
   readonly counts: Map<string, number>;
   readonly tokens: bigint[] = [];
   nowMs = 1000;
-  /** Campaigns made up so far: each has an id of its own. */
+  /** A counter for campaign ids. */
   campaigns = 0;
 
   constructor(counts: Map<string, number>) {
@@ -88,7 +88,7 @@ export class World {
     const client = this.#client(at);
     client.sequence += 1;
     const { sequence, openedAtMs } = client;
-    // The last two replies may have been lost: they are still waited for.
+    // Keep the last two replies pending, as if they were lost.
     return { session: session(client.id), openedAtMs, sequence, mark: Math.max(1, sequence - 2) };
   }
 
@@ -149,7 +149,7 @@ export class World {
   #append(logged: LoggedCommand): CommandResult {
     const payload = this.codec.encode(logged);
     this.log.push({ timeMs: this.nowMs, payload });
-    // Nothing that apply does may depend on whether somebody takes a snapshot.
+    // An open snapshot must not affect `apply`.
     const snapshot = this.replicas[1].snapshot();
     const [first, second] = this.replicas.map((replica) =>
       replica.apply(this.log.length, this.nowMs, payload),
@@ -167,7 +167,7 @@ export class World {
     return first.result;
   }
 
-  /** C2 over everything that ever happened, straight from the events. */
+  /** Checks from the events that tokens only increase. */
   #note(event: ChangeEvent): void {
     if (event.type !== 'granted') return;
     const last = this.tokens.at(-1) ?? TOKEN_BASE;
@@ -187,7 +187,7 @@ export function same(what: string, real: string, expected: string): void {
   if (real !== expected) throw new Error(`${what}: ${real}\nexpected: ${expected}`);
 }
 
-/** The model's words for a reply. */
+/** Formats a reply as the model does. */
 function describeReply(result: CommandResult): string {
   switch (result.type) {
     case 'put':

@@ -408,7 +408,7 @@ export const COORDINATOR_BUGS: readonly PlantedBug[] = [
       },
       {
         file: FENCES,
-        anchor: `    assert(token >= fence.token, 'the tokens of one election only grow');
+        anchor: `    assert(token >= fence.token, 'fence token decreased');
 `,
         replacement: '',
       },
