@@ -1,6 +1,5 @@
-import type { ChangeEvent } from './events.js';
-import type { EndedGrant } from './history.js';
-import type { Election, State } from './state.js';
+import type { ChangeEvent, EndReason } from './events.js';
+import type { Election, Grant, State } from './state.js';
 import type { Intervention, LeaseId, Revision } from './types.js';
 
 /** The log entry being applied: its time, and the changes it has made so far. */
@@ -28,6 +27,12 @@ export interface Entry {
 export interface Carried {
   readonly lease: LeaseId;
   readonly renewals: number | undefined;
+}
+
+/** A grant that ended in the current entry. */
+export interface EndedGrant {
+  readonly grant: Grant;
+  readonly reason: EndReason;
 }
 
 export function beginEntry(state: State): Entry {

@@ -1,17 +1,10 @@
 import type { ClientCommand } from './commands.js';
-import type { Entry } from './entry.js';
-import type { EndReason } from './events.js';
+import type { EndedGrant, Entry } from './entry.js';
 import type { CommandResult, ElectionHistory } from './results.js';
 import { DEFAULT_HISTORY, INTERVENTIONS_FROM_LEVEL } from './settings.js';
 import { handOverBytes, OVERHEAD_BYTES } from './sizes.js';
 import type { Election, Grant, PastHandOver, State } from './state.js';
 import type { HandOver, HandOverCause, PastLeader } from './types.js';
-
-/** A grant that ended in the current entry. */
-export interface EndedGrant {
-  readonly grant: Grant;
-  readonly reason: EndReason;
-}
 
 export function noteEnd(entry: Entry, election: Election, ended: EndedGrant): void {
   entry.ended ??= new Map();

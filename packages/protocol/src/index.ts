@@ -125,3 +125,4 @@ export { decodeSnapshotPart, encodeSnapshotPart, snapshotCodec } from './snapsho
 export type { ProtocolVersion } from './versions.js';
 export { chooseSubprotocol, SUBPROTOCOLS, versionOf } from './versions.js';
 export type { Growth, MemoryUse } from '@raftd/coordinator';
+export type * from './ports.js';

@@ -6,7 +6,7 @@ import type {
   Settings,
   SystemCommand,
 } from '@raftd/coordinator';
-import { assertNever } from './assert.js';
+import { CodecTable } from './codec-table.js';
 import {
   expectLength,
   integer,
@@ -18,74 +18,83 @@ import {
   taggedRow,
   token,
 } from './fields.js';
-import { unknownKind } from './decoded.js';
 import { UNLIMITED } from './limits.js';
 import { SYSTEM_COMMAND } from './tags.js';
 
-/** `[tag, …fields]`. Written by a leader, read back from the log: no limits but the types. */
+const CODECS = new CodecTable<SystemCommand>(SYSTEM_COMMAND, {
+  initialize: {
+    count: 3,
+    pack: (c) => [packToken(c.tokenBase), packSettings(c.settings), c.featureLevel],
+    read: (f) => ({
+      type: 'initialize',
+      tokenBase: token(f[0], 'tokenBase'),
+      settings: readSettings(f[1]),
+      featureLevel: natural(f[2], 'featureLevel'),
+    }),
+  },
+  'expire-leases': {
+    count: 1,
+    pack: (c) => [c.leases.map(({ lease, renewals }) => [lease, renewals])],
+    read: (f) => ({ type: 'expire-leases', leases: listOf(f[0], 'leases', readLeaseExpiry) }),
+  },
+  'shorten-leases': {
+    count: 1,
+    pack: (c) => [c.leases.map(({ lease, renewals }) => [lease, renewals])],
+    read: (f) => ({ type: 'shorten-leases', leases: listOf(f[0], 'leases', readLeaseExpiry) }),
+  },
+  'expire-sessions': {
+    count: 1,
+    pack: (c) => [c.sessions.map(({ session, touchedAtMs }) => [session, touchedAtMs])],
+    read: (f) => ({
+      type: 'expire-sessions',
+      sessions: listOf(f[0], 'sessions', readSessionExpiry),
+    }),
+  },
+  'end-grants': {
+    count: 1,
+    pack: (c) => [c.grants.map((grant) => [grant.election, packToken(grant.token)])],
+    read: (f) => ({ type: 'end-grants', grants: listOf(f[0], 'grants', readGrantEnd) }),
+  },
+  'end-lock-delays': {
+    count: 1,
+    pack: (c) => [c.elections],
+    read: (f) => ({ type: 'end-lock-delays', elections: listOf(f[0], 'elections', readName) }),
+  },
+  'remove-elections': {
+    count: 1,
+    pack: (c) => [c.elections],
+    read: (f) => ({ type: 'remove-elections', elections: listOf(f[0], 'elections', readName) }),
+  },
+  trim: {
+    count: 2,
+    pack: (c) => [c.elections, c.handOvers],
+    read: (f) => ({
+      type: 'trim',
+      elections: listOf(f[0], 'elections', readName),
+      handOvers: natural(f[1], 'handOvers'),
+    }),
+  },
+  'set-wall-offset': {
+    count: 1,
+    pack: (c) => [c.wallOffsetMs],
+    read: (f) => ({ type: 'set-wall-offset', wallOffsetMs: integer(f[0], 'wallOffsetMs') }),
+  },
+  'raise-feature-level': {
+    count: 1,
+    pack: (c) => [c.level],
+    read: (f) => ({ type: 'raise-feature-level', level: natural(f[0], 'level') }),
+  },
+  'check-state': { count: 0, pack: () => [], read: () => ({ type: 'check-state' }) },
+});
+
+/** `[tag, …fields]`. */
 export function packSystemCommand(command: SystemCommand): readonly unknown[] {
-  const tag = SYSTEM_COMMAND[command.type];
-  switch (command.type) {
-    case 'initialize': {
-      const { tokenBase, settings, featureLevel } = command;
-      return [tag, packToken(tokenBase), packSettings(settings), featureLevel];
-    }
-    case 'expire-leases':
-    case 'shorten-leases':
-      return [tag, command.leases.map(({ lease, renewals }) => [lease, renewals])];
-    case 'expire-sessions':
-      return [tag, command.sessions.map(({ session, touchedAtMs }) => [session, touchedAtMs])];
-    case 'end-grants':
-      return [tag, command.grants.map((grant) => [grant.election, packToken(grant.token)])];
-    case 'end-lock-delays':
-    case 'remove-elections':
-      return [tag, command.elections];
-    case 'trim':
-      return [tag, command.elections, command.handOvers];
-    case 'set-wall-offset':
-      return [tag, command.wallOffsetMs];
-    case 'raise-feature-level':
-      return [tag, command.level];
-    case 'check-state':
-      return [tag];
-    default:
-      return assertNever(command);
-  }
+  return [SYSTEM_COMMAND[command.type], ...CODECS.pack(command)];
 }
 
+/** System commands come only from the log, so no size limits apply. */
 export function readSystemCommand(fields: readonly unknown[]): SystemCommand {
-  const only = fields[1];
-  if (fields[0] === SYSTEM_COMMAND.initialize) return readInitialize(fields);
-  if (fields[0] === SYSTEM_COMMAND['check-state']) {
-    expectLength(fields, 'command', 1);
-    return { type: 'check-state' };
-  }
-  if (fields[0] === SYSTEM_COMMAND.trim) {
-    expectLength(fields, 'command', 3);
-    const elections = listOf(only, 'elections', readName);
-    return { type: 'trim', elections, handOvers: natural(fields[2], 'handOvers') };
-  }
-  expectLength(fields, 'command', 2);
-  switch (fields[0]) {
-    case SYSTEM_COMMAND['expire-leases']:
-      return { type: 'expire-leases', leases: listOf(only, 'leases', readLeaseExpiry) };
-    case SYSTEM_COMMAND['shorten-leases']:
-      return { type: 'shorten-leases', leases: listOf(only, 'leases', readLeaseExpiry) };
-    case SYSTEM_COMMAND['expire-sessions']:
-      return { type: 'expire-sessions', sessions: listOf(only, 'sessions', readSessionExpiry) };
-    case SYSTEM_COMMAND['end-grants']:
-      return { type: 'end-grants', grants: listOf(only, 'grants', readGrantEnd) };
-    case SYSTEM_COMMAND['end-lock-delays']:
-      return { type: 'end-lock-delays', elections: listOf(only, 'elections', readName) };
-    case SYSTEM_COMMAND['remove-elections']:
-      return { type: 'remove-elections', elections: listOf(only, 'elections', readName) };
-    case SYSTEM_COMMAND['set-wall-offset']:
-      return { type: 'set-wall-offset', wallOffsetMs: integer(only, 'wallOffsetMs') };
-    case SYSTEM_COMMAND['raise-feature-level']:
-      return { type: 'raise-feature-level', level: natural(only, 'level') };
-    default:
-      throw unknownKind('command', fields[0]);
-  }
+  return CODECS.read(fields, 1, UNLIMITED);
 }
 
 function listOf<T>(value: unknown, field: string, read: (item: unknown) => T): readonly T[] {
@@ -117,16 +126,6 @@ function readGrantEnd(item: unknown): { election: string; token: ReturnType<type
   return {
     election: name(fields[0], 'election', UNLIMITED.nameCharsMax),
     token: token(fields[1], 'token'),
-  };
-}
-
-function readInitialize(fields: readonly unknown[]): SystemCommand {
-  expectLength(fields, 'initialize', 4);
-  return {
-    type: 'initialize',
-    tokenBase: token(fields[1], 'tokenBase'),
-    settings: readSettings(fields[2]),
-    featureLevel: natural(fields[3], 'featureLevel'),
   };
 }
 

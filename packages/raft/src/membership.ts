@@ -1,7 +1,8 @@
 import { assert } from './assert.js';
-import { decodeConfiguration } from './configuration-codec.js';
 import type { RaftOptions } from './config.js';
+import { decodeConfiguration } from './configuration-codec.js';
 import { lastIndex, termAt } from './log.js';
+import { makeMembership, type Membership } from './membership-state.js';
 import { makeProgress, type Progress } from './progress.js';
 import { quorumSize, quorumValue } from './quorum.js';
 import type { LeaderState, RaftState } from './state.js';
@@ -14,29 +15,6 @@ import {
   NO_TERM,
   type NodeId,
 } from './types.js';
-
-/** A configuration with its voter sets precomputed. */
-export interface Membership {
-  readonly configuration: Configuration;
-  /** Index of the configuration entry, or 0 for the initial configuration. */
-  readonly index: LogIndex;
-  /** One voter set, or two during joint consensus. Each needs its own majority (§4.3). */
-  readonly halves: readonly (readonly NodeId[])[];
-}
-
-export function makeMembership(configuration: Configuration, index: LogIndex): Membership {
-  const before = votersWho(configuration, 'leaving');
-  const isJoint = configuration.members.some(({ role }) => role === 'joining');
-  const isLeaving = configuration.members.some(({ role }) => role === 'leaving');
-  const halves = isJoint || isLeaving ? [before, votersWho(configuration, 'joining')] : [before];
-  return { configuration, index, halves };
-}
-
-function votersWho({ members }: Configuration, role: 'joining' | 'leaving'): readonly NodeId[] {
-  const half = members.filter((member) => member.role === 'voter' || member.role === role);
-  assert(half.length > 0, 'configuration has no voters');
-  return half.map(({ id }) => id);
-}
 
 export function configurationOf(voters: readonly NodeId[]): Configuration {
   const members = voters.map((id) => {

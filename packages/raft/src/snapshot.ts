@@ -1,7 +1,8 @@
 import { assert } from './assert.js';
 import { followCommit } from './commit.js';
 import { dropEntries, entryAt, maxIndex, tailStart, termAt } from './log.js';
-import { forgetConfigurations, makeMembership, membershipAt } from './membership.js';
+import { makeMembership } from './membership-state.js';
+import { forgetConfigurations, membershipAt } from './membership.js';
 import type { SnapshotOffer } from './messages.js';
 import { replaceLog, sendNow } from './persistence.js';
 import { becomeSnapshot, noteAsked, type Progress } from './progress.js';
@@ -10,13 +11,6 @@ import type { LogIndex, Snapshot } from './types.js';
 
 /** The largest fraction of `logBytesMax` kept for peers that are fetching a snapshot. */
 const FETCHED_TAIL = 0.5;
-
-/** A snapshot from which the state machine has yet to be restored. */
-export interface Installation {
-  readonly snapshot: Snapshot;
-  /** Whether it has been returned in `Ready.restore`. */
-  isHandedOver: boolean;
-}
 
 /** Metadata for a snapshot of the applied state (§5.1), or undefined if nothing is applied. */
 export function snapshotPoint(state: RaftState): Snapshot | undefined {

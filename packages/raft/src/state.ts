@@ -1,21 +1,20 @@
 import { assertNever } from './assert.js';
 import type { RaftOptions } from './config.js';
 import { forkLog, lastIndex, LOG_ORIGIN, makeLog, type RaftLog } from './log.js';
-import { makeMembership, type Membership } from './membership.js';
+import { makeMembership, type Membership } from './membership-state.js';
 import type { Message } from './messages.js';
 import { forkPersistence, makePersistence, type Persistence } from './persistence-state.js';
 import { forkProgress, type Progress } from './progress.js';
-import type { ConfirmedRead, SnapshotFetch } from './ready.js';
 import { forkReads, type Reads } from './reads-state.js';
-import type { Installation } from './snapshot.js';
-import type { Transfer } from './transfer.js';
+import type { ConfirmedRead, SnapshotFetch } from './ready.js';
+import type { Snapshot } from './types.js';
 import {
   type HardState,
   type LoadedState,
   type LogIndex,
   type LogStart,
-  type NodeId,
   NO_INDEX,
+  type NodeId,
 } from './types.js';
 
 /**
@@ -117,6 +116,20 @@ export interface VoterPromise {
   untilMs: number;
   /** The leader that may still get this node's vote. Unknown after a restart. */
   to: NodeId | undefined;
+}
+
+/** A snapshot from which the state machine has yet to be restored. */
+export interface Installation {
+  readonly snapshot: Snapshot;
+  /** Whether it has been returned in `Ready.restore`. */
+  isHandedOver: boolean;
+}
+
+/** A leadership transfer in progress (§3.10). */
+export interface Transfer {
+  readonly to: NodeId;
+  /** Proposals and reads are rejected until this time, when the transfer is abandoned. */
+  readonly deadlineMs: number;
 }
 
 /** Output buffered until the next `ready()`. */

@@ -8,13 +8,6 @@ import { abortReads } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
-/** A leadership transfer in progress (§3.10). */
-export interface Transfer {
-  readonly to: NodeId;
-  /** Proposals and reads are rejected until this time, when the transfer is abandoned. */
-  readonly deadlineMs: number;
-}
-
 /** An accepted transfer is complete once a new term begins. */
 export type TransferRequested =
   | { readonly type: 'accepted'; readonly to: NodeId }

@@ -1,41 +1,46 @@
 import type {
-  ClusterIdentity,
-  LoadedState,
-  LogPosition,
-  LogWrite,
-  Message,
-  NodeId,
-  Raft,
-  RaftOptions,
-} from '@raftd/raft';
-import type {
   Carried,
   CarriedLease,
-  ErrorBody,
-  MemberAddress,
-  PeerAddress,
-  PeerHello,
-  PeerReport,
-  RefusedRequest,
-  ServerToClientFrame,
-  SnapshotRequest,
+  Changes,
   ClientCommand,
+  ClientDialHandlers,
   ClientHello,
   ClientRequest,
   CommandResult,
-  Changes,
+  Growth,
+  Logger,
+  MemberAddress,
+  MemoryUse,
+  PeerAddress,
+  PeerReport,
   Query,
   QueryResult,
   Refusal,
-  EventsFrame,
-  Growth,
-  MemoryUse,
+  SnapshotFetchOptions,
   Stamp,
-  Reply,
-  WatchEndedFrame,
-  Welcome,
+  Timers,
 } from '@raftd/protocol';
+import type {
+  ClusterIdentity,
+  LoadedState,
+  LogWrite,
+  Message,
+  Raft,
+  RaftOptions,
+} from '@raftd/raft';
 import type { SnapshotStore, StateRestore, StateSnapshot } from './snapshot-ports.js';
+
+export type {
+  ClientConnection,
+  ClientDialHandlers as UpstreamHandlers,
+  ClientHandlers,
+  Logger,
+  PeerHandlers,
+  SnapshotFetchOptions,
+  SnapshotResult,
+  SnapshotStream,
+  Timers,
+} from '@raftd/protocol';
 
 /** The server's injected dependencies. All are callback-based, so that they can be simulated. */
 export interface Ports {
@@ -64,13 +69,6 @@ export interface Clock {
   wallMs(): number;
 }
 
-export interface Timers {
-  /** One shot; returns its cancel. */
-  after(delayMs: number, callback: () => void): () => void;
-  /** Runs once all input that is already here has been taken: where batches form. */
-  defer(callback: () => void): void;
-}
-
 /** The part of `LogStore` that the server uses. Only one write may be in flight. */
 export interface Storage {
   append(write: LogWrite, done: (error: Error | undefined) => void): void;
@@ -97,7 +95,7 @@ export interface PeerTransport {
 export type DialClient = (
   to: MemberAddress,
   hello: ClientHello,
-  handlers: UpstreamHandlers,
+  handlers: ClientDialHandlers,
 ) => Upstream;
 
 /** A relay's connection to its target. */
@@ -106,75 +104,6 @@ export interface Upstream {
   bufferedBytes(): number;
   setPaused?(isPaused: boolean): void;
   close(): void;
-}
-
-export interface UpstreamHandlers {
-  onWelcome(welcome: Welcome): void;
-  onReplies(replies: readonly Reply[]): void;
-  onEvents(frame: EventsFrame): void;
-  onWatchEnded(frame: WatchEndedFrame): void;
-  /** Called once, last, also if the connection never opened. */
-  onClose(error: ErrorBody): void;
-}
-
-export interface SnapshotFetchOptions {
-  readonly from: MemberAddress;
-  readonly position: LogPosition;
-  /** As many parts as are here already. */
-  readonly fromPart: number;
-  /** In order. Call `taken` once it is written: that lets more come. */
-  readonly onPart: (part: number, bytes: Uint8Array, taken: () => void) => void;
-  /** Once, last, when all parts are taken or nothing more comes. Not after a cancel. */
-  readonly onEnd: (result: SnapshotResult) => void;
-}
-
-export type SnapshotResult =
-  | { readonly type: 'complete'; readonly parts: number; readonly checksum: number }
-  | { readonly type: 'failed'; readonly error: ErrorBody };
-
-/** What the transport calls for peers. */
-export interface PeerHandlers {
-  /** This node's own hello for a connection to `to`. */
-  hello(to: NodeId, lane: PeerHello['lane']): PeerHello;
-  /** A peer introduced itself (either side). An error refuses and closes the connection. */
-  onHello(hello: PeerHello): ErrorBody | undefined;
-  /** Whoever answers at the address of `by` refuses this node's hello. Comes with each redial. */
-  onRefused(by: NodeId, error: ErrorBody): void;
-  onMessages(from: NodeId, messages: readonly Message[]): void;
-  onReport(from: NodeId, report: PeerReport): void;
-  /** A peer fetches a snapshot: send it the parts from `fromPart` on, or say why not. */
-  onSnapshotRequest(from: NodeId, request: SnapshotRequest, stream: SnapshotStream): void;
-}
-
-/** A snapshot on its way to a peer. */
-export interface SnapshotStream {
-  /** `next` is called when there is room for another part, never if the connection ends before. */
-  send(part: number, bytes: Uint8Array, next: () => void): void;
-  /** After the last part: how many the whole snapshot has, and their chained checksum. */
-  end(parts: number, checksum: number): void;
-  /** There will be no more: says why, and closes. */
-  fail(error: ErrorBody): void;
-  /** Once, last, whoever ended it, and at once if it is over: time to close the file. */
-  onClosed(callback: () => void): void;
-}
-
-/** One client's connection, as the transport hands it over after decoding and limits. */
-export interface ClientConnection {
-  send(frame: ServerToClientFrame): void;
-  /** Bytes handed over and not yet taken by the network. */
-  bufferedBytes(): number;
-  /** Stops or resumes reading from the socket. */
-  setPaused?(isPaused: boolean): void;
-  close(error: ErrorBody): void;
-}
-
-/** What the transport calls for one client's connection. */
-export interface ClientHandlers {
-  onHello(hello: ClientHello): void;
-  onRequests(requests: readonly ClientRequest[]): void;
-  /** Requests of the same frame that are not valid: each is to be answered with its error. */
-  onRefused(refused: readonly RefusedRequest[]): void;
-  onClose(): void;
 }
 
 /** A deterministic state machine. `Coordinator` is the production implementation. */
@@ -219,12 +148,4 @@ export interface StateMachine {
   readonly clusterTimeMs: number;
   readonly featureLevel: number;
   readonly initialized: boolean;
-}
-
-/** pino's shape. */
-export interface Logger {
-  debug(details: object, message: string): void;
-  info(details: object, message: string): void;
-  warn(details: object, message: string): void;
-  error(details: object, message: string): void;
 }

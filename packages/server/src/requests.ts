@@ -1,13 +1,13 @@
 import {
-  type ClientCommand,
   type ClientRequest,
-  type ErrorBody,
   errorBody,
+  type ErrorBody,
   type LeaderHint,
   type NodeStatus,
   refusalBody,
 } from '@raftd/protocol';
 import type { Administration } from './administration.js';
+import { isUrgent, needsDiskSpace } from './command-policy.js';
 import type { Connection } from './connections.js';
 import { limitReached, notLeader, SHUTTING_DOWN } from './error-bodies.js';
 import type { Leadership } from './leadership.js';
@@ -66,45 +66,12 @@ const FULL = {
   logBytesMax: 'the log is full until a snapshot is written; try again later',
 } as const;
 
-/**
- * However much waits to be committed, nobody loses a lease over it, and what gives something back
- * passes.
- */
-function isUrgent(command: ClientCommand): boolean {
-  switch (command.type) {
-    case 'lease-renew':
-    case 'lease-revoke':
-    case 'withdraw':
-    case 'session-close':
-    // The kill switch works when nothing else does, and so does what undoes it.
-    case 'election-evict':
-    case 'election-transfer':
-    case 'election-pause':
-    case 'election-resume':
-      return true;
-    default:
-      return false;
-  }
-}
-
 /** Urgent commands may exceed the queue and pipelining limits by this factor. */
 const URGENT_HEADROOM = 1.25;
 
 function headroomOf(request: ClientRequest): number {
   if (request.type !== 'command' || request.logged.stamp === undefined) return 1;
   return isUrgent(request.logged.command) ? URGENT_HEADROOM : 1;
-}
-
-/** Where a disk is nearly full, what takes room has to wait; what keeps or gives back goes on. */
-function takesRoom(command: ClientCommand): boolean {
-  switch (command.type) {
-    case 'delete':
-    case 'delete-range':
-    case 'session-touch':
-      return false;
-    default:
-      return !isUrgent(command);
-  }
 }
 
 /** Applies request limits and routes each request to its handler. */
@@ -213,7 +180,7 @@ export class Requests {
       connection.replyError(requestId, refusalBody(unavailable));
       return;
     }
-    const full = takesRoom(command) ? this.#parts.shortOfSpace() : undefined;
+    const full = needsDiskSpace(command) ? this.#parts.shortOfSpace() : undefined;
     if (full !== undefined) {
       const message = `the disk of ${full} is nearly full; writes resume once space is freed`;
       connection.replyError(requestId, errorBody('QUOTA_EXCEEDED', message, { id: full }));

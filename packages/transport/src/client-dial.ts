@@ -1,35 +1,24 @@
+import type { ClientRequest as HttpRequest, IncomingMessage } from 'node:http';
+import type { Socket } from 'node:net';
+import type { ClientDialHandlers } from '@raftd/protocol';
 import {
   type ClientHello,
   type ClientRequest,
   type ClientToServerFrame,
   decodeServerFrame,
-  type ErrorBody,
-  type EventsFrame,
   encodeClientFrame,
   errorBody,
-  type Reply,
+  type ErrorBody,
   type ServerToClientFrame,
-  type WatchEndedFrame,
   type Welcome,
   type WireLimits,
 } from '@raftd/protocol';
-import type { ClientRequest as HttpRequest, IncomingMessage } from 'node:http';
-import type { Socket } from 'node:net';
 import { endError, FrameSocket, type SocketEnd } from './frame-socket.js';
 import { KeepAlive } from './keep-alive.js';
 import type { Timers } from './ports.js';
 import { pendingLookup } from './resolver.js';
 import type { TransportSettings } from './settings.js';
 import { dial, type NamedCloseSocket, socketLimits } from './web-socket.js';
-
-/** Connection events. `onClose` is called once, last and asynchronously. */
-export interface ClientDialHandlers {
-  onWelcome(welcome: Welcome): void;
-  onReplies(replies: readonly Reply[]): void;
-  onEvents(frame: EventsFrame): void;
-  onWatchEnded(frame: WatchEndedFrame): void;
-  onClose(error: ErrorBody): void;
-}
 
 export interface ClientDialOptions {
   /** HOST:PORT, or HOST:PORT/PATH behind a reverse proxy. */

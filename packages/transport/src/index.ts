@@ -1,4 +1,4 @@
-export type { ClientDial, ClientDialHandlers, ClientDialOptions } from './client-dial.js';
+export type { ClientDial, ClientDialOptions } from './client-dial.js';
 export { dialClient } from './client-dial.js';
 export type { BoundAddress, ListenError, Listener, ListenerOptions } from './listener.js';
 export { createListener } from './listener.js';
@@ -16,4 +16,4 @@ export type {
 } from './ports.js';
 export type { TransportSettings } from './settings.js';
 export { DEFAULT_TRANSPORT_SETTINGS } from './settings.js';
-export type { SnapshotFetchOptions, SnapshotResult } from './snapshot-fetch.js';
+export type { ClientDialHandlers, SnapshotFetchOptions, SnapshotResult } from '@raftd/protocol';

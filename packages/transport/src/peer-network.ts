@@ -1,3 +1,4 @@
+import type { ClientDialHandlers, SnapshotFetchOptions } from '@raftd/protocol';
 import {
   type ClientHello,
   errorBody,
@@ -5,10 +6,10 @@ import {
   type PeerAddress,
   type PeerReport,
 } from '@raftd/protocol';
-import { type ClientDial, type ClientDialHandlers, dialClient } from './client-dial.js';
+import { type ClientDial, dialClient } from './client-dial.js';
 import { PeerLink } from './peer-link.js';
 import type { Message, NodeId, PeerContext } from './ports.js';
-import { SnapshotFetch, type SnapshotFetchOptions } from './snapshot-fetch.js';
+import { SnapshotFetch } from './snapshot-fetch.js';
 
 export interface PeerNetworkOptions extends PeerContext {
   readonly self: NodeId;

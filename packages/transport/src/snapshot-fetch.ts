@@ -1,35 +1,14 @@
+import type { SnapshotFetchOptions, SnapshotResult } from '@raftd/protocol';
 import {
-  type ErrorBody,
   encodePeerFrame,
   errorBody,
-  type LogPosition,
-  type MemberAddress,
+  type ErrorBody,
   type PeerFrame,
   type SnapshotEnd,
   type SnapshotPartFrame,
 } from '@raftd/protocol';
 import { dialPeer, type PeerDial } from './peer-dial.js';
 import type { PeerContext } from './ports.js';
-
-export interface SnapshotFetchOptions {
-  readonly from: MemberAddress;
-  /** The position of the requested snapshot. */
-  readonly position: LogPosition;
-  /** The number of parts already downloaded. */
-  readonly fromPart: number;
-  /**
-   * Receives parts in order. Call `taken` after writing each one, to advance the sender's flow
-   * control window.
-   */
-  readonly onPart: (part: number, bytes: Uint8Array, taken: () => void) => void;
-  /** Called once, after a failure or when all parts are written. Not called after `cancel`. */
-  readonly onEnd: (result: SnapshotResult) => void;
-}
-
-export type SnapshotResult =
-  /** `parts` and `checksum` describe the sender's complete snapshot. */
-  | { readonly type: 'complete'; readonly parts: number; readonly checksum: number }
-  | { readonly type: 'failed'; readonly error: ErrorBody };
 
 /** Tolerate senders with a larger window, up to this multiple of the local one. */
 const WINDOWS_MAX = 16;

@@ -1,0 +1,38 @@
+import type { ClientCommand } from '@raftd/protocol';
+
+interface Policy {
+  /** May exceed overload limits, so that renewals, releases and operator commands still work. */
+  readonly urgent: boolean;
+  /** Rejected while a voter's disk is nearly full. */
+  readonly needsSpace: boolean;
+}
+
+const POLICIES: Readonly<Record<ClientCommand['type'], Policy>> = {
+  put: { urgent: false, needsSpace: true },
+  delete: { urgent: false, needsSpace: false },
+  'delete-range': { urgent: false, needsSpace: false },
+  txn: { urgent: false, needsSpace: true },
+  'lease-grant': { urgent: false, needsSpace: true },
+  'lease-renew': { urgent: true, needsSpace: false },
+  'lease-revoke': { urgent: true, needsSpace: false },
+  campaign: { urgent: false, needsSpace: true },
+  withdraw: { urgent: true, needsSpace: false },
+  reclaim: { urgent: false, needsSpace: true },
+  'fence-advance': { urgent: false, needsSpace: true },
+  'election-evict': { urgent: true, needsSpace: false },
+  'election-transfer': { urgent: true, needsSpace: false },
+  'election-pause': { urgent: true, needsSpace: false },
+  'election-resume': { urgent: true, needsSpace: false },
+  'election-configure': { urgent: false, needsSpace: true },
+  'election-bind': { urgent: false, needsSpace: true },
+  'session-touch': { urgent: false, needsSpace: false },
+  'session-close': { urgent: true, needsSpace: false },
+};
+
+export function isUrgent(command: ClientCommand): boolean {
+  return POLICIES[command.type].urgent;
+}
+
+export function needsDiskSpace(command: ClientCommand): boolean {
+  return POLICIES[command.type].needsSpace;
+}
