@@ -105,7 +105,7 @@ export const CLIENT_BUGS: readonly PlantedBug[] = [
       {
         file: GRANT,
         anchor: `if (event.type === 'ending' && event`,
-        replacement: `if (event.type === 'ended' || event.type === 'ending') return;
+        replacement: `if (['ended', 'ending'].includes(event.type)) return;
     if (event.type === 'ending' && event`,
       },
     ],

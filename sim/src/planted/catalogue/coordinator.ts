@@ -125,7 +125,7 @@ export const COORDINATOR_BUGS: readonly PlantedBug[] = [
         anchor: 'const hadTimeLeft = lease.expiresAtMs > entry.timeMs;',
         replacement: `const hadTimeLeft = lease.expiresAtMs > entry.timeMs;
   if (lease.expiresAtMs - entry.timeMs > lease.ttlMs / 4) {
-    lease.attempt = renewal.attempt;
+    Object.assign(lease, { attempt: renewal.attempt });
     return true;
   }`,
       },
@@ -188,7 +188,7 @@ export const COORDINATOR_BUGS: readonly PlantedBug[] = [
     if (grant === undefined) continue;
     state.grants.delete(grant.leader.token);
     state.token = (state.token + 1n) as typeof state.token;
-    grant.leader = { ...grant.leader, token: state.token };
+    Object.assign(grant, { leader: { ...grant.leader, token: state.token } });
     state.grants.set(state.token, grant);
   }
   if (hadTimeLeft) return true;`,
@@ -298,7 +298,7 @@ export const COORDINATOR_BUGS: readonly PlantedBug[] = [
         file: LEASES,
         anchor: '  state.leases.delete(lease.id);',
         replacement: `  if (reason === 'lease-expired') {
-    lease.expiresAtMs = entry.timeMs + lease.ttlMs;
+    Object.assign(lease, { expiresAtMs: entry.timeMs + lease.ttlMs });
     state.deadlines.leases.set(lease, lease.expiresAtMs);
     return;
   }

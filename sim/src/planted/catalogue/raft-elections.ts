@@ -118,7 +118,7 @@ export const ELECTION_BUGS: readonly PlantedBug[] = [
         file: ELECTION,
         anchor: 'if (!isAnsweredByQuorum(state, role)) state.failedCandidacies += 1;',
         replacement: `role.granted.push(state.options.id);
-    if (role.granted.length >= quorumOf(state)) return lead(state);`,
+    if (2 * role.granted.length > votersBeside(state).length + 1) return lead(state);`,
       },
     ],
     caughtBy: ['S16', 'S10'],
@@ -319,6 +319,7 @@ export const ELECTION_BUGS: readonly PlantedBug[] = [
         anchor: `if (message.type === 'pre-vote-request' || `,
         replacement: `if (`,
       },
+      { file: TERM_GATE, anchor: '<Message, PreVoteRequest | ', replacement: '<Message, ' },
       {
         file: TERM_GATE,
         anchor: `      return sendDurably(state, { type: 'vote-response',`,
