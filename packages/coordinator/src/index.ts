@@ -15,9 +15,9 @@ export type {
   Renewal,
   Stamp,
   SystemCommand,
-} from './commands.js';
-export type { Carried } from './entry.js';
-export type { ChangeEvent, Changes, EndReason } from './events.js';
+} from './commands/commands.js';
+export type { Carried } from './state/entry.js';
+export type { ChangeEvent, Changes, EndReason } from './commands/events.js';
 export type {
   CampaignState,
   CommandResult,
@@ -30,10 +30,10 @@ export type {
   Refusal,
   RefusalCode,
   RenewalResult,
-} from './results.js';
-export type { StateRestore } from './restore.js';
-export type { StateSnapshot } from './snapshot.js';
-export { SnapshotError } from './snapshot-error.js';
+} from './commands/results.js';
+export type { StateRestore } from './snapshot/restore.js';
+export type { StateSnapshot } from './snapshot/snapshot.js';
+export { SnapshotError } from './snapshot/snapshot-error.js';
 export type {
   DecodedPart,
   SnapshotCodec,
@@ -41,11 +41,11 @@ export type {
   SnapshotPart,
   SnapshotRecord,
   SnapshotRecords,
-} from './snapshot-parts.js';
+} from './snapshot/snapshot-parts.js';
 export type { Applied, CoordinatorOptions } from './state-machine.js';
 export { Coordinator } from './state-machine.js';
 export { DEFAULT_SETTINGS, FEATURE_LEVEL, GRACE_MIN_MS } from './settings.js';
-export { LAST_BEGINNING_MS, tokenBaseAt } from './tokens.js';
+export { LAST_BEGINNING_MS, tokenBaseAt } from './elections/tokens.js';
 export type {
   ByteString,
   CampaignId,
@@ -68,4 +68,4 @@ export type {
   SessionId,
   Settings,
 } from './types.js';
-export type { Growth, MemoryUse } from './memory.js';
+export type { Growth, MemoryUse } from './state/memory.js';

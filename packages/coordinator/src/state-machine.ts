@@ -1,5 +1,4 @@
 import { assert, assertNever } from './assert.js';
-import { guardMissing, onBind } from './binds.js';
 import type {
   CarriedLease,
   ClientCommand,
@@ -7,50 +6,57 @@ import type {
   Query,
   Stamp,
   SystemCommand,
-} from './commands.js';
-import { onConfigure } from './configure.js';
-import { Cursors } from './cursors.js';
-import { dueCommands, initialCommand, isTimeStale } from './due.js';
+} from './commands/commands.js';
+import type { Changes } from './commands/events.js';
+import { levelRefusal } from './commands/feature-level.js';
+import { answerQuery } from './commands/queries.js';
+import { refused } from './commands/refusals.js';
+import type { CommandResult, QueryResult, Refusal } from './commands/results.js';
+import { guardMissing, onBind } from './elections/binds.js';
+import { onConfigure } from './elections/configure.js';
 import {
   onCampaign,
   onEndGrants,
   onEndLockDelays,
   onRemoveElections,
   onWithdraw,
-} from './elections.js';
-import { beginEntry, type Carried, type Entry } from './entry.js';
-import type { Changes } from './events.js';
-import { levelRefusal } from './feature-level.js';
-import { guardRefusal, onFenceAdvance } from './fences.js';
-import { settleElections } from './grants.js';
-import { noteRefusedWrite } from './history.js';
-import { onIntervention } from './interventions.js';
-import { checkInvariants } from './invariants.js';
-import { onDelete, onDeleteRange, onPut } from './kv.js';
+} from './elections/elections.js';
+import { guardRefusal, onFenceAdvance } from './elections/fences.js';
+import { settleElections } from './elections/grants.js';
+import { noteRefusedWrite } from './elections/history.js';
+import { onIntervention } from './elections/interventions.js';
+import { onReclaim } from './elections/reclaim.js';
+import { Cursors } from './keys/cursors.js';
+import { onDelete, onDeleteRange, onPut } from './keys/kv.js';
+import { onTxn } from './keys/txn.js';
 import {
   onExpireLeases,
   onLeaseGrant,
   onLeaseRenew,
   onLeaseRevoke,
   onShortenLeases,
-} from './leases.js';
-import { type Growth, growthOf, type MemoryUse, memoryUse } from './memory.js';
-import { beginNewCluster } from './new-cluster.js';
-import { answerQuery } from './queries.js';
-import { onReclaim } from './reclaim.js';
-import { refused } from './refusals.js';
-import { StateRestore } from './restore.js';
-import type { CommandResult, QueryResult, Refusal } from './results.js';
-import { admit, keepReply, onExpireSessions, onSessionClose, touchByRenewal } from './sessions.js';
+} from './leases/leases.js';
+import {
+  admit,
+  keepReply,
+  onExpireSessions,
+  onSessionClose,
+  touchByRenewal,
+} from './leases/sessions.js';
 import { CHECKS_FROM_LEVEL, DEFAULT_SETTINGS, FEATURE_LEVEL } from './settings.js';
-import { StateSnapshot } from './snapshot.js';
-import type { SnapshotCodec } from './snapshot-parts.js';
-import { sizeBytes } from './snapshot-walk.js';
-import { createState, type State } from './state.js';
-import { stateHash } from './state-hash.js';
-import { onInitialize, onRaiseFeatureLevel } from './system.js';
-import { onTrim, trimCommand } from './trim.js';
-import { onTxn } from './txn.js';
+import { StateRestore } from './snapshot/restore.js';
+import type { SnapshotCodec } from './snapshot/snapshot-parts.js';
+import { sizeBytes } from './snapshot/snapshot-walk.js';
+import { StateSnapshot } from './snapshot/snapshot.js';
+import { stateHash } from './snapshot/state-hash.js';
+import { beginEntry, type Carried, type Entry } from './state/entry.js';
+import { checkInvariants } from './state/invariants.js';
+import { type Growth, growthOf, memoryUse, type MemoryUse } from './state/memory.js';
+import { createState, type State } from './state/state.js';
+import { dueCommands, initialCommand, isTimeStale } from './system/due.js';
+import { beginNewCluster } from './system/new-cluster.js';
+import { onInitialize, onRaiseFeatureLevel } from './system/system.js';
+import { onTrim, trimCommand } from './system/trim.js';
 import type { FencingToken, Revision, Settings } from './types.js';
 
 /** An entry that only moves cluster time. */

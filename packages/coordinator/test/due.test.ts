@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Coordinator, DEFAULT_SETTINGS, type LoggedCommand } from '../src/index.js';
-import { Deadlines, type Timed } from '../src/deadlines.js';
+import { Deadlines, type Timed } from '../src/state/deadlines.js';
 import { jsonCodec } from './json-codec.js';
 import { TestLog } from './support.js';
 

@@ -5,7 +5,7 @@ import { TestLog, token } from './support.js';
 const BASE = 1_000_000n;
 
 /** Starts a new cluster on both replicas. */
-function beginAnew(log: TestLog, tokenBase: bigint): unknown {
+function recover(log: TestLog, tokenBase: bigint): unknown {
   const refusals = [log.coordinator, log.replica].map((machine) =>
     machine.beginNewCluster({ tokenBase: token(tokenBase) }),
   );
@@ -24,7 +24,7 @@ test('leases, grants and sessions end, and other data is kept', () => {
   const before = log.get('plain');
   const { revision } = log.coordinator;
 
-  expect(beginAnew(log, BASE)).toBeUndefined();
+  expect(recover(log, BASE)).toBeUndefined();
   expect(log.coordinator.needsTime()).toBe(false);
   expect(log.showLease('l')).toBeUndefined();
   expect(log.show('billing')).toMatchObject({ leader: undefined, queue: [] });
@@ -38,7 +38,7 @@ test('a request of the old cluster is not taken for a new one', () => {
   const stamp = log.nextStamp('old');
   log.stamped(stamp, { type: 'session-touch' });
   log.pass(DEFAULT_SETTINGS.sessionTtlMs);
-  beginAnew(log, BASE);
+  recover(log, BASE);
   expect(log.stamped(stamp, { type: 'session-touch' })).toMatchObject({
     refusal: { code: 'SESSION_EXPIRED' },
   });
@@ -50,7 +50,7 @@ test('new tokens exceed all earlier ones, and fences are kept', () => {
   log.campaign('billing', 'old', 'l');
   const old = log.tokenOf('billing');
   log.advance('db', 'billing', old);
-  beginAnew(log, BASE);
+  recover(log, BASE);
   expect(log.advance('db', 'billing', old)).toMatchObject({ refusal: { code: 'FENCED' } });
   log.grantLease('l', 10_000, 'new');
   log.campaign('billing', 'new', 'l', 'new');
@@ -64,7 +64,7 @@ test.each([0n, 1001n, 2n ** 53n])('a token base of %d is refused and changes not
   log.campaign('billing', 'held', 'l');
   expect(log.tokenOf('billing')).toBe(1001n);
   const before = log.coordinator.stateHash();
-  expect(beginAnew(log, base)).toMatchObject({
+  expect(recover(log, base)).toMatchObject({
     code: 'INVALID_ARGUMENT',
     field: 'tokenBase',
     reason: expect.stringContaining('above 1001'),
@@ -74,7 +74,7 @@ test.each([0n, 1001n, 2n ** 53n])('a token base of %d is refused and changes not
 
 test('an uninitialized cluster is rejected', () => {
   const log = new TestLog({ initialize: false });
-  expect(beginAnew(log, BASE)).toMatchObject({ field: 'cluster' });
+  expect(recover(log, BASE)).toMatchObject({ field: 'cluster' });
 });
 
 test('the token base grows by 4,096 per millisecond since 2025', () => {

@@ -55,22 +55,26 @@ export type {
   MemberRole,
   Snapshot,
 } from '@raftd/raft';
-export { byteString, bytesOf, prefixEnd, utf8ByteString } from './byte-string.js';
-export type { DecodedClientFrame, DecodedRequests, PackedRequests } from './client-frames.js';
+export { byteString, bytesOf, prefixEnd, utf8ByteString } from './wire/byte-string.js';
+export type {
+  DecodedClientFrame,
+  DecodedRequests,
+  PackedRequests,
+} from './frames/client-frames.js';
 export {
   decodeClientFrame,
   decodeRequests,
   encodeClientFrame,
   openClientFrame,
-} from './client-frames.js';
+} from './frames/client-frames.js';
 export {
   commandCodec,
   decodeCommand,
   encodeClientCommand,
   encodeCommand,
-} from './command-codec.js';
-export type { Decoded } from './decoded.js';
-export { ERRORS, isErrorCode, isRefusalCode } from './error-table.js';
+} from './commands/command-codec.js';
+export type { Decoded } from './wire/decoded.js';
+export { ERRORS, isErrorCode, isRefusalCode } from './errors/error-table.js';
 export type {
   ErrorBody,
   ErrorClass,
@@ -78,8 +82,8 @@ export type {
   ErrorDetails,
   ErrorRow,
   SystemErrorCode,
-} from './errors.js';
-export { describeError, errorBody, refusalBody } from './errors.js';
+} from './errors/errors.js';
+export { describeError, errorBody, refusalBody } from './errors/errors.js';
 export type {
   ClientHello,
   ClientRequest,
@@ -102,7 +106,7 @@ export type {
   WatchTarget,
   WatchView,
   Welcome,
-} from './frames.js';
+} from './frames/frames.js';
 export type {
   PeerFrame,
   PeerHello,
@@ -113,16 +117,20 @@ export type {
   SnapshotPartFrame,
   SnapshotRequest,
   SnapshotTaken,
-} from './lanes.js';
-export type { WireLimits } from './limits.js';
-export { DEFAULT_WIRE_LIMITS } from './limits.js';
-export { oversizeReply } from './oversize-reply.js';
-export { decodePeerFrame, encodePeerFrame } from './peer-frames.js';
-export { isReadableBy } from './peer-messages.js';
-export type { RefusedRequest } from './requests.js';
-export { decodeServerFrame, encodeServerFrame } from './server-frames.js';
-export { decodeSnapshotPart, encodeSnapshotPart, snapshotCodec } from './snapshot-codec.js';
-export type { ProtocolVersion } from './versions.js';
-export { chooseSubprotocol, SUBPROTOCOLS, versionOf } from './versions.js';
+} from './frames/lanes.js';
+export type { WireLimits } from './wire/limits.js';
+export { DEFAULT_WIRE_LIMITS } from './wire/limits.js';
+export { oversizeReply } from './frames/oversize-reply.js';
+export { decodePeerFrame, encodePeerFrame } from './frames/peer-frames.js';
+export { isReadableBy } from './frames/peer-messages.js';
+export type { RefusedRequest } from './frames/requests.js';
+export { decodeServerFrame, encodeServerFrame } from './frames/server-frames.js';
+export {
+  decodeSnapshotPart,
+  encodeSnapshotPart,
+  snapshotCodec,
+} from './snapshot/snapshot-codec.js';
+export type { ProtocolVersion } from './wire/versions.js';
+export { chooseSubprotocol, SUBPROTOCOLS, versionOf } from './wire/versions.js';
 export type { Growth, MemoryUse } from '@raftd/coordinator';
 export type * from './ports.js';

@@ -1,5 +1,5 @@
 import type { LogPosition, Message, NodeId } from '@raftd/raft';
-import type { ErrorBody } from './errors.js';
+import type { ErrorBody } from './errors/errors.js';
 import type {
   ClientHello,
   ClientRequest,
@@ -9,9 +9,9 @@ import type {
   ServerToClientFrame,
   WatchEndedFrame,
   Welcome,
-} from './frames.js';
-import type { PeerHello, PeerReport, SnapshotRequest } from './lanes.js';
-import type { RefusedRequest } from './requests.js';
+} from './frames/frames.js';
+import type { PeerHello, PeerReport, SnapshotRequest } from './frames/lanes.js';
+import type { RefusedRequest } from './frames/requests.js';
 
 // Interfaces shared by the server and the transport, which do not import each other.
 

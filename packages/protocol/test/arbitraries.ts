@@ -34,7 +34,7 @@ import {
   variant,
 } from './basic-arbitraries.js';
 import { election, leader, sharing, wish } from './election-arbitraries.js';
-import { handOver, history, interventionCause, pause, said } from './history-arbitraries.js';
+import { handOver, history, interventionCause, pause, extra } from './history-arbitraries.js';
 import { check, cluster, configuration, error, snapshot } from './peer-arbitraries.js';
 
 /** Generators for every wire and log variant, including edge cases. */
@@ -94,16 +94,16 @@ export const clientCommand = as<ClientCommand>(
     }),
     variant('withdraw', { election: name, lease: name, campaignId: name }),
     variant('fence-advance', { resource: name, election: name, token }),
-    variant('election-evict', { election: name, expectToken: token, now: flag, reason: said }),
+    variant('election-evict', { election: name, expectToken: token, now: flag, reason: extra }),
     variant('election-transfer', {
       election: name,
       to: name,
       expectToken: option(token),
       now: flag,
-      reason: said,
+      reason: extra,
     }),
-    variant('election-pause', { election: name, reason: said }),
-    variant('election-resume', { election: name, reason: said }),
+    variant('election-pause', { election: name, reason: extra }),
+    variant('election-resume', { election: name, reason: extra }),
     variant('reclaim', { election: name, token, lease: name, campaignId: name }),
     variant('election-bind', { election: name, prefix: key, bound: flag }),
     variant('election-configure', {
@@ -408,7 +408,7 @@ export const serverFrame = as<ServerToClientFrame>(
 const ending = fc.record({
   endsAtMs: natural,
   reason,
-  intervention: option(fc.record({ cause: interventionCause, reason: said })),
+  intervention: option(fc.record({ cause: interventionCause, reason: extra })),
 });
 const snapshotRecord = fc.oneof(
   variant('session', {

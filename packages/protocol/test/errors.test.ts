@@ -9,7 +9,7 @@ import {
   isErrorCode,
   refusalBody,
 } from '../src/index.js';
-import { CLIENT_FRAME, PEER_FRAME, SERVER_FRAME } from '../src/tags.js';
+import { CLIENT_FRAME, PEER_FRAME, SERVER_FRAME } from '../src/wire/tags.js';
 import { anyRefusal } from './arbitraries.js';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import fc from 'fast-check';
 import { isNativeAccelerationEnabled } from 'msgpackr';
 import { describe, expect, it, vi } from 'vitest';
-import * as withAddon from '../src/pack.js';
+import * as withAddon from '../src/wire/pack.js';
 
 // The CommonJS build is a second instance of msgpackr, which reads the variable when it loads.
 vi.stubEnv('MSGPACKR_NATIVE_ACCELERATION_DISABLED', 'true');
@@ -10,7 +10,7 @@ const plain = createRequire(import.meta.url)('msgpackr');
 vi.unstubAllEnvs();
 vi.resetModules();
 vi.doMock('msgpackr', () => plain);
-const withoutAddon = await import('../src/pack.js');
+const withoutAddon = await import('../src/wire/pack.js');
 
 const BOUNDS = { depthMax: 8, valuesMax: 10_000 };
 const NAME = `\ufeff${'x'.repeat(70)}`;

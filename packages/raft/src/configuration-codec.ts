@@ -28,9 +28,9 @@ export function decodeConfiguration(payload: Uint8Array): Configuration {
 function readMember(row: unknown): ConfigurationMember {
   if (!Array.isArray(row)) return violated('member must be an array');
   const [id, incarnation, address, role, replaces] = row as readonly unknown[];
-  const isWhole =
+  const isValid =
     typeof id === 'string' && typeof incarnation === 'string' && typeof address === 'string';
-  if (!isWhole || !ROLES.includes(role as MemberRole)) {
+  if (!isValid || !ROLES.includes(role as MemberRole)) {
     return violated(`unreadable member ${JSON.stringify(row)}`);
   }
   return {

@@ -1,7 +1,7 @@
 import { lastIndex, lastTerm } from './log.js';
+import { isQuorum, isSingleVoter, mayCampaign, otherVoters } from './membership.js';
 import type { PreVoteRequest, PreVoteResponse, VoteRequest, VoteResponse } from './messages.js';
 import { recordVote, sendDurably, sendNow } from './persistence.js';
-import { isQuorum, isSingleVoter, mayCampaign, votersBeside } from './membership.js';
 import { lead } from './proposal.js';
 import {
   becomeCandidate,
@@ -47,7 +47,7 @@ export function electionTimeout(state: RaftState): void {
 function preCampaign(state: RaftState): void {
   becomePreCandidate(state);
   const term = (state.hardState.term + 1) as Term;
-  for (const to of votersBeside(state)) {
+  for (const to of otherVoters(state)) {
     sendNow(state, {
       type: 'pre-vote-request',
       from: state.options.id,
@@ -65,7 +65,7 @@ function preCampaign(state: RaftState): void {
 export function campaign(state: RaftState, { transfer }: { readonly transfer: boolean }): void {
   becomeCandidate(state);
   const { term } = state.hardState;
-  for (const to of votersBeside(state)) {
+  for (const to of otherVoters(state)) {
     sendDurably(state, {
       type: 'vote-request',
       from: state.options.id,
@@ -149,7 +149,7 @@ function settleElection(state: RaftState, role: CandidateState): void {
     lead(state);
     return;
   }
-  const open = [options.id, ...votersBeside(state)].filter((id) => !role.refused.includes(id));
+  const open = [options.id, ...otherVoters(state)].filter((id) => !role.refused.includes(id));
   if (!isQuorum(membership, open)) becomeFollower(state);
 }
 

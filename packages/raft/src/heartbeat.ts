@@ -1,6 +1,5 @@
 import { followCommit, isWithinLog } from './commit.js';
 import { askedPromiseMs, extendLease, makePromise } from './lease.js';
-import { noteGoal } from './up-to-date.js';
 import { isLogFull } from './limits.js';
 import { maxIndex } from './log.js';
 import { isSingleVoter } from './membership.js';
@@ -9,6 +8,7 @@ import { sendDurably, sendNow } from './persistence.js';
 import { isIdle, type Progress, resume } from './progress.js';
 import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
+import { noteGoal } from './up-to-date.js';
 
 /** Marks a heartbeat that needs no reply. Real rounds start at 1. */
 const NO_ROUND = 0;

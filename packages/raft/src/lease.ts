@@ -1,8 +1,8 @@
 import { hasOwnTermCommit } from './commit.js';
 import type { RaftOptions } from './config.js';
+import { agreedValue, isSingleVoter } from './membership.js';
 import { recordPromise } from './persistence.js';
 import type { Progress } from './progress.js';
-import { agreedValue, isSingleVoter } from './membership.js';
 import { sentMsOf } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';

@@ -54,7 +54,7 @@ export function isSingleVoter({ membership, options }: RaftState): boolean {
   return isAlone && isOwnVote(membership, options);
 }
 
-export function votersBeside({ membership, options }: RaftState): readonly NodeId[] {
+export function otherVoters({ membership, options }: RaftState): readonly NodeId[] {
   const { members } = membership.configuration;
   const others = members.filter(({ id, role }) => role !== 'learner' && id !== options.id);
   return others.map(({ id }) => id);

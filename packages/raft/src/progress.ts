@@ -1,3 +1,4 @@
+import type { RaftLimits } from './config.js';
 import {
   addInflight,
   forkInflight,
@@ -5,9 +6,8 @@ import {
   inflightCount,
   makeInflight,
 } from './inflight.js';
-import type { RaftLimits } from './config.js';
 import { nextIndex } from './log.js';
-import { type LogIndex, type NodeId, NO_INDEX } from './types.js';
+import { type LogIndex, NO_INDEX, type NodeId } from './types.js';
 
 /**
  * The replication mode of a peer.

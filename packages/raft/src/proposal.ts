@@ -1,5 +1,5 @@
 import { sendScheduledHeartbeats } from './heartbeat.js';
-import { type MetLimit, metLimit } from './limits.js';
+import { metLimit, type MetLimit } from './limits.js';
 import { lastIndex, nextIndex } from './log.js';
 import { appendToLog } from './persistence.js';
 import { becomeLeader } from './roles.js';

@@ -18,9 +18,8 @@ import {
 } from './heartbeat.js';
 import { mayServeLeaseReads, restorePromise } from './lease.js';
 import { appliedLogBytes, logBytes } from './limits.js';
-import { isUpToDate } from './up-to-date.js';
+import { changeConfiguration, type ChangeProposed, settleMembership } from './membership-change.js';
 import { adoptConfigurations, agreedValue, isSingleVoter } from './membership.js';
-import { type ChangeProposed, changeConfiguration, settleMembership } from './membership-change.js';
 import type { AppendAccepted, AppendRejected, HeartbeatResponse, Message } from './messages.js';
 import {
   completeWrite,
@@ -54,7 +53,7 @@ import {
   type RaftState,
 } from './state.js';
 import { passTermGate } from './term-gate.js';
-import { checkQuorum, fireTimers, hearTime, nextDeadlineMs } from './timers.js';
+import { advanceTime, checkQuorum, fireTimers, nextDeadlineMs } from './timers.js';
 import { onTimeoutNow, resign, startTransfer, type TransferRequested } from './transfer.js';
 import type {
   Configuration,
@@ -65,6 +64,7 @@ import type {
   Snapshot,
   Term,
 } from './types.js';
+import { isUpToDate } from './up-to-date.js';
 
 /**
  * A Raft node without IO. Inputs carry the local monotonic time in milliseconds. After an input,
@@ -96,7 +96,7 @@ export class Raft {
    */
   step(message: Message, nowMs: number): void {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     // Accept messages from non-members, because the local configuration may be outdated (§4.1).
     const { id } = state.options;
     if (message.to !== id || message.from === id) return;
@@ -105,26 +105,26 @@ export class Raft {
 
   /** Fires due timers. Call it at `nextDeadlineMs()`. Missed ticks are not replayed. */
   tick(nowMs: number): void {
-    hearTime(this.#state, nowMs);
+    advanceTime(this.#state, nowMs);
     fireTimers(this.#state);
   }
 
   /** Fires the election timer regardless of its deadline. */
   electionTimeout(nowMs: number): void {
-    hearTime(this.#state, nowMs);
+    advanceTime(this.#state, nowMs);
     electionTimeout(this.#state);
   }
 
   /** Fires the heartbeat timer regardless of its deadline. */
   heartbeatDue(nowMs: number): void {
-    hearTime(this.#state, nowMs);
+    advanceTime(this.#state, nowMs);
     const { role } = this.#state;
     if (role.type === 'leader') sendScheduledHeartbeats(this.#state, role);
   }
 
   /** Steps down if no quorum has responded for an election timeout. */
   quorumCheck(nowMs: number): void {
-    hearTime(this.#state, nowMs);
+    advanceTime(this.#state, nowMs);
     checkQuorum(this.#state, 0);
   }
 
@@ -140,7 +140,7 @@ export class Raft {
     options: ProposeOptions = {},
   ): Proposed {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     if (state.role.type !== 'leader') {
       return { type: 'rejected', code: 'NOT_LEADER', leader: this.leader() };
     }
@@ -154,7 +154,7 @@ export class Raft {
    */
   changeConfiguration(target: Configuration, nowMs: number): ChangeProposed {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     if (state.role.type !== 'leader') {
       return { type: 'rejected', code: 'NOT_LEADER', leader: this.leader() };
     }
@@ -167,7 +167,7 @@ export class Raft {
    */
   transferLeadership(to: NodeId | undefined, nowMs: number): TransferRequested {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return { type: 'rejected', code: 'NOT_LEADER' };
     return startTransfer(state, state.role, to);
   }
@@ -175,7 +175,7 @@ export class Raft {
   /** Steps down even if no successor is ready, for example because the disk has stalled. */
   stepDown(nowMs: number): void {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return;
     resign(state, state.role);
     becomeFollower(state);
@@ -193,7 +193,7 @@ export class Raft {
 
   /** Call it once the snapshot from `Ready.fetch` is downloaded, verified and durable. */
   installSnapshot(snapshot: Snapshot, nowMs: number): void {
-    hearTime(this.#state, nowMs);
+    advanceTime(this.#state, nowMs);
     installSnapshot(this.#state, snapshot);
   }
 
@@ -205,7 +205,7 @@ export class Raft {
   /** Asks for a linearizable read; its id comes back in `confirmedReads` or `abortedReads`. */
   readIndex(nowMs: number): ReadRequested {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return { type: 'rejected', code: 'NOT_LEADER' };
     return registerRead(state, state.role);
   }
@@ -223,7 +223,7 @@ export class Raft {
   /** Reports that the write with this `lastTerm` and `lastIndex` is durable. */
   persisted(term: Term, index: LogIndex, nowMs: number): void {
     const state = this.#state;
-    hearTime(state, nowMs);
+    advanceTime(state, nowMs);
     if (!completeWrite(state, term, index)) return;
     const { role } = state;
     if (role.type === 'leader') advanceCommit(state, role);

@@ -1,6 +1,7 @@
 import { assert, violated } from './assert.js';
 import { advanceCommit, followCommit } from './commit.js';
-import { noteGoal } from './up-to-date.js';
+import { freeInflight } from './inflight.js';
+import { isLogFull } from './limits.js';
 import {
   batchEnd,
   bytesBetween,
@@ -16,12 +17,11 @@ import {
 import type { AppendAccepted, AppendRejected, AppendRequest } from './messages.js';
 import { appendToLog, sendDurably, sendNow, truncateLog } from './persistence.js';
 import { becomeProbe, becomeReplicate, hasRoom, noteSent, type Progress } from './progress.js';
-import { isLogFull } from './limits.js';
 import { offerSnapshot } from './snapshot.js';
-import { continueTransfer } from './transfer.js';
-import { freeInflight } from './inflight.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
+import { continueTransfer } from './transfer.js';
 import type { Entry, LogIndex, Term } from './types.js';
+import { noteGoal } from './up-to-date.js';
 
 /** Caches the last batch, so that peers at the same index share one array. */
 interface Batch {
@@ -160,8 +160,8 @@ export function onAppendAccepted(
   const { matchIndex } = message;
   assert(matchIndex <= lastIndex(state.log), 'peer acknowledged beyond the last index');
   if (matchIndex < progress.match) return;
-  const isNews = matchIndex > progress.match;
-  if (isNews) progress.contactMs = state.nowMs;
+  const hasAdvanced = matchIndex > progress.match;
+  if (hasAdvanced) progress.contactMs = state.nowMs;
   progress.match = matchIndex;
   if (progress.flow.type !== 'replicate') {
     becomeReplicate(progress);
@@ -169,7 +169,7 @@ export function onAppendAccepted(
     freeInflight(progress.flow.inflight, matchIndex);
     progress.next = maxIndex(progress.next, nextIndex(matchIndex));
   }
-  if (isNews) advanceCommit(state, role);
+  if (hasAdvanced) advanceCommit(state, role);
   if (role.transfer?.to === progress.id) continueTransfer(state, role);
 }
 

@@ -5,7 +5,7 @@ import { makeProgress } from './progress.js';
 import { abortReads } from './read-index.js';
 import { makeReads } from './reads-state.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
-import { type NodeId, NO_INDEX, type Term } from './types.js';
+import { NO_INDEX, type NodeId, type Term } from './types.js';
 
 /** Failed candidacies lengthen the timer up to this factor. */
 const BACKOFF_MAX = 8;

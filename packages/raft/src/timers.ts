@@ -10,11 +10,11 @@ import { isQuorumSilent } from './withholding.js';
  * Advances the time. A leader that stalled for an election timeout may have been replaced, so it
  * runs CheckQuorum first.
  */
-export function hearTime(state: RaftState, nowMs: number): void {
+export function advanceTime(state: RaftState, nowMs: number): void {
   if (nowMs > state.nowMs) state.nowMs = nowMs;
   const { role } = state;
   if (role.type !== 'leader') return;
-  if (isStandstill(state, role.heartbeatDeadlineMs)) checkQuorum(state, 0);
+  if (isStalled(state, role.heartbeatDeadlineMs)) checkQuorum(state, 0);
 }
 
 /** Fires at most one timer. Missed ticks are not replayed. */
@@ -29,7 +29,7 @@ export function fireTimers(state: RaftState): void {
     case 'candidate':
       if (role.electionDeadlineMs === undefined) return;
       if (nowMs < role.electionDeadlineMs) return;
-      if (isStandstill(state, role.electionDeadlineMs)) {
+      if (isStalled(state, role.electionDeadlineMs)) {
         role.electionDeadlineMs = drawElectionDeadline(state);
       } else {
         electionTimeout(state);
@@ -44,7 +44,7 @@ export function fireTimers(state: RaftState): void {
 /** CheckQuorum discounts a short local delay, because responses may be waiting unread. */
 function beat(state: RaftState, role: LeaderState): void {
   const { heartbeatDeadlineMs } = role;
-  const isExcused = !isStandstill(state, heartbeatDeadlineMs);
+  const isExcused = !isStalled(state, heartbeatDeadlineMs);
   checkQuorum(state, isExcused ? lateMs(state, heartbeatDeadlineMs) : 0);
   if (state.role !== role) return;
   sendScheduledHeartbeats(state, role);
@@ -66,7 +66,7 @@ export function nextDeadlineMs(state: RaftState): number | undefined {
  * A timer that fires a whole election timeout late means that this process stalled. Messages from
  * peers may be waiting unread.
  */
-function isStandstill(state: RaftState, deadlineMs: number): boolean {
+function isStalled(state: RaftState, deadlineMs: number): boolean {
   return lateMs(state, deadlineMs) >= state.options.electionTimeoutMs;
 }
 

@@ -14,10 +14,10 @@ export function isUpToDate(state: RaftState, nowMs: number): boolean {
   if (role.type === 'leader') return true;
   if (role.type !== 'follower' || role.leader === undefined) return false;
   const { contactMs, goalIndex, goalMs } = role.leader;
-  const patienceMs = 2 * state.options.electionTimeoutMs;
+  const lagMaxMs = 2 * state.options.electionTimeoutMs;
   // Compare times directly: after a stall, the election timer may not have fired yet.
-  if (nowMs - contactMs >= patienceMs || goalIndex === undefined) return false;
-  return appliedIndex >= goalIndex || (goalMs !== undefined && nowMs - goalMs < patienceMs);
+  if (nowMs - contactMs >= lagMaxMs || goalIndex === undefined) return false;
+  return appliedIndex >= goalIndex || (goalMs !== undefined && nowMs - goalMs < lagMaxMs);
 }
 
 /** Takes the leader's commit index as the next goal once the previous goal is applied. */

@@ -1,7 +1,7 @@
 import { isLeaseValid, isPromisedAway } from './lease.js';
 import { agreedValue } from './membership.js';
-import type { LeaderState, RaftState } from './state.js';
 import type { VoteRequest } from './messages.js';
+import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
 /**
@@ -10,7 +10,7 @@ import type { NodeId } from './types.js';
  */
 export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   const { role } = state;
-  if (role.type === 'leader') return isLeadingSurely(state, role);
+  if (role.type === 'leader') return isActiveLeader(state, role);
   if (role.type === 'follower' && isHeard(state, role.leader, candidate)) return true;
   return isPromisedAway(state, candidate);
 }
@@ -30,7 +30,7 @@ function isHeard(
 }
 
 /** Whether the leader has a valid lease or recent contact with a quorum. */
-function isLeadingSurely(state: RaftState, role: LeaderState): boolean {
+function isActiveLeader(state: RaftState, role: LeaderState): boolean {
   return isLeaseValid(state, role, state.nowMs) || !isQuorumSilent(state, role, 0);
 }
 

@@ -1,7 +1,7 @@
 import {
   type ClientRequest,
-  type ErrorBody,
   errorBody,
+  type ErrorBody,
   type LeaderHint,
   type NodeStatus,
   type PeerReport,
@@ -9,29 +9,29 @@ import {
   type StateCheck,
 } from '@raftd/protocol';
 import type { ClusterIdentity, Entry, Message, NodeId, Snapshot, SnapshotFetch } from '@raftd/raft';
-import { Administration } from './administration.js';
-import { Answers } from './answers.js';
-import { Applier } from './apply.js';
-import { Carriers } from './carriers.js';
-import { ClusterClock } from './cluster-clock.js';
-import type { Connection, Connections } from './connections.js';
-import { notLeader, OUTCOME_UNKNOWN, SHUTTING_DOWN } from './error-bodies.js';
 import type { NodeFault } from './faults.js';
-import { Leadership, type LeadershipListener } from './leadership.js';
-import { makeCore } from './make-core.js';
-import { Members } from './members.js';
+import { Members } from './membership/members.js';
+import type { PeerAnnouncements } from './membership/peer-announcements.js';
+import { PeerReports } from './membership/peer-reports.js';
 import type { ServerOptions } from './options.js';
-import type { PeerAnnouncements } from './peer-announcements.js';
-import { PeerReports } from './peer-reports.js';
 import type { Ports, SnapshotStream } from './ports.js';
-import { Proposals } from './proposals.js';
-import { Reads } from './reads.js';
-import { Replica, type ReplicaHandlers } from './replica.js';
-import { Requests } from './requests.js';
-import { Snapshots } from './snapshots.js';
-import { StateChecks } from './state-checks.js';
-import { StateQuota } from './state-quota.js';
-import { Watches } from './watches.js';
+import { Applier } from './replica/apply.js';
+import { ClusterClock } from './replica/cluster-clock.js';
+import { createRaft } from './replica/create-raft.js';
+import { Leadership, type LeadershipListener } from './replica/leadership.js';
+import { LeaseConnections } from './replica/lease-connections.js';
+import { Replica, type ReplicaHandlers } from './replica/replica.js';
+import { StateChecks } from './replica/state-checks.js';
+import { Administration } from './requests/administration.js';
+import type { Connection, Connections } from './requests/connections.js';
+import { notLeader, OUTCOME_UNKNOWN, SHUTTING_DOWN } from './requests/error-bodies.js';
+import { Proposals } from './requests/proposals.js';
+import { Reads } from './requests/reads.js';
+import { ReplyQueue } from './requests/reply-queue.js';
+import { Requests } from './requests/requests.js';
+import { StateQuota } from './requests/state-quota.js';
+import { Snapshots } from './snapshots/snapshots.js';
+import { Watches } from './watches/watches.js';
 
 /** The interval for timeouts and other periodic work, including reading the cluster clock. */
 const TICK_MS = 50;
@@ -57,7 +57,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly #reports: PeerReports;
   readonly #checks: StateChecks;
   readonly #quota: StateQuota;
-  readonly #carriers = new Carriers();
+  readonly #leaseConnections = new LeaseConnections();
   readonly #administration: Administration;
   /** Whether the node has been up to date at least once since it started. */
   #caughtUp = false;
@@ -81,7 +81,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     const clusterClock = new ClusterClock();
     this.#quota = new StateQuota(ports, announcements);
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
-    const answers = new Answers(machine, limits);
+    const answers = new ReplyQueue(machine, limits);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
     this.#reads = new Reads(answers, options.reads, readTimeoutMs);
@@ -96,9 +96,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       this.#watches,
       this.#leadership,
       this.#checks,
-      this.#carriers,
+      this.#leaseConnections,
     );
-    this.#replica = new Replica(makeCore(options, ports, identity), ports, clusterClock, this);
+    this.#replica = new Replica(createRaft(options, ports, identity), ports, clusterClock, this);
     this.members = new Members({ id, incarnation }, identity, this.#replica, {
       address: options.address,
       listed: options.members,
@@ -206,7 +206,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   forget(connection: Connection): void {
     for (const watch of [...connection.watches.values()]) this.#watches.unsubscribe(watch);
     this.#administration.forget(connection);
-    if (this.#carriers.closed(connection)) this.#replica.wake();
+    if (this.#leaseConnections.closed(connection)) this.#replica.wake();
   }
 
   /** Schedules a loop iteration, which sends queued replies. */
@@ -298,23 +298,24 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   onLeadershipStopped(): void {
     this.#proposals.abandonAll(OUTCOME_UNKNOWN);
     this.#administration.onLeadershipStopped();
-    this.#carriers.clear();
+    this.#leaseConnections.clear();
     this.#quota.settle(Number.POSITIVE_INFINITY);
   }
 
   #observe(nowMs: number): void {
     this.#caughtUp ||= this.#replica.isUpToDate(nowMs);
     this.#leadership.observe(this.#replica, this, nowMs);
-    this.#tellLost(nowMs);
+    this.#proposeLost(nowMs);
     this.members.observe(this.#replica);
     this.#administration.observe();
     this.#settleUndone();
   }
 
-  #tellLost(nowMs: number): void {
-    const leases = this.#carriers.lost();
+  #proposeLost(nowMs: number): void {
+    const leases = this.#leaseConnections.lost();
     if (leases.length === 0) return;
-    if (this.#leadership.proposeLost(this.#replica, leases, nowMs)) this.#carriers.told(leases);
+    if (this.#leadership.proposeLost(this.#replica, leases, nowMs))
+      this.#leaseConnections.markProposed(leases);
   }
 
   /**
@@ -324,7 +325,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
    */
   #settleUndone(): void {
     if (this.#replica.role !== 'leader') {
-      if (!this.#administration.isHandingOver) this.#redirectUndone();
+      if (!this.#administration.isTransferPending) this.#redirectUndone();
     } else if (this.#requests.heldCount > 0 && !this.#replica.isTransferring) {
       if (this.#leadership.serving) this.#requests.proposeHeld();
     }
@@ -372,7 +373,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#reports.observe(nowMs, voters, this.#snapshots.logCapBytes);
     this.#observe(nowMs);
     this.#flush();
-    this.#watches.tellProgress(nowMs);
+    this.#watches.sendProgress(nowMs);
     this.#endWatchesLeftBehind(nowMs);
   };
 

@@ -1,4 +1,4 @@
-export { applyEntry } from './apply-entry.js';
+export { applyEntry } from './replica/apply-entry.js';
 export type { FaultCode } from './faults.js';
 export { NodeFault } from './faults.js';
 export type { ServerLimits, ServerOptions } from './options.js';
@@ -26,5 +26,5 @@ export type {
   SnapshotWriter,
   StateRestore,
   StateSnapshot,
-} from './snapshot-ports.js';
+} from './snapshots/snapshot-ports.js';
 export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';

@@ -28,7 +28,7 @@ import type {
   Raft,
   RaftOptions,
 } from '@raftd/raft';
-import type { SnapshotStore, StateRestore, StateSnapshot } from './snapshot-ports.js';
+import type { SnapshotStore, StateRestore, StateSnapshot } from './snapshots/snapshot-ports.js';
 
 export type {
   ClientConnection,

@@ -1,13 +1,13 @@
-import { type ClientHello, type ErrorBody, errorBody, type NodeStatus } from '@raftd/protocol';
+import { type ClientHello, errorBody, type ErrorBody, type NodeStatus } from '@raftd/protocol';
 import { type ClusterIdentity, NO_TERM, type NodeId } from '@raftd/raft';
-import { BootstrapPhase } from './bootstrap-phase.js';
 import { ClusterNode } from './cluster-node.js';
-import { type Connection, Connections } from './connections.js';
-import { limitReached, SHUTTING_DOWN } from './error-bodies.js';
+import { BootstrapPhase } from './membership/bootstrap-phase.js';
+import { PeerAnnouncements } from './membership/peer-announcements.js';
 import type { ServerOptions } from './options.js';
-import { PeerAnnouncements } from './peer-announcements.js';
-import type { ClientConnection, ClientHandlers, PeerHandlers, DialClient, Ports } from './ports.js';
-import { Relay } from './relay.js';
+import type { ClientConnection, ClientHandlers, DialClient, PeerHandlers, Ports } from './ports.js';
+import { type Connection, Connections } from './requests/connections.js';
+import { limitReached, SHUTTING_DOWN } from './requests/error-bodies.js';
+import { Relay } from './requests/relay.js';
 
 /** A raftd node. It bootstraps a new data directory, then runs the replica. */
 export class Server {

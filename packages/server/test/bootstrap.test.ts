@@ -134,9 +134,9 @@ describe('a member', () => {
     const { peerHandlers } = cluster.node('n2').server;
     const hello = peerHandlers.hello('n1' as NodeId, 'control');
 
-    const stranger = survivorOf(['of others']).server.peerHandlers.onHello(hello);
-    expect(stranger?.message).toMatch(/--rejoin/);
-    peerHandlers.onRefused('n1' as NodeId, stranger as ErrorBody);
+    const unknownPeer = survivorOf(['of others']).server.peerHandlers.onHello(hello);
+    expect(unknownPeer?.message).toMatch(/--rejoin/);
+    peerHandlers.onRefused('n1' as NodeId, unknownPeer as ErrorBody);
     expect(cluster.node('n2').faults).toEqual([]);
 
     const cutOff = survivorOf([own ?? ''], time.wallMs() + 1).server.peerHandlers.onHello(hello);

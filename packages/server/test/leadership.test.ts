@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '@raftd/raft';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { ClusterClock } from '../src/cluster-clock.js';
+import { ClusterClock } from '../src/replica/cluster-clock.js';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';

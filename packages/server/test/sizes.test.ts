@@ -8,7 +8,7 @@ import {
 } from '@raftd/protocol';
 import { expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
-import { eventBytes, replyBytes } from '../src/sizes.js';
+import { eventBytes, replyBytes } from '../src/requests/sizes.js';
 
 /** The longest name there is, in characters that take the most bytes. */
 const NAME = '\u20ac'.repeat(DEFAULT_WIRE_LIMITS.nameCharsMax);

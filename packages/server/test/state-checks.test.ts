@@ -1,6 +1,6 @@
 import type { NodeId } from '@raftd/raft';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { PeerAnnouncements } from '../src/peer-announcements.js';
+import { PeerAnnouncements } from '../src/membership/peer-announcements.js';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';

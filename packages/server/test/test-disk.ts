@@ -20,7 +20,7 @@ export class TestDisk implements Storage {
   readonly entries: Entry[] = [];
   readonly snapshots: TestSnapshots;
   readonly #time: VirtualTime;
-  #life = 0;
+  #generation = 0;
   #frozen = false;
   #stalled: (() => void)[] = [];
 
@@ -39,7 +39,7 @@ export class TestDisk implements Storage {
 
   /** Discards the operations in flight. */
   crash(): void {
-    this.#life += 1;
+    this.#generation += 1;
     this.snapshots.crash();
   }
 
@@ -82,9 +82,9 @@ export class TestDisk implements Storage {
   }
 
   readonly #later: Later = (done, land) => {
-    const life = this.#life;
+    const generation = this.#generation;
     const go = (): void => {
-      if (life !== this.#life) return;
+      if (generation !== this.#generation) return;
       if (this.#frozen) {
         this.#stalled.push(go);
         return;

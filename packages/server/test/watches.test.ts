@@ -10,7 +10,12 @@ import {
 } from '@raftd/protocol';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '../src/index.js';
-import { type Watch, type WatchedChanges, Watches, type WatchOwner } from '../src/watches.js';
+import {
+  type Watch,
+  type WatchedChanges,
+  Watches,
+  type WatchOwner,
+} from '../src/watches/watches.js';
 import { stamp } from './test-client.js';
 import { TestCluster } from './test-cluster.js';
 import { VirtualTime } from './virtual-time.js';
@@ -194,22 +199,22 @@ describe('a watch', () => {
     start({ windowEventsMax: 8 });
     watch(1, range('a', 'b'));
     watch(2, range('a', 'b'), 100);
-    watches.tellProgress(1);
+    watches.sendProgress(1);
     publish(put('x'));
-    watches.tellProgress(2);
+    watches.sendProgress(2);
     expect(owner.frames).toEqual([]);
     publish(put('x'));
-    watches.tellProgress(3);
-    watches.tellProgress(4);
+    watches.sendProgress(3);
+    watches.sendProgress(4);
     const mark = { revision: 2, events: [], more: false };
     expect(owner.frames).toEqual([{ watchId: 1, changes: [mark] }]);
     publish(put('a'));
-    watches.tellProgress(60_000);
+    watches.sendProgress(60_000);
     expect(owner.frames).toHaveLength(1);
     flushAll();
     expect(owner.revisions(1)).toEqual([2, 3]);
     publish(put('x'));
-    watches.tellProgress(120_000);
+    watches.sendProgress(120_000);
     expect(owner.revisions(1)).toEqual([2, 3, 4]);
   });
 

@@ -19,28 +19,28 @@ const FULL_TEXT = /no space left|quota exceeded|file too large/i;
 export function diskError(cause: unknown, doing: string): StorageError {
   if (cause instanceof StorageError) return cause;
   const { code, text } = rootOf(cause);
-  const fact = `${doing}: ${text}`;
+  const problem = `${doing}: ${text}`;
   if (code === 'LEVEL_LOCKED') {
     return new StorageError(
       'DATA_LOCKED',
-      `${fact}. Another process uses this data directory: stop it, or choose another directory`,
+      `${problem}. Another process uses this data directory: stop it, or choose another directory`,
       { cause },
     );
   }
-  if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text)) return damaged(fact, cause);
+  if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text)) return damaged(problem, cause);
   if (code === 'ENOSPC' || code === 'EDQUOT' || FULL_TEXT.test(text)) {
-    return new StorageError('DISK_FULL', `${fact}. Free some disk space, then start again`, {
+    return new StorageError('DISK_FULL', `${problem}. Free some disk space, then start again`, {
       cause,
     });
   }
   if (UNWRITABLE_CODES.has(code) || UNWRITABLE_TEXT.test(text)) {
     return new StorageError(
       'DATA_UNWRITABLE',
-      `${fact}. Make the data directory writable for this process, or choose another one`,
+      `${problem}. Make the data directory writable for this process, or choose another one`,
       { cause },
     );
   }
-  return new StorageError('DISK_FAILED', `${fact}. ${remedyFor(text)}`, { cause });
+  return new StorageError('DISK_FAILED', `${problem}. ${remedyFor(text)}`, { cause });
 }
 
 function remedyFor(text: string): string {

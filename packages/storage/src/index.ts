@@ -1,11 +1,11 @@
-export { retireDirectory } from './content.js';
-export { makeDirectory, syncDirectory } from './directory.js';
+export { retireDirectory } from './directory/content.js';
+export { makeDirectory, syncDirectory } from './directory/directory.js';
 export { MemoryStore } from './memory-store.js';
 export type { LevelStorageOptions, OpenStorage } from './open.js';
 export { openLevelStorage } from './open.js';
-export type { SeedOptions } from './seed.js';
-export { seedDirectory } from './seed.js';
-export type { SnapshotReader, SnapshotStore, SnapshotWriter } from './snapshot-store.js';
+export type { SeedOptions } from './directory/seed.js';
+export { seedDirectory } from './directory/seed.js';
+export type { SnapshotReader, SnapshotStore, SnapshotWriter } from './snapshots/snapshot-store.js';
 export type { StorageErrorCode } from './storage-error.js';
 export { StorageError } from './storage-error.js';
 export type { LoadedStore, LogStore } from './store.js';

@@ -1,21 +1,21 @@
 import type { ClusterIdentity, HardState, LogStart, LogWrite } from '@raftd/raft';
 import { assert } from './assert.js';
-import type { Database, Operation } from './database.js';
+import type { Space } from './directory/space.js';
 import { diskError } from './disk-error.js';
-import { IDENTITY_KEY, SEAL_KEY } from './keys.js';
-import type { MarkFile } from './mark.js';
-import { encodeDocument, recordChecksum } from './meta.js';
-import { Purge } from './purge.js';
-import type { RunIndex } from './run-index.js';
-import type { Seal } from './seal.js';
-import { encodeSeal } from './seal.js';
-import type { SnapshotDirectory } from './snapshot-directory.js';
-import type { SnapshotStore } from './snapshot-store.js';
-import type { Space } from './space.js';
+import type { Database, Operation } from './leveldb/database.js';
+import { IDENTITY_KEY, SEAL_KEY } from './log/keys.js';
+import type { MarkFile } from './log/mark.js';
+import { encodeDocument, recordChecksum } from './log/meta.js';
+import { Purge } from './log/purge.js';
+import type { RunIndex } from './log/run-index.js';
+import type { Seal } from './log/seal.js';
+import { encodeSeal } from './log/seal.js';
+import type { LogChange } from './log/stored-log.js';
+import { StoredLog } from './log/stored-log.js';
+import type { SnapshotDirectory } from './snapshots/snapshot-directory.js';
+import type { SnapshotStore } from './snapshots/snapshot-store.js';
 import { StorageError } from './storage-error.js';
 import type { LogStore } from './store.js';
-import type { LogChange } from './stored-log.js';
-import { StoredLog } from './stored-log.js';
 
 type Done = (error: StorageError | undefined) => void;
 
@@ -70,7 +70,7 @@ export class LevelStore implements LogStore {
       return;
     }
     this.#purge.add(change.passed);
-    this.#purge.ride(change.operations);
+    this.#purge.addToBatch(change.operations);
     this.#write(change.operations, change.seal, (error) => {
       if (error === undefined && record !== undefined) snapshots.keep(record.file);
       done(error);

@@ -1,10 +1,10 @@
 import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite } from '@raftd/raft';
 import { assert } from './assert.js';
-import { MemorySnapshots } from './memory-snapshots.js';
+import { assertContinues, assertTermContinues } from './log/write-check.js';
+import { MemorySnapshots } from './snapshots/memory-snapshots.js';
 import type { StorageError } from './storage-error.js';
 import type { LoadedStore, LogStore } from './store.js';
 import { EMPTY_HARD_STATE } from './store.js';
-import { assertContinues, assertTermContinues } from './write-check.js';
 
 /**
  * A non-durable store for tests and embedded replicas. As with the durable store, a write is not

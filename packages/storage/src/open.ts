@@ -2,18 +2,19 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { NodeId } from '@raftd/raft';
-import { Ballast, withRoom } from './ballast.js';
-import { Checkpoint, lacksLinks } from './checkpoint.js';
-import { LevelDatabase } from './database.js';
-import { makeDirectory, syncDirectory } from './directory.js';
+import { Ballast, withDiskSpace } from './directory/ballast.js';
+import { settleContent } from './directory/content.js';
+import { makeDirectory, syncDirectory } from './directory/directory.js';
+import { Space } from './directory/space.js';
 import { diskError } from './disk-error.js';
-import { settleContent } from './content.js';
-import { META_KEY, SEAL_KEY } from './keys.js';
 import { LevelStore } from './level-store.js';
-import { whileLocked } from './lock.js';
-import { MarkFile } from './mark.js';
-import type { Meta } from './meta.js';
-import { encodeDocument, FORMAT_VERSION } from './meta.js';
+import { Checkpoint, lacksLinks } from './leveldb/checkpoint.js';
+import { LevelDatabase } from './leveldb/database.js';
+import { whileLocked } from './leveldb/lock.js';
+import { META_KEY, SEAL_KEY } from './log/keys.js';
+import { MarkFile } from './log/mark.js';
+import type { Meta } from './log/meta.js';
+import { encodeDocument, FORMAT_VERSION } from './log/meta.js';
 import {
   assertNothingLost,
   readIdentity,
@@ -21,12 +22,11 @@ import {
   readMeta,
   readSeal,
   readStart,
-} from './records.js';
-import { scanLog } from './scan.js';
-import type { Seal } from './seal.js';
-import { encodeSeal, WHOLE_LOG } from './seal.js';
-import { SnapshotDirectory } from './snapshot-directory.js';
-import { Space } from './space.js';
+} from './log/records.js';
+import { scanLog } from './log/scan.js';
+import type { Seal } from './log/seal.js';
+import { encodeSeal, UNCOMPACTED } from './log/seal.js';
+import { SnapshotDirectory } from './snapshots/snapshot-directory.js';
 import { damaged } from './storage-error.js';
 import type { LoadedStore, LogStore } from './store.js';
 import { EMPTY_HARD_STATE } from './store.js';
@@ -79,7 +79,7 @@ export async function openLevelStorage(options: LevelStorageOptions): Promise<Op
     snapshots: join(directory, 'snapshots'),
     ballast: new Ballast(directory, ballastBytes),
   };
-  return withRoom(place.ballast, () => openPlace(place));
+  return withDiskSpace(place.ballast, () => openPlace(place));
 }
 
 async function openPlace(place: Place): Promise<OpenStorage> {
@@ -132,13 +132,13 @@ async function openLocked(
 ): Promise<OpenStorage> {
   const { directory, nodeId } = place.options;
   checkpoint.assertRecovered();
-  if (await isUnmade(database, place)) await make(database, place);
+  if (await isUninitialized(database, place)) await make(database, place);
   const meta = readMeta(database, directory, nodeId);
   const content = readMark(place.mark);
   const found = readSeal(database);
   assertNothingLost(found, content);
   const begun = readStart(database, found);
-  const whole = { ...WHOLE_LOG, chain: crc32(meta.incarnation) };
+  const whole = { ...UNCOMPACTED, chain: crc32(meta.incarnation) };
   const origin = begun === undefined ? whole : found.origin;
   const { entries, runs, passed } = await scanLog(database, found, origin, begun?.start.base);
   const cluster = readIdentity(database, found);
@@ -181,7 +181,7 @@ async function renew(database: LevelDatabase, meta: Meta, found: Seal): Promise<
  * Creation writes LevelDB, then the mark file, then the first batch. A directory is therefore new
  * only if the database is empty and the mark file is missing or records no batch.
  */
-async function isUnmade(database: LevelDatabase, place: Place): Promise<boolean> {
+async function isUninitialized(database: LevelDatabase, place: Place): Promise<boolean> {
   const isEmpty = await database.isEmpty();
   if (!existsSync(place.mark)) {
     if (isEmpty) return true;
@@ -197,7 +197,7 @@ async function make(database: LevelDatabase, place: Place): Promise<void> {
   const empty: Seal = {
     sequence: 0,
     hardState: EMPTY_HARD_STATE,
-    origin: WHOLE_LOG,
+    origin: UNCOMPACTED,
     lastIndex: 0,
     lastTerm: 0,
     chain: crc32(incarnation),

@@ -29,10 +29,10 @@ export class StorageError extends Error {
 }
 
 /** Builds a `DATA_DAMAGED` error from a description and the standard recovery advice. */
-export function damaged(fact: string, cause?: unknown): StorageError {
+export function damaged(problem: string, cause?: unknown): StorageError {
   return new StorageError(
     'DATA_DAMAGED',
-    `${fact}. This node cannot safely vote with damaged data: keep the other nodes ` +
+    `${problem}. This node cannot safely vote with damaged data: keep the other nodes ` +
       'running and start this one with raftd --rejoin to copy the data from them',
     cause === undefined ? {} : { cause },
   );

@@ -1,5 +1,5 @@
 import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite, Term } from '@raftd/raft';
-import type { SnapshotStore } from './snapshot-store.js';
+import type { SnapshotStore } from './snapshots/snapshot-store.js';
 import type { StorageError } from './storage-error.js';
 
 /**

@@ -2,7 +2,7 @@ import { existsSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { openLevelStorage, StorageError } from '../src/index.js';
-import { Ballast, withRoom } from '../src/ballast.js';
+import { Ballast, withDiskSpace } from '../src/directory/ballast.js';
 import { append, close, load, NODE, suffix } from './stage.js';
 import { memoryDirectory } from './temporary-directory.js';
 
@@ -42,7 +42,7 @@ describe('the ballast', () => {
       if (attempts.length === 1) throw FULL;
       return 'open';
     };
-    expect(await withRoom(new Ballast(directory, 1), attempt)).toBe('open');
+    expect(await withDiskSpace(new Ballast(directory, 1), attempt)).toBe('open');
     expect(attempts).toEqual([true, false]);
   });
 
@@ -51,10 +51,10 @@ describe('the ballast', () => {
     const other = new StorageError('DISK_FAILED', 'broken');
     writeFileSync(join(directory, 'ballast'), 'room');
     const ballast = new Ballast(directory, 1);
-    await expect(withRoom(ballast, () => Promise.reject(other))).rejects.toBe(other);
+    await expect(withDiskSpace(ballast, () => Promise.reject(other))).rejects.toBe(other);
     expect(ballast.release()).toBe(true);
     const attempt = vi.fn(() => Promise.reject(FULL));
-    await expect(withRoom(ballast, attempt)).rejects.toBe(FULL);
+    await expect(withDiskSpace(ballast, attempt)).rejects.toBe(FULL);
     expect(attempt).toHaveBeenCalledTimes(1);
   });
 });

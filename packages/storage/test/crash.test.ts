@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { LogStore, SnapshotWriter } from '../src/index.js';
 import { MemoryStore } from '../src/index.js';
-import { LevelDatabase } from '../src/database.js';
-import { LOG_RANGE, logKeyIndex } from '../src/keys.js';
+import { LevelDatabase } from '../src/leveldb/database.js';
+import { LOG_RANGE, logKeyIndex } from '../src/log/keys.js';
 import { recordEnds, writeAheadLog } from './history.js';
 import {
   addition,

@@ -5,7 +5,7 @@ import {
   flip,
   history,
   IDENTITY,
-  openHarmed,
+  openCorrupted,
   recordEnds,
   WRITES,
   writeAheadLog,
@@ -34,7 +34,7 @@ describe('a log that lost its end', () => {
     const ends = recordEnds(log);
     expect(ends.length).toBe(states.length);
     for (const end of [0, ...ends]) {
-      const opened = await openHarmed(directory, (copy) => truncateSync(join(copy, file), end));
+      const opened = await openCorrupted(directory, (copy) => truncateSync(join(copy, file), end));
       expect(opened).toBe(end === log.length ? states.at(-1) : 'DATA_DAMAGED');
     }
   });
@@ -45,7 +45,7 @@ describe('a log that lost its end', () => {
     const { length } = readFileSync(join(directory, file));
     const opened = await Promise.all(
       spread(length, 40).map((at) =>
-        openHarmed(directory, (copy) => truncateSync(join(copy, file), at)),
+        openCorrupted(directory, (copy) => truncateSync(join(copy, file), at)),
       ),
     );
     expect(new Set(opened)).toEqual(new Set(['DATA_DAMAGED']));
@@ -66,7 +66,7 @@ describe('a log that lost its end', () => {
     const ends = recordEnds(readFileSync(join(directory, file)));
     for (let batch = 1; batch < states.length; batch += 1) {
       const torn = Math.floor(((ends[batch - 1] ?? 0) + (ends[batch] ?? 0)) / 2);
-      const opened = await openHarmed(directory, (copy) => {
+      const opened = await openCorrupted(directory, (copy) => {
         truncateSync(join(copy, file), torn);
         writeFileSync(join(copy, 'mark'), marks[batch - 1] ?? '');
       });
@@ -80,7 +80,7 @@ describe('a log that lost its end', () => {
     const ends = recordEnds(readFileSync(join(directory, file)));
     for (let batch = 1; batch < states.length; batch += 1) {
       for (const marked of [0, batch - 1]) {
-        const opened = await openHarmed(directory, (copy) => {
+        const opened = await openCorrupted(directory, (copy) => {
           truncateSync(join(copy, file), ends[batch] ?? 0);
           writeFileSync(join(copy, 'mark'), marks[marked] ?? '');
         });
@@ -96,7 +96,9 @@ describe('a log with a damaged middle', () => {
     const file = writeAheadLog(directory);
     const { length } = readFileSync(join(directory, file));
     const opened = await Promise.all(
-      spread(length, 60).map((at) => openHarmed(directory, (copy) => flip(join(copy, file), at))),
+      spread(length, 60).map((at) =>
+        openCorrupted(directory, (copy) => flip(join(copy, file), at)),
+      ),
     );
     expect(new Set(opened)).toEqual(new Set(['DATA_DAMAGED']));
   });
@@ -109,7 +111,7 @@ describe('a log with a damaged middle', () => {
     for (let batch = 0; batch + 1 < ends.length; batch += 1) {
       const startsAt = ends[batch - 1] ?? 0;
       const without = [log.subarray(0, startsAt), log.subarray(ends[batch] ?? 0)];
-      const opened = await openHarmed(directory, (copy) => {
+      const opened = await openCorrupted(directory, (copy) => {
         writeFileSync(join(copy, file), Buffer.concat(without));
       });
       // Losing a batch that a later truncation removed makes no difference.
@@ -127,7 +129,7 @@ describe('a log with a damaged middle', () => {
       const path = join('log', file);
       const { length } = readFileSync(join(directory, path));
       for (const at of spread(length, file.endsWith('.ldb') ? 60 : 16)) {
-        opened.push(openHarmed(directory, (copy) => flip(join(copy, path), at)));
+        opened.push(openCorrupted(directory, (copy) => flip(join(copy, path), at)));
       }
     }
     expect(new Set(await Promise.all(opened))).toEqual(new Set(['DATA_DAMAGED']));
@@ -140,7 +142,7 @@ describe('a log with a damaged middle', () => {
     const bytes = readFileSync(join(directory, 'log', table));
     bytes.fill(0, 100, 900);
     for (const unfinished of [bytes.subarray(0, 1000), bytes]) {
-      const opened = await openHarmed(directory, (copy) => {
+      const opened = await openCorrupted(directory, (copy) => {
         writeFileSync(join(copy, 'log', '000099.ldb'), unfinished);
       });
       expect(opened).toBe(states.at(-1));
@@ -151,12 +153,12 @@ describe('a log with a damaged middle', () => {
     const { directory, states } = await history();
     const file = writeAheadLog(directory);
     for (const gone of [file, join('log', 'CURRENT'), 'log', 'mark']) {
-      const opened = await openHarmed(directory, (copy) => {
+      const opened = await openCorrupted(directory, (copy) => {
         rmSync(join(copy, gone), { recursive: true });
       });
       expect(opened).toBe('DATA_DAMAGED');
     }
-    expect(await openHarmed(directory, () => undefined)).toBe(states.at(-1));
+    expect(await openCorrupted(directory, () => undefined)).toBe(states.at(-1));
   });
 
   it('reports the file and the recovery step on every start', async () => {
@@ -178,14 +180,14 @@ describe('the mark file', () => {
     // Batch 1, the new directory, writes the second slot, batch 2 the first, and so on.
     const latest = states.length % 2 === 0 ? 0 : 4096;
     for (const slot of [0, 4096]) {
-      const opened = await openHarmed(directory, (copy) => flip(join(copy, 'mark'), slot + 12));
+      const opened = await openCorrupted(directory, (copy) => flip(join(copy, 'mark'), slot + 12));
       expect(opened).toBe(slot === latest ? states.at(-1) : 'DATA_DAMAGED');
     }
   });
 
   it('is rejected if neither slot is valid', async () => {
     const { directory } = await history();
-    const opened = await openHarmed(directory, (copy) => {
+    const opened = await openCorrupted(directory, (copy) => {
       flip(join(copy, 'mark'), 12);
       flip(join(copy, 'mark'), 4096 + 12);
     });
@@ -201,7 +203,7 @@ describe('the mark file', () => {
       await append(store, suffix(index, index, 5));
     }
     await close(store);
-    const opened = await openHarmed(directory, (copy) => {
+    const opened = await openCorrupted(directory, (copy) => {
       cpSync(join(other, 'log'), join(copy, 'log'), { recursive: true, force: true });
     });
     expect(opened).toBe('DATA_DAMAGED');

@@ -3,7 +3,7 @@ import { platform } from 'node:os';
 import { join } from 'node:path';
 import { Level } from 'level';
 import { afterEach, expect, it, vi } from 'vitest';
-import { LevelDatabase } from '../src/database.js';
+import { LevelDatabase } from '../src/leveldb/database.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 vi.mock('node:os', { spy: true });

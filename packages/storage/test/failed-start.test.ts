@@ -9,8 +9,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { Checkpoint } from '../src/checkpoint.js';
-import { LevelDatabase } from '../src/database.js';
+import { Checkpoint } from '../src/leveldb/checkpoint.js';
+import { LevelDatabase } from '../src/leveldb/database.js';
 import { addition, append, close, errorOf, load, open, suffix } from './stage.js';
 import { temporaryDirectory } from './temporary-directory.js';
 import { unprivileged } from './unprivileged.js';

@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FileWindow } from '../src/file-window.js';
+import { FileWindow } from '../src/snapshots/file-window.js';
 import { memoryDirectory } from './temporary-directory.js';
 
 const KIB = 1024;

@@ -1,9 +1,9 @@
 import { cpSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { LevelDatabase } from '../src/database.js';
-import { META_KEY } from '../src/keys.js';
-import { decodeMeta } from '../src/meta.js';
+import { LevelDatabase } from '../src/leveldb/database.js';
+import { META_KEY } from '../src/log/keys.js';
+import { decodeMeta } from '../src/log/meta.js';
 import { describeState, history, IDENTITY, recordEnds, writeAheadLog } from './history.js';
 import { addition, append, at, beginning, close, load, open, snapshotAt, take } from './stage.js';
 import { memoryDirectory } from './temporary-directory.js';

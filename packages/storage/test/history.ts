@@ -65,11 +65,14 @@ export function describeState(loaded: LoadedStore): string {
 }
 
 /** Corrupts a copy of `directory` and returns the state that it opens with, or the error code. */
-export async function openHarmed(directory: string, harm: (copy: string) => void): Promise<string> {
+export async function openCorrupted(
+  directory: string,
+  corrupt: (copy: string) => void,
+): Promise<string> {
   copies += 1;
   const copy = `${directory}-${copies}`;
   cpSync(directory, copy, { recursive: true });
-  harm(copy);
+  corrupt(copy);
   try {
     return describeState(await load(copy));
   } catch (error) {

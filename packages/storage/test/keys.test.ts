@@ -1,8 +1,15 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LevelDatabase } from '../src/database.js';
-import { IDENTITY_KEY, LOG_RANGE, logKey, logKeyIndex, META_KEY, SEAL_KEY } from '../src/keys.js';
+import { LevelDatabase } from '../src/leveldb/database.js';
+import {
+  IDENTITY_KEY,
+  LOG_RANGE,
+  logKey,
+  logKeyIndex,
+  META_KEY,
+  SEAL_KEY,
+} from '../src/log/keys.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 /** Boundaries at which a narrower or decimal key would sort wrongly. */

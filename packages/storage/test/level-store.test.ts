@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { ClusterIdentity, LogIndex, LogWrite, NodeId, Term } from '@raftd/raft';
 import { StorageError } from '../src/index.js';
-import type { Database, Operation } from '../src/database.js';
+import type { Database, Operation } from '../src/leveldb/database.js';
 import type { LevelStoreParts } from '../src/level-store.js';
 import { LevelStore } from '../src/level-store.js';
-import { MemorySnapshots } from '../src/memory-snapshots.js';
-import { RunIndex } from '../src/run-index.js';
-import type { SnapshotFile } from '../src/snapshot-file.js';
-import type { Seal } from '../src/seal.js';
-import { WHOLE_LOG } from '../src/seal.js';
+import { MemorySnapshots } from '../src/snapshots/memory-snapshots.js';
+import { RunIndex } from '../src/log/run-index.js';
+import type { SnapshotFile } from '../src/snapshots/snapshot-file.js';
+import type { Seal } from '../src/log/seal.js';
+import { UNCOMPACTED } from '../src/log/seal.js';
 import {
   addition,
   append,
@@ -32,7 +32,7 @@ const EMPTY: Seal = {
   lastTerm: 0,
   chain: 7,
   identity: 0,
-  origin: WHOLE_LOG,
+  origin: UNCOMPACTED,
   start: 0,
 };
 
@@ -97,7 +97,7 @@ class Bench {
       close: async () => undefined,
     });
     const space: LevelStoreParts['space'] = {
-      freeBytes: (giveBack) => giveBack(),
+      freeBytes: (reclaim) => reclaim(),
       close: async () => undefined,
     };
     this.store = new LevelStore({

@@ -2,9 +2,9 @@ import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId, Term } from '@raftd/raft';
 import { beforeEach, expect, it } from 'vitest';
-import { MarkFile } from '../src/mark.js';
-import { assertNothingLost, readMark } from '../src/records.js';
-import { encodeSeal, type Seal, WHOLE_LOG } from '../src/seal.js';
+import { MarkFile } from '../src/log/mark.js';
+import { assertNothingLost, readMark } from '../src/log/records.js';
+import { encodeSeal, type Seal, UNCOMPACTED } from '../src/log/seal.js';
 import { memoryDirectory } from './temporary-directory.js';
 
 const SLOT_BYTES = 4096;
@@ -14,7 +14,7 @@ const SEALS = [1, 2, 3].map(
   (sequence): Seal => ({
     sequence,
     hardState: { term: 4 as Term, votedFor: 'n2' as NodeId, promiseMs: 7 },
-    origin: WHOLE_LOG,
+    origin: UNCOMPACTED,
     lastIndex: sequence,
     lastTerm: 4,
     chain: sequence * 1000,
@@ -43,9 +43,9 @@ it('detects a missing last batch with any bit flipped', () => {
     const at = Math.floor(bit / 8);
     // The padding between the seals is never read, so sample only a few bits.
     if (at % SLOT_BYTES >= SEAL_BYTES && bit % 127 !== 0) continue;
-    const harmed = Buffer.from(whole);
-    harmed[at] = (harmed[at] ?? 0) ^ (1 << (bit % 8));
-    writeFileSync(path, harmed);
+    const corrupted = Buffer.from(whole);
+    corrupted[at] = (corrupted[at] ?? 0) ^ (1 << (bit % 8));
+    writeFileSync(path, corrupted);
     const isOlderSeal = at >= SLOT_BYTES && at < SLOT_BYTES + SEAL_BYTES;
     if (accepts(BEFORE) || accepts(LATEST) === isOlderSeal) wrong.push(`bit ${bit % 8} of ${at}`);
   }

@@ -12,11 +12,11 @@ import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '@raftd/raft';
 import { openLevelStorage, StorageError } from '../src/index.js';
-import { LevelDatabase } from '../src/database.js';
-import { META_KEY, SEAL_KEY } from '../src/keys.js';
-import { MarkFile } from '../src/mark.js';
-import { encodeDocument } from '../src/meta.js';
-import { WHOLE_LOG } from '../src/seal.js';
+import { LevelDatabase } from '../src/leveldb/database.js';
+import { META_KEY, SEAL_KEY } from '../src/log/keys.js';
+import { MarkFile } from '../src/log/mark.js';
+import { encodeDocument } from '../src/log/meta.js';
+import { UNCOMPACTED } from '../src/log/seal.js';
 import { append, close, errorOf, load, NODE, open, suffix } from './stage.js';
 import { temporaryDirectory } from './temporary-directory.js';
 import { unprivileged } from './unprivileged.js';
@@ -138,7 +138,7 @@ describe('a creation that was interrupted', () => {
       lastTerm: 0,
       chain: crc32('an incarnation nobody heard of'),
       identity: 0,
-      origin: WHOLE_LOG,
+      origin: UNCOMPACTED,
       start: 0,
     });
     expect((await load(directory)).incarnation).toBe('first-life');

@@ -45,16 +45,16 @@ async function makeDirectory(directory: string): Promise<void> {
   await close(second.store);
 }
 
-type Harm = (path: string, bytes: number) => void;
+type Corruption = (path: string, bytes: number) => void;
 
-const flipOneBit: Harm = (path, bytes) => {
+const flipOneBit: Corruption = (path, bytes) => {
   const content = readFileSync(path);
   const at = Math.floor(random() * bytes);
   content[at] = (content[at] ?? 0) ^ (1 << Math.floor(random() * 8));
   writeFileSync(path, content);
 };
 
-const cut: Harm = (path, bytes) => truncateSync(path, Math.floor(random() * bytes));
+const cut: Corruption = (path, bytes) => truncateSync(path, Math.floor(random() * bytes));
 
 let state = SEED;
 /** mulberry32: in [0, 1), the same on every machine. */
@@ -69,7 +69,7 @@ function random(): number {
 async function outcomesOf(
   pristine: string,
   file: string,
-  harm: Harm,
+  corrupt: Corruption,
   expected: string,
 ): Promise<Readonly<Record<string, number>>> {
   const { size } = statSync(join(pristine, file));
@@ -78,7 +78,7 @@ async function outcomesOf(
     const copy = `${pristine}-copy`;
     rmSync(copy, { recursive: true, force: true });
     cpSync(pristine, copy, { recursive: true });
-    harm(join(copy, file), size);
+    corrupt(join(copy, file), size);
     const opened = await openWhole(copy);
     const outcome = opened === expected ? 'whole' : opened;
     outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
@@ -100,8 +100,8 @@ it('opens completely or reports an error, after any bit flip or truncation', asy
   expect(files.length).toBeGreaterThanOrEqual(8);
   const table: string[] = [`seed ${SEED}`];
   for (const file of files.sort()) {
-    for (const [name, harm] of Object.entries({ flipped: flipOneBit, cut })) {
-      const outcomes = await outcomesOf(pristine, file, harm, expected);
+    for (const [name, corrupt] of Object.entries({ flipped: flipOneBit, cut })) {
+      const outcomes = await outcomesOf(pristine, file, corrupt, expected);
       table.push(`${file} ${name}: ${JSON.stringify(outcomes)}`);
       const wrong = Object.keys(outcomes).filter((outcome) => !RIGHT.includes(outcome));
       expect([SEED, file, name, wrong]).toEqual([SEED, file, name, []]);

@@ -2,11 +2,11 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { StorageError } from '../src/index.js';
-import type { Seal } from '../src/seal.js';
-import { decodeSeal, encodeSeal } from '../src/seal.js';
-import { SnapshotDirectory } from '../src/snapshot-directory.js';
-import type { SnapshotFile } from '../src/snapshot-file.js';
-import { decodeStart, encodeStart } from '../src/start-record.js';
+import type { Seal } from '../src/log/seal.js';
+import { decodeSeal, encodeSeal } from '../src/log/seal.js';
+import { SnapshotDirectory } from '../src/snapshots/snapshot-directory.js';
+import type { SnapshotFile } from '../src/snapshots/snapshot-file.js';
+import { decodeStart, encodeStart } from '../src/log/start-record.js';
 import {
   at,
   close,

@@ -1,4 +1,4 @@
-import { type ErrorBody, errorBody } from '@raftd/protocol';
+import { errorBody, type ErrorBody } from '@raftd/protocol';
 import type { Clock } from './ports.js';
 import type { TransportSettings } from './settings.js';
 

@@ -1,5 +1,5 @@
 import type { ErrorBody } from '@raftd/protocol';
-import type { ClientTurns, WaitingFrames } from './client-turns.js';
+import type { ClientScheduler, WaitingFrames } from './client-scheduler.js';
 import type { Sender, UnfinishedFrames } from './unfinished-frames.js';
 
 export interface InboxSource {
@@ -20,7 +20,7 @@ interface WaitingFrame {
 
 export interface ClientInboxOptions {
   readonly source: InboxSource;
-  readonly turns: ClientTurns;
+  readonly scheduler: ClientScheduler;
   readonly unfinished: UnfinishedFrames;
   /** Processes the first slice of a frame. */
   readonly take: (frame: Uint8Array) => FramePart | undefined;
@@ -40,13 +40,13 @@ export class ClientInbox implements WaitingFrames, Sender {
   }
 
   add(frame: Uint8Array): void {
-    const { source, turns, take } = this.#options;
+    const { source, scheduler, take } = this.#options;
     let part: FramePart | undefined = () => take(frame);
     if (this.#waiting.length === 0) {
-      while (part !== undefined && !source.isEnding && turns.hasTime()) part = part();
+      while (part !== undefined && !source.isEnding && scheduler.hasTime()) part = part();
       if (part === undefined || source.isEnding) return;
       source.pause();
-      turns.wait(this);
+      scheduler.wait(this);
     }
     this.#waiting.push({ bytes: frame.length, part });
     this.#count(frame.length);

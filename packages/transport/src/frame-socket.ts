@@ -1,8 +1,8 @@
-import { type ErrorBody, errorBody, type ProtocolVersion, versionOf } from '@raftd/protocol';
+import { errorBody, type ErrorBody, type ProtocolVersion, versionOf } from '@raftd/protocol';
 import { WebSocket } from 'ws';
 import { closeCode, closeReason } from './close-reason.js';
 import type { Timers } from './ports.js';
-import { receivedBytes, type NamedCloseSocket } from './web-socket.js';
+import { type NamedCloseSocket, receivedBytes } from './web-socket.js';
 
 export type Goodbye = (error: ErrorBody, version: ProtocolVersion) => Uint8Array;
 

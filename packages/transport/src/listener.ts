@@ -3,17 +3,17 @@ import type { Duplex } from 'node:stream';
 import {
   chooseSubprotocol,
   describeError,
-  type ErrorBody,
   errorBody,
+  type ErrorBody,
   type WireLimits,
 } from '@raftd/protocol';
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
 import { Admission } from './admission.js';
-import { ClientDoor } from './client-door.js';
-import { ClientTurns } from './client-turns.js';
-import { DoorLog } from './door-log.js';
+import { ClientScheduler } from './client-scheduler.js';
 import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
-import { PeerDoor } from './peer-door.js';
+import { InboundClient } from './inbound-client.js';
+import { InboundLog } from './inbound-log.js';
+import { InboundPeer } from './inbound-peer.js';
 import type {
   ClientConnection,
   ClientHandlers,
@@ -71,7 +71,7 @@ export function createListener(options: ListenerOptions): Listener {
 /** Extra sockets for peers, pending handshakes and 503 responses. */
 const SPARE_SOCKETS = 1_024;
 
-interface Door {
+interface Inbound {
   refuse(error: ErrorBody): void;
 }
 
@@ -81,11 +81,11 @@ class NodeListener implements Listener {
   readonly #upgrades: UpgradeServer<typeof NamedCloseSocket>;
   readonly #admission: Admission;
   readonly #unfinished: UnfinishedFrames;
-  readonly #doorLog: DoorLog;
-  readonly #clientTurns: ClientTurns;
-  readonly #doors = new Set<Door>();
+  readonly #inboundLog: InboundLog;
+  readonly #scheduler: ClientScheduler;
+  readonly #connections = new Set<Inbound>();
   /** Keyed by lane and peer. A new connection replaces the old one (R-086). */
-  readonly #lanes = new Map<string, PeerDoor>();
+  readonly #lanes = new Map<string, InboundPeer>();
   #closing = false;
 
   constructor(options: ListenerOptions) {
@@ -93,8 +93,8 @@ class NodeListener implements Listener {
     this.#admission = new Admission(options.settings, options.clock);
     this.#unfinished = new UnfinishedFrames(options.settings.unfinishedBytesMax);
     const { clock, timers, settings, log } = options;
-    this.#doorLog = new DoorLog(settings, clock, log);
-    this.#clientTurns = new ClientTurns(settings.clientTurnMs, clock, timers);
+    this.#inboundLog = new InboundLog(settings, clock, log);
+    this.#scheduler = new ClientScheduler(settings.clientTurnMs, clock, timers);
     const { clientConnectionsMax, closeTimeoutMs, handshakeTimeoutMs } = settings;
     this.#upgrades = new WebSocketServer({
       ...socketLimits(options.limits.frameBytesMax, closeTimeoutMs),
@@ -145,13 +145,13 @@ class NodeListener implements Listener {
   }
 
   reviewPeers(): void {
-    for (const door of this.#lanes.values()) door.review();
+    for (const inbound of this.#lanes.values()) inbound.review();
   }
 
   close(done: () => void): void {
     this.#closing = true;
     const error = errorBody('SHUTTING_DOWN', 'this node is shutting down');
-    for (const door of this.#doors) door.refuse(error);
+    for (const inbound of this.#connections) inbound.refuse(error);
     this.#http.close(() => done());
     this.#http.closeAllConnections();
   }
@@ -198,11 +198,11 @@ class NodeListener implements Listener {
 
   #openClient(socket: NamedCloseSocket, stream: Duplex): void {
     const { limits, settings, timers, client } = this.#options;
-    const door = new ClientDoor({
+    const inbound = new InboundClient({
       socket,
       stream,
       unfinished: this.#unfinished,
-      turns: this.#clientTurns,
+      scheduler: this.#scheduler,
       limits,
       settings,
       timers,
@@ -210,38 +210,38 @@ class NodeListener implements Listener {
       onHandshakeDone: () => this.#admission.handshakeDone(),
       onClosed: () => {
         this.#admission.leaveClient();
-        this.#doors.delete(entry);
+        this.#connections.delete(entry);
       },
     });
-    const entry: Door = { refuse: (error) => door.close(error) };
-    this.#doors.add(entry);
+    const entry: Inbound = { refuse: (error) => inbound.close(error) };
+    this.#connections.add(entry);
   }
 
   #openPeer(socket: NamedCloseSocket, stream: Duplex): void {
     const { limits, settings, timers, peer } = this.#options;
     let lane: string | undefined;
-    const door = new PeerDoor({
+    const inbound = new InboundPeer({
       socket,
       stream,
       unfinished: this.#unfinished,
       limits,
       settings,
       timers,
-      log: this.#doorLog,
+      log: this.#inboundLog,
       handlers: peer,
       onHandshakeDone: () => this.#admission.handshakeDone(),
       onAdmitted: (hello) => {
         lane = `${hello.lane}/${hello.from.id}`;
         const older = this.#lanes.get(lane);
-        this.#lanes.set(lane, door);
+        this.#lanes.set(lane, inbound);
         older?.terminate(errorBody('UNAVAILABLE', 'replaced by a newer connection from this peer'));
       },
       onClosed: () => {
-        this.#doors.delete(door);
-        if (lane !== undefined && this.#lanes.get(lane) === door) this.#lanes.delete(lane);
+        this.#connections.delete(inbound);
+        if (lane !== undefined && this.#lanes.get(lane) === inbound) this.#lanes.delete(lane);
       },
     });
-    this.#doors.add(door);
+    this.#connections.add(inbound);
   }
 }
 

@@ -1,8 +1,8 @@
 import {
   decodePeerFrame,
-  type ErrorBody,
   encodePeerFrame,
   errorBody,
+  type ErrorBody,
   type MemberAddress,
   type PeerFrame,
   type PeerHello,

@@ -1,7 +1,7 @@
 import {
-  type ErrorBody,
   encodePeerFrame,
   errorBody,
+  type ErrorBody,
   isReadableBy,
   type PeerAddress,
   type PeerReport,

@@ -1,17 +1,17 @@
 import {
-  type ErrorBody,
   encodePeerFrame,
   errorBody,
+  type ErrorBody,
   type PeerFrame,
   type SnapshotRequest,
   type WireLimits,
 } from '@raftd/protocol';
-import type { DoorSocket } from './door-socket.js';
+import type { InboundSocket } from './inbound-socket.js';
 import type { SnapshotStream, Timers } from './ports.js';
 import type { TransportSettings } from './settings.js';
 
 export interface SnapshotSenderOptions {
-  readonly socket: DoorSocket;
+  readonly socket: InboundSocket;
   readonly request: SnapshotRequest;
   readonly limits: WireLimits;
   readonly settings: TransportSettings;

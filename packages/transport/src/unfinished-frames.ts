@@ -1,4 +1,4 @@
-import { type ErrorBody, errorBody } from '@raftd/protocol';
+import { errorBody, type ErrorBody } from '@raftd/protocol';
 
 /** A connection with incomplete or queued frames. */
 export interface Sender {

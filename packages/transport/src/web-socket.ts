@@ -1,4 +1,4 @@
-import { type ErrorBody, errorBody, SUBPROTOCOLS } from '@raftd/protocol';
+import { errorBody, type ErrorBody, SUBPROTOCOLS } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from './resolver.js';

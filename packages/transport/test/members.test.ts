@@ -39,7 +39,7 @@ test('a removed peer is notified and no longer dialed', async () => {
   network.setPeers([]);
   expect(network.connected()).toEqual([]);
   const goodbye = { event: 'peer_closed', error: expect.stringMatching(/^UNAVAILABLE: n2 /) };
-  expect([await log.news.next(), await log.news.next()]).toMatchObject([goodbye, goodbye]);
+  expect([await log.infos.next(), await log.infos.next()]).toMatchObject([goodbye, goodbye]);
   await closed(network);
   network.setPeers([{ id: n2, address: node.address }]);
   expect(node.peer.hellos.all).toHaveLength(2);

@@ -135,7 +135,7 @@ test('a refusal that repeats is warned of once', async () => {
   startNetwork(self, n2, node.address, { log });
   await log.warnings.next();
   await log.warnings.next();
-  for (let repeats = 0; repeats < 4; repeats += 1) await log.notes.next();
+  for (let repeats = 0; repeats < 4; repeats += 1) await log.debugs.next();
   expect(log.warnings.all).toHaveLength(2);
 });
 

@@ -40,7 +40,7 @@ test('dials share one slow lookup, name DNS as the cause, and use its late answe
   const options = { log, settings: { ...settings, handshakeTimeoutMs: 1_000 } };
   const network = startNetwork(side, n2, `slow.test:${port}`, options);
   expect(await log.warnings.next()).toMatchObject({ error: expect.stringContaining('DNS') });
-  await log.notes.until(({ lane }) => lane === 'control');
+  await log.debugs.until(({ lane }) => lane === 'control');
   expect(lookups.all).toHaveLength(1);
   expect(log.warnings.all).toHaveLength(1);
   (await lookups.next())(null, records(1));

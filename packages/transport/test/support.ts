@@ -58,14 +58,14 @@ export const silent: Logger = { debug: ignore, info: ignore, warn: ignore, error
 /** A logger whose lines can be waited for. */
 export function listening(): Logger & {
   readonly warnings: Arrivals<object>;
-  readonly news: Arrivals<object>;
-  readonly notes: Arrivals<object>;
+  readonly infos: Arrivals<object>;
+  readonly debugs: Arrivals<object>;
 } {
   const warnings = new Arrivals<object>();
-  const news = new Arrivals<object>();
-  const notes = new Arrivals<object>();
-  const lines = { warn: warnings.push, info: news.push, debug: notes.push };
-  return { ...silent, warnings, news, notes, ...lines };
+  const infos = new Arrivals<object>();
+  const debugs = new Arrivals<object>();
+  const lines = { warn: warnings.push, info: infos.push, debug: debugs.push };
+  return { ...silent, warnings, infos, debugs, ...lines };
 }
 
 export const settings: TransportSettings = DEFAULT_TRANSPORT_SETTINGS;

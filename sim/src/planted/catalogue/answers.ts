@@ -1,8 +1,8 @@
 import type { PlantedBug } from '../bug.js';
 
-const COMPARES = 'packages/coordinator/src/compares.ts';
-const KV = 'packages/coordinator/src/kv.ts';
-const TXN = 'packages/coordinator/src/txn.ts';
+const COMPARES = 'packages/coordinator/src/keys/compares.ts';
+const KV = 'packages/coordinator/src/keys/kv.ts';
+const TXN = 'packages/coordinator/src/keys/txn.ts';
 
 /** What commands on keys come to, where all replicas are wrong alike and no order is broken. */
 export const ANSWER_BUGS: readonly PlantedBug[] = [

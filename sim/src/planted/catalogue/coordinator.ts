@@ -1,10 +1,10 @@
 import type { PlantedBug } from '../bug.js';
 
-const ELECTIONS = 'packages/coordinator/src/elections.ts';
-const FENCES = 'packages/coordinator/src/fences.ts';
-const GRANTS = 'packages/coordinator/src/grants.ts';
-const LEASES = 'packages/coordinator/src/leases.ts';
-const SESSIONS = 'packages/coordinator/src/sessions.ts';
+const ELECTIONS = 'packages/coordinator/src/elections/elections.ts';
+const FENCES = 'packages/coordinator/src/elections/fences.ts';
+const GRANTS = 'packages/coordinator/src/elections/grants.ts';
+const LEASES = 'packages/coordinator/src/leases/leases.ts';
+const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
 const STATE_MACHINE = 'packages/coordinator/src/state-machine.ts';
 
 /** The replicated state machine: leases, elections, tokens, guards, exactly-once, keys. */
@@ -258,7 +258,7 @@ export const COORDINATOR_BUGS: readonly PlantedBug[] = [
         replacement: '',
       },
       {
-        file: 'packages/server/src/requests.ts',
+        file: 'packages/server/src/requests/requests.ts',
         anchor: 'const { stamp, command } = logged;',
         replacement: `const { stamp, command } = logged;
     for (const { election, token } of 'guards' in command ? command.guards : []) {
@@ -383,7 +383,7 @@ export const COORDINATOR_BUGS: readonly PlantedBug[] = [
     class: 'a',
     edits: [
       {
-        file: 'packages/coordinator/src/due.ts',
+        file: 'packages/coordinator/src/system/due.ts',
         anchor: 'const expired = leases.due(clusterTimeMs, SYSTEM_BATCH_MAX);',
         replacement: 'const expired = leases.due(clusterTimeMs - 3_600_000, SYSTEM_BATCH_MAX);',
       },

@@ -3,8 +3,8 @@ import type { PlantedBug } from '../bug.js';
 const ROLES = 'packages/raft/src/roles.ts';
 const TERM_GATE = 'packages/raft/src/term-gate.ts';
 const REPLICATION = 'packages/raft/src/replication.ts';
-const WINDOW = 'packages/server/src/event-window.ts';
-const WATCHES = 'packages/server/src/watches.ts';
+const WINDOW = 'packages/server/src/watches/event-window.ts';
+const WATCHES = 'packages/server/src/watches/watches.ts';
 const CLIENT_REQUESTS = 'packages/client/src/calls/requests.ts';
 
 /** Bugs that random runs almost never trigger. Each names a scenario that does. */

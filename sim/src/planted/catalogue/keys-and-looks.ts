@@ -1,7 +1,7 @@
 import type { PlantedBug } from '../bug.js';
 
-const KV = 'packages/coordinator/src/kv.ts';
-const QUERIES = 'packages/coordinator/src/queries.ts';
+const KV = 'packages/coordinator/src/keys/kv.ts';
+const QUERIES = 'packages/coordinator/src/commands/queries.ts';
 
 /** Keys, also those that go with a lease, pages of a range, and what is shown of leases. */
 export const LOOK_BUGS: readonly PlantedBug[] = [
@@ -11,7 +11,7 @@ export const LOOK_BUGS: readonly PlantedBug[] = [
     class: 'a',
     edits: [
       {
-        file: 'packages/coordinator/src/leases.ts',
+        file: 'packages/coordinator/src/leases/leases.ts',
         anchor: '  for (const key of keys) deleteKey(state, entry, key, reason);\n',
         replacement: `  for (const key of keys) {
     const record = state.keys.get(key);
@@ -29,7 +29,7 @@ export const LOOK_BUGS: readonly PlantedBug[] = [
     class: 'a',
     edits: [
       {
-        file: 'packages/coordinator/src/txn.ts',
+        file: 'packages/coordinator/src/keys/txn.ts',
         anchor: 'const succeeded = command.compares.every((compare) => holds(state, compare));',
         replacement: 'const succeeded = command.compares.every(() => true);',
       },
@@ -100,7 +100,7 @@ export const LOOK_BUGS: readonly PlantedBug[] = [
     class: 'a',
     edits: [
       {
-        file: 'packages/coordinator/src/cursors.ts',
+        file: 'packages/coordinator/src/keys/cursors.ts',
         anchor: 'keys: pinned?.keys ?? keys.clone()',
         replacement: 'keys: pinned?.keys ?? keys',
       },

@@ -1,10 +1,10 @@
 import type { PlantedBug } from '../bug.js';
 
-const GRANTS = 'packages/coordinator/src/grants.ts';
-const INTERVENTIONS = 'packages/coordinator/src/interventions.ts';
+const GRANTS = 'packages/coordinator/src/elections/grants.ts';
+const INTERVENTIONS = 'packages/coordinator/src/elections/interventions.ts';
 const LOCK = 'packages/client/src/elections/lock.ts';
 const PROGRESS = 'packages/client/src/elections/progress.ts';
-const RECLAIM = 'packages/coordinator/src/reclaim.ts';
+const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
 const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
 
 /** Locks that are shared, what operators do to elections, and what is taken over or taken back. */

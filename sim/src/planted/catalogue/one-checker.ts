@@ -31,7 +31,7 @@ export const ONE_CHECKER_BUGS: readonly PlantedBug[] = [
         replacement: 'const clusterTimeMs = atMs;',
       },
       {
-        file: 'packages/server/src/leadership.ts',
+        file: 'packages/server/src/replica/leadership.ts',
         anchor: 'Math.max(replica.lastStampMs, this.#machine.clusterTimeMs)',
         replacement: 'Math.max(0, replica.lastStampMs - 200)',
       },

@@ -118,7 +118,7 @@ export const ELECTION_BUGS: readonly PlantedBug[] = [
         file: ELECTION,
         anchor: 'if (!isAnsweredByQuorum(state, role)) state.failedCandidacies += 1;',
         replacement: `role.granted.push(state.options.id);
-    if (2 * role.granted.length > votersBeside(state).length + 1) return lead(state);`,
+    if (2 * role.granted.length > otherVoters(state).length + 1) return lead(state);`,
       },
     ],
     caughtBy: ['S16', 'S10'],

@@ -8,7 +8,7 @@ export const RECORD_BUGS: readonly PlantedBug[] = [
     class: 'b',
     edits: [
       {
-        file: 'packages/coordinator/src/fences.ts',
+        file: 'packages/coordinator/src/elections/fences.ts',
         anchor: 'if (fence !== undefined && fence.election !== election) {',
         replacement:
           'if (fence !== undefined && fence.election !== election && token < fence.token) {',
@@ -23,7 +23,7 @@ export const RECORD_BUGS: readonly PlantedBug[] = [
     class: 'a',
     edits: [
       {
-        file: 'packages/protocol/src/records.ts',
+        file: 'packages/protocol/src/records/records.ts',
         anchor: '    leader.metadata,\n',
         replacement: '    leader.metadata.subarray(0, 0),\n',
       },

@@ -1,12 +1,12 @@
 import type { PlantedBug } from '../bug.js';
 
-const APPLY = 'packages/server/src/apply.ts';
-const BUILDER = 'packages/coordinator/src/state-builder.ts';
-const FETCHER = 'packages/server/src/snapshot-fetcher.ts';
-const MAKER = 'packages/server/src/snapshot-maker.ts';
-const MEMBERS = 'packages/server/src/members.ts';
+const APPLY = 'packages/server/src/replica/apply.ts';
+const BUILDER = 'packages/coordinator/src/snapshot/state-builder.ts';
+const FETCHER = 'packages/server/src/snapshots/snapshot-fetcher.ts';
+const MAKER = 'packages/server/src/snapshots/snapshot-maker.ts';
+const MEMBERS = 'packages/server/src/membership/members.ts';
 const NODE = 'packages/server/src/cluster-node.ts';
-const WALK = 'packages/coordinator/src/snapshot-walk.ts';
+const WALK = 'packages/coordinator/src/snapshot/snapshot-walk.ts';
 
 const IN_FORCE = 'const { index, term } = this.#configuredAt;';
 

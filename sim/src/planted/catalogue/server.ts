@@ -1,12 +1,12 @@
 import type { PlantedBug } from '../bug.js';
 
-const CLUSTER_CLOCK = 'packages/server/src/cluster-clock.ts';
+const CLUSTER_CLOCK = 'packages/server/src/replica/cluster-clock.ts';
 const CLUSTER_NODE = 'packages/server/src/cluster-node.ts';
-const LEADERSHIP = 'packages/server/src/leadership.ts';
-const PROPOSALS = 'packages/server/src/proposals.ts';
-const REPLICA = 'packages/server/src/replica.ts';
-const REQUESTS = 'packages/server/src/requests.ts';
-const WATCHES = 'packages/server/src/watches.ts';
+const LEADERSHIP = 'packages/server/src/replica/leadership.ts';
+const PROPOSALS = 'packages/server/src/requests/proposals.ts';
+const REPLICA = 'packages/server/src/replica/replica.ts';
+const REQUESTS = 'packages/server/src/requests/requests.ts';
+const WATCHES = 'packages/server/src/watches/watches.ts';
 
 /** The replica loop, replies, cluster time and watches. */
 export const SERVER_BUGS: readonly PlantedBug[] = [

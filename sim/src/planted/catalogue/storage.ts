@@ -2,7 +2,7 @@ import type { PlantedBug } from '../bug.js';
 
 const DISK = 'sim/src/world/disk.ts';
 const RECOVER = 'sim/src/storm/disk/recover.ts';
-const REPLICA = 'packages/server/src/replica.ts';
+const REPLICA = 'packages/server/src/replica/replica.ts';
 
 /** What `recover` gives back at its end. */
 const OPENED = `return { type: 'opened', content: { incarnation, cluster, hardState, entries } };`;

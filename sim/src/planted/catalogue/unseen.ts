@@ -1,8 +1,8 @@
 import type { PlantedBug } from '../bug.js';
 
-const LEADERSHIP = 'packages/server/src/leadership.ts';
-const REQUESTS = 'packages/server/src/requests.ts';
-const SESSIONS = 'packages/coordinator/src/sessions.ts';
+const LEADERSHIP = 'packages/server/src/replica/leadership.ts';
+const REQUESTS = 'packages/server/src/requests/requests.ts';
+const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
 const ENDPOINTS = 'packages/client/src/calls/endpoints.ts';
 const GRANT = 'packages/client/src/elections/grant.ts';
 
@@ -71,7 +71,7 @@ export const UNSEEN_BUGS: readonly PlantedBug[] = [
         anchor: `  const draft = state.sessions.edit(session);
   draft.closed = true;
   draft.replies.clear();
-  state.sessions.weigh(session, -session.bytes);
+  state.sessions.addBytes(session, -session.bytes);
   state.deadlines.sessions.set(session, endsAtMs(session, settings));`,
         replacement: `  state.sessions.delete(stamp.session);
   state.deadlines.sessions.clear(session);`,

@@ -1,0 +1,269 @@
+import type {
+  ByteString,
+  CampaignId,
+  FencingToken,
+  LeaseId,
+  SessionId,
+  Settings,
+} from '../types.js';
+
+/** The request id that deduplicates a client command (§6.3). */
+export interface Stamp {
+  readonly session: SessionId;
+  /**
+   * The cluster time at which the client created the session. The first write opens a session only
+   * if this is within the session TTL, so a late duplicate cannot reopen an expired session and run
+   * again.
+   */
+  readonly openedAtMs: number;
+  /** Numbers the session's commands from 1. They may arrive in any order. */
+  readonly sequence: number;
+  /** The lowest sequence that the client still waits for. Earlier replies can be dropped. */
+  readonly mark: number;
+}
+
+/** The write commits only if this grant is current and not ending. */
+export interface Guard {
+  readonly election: string;
+  readonly token: FencingToken;
+}
+
+export interface PutOperation {
+  readonly type: 'put';
+  readonly key: ByteString;
+  readonly value: Uint8Array;
+  /** The key is deleted when this lease ends. */
+  readonly lease: LeaseId | undefined;
+}
+
+export interface DeleteOperation {
+  readonly type: 'delete';
+  readonly key: ByteString;
+}
+
+/** Deletes [start, end). An undefined `end` means no upper bound. */
+export interface DeleteRangeOperation {
+  readonly type: 'delete-range';
+  readonly start: ByteString;
+  readonly end: ByteString | undefined;
+}
+
+export interface GetOperation {
+  readonly type: 'get';
+  readonly key: ByteString;
+}
+
+export type Operation = PutOperation | DeleteOperation | DeleteRangeOperation | GetOperation;
+
+export type CompareOperator = '=' | '!=' | '<' | '>';
+
+/**
+ * A missing key has version and revisions 0. Of the value comparisons, only `!=` is true for it.
+ */
+export type Compare =
+  | {
+      readonly target: 'value';
+      readonly key: ByteString;
+      readonly operator: CompareOperator;
+      readonly operand: Uint8Array;
+    }
+  | {
+      readonly target: 'version' | 'create-revision' | 'mod-revision';
+      readonly key: ByteString;
+      readonly operator: CompareOperator;
+      readonly operand: number;
+    };
+
+/** A renewal is ignored unless `attempt` is higher than the lease's last applied attempt. */
+export interface Renewal {
+  readonly lease: LeaseId;
+  readonly attempt: number;
+}
+
+/** Identifies the last renewal that a connection delivered for a lease with a grace period. */
+export interface CarriedLease {
+  readonly lease: LeaseId;
+  /** The lease's renewal count at that point, or 0 for its grant. A later renewal supersedes it. */
+  readonly renewals: number;
+}
+
+/** Commands that clients send. Each is logged with its request id. */
+export type ClientCommand =
+  | (PutOperation & { readonly guards: readonly Guard[] })
+  | (DeleteOperation & { readonly guards: readonly Guard[] })
+  | (DeleteRangeOperation & { readonly guards: readonly Guard[] })
+  | {
+      readonly type: 'txn';
+      readonly compares: readonly Compare[];
+      readonly success: readonly Operation[];
+      readonly failure: readonly Operation[];
+      readonly guards: readonly Guard[];
+    }
+  | {
+      readonly type: 'lease-grant';
+      readonly lease: LeaseId;
+      readonly ttlMs: number;
+      /** The grace period after a disconnect. If undefined, only the TTL applies. */
+      readonly graceMs?: number | undefined;
+    }
+  | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
+  | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
+  | {
+      readonly type: 'campaign';
+      readonly election: string;
+      readonly lease: LeaseId;
+      readonly candidate: string;
+      readonly metadata: Uint8Array;
+      readonly campaignId: CampaignId;
+      /** Requests a shared grant instead of an exclusive one. */
+      readonly shared: boolean;
+      /** Higher priorities queue first but never preempt a holder. The minimum is 0. */
+      readonly priority: number;
+    }
+  | {
+      readonly type: 'withdraw';
+      readonly election: string;
+      readonly lease: LeaseId;
+      readonly campaignId: CampaignId;
+    }
+  | {
+      /** Replaces the sender's own grant, identified by `token`, with a new one. */
+      readonly type: 'reclaim';
+      readonly election: string;
+      readonly token: FencingToken;
+      readonly lease: LeaseId;
+      readonly campaignId: CampaignId;
+    }
+  | {
+      readonly type: 'fence-advance';
+      readonly resource: string;
+      readonly election: string;
+      readonly token: FencingToken;
+    }
+  | {
+      /** Ends the grant with `expectToken`, regardless of who owns it. */
+      readonly type: 'election-evict';
+      readonly election: string;
+      readonly expectToken: FencingToken;
+      /** Promotes the successor immediately, even though the old holder may still be running. */
+      readonly now: boolean;
+      readonly reason: string;
+    }
+  | {
+      /** Evicts the holder and moves the named candidate to the front of the queue. */
+      readonly type: 'election-transfer';
+      readonly election: string;
+      /** A campaign id, or a candidate name that occurs once in the queue. */
+      readonly to: string;
+      /** If undefined, any current holder is evicted. */
+      readonly expectToken: FencingToken | undefined;
+      readonly now: boolean;
+      readonly reason: string;
+    }
+  /** Ends all grants and blocks new ones until `election-resume`. Creates a missing election. */
+  | { readonly type: 'election-pause'; readonly election: string; readonly reason: string }
+  | { readonly type: 'election-resume'; readonly election: string; readonly reason: string }
+  | {
+      /** Undefined settings are left unchanged. Creates a missing election. */
+      readonly type: 'election-configure';
+      readonly election: string;
+      readonly permits: number | undefined;
+      readonly lockDelayMs: number | undefined;
+    }
+  | {
+      /** Binds a key prefix, or unbinds it if `bound` is false. Creates a missing election. */
+      readonly type: 'election-bind';
+      readonly election: string;
+      readonly prefix: ByteString;
+      readonly bound: boolean;
+    }
+  | { readonly type: 'session-touch' }
+  | { readonly type: 'session-close' };
+
+/** Commands that the leader proposes. They are never accepted from clients. */
+export type SystemCommand =
+  | {
+      readonly type: 'initialize';
+      readonly tokenBase: FencingToken;
+      readonly settings: Settings;
+      readonly featureLevel: number;
+    }
+  | {
+      /** A lease expires only if its renewal count is unchanged and its deadline has passed. */
+      readonly type: 'expire-leases';
+      readonly leases: readonly { readonly lease: LeaseId; readonly renewals: number }[];
+    }
+  | {
+      /**
+       * Starts the grace period of leases whose connection closed, unless they were renewed since.
+       */
+      readonly type: 'shorten-leases';
+      readonly leases: readonly CarriedLease[];
+    }
+  | {
+      readonly type: 'expire-sessions';
+      readonly sessions: readonly { readonly session: SessionId; readonly touchedAtMs: number }[];
+    }
+  | {
+      /** Removes `ending` grants whose deadline has passed and promotes their successors. */
+      readonly type: 'end-grants';
+      readonly grants: readonly { readonly election: string; readonly token: FencingToken }[];
+    }
+  /** Promotes the next candidates in elections whose lock delay has passed. */
+  | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
+  | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
+  /** Frees memory: removes these elections if still vacant, and the oldest history records. */
+  | { readonly type: 'trim'; readonly elections: readonly string[]; readonly handOvers: number }
+  | { readonly type: 'set-wall-offset'; readonly wallOffsetMs: number }
+  | { readonly type: 'raise-feature-level'; readonly level: number }
+  /** Makes every member compute its state checksum at this index. Changes no state. */
+  | { readonly type: 'check-state' };
+
+/** The content of one command entry. */
+export type LoggedCommand =
+  | { readonly stamp: Stamp; readonly command: ClientCommand }
+  | { readonly stamp: undefined; readonly command: SystemCommand };
+
+/** Encodes log commands. It is injected because `@raftd/protocol` owns the format. */
+export interface CommandCodec {
+  encode(command: LoggedCommand): Uint8Array;
+  /** Throws on unknown bytes. The node must then stop instead of skipping the entry. */
+  decode(payload: Uint8Array): LoggedCommand;
+}
+
+/** A read-only request, answered from one node's state. */
+export type Query =
+  | { readonly type: 'get'; readonly key: ByteString }
+  | {
+      /** Reads [start, end) in byte order, with at most `limit` records per page. */
+      readonly type: 'range';
+      readonly start: ByteString;
+      readonly end: ByteString | undefined;
+      readonly limit: number;
+    }
+  | {
+      /**
+       * Reads the next page at the same revision, on the node that issued the cursor. A cursor is
+       * opaque and no longer than two keys plus 64 characters.
+       */
+      readonly type: 'range-next';
+      readonly cursor: string;
+    }
+  | { readonly type: 'lease-show'; readonly lease: LeaseId }
+  | { readonly type: 'lease-list'; readonly limit: number }
+  | { readonly type: 'election-show'; readonly election: string }
+  | {
+      readonly type: 'election-list';
+      readonly prefix: string;
+      readonly limit: number;
+      /** Lists only names that sort after this one. */
+      readonly after?: string | undefined;
+    }
+  | {
+      /** Returns a campaign's state. Clients use it after reconnecting. */
+      readonly type: 'campaign-show';
+      readonly election: string;
+      readonly campaignId: CampaignId;
+    }
+  /** Returns the last `limit` holder changes. */
+  | { readonly type: 'election-history'; readonly election: string; readonly limit: number };

@@ -1,0 +1,39 @@
+import { GRACE_FROM_LEVEL, INTERVENTIONS_FROM_LEVEL, SHARING_FROM_LEVEL } from '../settings.js';
+import type { State } from '../state/state.js';
+import type { ClientCommand } from './commands.js';
+import type { Refusal } from './results.js';
+
+type Level<C> = number | ((command: C) => number);
+
+/** The feature level that each command requires. Every release supports level 0. */
+const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
+  put: 0,
+  delete: 0,
+  'delete-range': 0,
+  txn: 0,
+  'lease-grant': ({ graceMs }) => (graceMs === undefined ? 0 : GRACE_FROM_LEVEL),
+  'lease-renew': 0,
+  'lease-revoke': 0,
+  campaign: ({ shared, priority }) => (shared || priority > 0 ? SHARING_FROM_LEVEL : 0),
+  withdraw: 0,
+  reclaim: SHARING_FROM_LEVEL,
+  'fence-advance': 0,
+  'election-evict': INTERVENTIONS_FROM_LEVEL,
+  'election-transfer': INTERVENTIONS_FROM_LEVEL,
+  'election-pause': INTERVENTIONS_FROM_LEVEL,
+  'election-resume': INTERVENTIONS_FROM_LEVEL,
+  'election-configure': SHARING_FROM_LEVEL,
+  'election-bind': SHARING_FROM_LEVEL,
+  'session-touch': 0,
+  'session-close': 0,
+};
+
+/**
+ * Rejects a command above the cluster's feature level, because an older member would exit on it.
+ */
+export function levelRefusal(state: State, command: ClientCommand): Refusal | undefined {
+  const { featureLevel: level } = state;
+  const rule = LEVELS[command.type] as Level<ClientCommand>;
+  const required = typeof rule === 'number' ? rule : rule(command);
+  return level >= required ? undefined : { code: 'FEATURE_UNAVAILABLE', required, level };
+}

@@ -1,0 +1,173 @@
+import { assertNever } from '../assert.js';
+import { campaignState } from '../elections/elections.js';
+import { leaderRecordOf } from '../elections/grants.js';
+import { historyOf } from '../elections/history.js';
+import { type Cursors, formatCursor, parseCursor, type Position } from '../keys/cursors.js';
+import { liveGrants } from '../leases/leases.js';
+import { electionRecordBytes, leaseRecordBytes, recordBytes } from '../state/sizes.js';
+import type { Election, KeyTable, Lease, State } from '../state/state.js';
+import type { HolderRecord, KeyRecord, LeaderRecord } from '../types.js';
+import type { Query } from './commands.js';
+import type { ElectionRecord, LeaseRecord, QueryResult } from './results.js';
+
+/** Maximum number of items per page. */
+const PAGE_ITEMS_MAX = 10_000;
+
+/**
+ * A page ends with the record that reaches this size, so it fits a frame even with the largest
+ * value.
+ */
+const PAGE_BYTES_MAX = 1024 * 1024;
+
+export function answerQuery(state: State, cursors: Cursors, query: Query): QueryResult {
+  const { revision } = state;
+  switch (query.type) {
+    case 'get':
+      return { type: 'get', revision, record: state.keys.get(query.key) };
+    case 'range':
+      return page(state, cursors, state.keys, { ...query, revision });
+    case 'range-next':
+      return nextPage(state, cursors, query.cursor);
+    case 'lease-show': {
+      const lease = state.leases.get(query.lease);
+      const record = lease === undefined ? undefined : leaseRecord(state, lease);
+      return { type: 'lease-show', revision, lease: record };
+    }
+    case 'lease-list':
+      return { type: 'lease-list', revision, ...listLeases(state, query.limit) };
+    case 'election-show': {
+      const election = state.elections.get(query.election);
+      const record = election === undefined ? undefined : electionRecord(election);
+      return { type: 'election-show', revision, election: record };
+    }
+    case 'election-list':
+      return { type: 'election-list', revision, ...listElections(state, query) };
+    case 'campaign-show': {
+      const election = state.elections.get(query.election);
+      return { type: 'campaign-show', revision, state: campaignState(election, query.campaignId) };
+    }
+    case 'election-history': {
+      const election = state.elections.get(query.election);
+      const limits = { items: itemLimit(query.limit), bytes: PAGE_BYTES_MAX };
+      const history = election === undefined ? undefined : historyOf(election, limits);
+      return { type: 'election-history', revision, history };
+    }
+    /* v8 ignore next */
+    default:
+      return assertNever(query);
+  }
+}
+
+/** Reads one page and pins the revision if more pages follow. */
+function page(state: State, cursors: Cursors, keys: KeyTable, from: Position): QueryResult {
+  const { revision, end } = from;
+  const limit = itemLimit(from.limit);
+  const records: KeyRecord[] = [];
+  let bytes = 0;
+  for (const [key, record] of keys.entries(from.start)) {
+    if (end !== undefined && key >= end) break;
+    if (records.length >= limit || bytes >= PAGE_BYTES_MAX) {
+      cursors.pin(revision, keys, state.clusterTimeMs);
+      const cursor = formatCursor({ revision, start: key, end, limit });
+      return { type: 'range', revision, records, cursor };
+    }
+    records.push(record);
+    bytes += recordBytes(record);
+  }
+  return { type: 'range', revision, records, cursor: undefined };
+}
+
+function nextPage(state: State, cursors: Cursors, cursor: string): QueryResult {
+  const from = parseCursor(cursor);
+  if (from === undefined) return { type: 'cursor-expired' };
+  const pinned = cursors.keysAt(from.revision, state.clusterTimeMs);
+  const keys = pinned ?? (from.revision === state.revision ? state.keys : undefined);
+  return keys === undefined ? { type: 'cursor-expired' } : page(state, cursors, keys, from);
+}
+
+function leaseRecord(state: State, lease: Lease): LeaseRecord {
+  return {
+    lease: lease.id,
+    ttlMs: lease.ttlMs,
+    remainingMs: lease.expiresAtMs - state.clusterTimeMs,
+    attempt: lease.attempt,
+    ending: lease.ending,
+    keys: lease.keys.size,
+    grants: liveGrants(state, lease),
+  };
+}
+
+function listLeases(
+  state: State,
+  limit: number,
+): { readonly leases: readonly LeaseRecord[]; readonly more: boolean } {
+  const { items, more } = firstPage(state.leases.values(), limit, (lease) => {
+    const record = leaseRecord(state, lease);
+    return { record, bytes: leaseRecordBytes(record) };
+  });
+  return { leases: items, more };
+}
+
+function electionRecord(election: Election): ElectionRecord {
+  const { name, grants, settings } = election;
+  const leader = leaderRecordOf(election);
+  const queue = Array.from(election.queue.values(), (waiting, index) => {
+    const { candidate, campaignId, lease, shared } = waiting;
+    return { candidate, campaignId, lease, position: index + 1, shared };
+  });
+  const paused = election.pause !== undefined;
+  const holders = Array.from(grants.values(), (grant) => holderRecord(grant.leader));
+  return { election: name, leader, holders, queue, paused, settings };
+}
+
+/** Omits the metadata, so that thousands of shared holders fit in one reply. */
+function holderRecord(leader: LeaderRecord): HolderRecord {
+  const { candidate, holder, lease, token, grantedAtMs, grantedAtWallMs, ending } = leader;
+  return { candidate, holder, lease, token, grantedAtMs, grantedAtWallMs, ending };
+}
+
+function listElections(
+  state: State,
+  query: Extract<Query, { readonly type: 'election-list' }>,
+): { readonly elections: readonly ElectionRecord[]; readonly more: boolean } {
+  const { items, more } = firstPage(electionsAfter(state, query), query.limit, (election) => {
+    const record = electionRecord(election);
+    return { record, bytes: electionRecordBytes(record) };
+  });
+  return { elections: items, more };
+}
+
+function* electionsAfter(
+  state: State,
+  { prefix, after = '' }: Extract<Query, { readonly type: 'election-list' }>,
+): Generator<Election, void, undefined> {
+  for (const election of state.electionNames.values(after > prefix ? after : prefix)) {
+    if (!election.name.startsWith(prefix)) return;
+    if (election.name !== after) yield election;
+  }
+}
+
+/** Returns items up to the count and byte limits. An oversized item is returned alone. */
+function firstPage<T, R>(
+  all: Iterable<T>,
+  limit: number,
+  describe: (one: T) => { readonly record: R; readonly bytes: number },
+): { readonly items: readonly R[]; readonly more: boolean } {
+  const max = itemLimit(limit);
+  const items: R[] = [];
+  let pageBytes = 0;
+  for (const one of all) {
+    if (items.length >= max) return { items, more: true };
+    const { record, bytes } = describe(one);
+    pageBytes += bytes;
+    if (items.length > 0 && pageBytes > PAGE_BYTES_MAX) return { items, more: true };
+    items.push(record);
+  }
+  return { items, more: false };
+}
+
+/** An invalid or zero limit means the maximum. */
+function itemLimit(limit: number): number {
+  const isSensible = Number.isSafeInteger(limit) && limit > 0;
+  return isSensible ? Math.min(limit, PAGE_ITEMS_MAX) : PAGE_ITEMS_MAX;
+}

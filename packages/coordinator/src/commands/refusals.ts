@@ -1,0 +1,36 @@
+import type { NumericSetting, Settings } from '../types.js';
+import type { CommandResult, Refusal } from './results.js';
+
+export function refused(refusal: Refusal): CommandResult {
+  return { type: 'refused', refusal };
+}
+
+/**
+ * `reason` is cached in the session and so is part of the state checksum. Rewording it for a client
+ * command requires a new feature level.
+ */
+export function invalidArgument(field: string, reason: string): Refusal {
+  return { code: 'INVALID_ARGUMENT', field, reason };
+}
+
+export function outOfRange(field: string, value: number, max: number): Refusal | undefined {
+  if (Number.isSafeInteger(value) && value >= 0 && value <= max) return undefined;
+  return invalidArgument(field, `must be an integer from 0 to ${max}, not ${value}`);
+}
+
+/** The request is too large. `field` names the setting that it exceeds. */
+export function limitExceeded(field: NumericSetting, settings: Settings): Refusal {
+  return { code: 'LIMIT_EXCEEDED', field, limit: settings[field] };
+}
+
+/** The cluster is at a limit. The request can succeed once something is removed. */
+export function capacityReached(what: NumericSetting, settings: Settings): Refusal {
+  return { code: 'CAPACITY_REACHED', what, limit: settings[what] };
+}
+
+export function emptyName(fields: Readonly<Record<string, string>>): Refusal | undefined {
+  for (const field in fields) {
+    if (fields[field] === '') return invalidArgument(field, 'must not be empty');
+  }
+  return undefined;
+}

@@ -1,0 +1,218 @@
+import type {
+  CampaignId,
+  ElectionSettings,
+  FencingToken,
+  HandOver,
+  HolderRecord,
+  KeyRecord,
+  LeaderRecord,
+  LeaseId,
+  Pause,
+  QueuedCandidate,
+  Revision,
+} from '../types.js';
+
+/** Why a command changed nothing. `code` keys the error table of `protocol`. */
+export type Refusal =
+  | {
+      readonly code: 'FENCED';
+      readonly election: string;
+      /** The token of the oldest current grant, if any. */
+      readonly current: FencingToken | undefined;
+    }
+  /** The keys are bound to this election, so writes need a guard for it. */
+  | { readonly code: 'GUARD_REQUIRED'; readonly election: string }
+  /** The operation needs an exclusive grant, but this one is shared. */
+  | { readonly code: 'NOT_EXCLUSIVE'; readonly election: string }
+  | { readonly code: 'LEASE_NOT_FOUND'; readonly lease: LeaseId }
+  /** The id was used before, by another request: lease ids are never reused. */
+  | { readonly code: 'LEASE_EXISTS'; readonly lease: LeaseId }
+  /** Another session revoked the lease, so nothing can be attached to it. */
+  | { readonly code: 'LEASE_ENDING'; readonly lease: LeaseId }
+  | { readonly code: 'CAMPAIGN_WITHDRAWN'; readonly campaignId: CampaignId }
+  /** Another campaign already uses this id. */
+  | { readonly code: 'CAMPAIGN_EXISTS'; readonly campaignId: CampaignId }
+  /** No queued candidate has this name or campaign id. */
+  | {
+      readonly code: 'CANDIDATE_NOT_FOUND';
+      readonly election: string;
+      readonly candidate: string;
+    }
+  | { readonly code: 'SESSION_EXPIRED' }
+  /** The client had already stopped waiting for this sequence number. */
+  | { readonly code: 'STALE_REQUEST'; readonly sequence: number; readonly mark: number }
+  | { readonly code: 'SESSION_WINDOW_FULL'; readonly sequence: number; readonly limit: number }
+  /** The command succeeded earlier, but its reply was not cached. */
+  | { readonly code: 'REPLY_DROPPED'; readonly sequence: number }
+  /** The request is too large. Retrying does not help. */
+  | { readonly code: 'LIMIT_EXCEEDED'; readonly field: string; readonly limit: number }
+  /** The cluster is currently at the limit set by the setting `what`. */
+  | { readonly code: 'CAPACITY_REACHED'; readonly what: string; readonly limit: number }
+  | { readonly code: 'INVALID_ARGUMENT'; readonly field: string; readonly reason: string }
+  | { readonly code: 'FEATURE_UNAVAILABLE'; readonly required: number; readonly level: number };
+
+export type RefusalCode = Refusal['code'];
+
+export type OperationResult =
+  | { readonly type: 'put'; readonly version: number }
+  | { readonly type: 'delete'; readonly deleted: number }
+  | { readonly type: 'delete-range'; readonly deleted: number; readonly more: boolean }
+  | { readonly type: 'get'; readonly record: KeyRecord | undefined };
+
+/** Every renewal lists the lease's grants. A grant that is missing or ending is lost. */
+export interface LiveGrant {
+  readonly election: string;
+  readonly campaignId: CampaignId;
+  readonly token: FencingToken;
+  readonly ending: boolean;
+}
+
+export type RenewalResult =
+  | {
+      readonly outcome: 'renewed';
+      readonly lease: LeaseId;
+      readonly attempt: number;
+      /**
+       * Whether this attempt extended the lease. Only then may the client extend its own deadline.
+       * False if the attempt is outdated or the lease is ending.
+       */
+      readonly applied: boolean;
+      /** The highest attempt applied from any sender. The next attempt must be higher. */
+      readonly lastAttempt: number;
+      readonly ttlMs: number;
+      /** Whether another session revoked the lease. */
+      readonly ending: boolean;
+      readonly grants: readonly LiveGrant[];
+    }
+  | { readonly outcome: 'not-found'; readonly lease: LeaseId; readonly attempt: number };
+
+export type CommandResult =
+  | { readonly type: 'put'; readonly revision: Revision; readonly version: number }
+  | { readonly type: 'delete'; readonly revision: Revision; readonly deleted: number }
+  | {
+      readonly type: 'delete-range';
+      readonly revision: Revision;
+      readonly deleted: number;
+      /** The entry's limit of keys was reached; repeat for the rest. */
+      readonly more: boolean;
+    }
+  | {
+      readonly type: 'txn';
+      readonly revision: Revision;
+      readonly succeeded: boolean;
+      readonly results: readonly OperationResult[];
+    }
+  | { readonly type: 'lease-grant'; readonly lease: LeaseId; readonly ttlMs: number }
+  | { readonly type: 'lease-renew'; readonly renewals: readonly RenewalResult[] }
+  | {
+      readonly type: 'lease-revoke';
+      /** `ending`: its grants are refused from now on; successors wait at most `waitMs`. */
+      readonly outcome: 'revoked' | 'ending';
+      readonly waitMs: number;
+    }
+  | {
+      readonly type: 'campaign';
+      readonly revision: Revision;
+      readonly state: CampaignState;
+    }
+  | {
+      readonly type: 'withdraw';
+      readonly revision: Revision;
+      /** With `not-found` the id is still recorded, so that a delayed campaign is rejected. */
+      readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
+      readonly waitMs: number;
+    }
+  | { readonly type: 'fence-advance'; readonly token: FencingToken }
+  | {
+      /** The result of an operator command. */
+      readonly type: 'intervention';
+      readonly revision: Revision;
+      /** The maximum time until the grant ends and a successor can be promoted. */
+      readonly waitMs: number;
+      /** How long the old holder may keep acting alongside its successor. */
+      readonly overlapMs: number;
+    }
+  | { readonly type: 'done' }
+  | { readonly type: 'refused'; readonly refusal: Refusal };
+
+/** `absent` means that the campaign is unknown, was withdrawn or lost its lease. */
+export type CampaignState =
+  | { readonly state: 'granted'; readonly leader: LeaderRecord }
+  | { readonly state: 'queued'; readonly position: number }
+  | { readonly state: 'absent' };
+
+export interface LeaseRecord {
+  readonly lease: LeaseId;
+  readonly ttlMs: number;
+  /** Remaining cluster time. At 0 or below, expiry is pending but a renewal can still succeed. */
+  readonly remainingMs: number;
+  /** Number of the last renewal attempt applied (0: none). */
+  readonly attempt: number;
+  readonly ending: boolean;
+  readonly keys: number;
+  readonly grants: readonly LiveGrant[];
+}
+
+export interface ElectionRecord {
+  readonly election: string;
+  /** Undefined if the election is vacant or shared. */
+  readonly leader: LeaderRecord | undefined;
+  /** All current holders, oldest first. */
+  readonly holders: readonly HolderRecord[];
+  readonly queue: readonly QueuedCandidate[];
+  readonly paused: boolean;
+  readonly settings: ElectionSettings;
+}
+
+export interface ElectionHistory {
+  readonly election: string;
+  /** The latest holder changes, oldest first. */
+  readonly handOvers: readonly HandOver[];
+  /** Whether older records exist. */
+  readonly more: boolean;
+  readonly pause: Pause | undefined;
+  /** The number of guarded writes rejected with `FENCED`. */
+  readonly refusedWrites: number;
+}
+
+/** `revision` identifies the state that was read. */
+export type QueryResult =
+  | { readonly type: 'get'; readonly revision: Revision; readonly record: KeyRecord | undefined }
+  | {
+      readonly type: 'range';
+      /** The same for all pages of one range. */
+      readonly revision: Revision;
+      readonly records: readonly KeyRecord[];
+      /** Present when there is more. */
+      readonly cursor: string | undefined;
+    }
+  | {
+      readonly type: 'lease-show';
+      readonly revision: Revision;
+      readonly lease: LeaseRecord | undefined;
+    }
+  | {
+      readonly type: 'lease-list';
+      readonly revision: Revision;
+      readonly leases: readonly LeaseRecord[];
+      readonly more: boolean;
+    }
+  | {
+      readonly type: 'election-show';
+      readonly revision: Revision;
+      readonly election: ElectionRecord | undefined;
+    }
+  | {
+      readonly type: 'election-list';
+      readonly revision: Revision;
+      readonly elections: readonly ElectionRecord[];
+      readonly more: boolean;
+    }
+  | { readonly type: 'campaign-show'; readonly revision: Revision; readonly state: CampaignState }
+  | {
+      readonly type: 'election-history';
+      readonly revision: Revision;
+      readonly history: ElectionHistory | undefined;
+    }
+  /** The revision is no longer pinned (restart, timeout or too many cursors). Restart the range. */
+  | { readonly type: 'cursor-expired' };

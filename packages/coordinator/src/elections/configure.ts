@@ -1,0 +1,38 @@
+import type { ClientCommand } from '../commands/commands.js';
+import { levelRefusal } from '../commands/feature-level.js';
+import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
+import type { CommandResult } from '../commands/results.js';
+import type { Entry } from '../state/entry.js';
+import type { State } from '../state/state.js';
+import type { Settings } from '../types.js';
+import { electionNamed } from './elections.js';
+import { touchElection } from './grants.js';
+
+/**
+ * Raising `permits` promotes candidates in the same entry (K-022). Lowering it evicts no holder;
+ * candidates wait until enough have left.
+ */
+export function onConfigure(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: Extract<ClientCommand, { type: 'election-configure' }>,
+): CommandResult {
+  const { election: name, permits, lockDelayMs } = command;
+  const refusal =
+    levelRefusal(state, command) ??
+    emptyName({ election: name }) ??
+    outOfRange('permits', permits ?? 0, Number.MAX_SAFE_INTEGER) ??
+    outOfRange('lockDelayMs', lockDelayMs ?? 0, settings.leaseTtlMaxMs);
+  if (refusal !== undefined) return refused(refusal);
+  const election = electionNamed(state, settings, name);
+  if (election === undefined) return refused(capacityReached('electionsMax', settings));
+  const before = election.settings;
+  state.elections.edit(election).settings = {
+    ...before,
+    permits: permits ?? before.permits,
+    lockDelayMs: lockDelayMs ?? before.lockDelayMs,
+  };
+  touchElection(entry, election);
+  return { type: 'done' };
+}

@@ -1,0 +1,301 @@
+import type { ClientCommand, SystemCommand } from '../commands/commands.js';
+import { levelRefusal } from '../commands/feature-level.js';
+import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
+import type { CampaignState, CommandResult, Refusal } from '../commands/results.js';
+import { endLeaseIfReleased } from '../leases/leases.js';
+import {
+  DEFAULT_ELECTION,
+  ELECTION_VACANT_CROWDED_MS,
+  ELECTION_VACANT_MS,
+  PRIORITY_MAX,
+  SHARING_FROM_LEVEL,
+} from '../settings.js';
+import { type Entry, revisionAfter } from '../state/entry.js';
+import { ownBytes } from '../state/own-bytes.js';
+import { campaignBytes, OVERHEAD_BYTES } from '../state/sizes.js';
+import type { Candidate, Election, Grant, Lease, State } from '../state/state.js';
+import type { CampaignId, SessionId, Settings } from '../types.js';
+import { endGrant, leaveQueue, markEnding, settleElections, touchElection } from './grants.js';
+import { forgetHistory } from './history.js';
+
+type Campaign = Extract<ClientCommand, { type: 'campaign' }>;
+type Withdraw = Extract<ClientCommand, { type: 'withdraw' }>;
+
+/**
+ * Queues a candidate without waiting for a grant. Idempotent per campaign id. Another campaign id
+ * on the same lease is a separate candidate.
+ */
+export function onCampaign(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: Campaign,
+): CommandResult {
+  const { election: name, campaignId, priority } = command;
+  const refusal =
+    levelRefusal(state, command) ??
+    emptyName({ election: name, campaignId }) ??
+    outOfRange('priority', priority, PRIORITY_MAX);
+  if (refusal !== undefined) return refused(refusal);
+  const lease = state.leases.get(command.lease);
+  if (lease === undefined) return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
+  if (lease.campaigns.get(campaignId) !== name) {
+    const refusal = campaignRefusal(state, settings, lease, command);
+    if (refusal !== undefined) return refused(refusal);
+    enqueue(state, entry, lease, command);
+  }
+  const campaign = campaignState(state.elections.get(name), campaignId);
+  return { type: 'campaign', revision: revisionAfter(state, entry), state: campaign };
+}
+
+/** Checks that this campaign id may be used on this lease. */
+export function idRefusal(
+  state: State,
+  settings: Settings,
+  lease: Lease,
+  { election: name, campaignId }: Pick<Campaign, 'election' | 'campaignId'>,
+): Refusal | undefined {
+  const election = state.elections.get(name);
+  const isTaken = election !== undefined && hasCampaign(election, campaignId);
+  if (isTaken || lease.campaigns.has(campaignId)) return { code: 'CAMPAIGN_EXISTS', campaignId };
+  if (lease.campaignIds.has(campaignId)) return { code: 'CAMPAIGN_WITHDRAWN', campaignId };
+  if (lease.ending) return { code: 'LEASE_ENDING', lease: lease.id };
+  if (lease.campaignIds.size < settings.withdrawalsPerLeaseMax) return undefined;
+  return capacityReached('withdrawalsPerLeaseMax', settings);
+}
+
+function campaignRefusal(
+  state: State,
+  settings: Settings,
+  lease: Lease,
+  command: Campaign,
+): Refusal | undefined {
+  const refusal = idRefusal(state, settings, lease, command);
+  if (refusal !== undefined) return refusal;
+  const election = state.elections.get(command.election);
+  if (election === undefined) {
+    const isFull = state.elections.size >= settings.electionsMax;
+    return isFull ? capacityReached('electionsMax', settings) : undefined;
+  }
+  // All holders but one count towards the limit, which also bounds shared grants.
+  const candidates = election.queue.size + Math.max(0, election.grants.size - 1);
+  const isFull = candidates >= settings.candidatesPerElectionMax;
+  return isFull ? capacityReached('candidatesPerElectionMax', settings) : undefined;
+}
+
+function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): void {
+  const { campaignId, candidate, shared, priority } = command;
+  const metadata = ownBytes(command.metadata);
+  const election = state.elections.get(command.election) ?? createElection(state, command.election);
+  const asked = { campaignId, candidate, metadata, lease: lease.id, shared, priority };
+  addCandidate(state, election, asked);
+  if (priority > 0) orderByPriority(state, election, asked);
+  addCampaignId(state, lease, campaignId);
+  state.leases.edit(lease).campaigns.set(campaignId, election.name);
+  touchElection(entry, election);
+  settleElections(state, entry);
+  if (election.queue.has(campaignId)) {
+    entry.events.push({ type: 'queued', election: election.name, campaignId, candidate });
+  }
+}
+
+/** Gets or creates an election. Returns undefined if `electionsMax` is reached. */
+export function electionNamed(
+  state: State,
+  settings: Settings,
+  name: string,
+): Election | undefined {
+  const known = state.elections.get(name);
+  if (known !== undefined) return known;
+  return state.elections.size < settings.electionsMax ? createElection(state, name) : undefined;
+}
+
+export function createElection(state: State, name: string): Election {
+  const election: Election = {
+    name,
+    grants: new Map(),
+    queue: new Map(),
+    settings: DEFAULT_ELECTION,
+    delayedSinceMs: undefined,
+    vacantSinceMs: undefined,
+    pause: undefined,
+    refusedWrites: 0,
+    handOvers: new Set(),
+    bytes: 0,
+    savedAt: 0,
+    goneAt: 0,
+    previous: undefined,
+    next: undefined,
+    dueAtMs: 0,
+    heapPosition: -1,
+  };
+  state.elections.insert(name, election);
+  state.electionNames.set(name, election);
+  return election;
+}
+
+/** Appends a candidate to the queue. */
+export function addCandidate(state: State, election: Election, candidate: Candidate): void {
+  state.elections.edit(election).queue.set(candidate.campaignId, candidate);
+  state.elections.addBytes(election, campaignBytes(candidate));
+}
+
+/** Moves lower-priority candidates behind the new one, keeping their order. */
+function orderByPriority(state: State, election: Election, { priority }: Candidate): void {
+  const { queue } = state.elections.edit(election);
+  for (const other of Array.from(queue.values())) {
+    if (other.priority >= priority) continue;
+    queue.delete(other.campaignId);
+    queue.set(other.campaignId, other);
+  }
+}
+
+export function addCampaignId(state: State, lease: Lease, campaignId: CampaignId): void {
+  const { campaignIds } = state.leases.edit(lease);
+  if (campaignIds.has(campaignId)) return;
+  campaignIds.add(campaignId);
+  state.leases.addBytes(lease, OVERHEAD_BYTES);
+}
+
+/**
+ * Removes a queued or granted campaign. The lease remembers the id, so that a delayed campaign
+ * request is rejected (K-050).
+ */
+export function onWithdraw(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  session: SessionId,
+  command: Withdraw,
+): CommandResult {
+  const { election: name, campaignId } = command;
+  const lease = state.leases.get(command.lease);
+  const election = state.elections.get(name);
+  if (lease?.campaigns.get(campaignId) !== name || election === undefined) {
+    if (lease !== undefined) rememberWithdrawal(state, settings, lease, campaignId);
+    return withdrawn(state, entry, 'not-found', 0);
+  }
+  const grant = election.grants.get(campaignId);
+  if (grant !== undefined) return withdrawGrant(state, entry, session, { lease, election, grant });
+  leaveQueue(state, entry, election, campaignId, 'user');
+  return withdrawn(state, entry, 'removed', 0);
+}
+
+/** The lease owner resigns immediately. For other sessions, the holder gets time to stop. */
+function withdrawGrant(
+  state: State,
+  entry: Entry,
+  session: SessionId,
+  held: { readonly lease: Lease; readonly election: Election; readonly grant: Grant },
+): CommandResult {
+  const { lease, election, grant } = held;
+  const endsAtMs = grant.ending?.endsAtMs ?? lease.expiresAtMs;
+  if (session !== lease.owner && endsAtMs > entry.timeMs) {
+    markEnding(state, entry, election, grant, { endsAtMs, reason: 'user' });
+    return withdrawn(state, entry, 'ending', endsAtMs - entry.timeMs);
+  }
+  endGrant(state, entry, election, grant, { reason: 'user', released: session === lease.owner });
+  endLeaseIfReleased(state, entry, lease.id);
+  return withdrawn(state, entry, 'resigned', 0);
+}
+
+/** A lease at its limit rejects all new campaigns, so it need not record the id. */
+function rememberWithdrawal(
+  state: State,
+  settings: Settings,
+  lease: Lease,
+  campaignId: CampaignId,
+): void {
+  if (lease.campaignIds.size >= settings.withdrawalsPerLeaseMax) return;
+  addCampaignId(state, lease, campaignId);
+}
+
+function withdrawn(
+  state: State,
+  entry: Entry,
+  outcome: 'not-found' | 'removed' | 'resigned' | 'ending',
+  waitMs: number,
+): CommandResult {
+  return { type: 'withdraw', revision: revisionAfter(state, entry), outcome, waitMs };
+}
+
+/** Removes `ending` grants whose deadline has passed. Safe to repeat. */
+export function onEndGrants(
+  state: State,
+  entry: Entry,
+  command: Extract<SystemCommand, { type: 'end-grants' }>,
+): void {
+  for (const { election: name, token } of command.grants) {
+    const election = state.elections.get(name);
+    const grant = state.grants.get(token);
+    if (election === undefined || grant?.ending === undefined) continue;
+    if (grant.leader.election !== name || entry.timeMs < grant.ending.endsAtMs) continue;
+    endGrant(state, entry, election, grant, { reason: grant.ending.reason, released: false });
+    endLeaseIfReleased(state, entry, grant.leader.lease);
+  }
+}
+
+/** Only marks the elections. `settleElections` checks the delay against the entry's time. */
+export function onEndLockDelays(
+  state: State,
+  entry: Entry,
+  command: Extract<SystemCommand, { type: 'end-lock-delays' }>,
+): void {
+  for (const name of command.elections) {
+    const election = state.elections.get(name);
+    if (election !== undefined) touchElection(entry, election);
+  }
+}
+
+/** Removes the elections that, at the entry's time, have been vacant for long enough. */
+export function onRemoveElections(
+  state: State,
+  entry: Entry,
+  command: Extract<SystemCommand, { type: 'remove-elections' }>,
+): void {
+  removeVacant(state, entry, command.elections, removedAfterMs(state));
+}
+
+export function removeVacant(
+  state: State,
+  entry: Entry,
+  names: readonly string[],
+  vacantMs: number,
+): void {
+  for (const name of names) {
+    const election = state.elections.get(name);
+    if (election?.vacantSinceMs === undefined) continue;
+    if (entry.timeMs < election.vacantSinceMs + vacantMs) continue;
+    forgetHistory(state, election);
+    state.elections.delete(name);
+    state.electionNames.delete(name);
+    state.deadlines.elections.clear(election);
+  }
+}
+
+/** How long a vacant election is kept. */
+export function removedAfterMs({ elections, settings, featureLevel }: State): number {
+  const isCrowded = settings !== undefined && elections.size > settings.electionsMax / 2;
+  const isKnown = featureLevel >= SHARING_FROM_LEVEL;
+  return isCrowded && isKnown ? ELECTION_VACANT_CROWDED_MS : ELECTION_VACANT_MS;
+}
+
+export function campaignState(
+  election: Election | undefined,
+  campaignId: CampaignId,
+): CampaignState {
+  if (election === undefined) return { state: 'absent' };
+  const grant = election.grants.get(campaignId);
+  if (grant !== undefined) return { state: 'granted', leader: grant.leader };
+  if (!election.queue.has(campaignId)) return { state: 'absent' };
+  let position = 1;
+  for (const id of election.queue.keys()) {
+    if (id === campaignId) break;
+    position += 1;
+  }
+  return { state: 'queued', position };
+}
+
+function hasCampaign(election: Election, campaignId: CampaignId): boolean {
+  return election.queue.has(campaignId) || election.grants.has(campaignId);
+}

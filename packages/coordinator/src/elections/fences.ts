@@ -1,0 +1,55 @@
+import { assert } from '../assert.js';
+import type { ClientCommand, Guard } from '../commands/commands.js';
+import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
+import type { CommandResult, Refusal } from '../commands/results.js';
+import type { State } from '../state/state.js';
+import type { Settings } from '../types.js';
+import { grantInForce, oldestGrant } from './grants.js';
+
+/** Rejects a write unless every guard's grant is current and not ending (K-080). */
+export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | undefined {
+  for (const { election, token } of guards) {
+    if (grantInForce(state, election, token) === undefined) return fencedBy(state, election);
+  }
+  return undefined;
+}
+
+/**
+ * Stores the highest token for a resource that cannot store one itself. The grant must be:
+ * - current, so that a late caller cannot take the resource (K-085);
+ * - from the election that first used the resource, as tokens of others are not comparable;
+ * - exclusive, because a newer shared holder would lock out older ones.
+ */
+export function onFenceAdvance(
+  state: State,
+  settings: Settings,
+  command: Extract<ClientCommand, { type: 'fence-advance' }>,
+): CommandResult {
+  const { resource, election, token } = command;
+  const unnamed = emptyName({ resource, election });
+  if (unnamed !== undefined) return refused(unnamed);
+  if (token <= 0n || token > state.token) {
+    return refused(invalidArgument('token', 'was never granted by this cluster'));
+  }
+  const fence = state.fences.get(resource);
+  if (fence !== undefined && fence.election !== election) {
+    return refused(fencedBy(state, fence.election));
+  }
+  const grant = grantInForce(state, election, token);
+  if (grant === undefined) return refused(fencedBy(state, election));
+  if (grant.leader.shared) return refused({ code: 'NOT_EXCLUSIVE', election });
+  if (fence === undefined) {
+    if (state.fences.size >= settings.fencesMax) {
+      return refused(capacityReached('fencesMax', settings));
+    }
+  } else {
+    assert(token >= fence.token, 'fence token decreased');
+  }
+  state.fences.set(resource, { resource, election, token });
+  return { type: 'fence-advance', token };
+}
+
+export function fencedBy(state: State, election: string): Refusal {
+  const current = oldestGrant(state.elections.get(election))?.leader.token;
+  return { code: 'FENCED', election, current };
+}

@@ -1,0 +1,216 @@
+import { assert } from '../assert.js';
+import type { EndReason } from '../commands/events.js';
+import { ELECTION_VACANT_MS } from '../settings.js';
+import type { Entry } from '../state/entry.js';
+import { campaignBytes, reasonBytes } from '../state/sizes.js';
+import type { Candidate, Election, Grant, GrantEnd, State } from '../state/state.js';
+import type { CampaignId, FencingToken, LeaderRecord, LeaseId } from '../types.js';
+import { noteEnd, noteHandOvers } from './history.js';
+import { TOKEN_LIMIT } from './tokens.js';
+
+/** Returns undefined if the election is vacant or shared. */
+export function leaderRecordOf(election: Election): LeaderRecord | undefined {
+  const leader = oldestGrant(election)?.leader;
+  return leader?.shared === true ? undefined : leader;
+}
+
+export function oldestGrant(election: Election | undefined): Grant | undefined {
+  return election?.grants.values().next().value;
+}
+
+/** Returns the token's grant if it is current and not ending. */
+export function grantInForce(
+  state: State,
+  election: string,
+  token: FencingToken,
+): Grant | undefined {
+  const grant = state.grants.get(token);
+  return grant?.leader.election === election && !grant.leader.ending ? grant : undefined;
+}
+
+/** Marks an election for `settleElections` at the end of the entry. */
+export function touchElection(entry: Entry, election: Election): void {
+  entry.touched ??= new Set();
+  entry.touched.add(election);
+}
+
+/**
+ * Promotes candidates in the same entry that freed a slot, so clients need not race for it. All
+ * grants are issued here. It runs last, so candidates whose leases end in this entry are already
+ * gone.
+ */
+export function settleElections(state: State, entry: Entry): void {
+  if (entry.touched === undefined) return;
+  for (const election of entry.touched) {
+    endLockDelay(state, entry, election);
+    const granted = promote(state, entry, election);
+    noteHandOvers(state, entry, election, granted);
+    noteVacancy(state, entry, election);
+  }
+  entry.touched = undefined;
+}
+
+export interface Ending {
+  readonly reason: EndReason;
+  /** The holder released it and has stopped working, so no lock delay applies. */
+  readonly released: boolean;
+}
+
+/** Removes a grant. `settleElections` then promotes any successor. */
+export function endGrant(
+  state: State,
+  entry: Entry,
+  election: Election,
+  grant: Grant,
+  { reason, released }: Ending,
+): void {
+  const { holder: campaignId, lease, token } = grant.leader;
+  const draft = state.elections.edit(election);
+  draft.grants.delete(campaignId);
+  if (!released && election.settings.lockDelayMs > 0) draft.delayedSinceMs = entry.timeMs;
+  const bytes = campaignBytes(grant.leader) + reasonBytes(grant.ending?.intervention);
+  state.elections.addBytes(election, -bytes);
+  state.grants.delete(token);
+  state.deadlines.endingGrants.clear(grant);
+  releaseCampaign(state, lease, campaignId);
+  entry.events.push({ type: 'ended', election: election.name, campaignId, lease, token, reason });
+  noteEnd(entry, election, { grant, reason });
+  touchElection(entry, election);
+}
+
+/**
+ * Makes guards reject the grant. The successor waits until the holder resigns or the lease's
+ * current expiry passes, ignoring later renewals. A disconnected holder has stopped by then.
+ */
+export function markEnding(
+  state: State,
+  entry: Entry,
+  election: Election,
+  grant: Grant,
+  end: Omit<GrantEnd, 'intervention'>,
+): void {
+  if (grant.ending !== undefined) return;
+  const { intervention } = entry;
+  const leader = { ...grant.leader, ending: true };
+  addGrant(state, election, leader, { ...end, intervention });
+  state.elections.addBytes(election, reasonBytes(intervention));
+  entry.events.push({ type: 'ending', leader });
+}
+
+/** Removes a queued candidate without granting it (K-017, K-020). */
+export function leaveQueue(
+  state: State,
+  entry: Entry,
+  election: Election,
+  campaignId: CampaignId,
+  reason: EndReason,
+): void {
+  const candidate = election.queue.get(campaignId);
+  assert(candidate !== undefined, 'campaign is neither granted nor queued');
+  state.elections.edit(election).queue.delete(campaignId);
+  state.elections.addBytes(election, -campaignBytes(candidate));
+  releaseCampaign(state, candidate.lease, campaignId);
+  entry.events.push({ type: 'left', election: election.name, campaignId, reason });
+  touchElection(entry, election);
+}
+
+/**
+ * Grants free slots in strict queue order, so that shared candidates cannot starve an exclusive
+ * one. Only candidates with expired leases are skipped.
+ */
+function promote(state: State, entry: Entry, election: Election): readonly Grant[] {
+  const granted: Grant[] = [];
+  const isHeldBack = election.pause !== undefined || election.delayedSinceMs !== undefined;
+  if (isHeldBack || !hasRoomFor(election, { shared: true })) return granted;
+  for (const candidate of election.queue.values()) {
+    const lease = state.leases.get(candidate.lease);
+    assert(lease !== undefined, 'candidate has no lease');
+    if (lease.expiresAtMs <= entry.timeMs) continue;
+    if (!hasRoomFor(election, candidate)) break;
+    state.elections.edit(election).queue.delete(candidate.campaignId);
+    const leader = mintLeader(state, entry, election, candidate);
+    granted.push(addGrant(state, election, leader, undefined));
+    entry.events.push({ type: 'granted', leader });
+  }
+  return granted;
+}
+
+/** An ending grant still occupies its slot, because its holder may still be working. */
+export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shared'>): boolean {
+  const { grants, settings } = election;
+  const oldest = oldestGrant(election);
+  if (oldest === undefined) return true;
+  const isFull = settings.permits > 0 && grants.size >= settings.permits;
+  return shared && oldest.leader.shared && !isFull;
+}
+
+/** Adds or replaces a grant. Its size was already counted when the candidate queued. */
+export function addGrant(
+  state: State,
+  election: Election,
+  leader: LeaderRecord,
+  ending: GrantEnd | undefined,
+): Grant {
+  const grant: Grant = { leader, ending, dueAtMs: 0, heapPosition: -1 };
+  state.elections.edit(election).grants.set(leader.holder, grant);
+  state.grants.set(leader.token, grant);
+  if (ending !== undefined) state.deadlines.endingGrants.set(grant, ending.endsAtMs);
+  return grant;
+}
+
+function releaseCampaign(state: State, id: LeaseId, campaignId: CampaignId): void {
+  const lease = state.leases.get(id);
+  if (lease !== undefined) state.leases.edit(lease).campaigns.delete(campaignId);
+}
+
+/** Issues the next fencing token from the counter that all elections share. */
+function mintLeader(
+  state: State,
+  entry: Entry,
+  election: Election,
+  candidate: Candidate,
+): LeaderRecord {
+  state.token = (state.token + 1n) as FencingToken;
+  assert(state.token < TOKEN_LIMIT, 'fencing token reached 2^53');
+  return {
+    election: election.name,
+    candidate: candidate.candidate,
+    holder: candidate.campaignId,
+    lease: candidate.lease,
+    token: state.token,
+    metadata: candidate.metadata,
+    grantedAtMs: entry.timeMs,
+    grantedAtWallMs: entry.timeMs + state.wallOffsetMs,
+    ending: false,
+    shared: candidate.shared,
+  };
+}
+
+/** Clears an elapsed lock delay. `due` proposes an entry so that this runs on time. */
+function endLockDelay(state: State, entry: Entry, election: Election): void {
+  const { delayedSinceMs: sinceMs, settings } = election;
+  if (sinceMs === undefined || entry.timeMs < sinceMs + settings.lockDelayMs) return;
+  state.elections.edit(election).delayedSinceMs = undefined;
+}
+
+function noteVacancy(state: State, entry: Entry, election: Election): void {
+  const sinceMs = isInUse(election) ? undefined : (election.vacantSinceMs ?? entry.timeMs);
+  state.elections.edit(election).vacantSinceMs = sinceMs;
+  setDeadline(state, election);
+}
+
+/** Elections that are not in use are eventually removed. */
+export function isInUse({ grants, queue, pause, settings }: Election): boolean {
+  const { permits, lockDelayMs, prefixes } = settings;
+  const isConfigured = permits > 0 || lockDelayMs > 0 || prefixes.length > 0;
+  return grants.size > 0 || queue.size > 0 || pause !== undefined || isConfigured;
+}
+
+/** Schedules the end of the lock delay, or the removal of a vacant election. */
+export function setDeadline(state: State, election: Election): void {
+  const { delayedSinceMs, vacantSinceMs, settings } = election;
+  const { elections } = state.deadlines;
+  if (delayedSinceMs !== undefined) elections.set(election, delayedSinceMs + settings.lockDelayMs);
+  else if (vacantSinceMs !== undefined) elections.set(election, vacantSinceMs + ELECTION_VACANT_MS);
+  else elections.clear(election);
+}

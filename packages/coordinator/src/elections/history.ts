@@ -1,0 +1,142 @@
+import type { ClientCommand } from '../commands/commands.js';
+import type { CommandResult, ElectionHistory } from '../commands/results.js';
+import { DEFAULT_HISTORY, INTERVENTIONS_FROM_LEVEL } from '../settings.js';
+import type { EndedGrant, Entry } from '../state/entry.js';
+import { handOverBytes, OVERHEAD_BYTES } from '../state/sizes.js';
+import type { Election, Grant, PastHandOver, State } from '../state/state.js';
+import type { HandOver, HandOverCause, PastLeader } from '../types.js';
+
+export function noteEnd(entry: Entry, election: Election, ended: EndedGrant): void {
+  entry.ended ??= new Map();
+  const before = entry.ended.get(election);
+  if (before === undefined) entry.ended.set(election, [ended]);
+  else before.push(ended);
+}
+
+/**
+ * Records an entry's holder changes, pairing ended grants, oldest first, with new ones. Does
+ * nothing below the required feature level, because older members could not read the snapshot.
+ */
+export function noteHandOvers(
+  state: State,
+  entry: Entry,
+  election: Election,
+  granted: readonly Grant[],
+): void {
+  const ended = entry.ended?.get(election) ?? [];
+  entry.ended?.delete(election);
+  if (state.featureLevel < INTERVENTIONS_FROM_LEVEL) return;
+  // Record an operator action even if no grant changed.
+  const said = entry.intervention === undefined ? 0 : 1;
+  const lines = Math.max(said, ended.length, granted.length);
+  ended.sort((a, b) => (a.grant.leader.token < b.grant.leader.token ? -1 : 1));
+  for (let at = 0; at < lines; at += 1) {
+    const [from, to] = [ended[at], granted[at]];
+    const intervention = entry.intervention ?? from?.grant.ending?.intervention;
+    addHandOver(state, election, {
+      election: election.name,
+      from: pastLeader(from?.grant),
+      to: pastLeader(to),
+      cause: intervention?.cause ?? causeOf(from),
+      reason: intervention?.reason ?? '',
+      atMs: entry.timeMs,
+      atWallMs: entry.timeMs + state.wallOffsetMs,
+    });
+  }
+  if (lines > 0) trimHistory(state, election);
+}
+
+function pastLeader(grant: Grant | undefined): PastLeader | undefined {
+  if (grant === undefined) return undefined;
+  const { candidate, holder, token } = grant.leader;
+  return { candidate, holder, token };
+}
+
+function causeOf(ended: EndedGrant | undefined): HandOverCause {
+  if (ended === undefined) return 'campaigned';
+  if (ended.reason !== 'user') return ended.reason;
+  return ended.grant.ending === undefined ? 'resigned' : 'withdrawn';
+}
+
+export function addHandOver(state: State, election: Election, handOver: HandOver): void {
+  state.handOversNoted += 1;
+  const past: PastHandOver = {
+    id: state.handOversNoted.toString(),
+    handOver,
+    bytes: handOverBytes(handOver),
+    savedAt: 0,
+    goneAt: 0,
+    previous: undefined,
+    next: undefined,
+  };
+  state.handOvers.insert(past.id, past);
+  election.handOvers.add(past);
+}
+
+/** Drops the oldest records to meet the per-election limit, then the global one. */
+function trimHistory(state: State, election: Election): void {
+  const { perElectionMax, bytesMax } = state.settings?.history ?? DEFAULT_HISTORY;
+  for (const oldest of election.handOvers) {
+    if (election.handOvers.size <= perElectionMax) break;
+    dropHandOver(state, oldest);
+  }
+  for (const oldest of state.handOvers.values()) {
+    if (historyBytes(state) <= bytesMax) break;
+    dropHandOver(state, oldest);
+  }
+}
+
+export function historyBytes({ handOvers }: Pick<State, 'handOvers'>): number {
+  return handOvers.bytes + handOvers.size * OVERHEAD_BYTES;
+}
+
+export function dropOldestHandOvers(state: State, count: number): void {
+  const kept = state.handOvers.size - count;
+  for (const oldest of state.handOvers.values()) {
+    if (state.handOvers.size <= kept) break;
+    dropHandOver(state, oldest);
+  }
+}
+
+function dropHandOver(state: State, past: PastHandOver): void {
+  state.handOvers.delete(past.id);
+  state.elections.get(past.handOver.election)?.handOvers.delete(past);
+}
+
+/** Deletes the history of an election that is being removed. */
+export function forgetHistory(state: State, election: Election): void {
+  for (const past of election.handOvers) dropHandOver(state, past);
+}
+
+/** Counts fenced writes per election, for operators. */
+export function noteRefusedWrite(
+  state: State,
+  command: ClientCommand,
+  result: CommandResult,
+): void {
+  if (!('guards' in command) || state.featureLevel < INTERVENTIONS_FROM_LEVEL) return;
+  if (result.type !== 'refused' || result.refusal.code !== 'FENCED') return;
+  const election = state.elections.get(result.refusal.election);
+  if (election !== undefined) state.elections.edit(election).refusedWrites += 1;
+}
+
+/** The latest holder changes that fit both limits. Returns at least one if any exist. */
+export function historyOf(
+  election: Election,
+  limits: { readonly items: number; readonly bytes: number },
+): ElectionHistory {
+  const all = Array.from(election.handOvers);
+  let first = all.length;
+  let bytes = 0;
+  while (first > 0 && all.length - first < limits.items && bytes < limits.bytes) {
+    first -= 1;
+    bytes += OVERHEAD_BYTES + (all[first]?.bytes ?? 0);
+  }
+  return {
+    election: election.name,
+    handOvers: all.slice(first).map(({ handOver }) => handOver),
+    more: first > 0,
+    pause: election.pause,
+    refusedWrites: election.refusedWrites,
+  };
+}

@@ -1,0 +1,180 @@
+import { assert } from '../assert.js';
+import type { ClientCommand } from '../commands/commands.js';
+import { levelRefusal } from '../commands/feature-level.js';
+import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
+import type { CommandResult } from '../commands/results.js';
+import { endLeaseIfReleased } from '../leases/leases.js';
+import { PRIORITY_MAX } from '../settings.js';
+import { type Entry, revisionAfter } from '../state/entry.js';
+import { reasonBytes } from '../state/sizes.js';
+import type { Candidate, Election, Grant, State } from '../state/state.js';
+import type { FencingToken, Settings } from '../types.js';
+import { electionNamed } from './elections.js';
+import { fencedBy } from './fences.js';
+import { endGrant, hasRoomFor, markEnding, settleElections, touchElection } from './grants.js';
+
+type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
+
+/** Higher than any priority that a candidate can request, so a transfer target stays first. */
+const TRANSFERRED = PRIORITY_MAX + 1;
+
+/** Operator commands, which apply regardless of who holds the election. */
+export type InterventionCommand = CommandOf<
+  'election-evict' | 'election-transfer' | 'election-pause' | 'election-resume'
+>;
+
+export function onIntervention(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: InterventionCommand,
+): CommandResult {
+  const refusal = levelRefusal(state, command) ?? emptyName({ election: command.election });
+  if (refusal !== undefined) return refused(refusal);
+  switch (command.type) {
+    case 'election-evict':
+      return onEvict(state, entry, command);
+    case 'election-transfer':
+      return onTransfer(state, entry, command);
+    case 'election-pause':
+      return onPause(state, entry, settings, command);
+    case 'election-resume':
+      return onResume(state, entry, command);
+  }
+}
+
+/** Evicts only the grant with the expected token. */
+function onEvict(state: State, entry: Entry, command: CommandOf<'election-evict'>): CommandResult {
+  const { election: name, expectToken, reason } = command;
+  const election = state.elections.get(name);
+  const grant = grantOf(state, name, expectToken);
+  if (election === undefined || grant === undefined) return refused(fencedBy(state, name));
+  entry.intervention = { cause: 'evicted', reason };
+  return endByOperator(state, entry, election, { grants: [grant], now: command.now });
+}
+
+function grantOf(state: State, election: string, token: FencingToken): Grant | undefined {
+  const grant = state.grants.get(token);
+  return grant?.leader.election === election ? grant : undefined;
+}
+
+/**
+ * Moves the target to the front of the queue, so it is next however the current grant ends. Ends
+ * the grant with the expected token. Without a token, ends all grants for an exclusive target, or
+ * the oldest for a shared one.
+ */
+function onTransfer(
+  state: State,
+  entry: Entry,
+  command: CommandOf<'election-transfer'>,
+): CommandResult {
+  const { election: name, to, expectToken, reason } = command;
+  const election = state.elections.get(name);
+  const expected = expectToken === undefined ? undefined : grantOf(state, name, expectToken);
+  if (expectToken !== undefined && expected === undefined) return refused(fencedBy(state, name));
+  const [chosen, another] = election === undefined ? [] : candidatesNamed(election, to);
+  if (election === undefined || chosen === undefined) {
+    return refused({ code: 'CANDIDATE_NOT_FOUND', election: name, candidate: to });
+  }
+  if (another !== undefined) {
+    return refused(invalidArgument('to', 'names several candidates: say which by its campaign id'));
+  }
+  entry.intervention = { cause: 'transferred', reason };
+  const others = Array.from(election.queue).filter(([id]) => id !== chosen.campaignId);
+  const first = { ...chosen, priority: TRANSFERRED };
+  state.elections.edit(election).queue = new Map([[chosen.campaignId, first], ...others]);
+  // A slot may already be free if the target was only blocked by the queue order.
+  if (hasRoomFor(election, chosen)) touchElection(entry, election);
+  const holders = Array.from(election.grants.values());
+  const inTheWay = chosen.shared ? holders.slice(0, 1) : holders;
+  const grants = expected === undefined ? inTheWay : [expected];
+  return endByOperator(state, entry, election, { grants, now: command.now });
+}
+
+/** A campaign id is unique. A name may match several campaigns, including a dead process's. */
+function candidatesNamed(election: Election, to: string): readonly Candidate[] {
+  const waiting = Array.from(election.queue.values());
+  const exact = waiting.find(({ campaignId }) => campaignId === to);
+  return exact === undefined ? waiting.filter(({ candidate }) => candidate === to) : [exact];
+}
+
+/** Ends all grants and blocks new ones. Repeating it only reports the remaining wait. */
+function onPause(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: CommandOf<'election-pause'>,
+): CommandResult {
+  const { election: name, reason } = command;
+  const election = electionNamed(state, settings, name);
+  if (election === undefined) return refused(capacityReached('electionsMax', settings));
+  if (election.pause === undefined) {
+    const sinceWallMs = entry.timeMs + state.wallOffsetMs;
+    const pause = { reason, sinceMs: entry.timeMs, sinceWallMs };
+    state.elections.edit(election).pause = pause;
+    state.elections.addBytes(election, reasonBytes(pause));
+    entry.intervention = { cause: 'paused', reason };
+  }
+  const grants = Array.from(election.grants.values());
+  return endByOperator(state, entry, election, { grants, now: false });
+}
+
+/** Promotes the next candidate now, or once any ending grant has ended. */
+function onResume(
+  state: State,
+  entry: Entry,
+  command: CommandOf<'election-resume'>,
+): CommandResult {
+  const election = state.elections.get(command.election);
+  if (election?.pause !== undefined) {
+    entry.intervention = { cause: 'resumed', reason: command.reason };
+    state.elections.addBytes(election, -reasonBytes(election.pause));
+    state.elections.edit(election).pause = undefined;
+    touchElection(entry, election);
+  }
+  return intervened(state, entry, { waitMs: 0, overlapMs: 0 });
+}
+
+/**
+ * A holder may keep working until its lease's current expiry. The successor waits for that or for a
+ * resignation, unless `now` accepts an overlap.
+ */
+function endByOperator(
+  state: State,
+  entry: Entry,
+  election: Election,
+  { grants, now }: { readonly grants: readonly Grant[]; readonly now: boolean },
+): CommandResult {
+  if (grants.length === 0 && entry.intervention !== undefined) touchElection(entry, election);
+  let waitMs = 0;
+  let overlapMs = 0;
+  for (const grant of grants) {
+    const endsAtMs = grant.ending?.endsAtMs ?? leaseEndOf(state, grant);
+    const leftMs = Math.max(0, endsAtMs - entry.timeMs);
+    if (leftMs > 0 && !now) {
+      waitMs = Math.max(waitMs, leftMs);
+      markEnding(state, entry, election, grant, { endsAtMs, reason: 'user' });
+      continue;
+    }
+    overlapMs = Math.max(overlapMs, leftMs - election.settings.lockDelayMs);
+    endGrant(state, entry, election, grant, { reason: 'user', released: false });
+    endLeaseIfReleased(state, entry, grant.leader.lease);
+  }
+  return intervened(state, entry, { waitMs, overlapMs });
+}
+
+function leaseEndOf(state: State, { leader }: Grant): number {
+  const lease = state.leases.get(leader.lease);
+  assert(lease !== undefined, 'holder has no lease');
+  return lease.expiresAtMs;
+}
+
+function intervened(
+  state: State,
+  entry: Entry,
+  left: { readonly waitMs: number; readonly overlapMs: number },
+): CommandResult {
+  // Promote first, because that can raise the revision in the reply.
+  settleElections(state, entry);
+  return { type: 'intervention', revision: revisionAfter(state, entry), ...left };
+}

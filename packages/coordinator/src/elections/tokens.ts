@@ -1,0 +1,28 @@
+import type { FencingToken } from '../types.js';
+
+/** Tokens stay exact as JSON numbers, SQL BIGINT and Lua doubles. */
+export const TOKEN_LIMIT: bigint = 1n << 53n;
+
+/** Leaves about a trillion tokens above any manually chosen base. */
+export const TOKEN_BASE_LIMIT: bigint = TOKEN_LIMIT - (1n << 40n);
+
+/** 2025-01-01T00:00Z in milliseconds since 1970. */
+const TOKEN_EPOCH_MS = 1_735_689_600_000;
+
+/**
+ * No cluster grants this many tokens per millisecond, so a later base exceeds all earlier tokens.
+ */
+const TOKENS_PER_MS = 4096n;
+
+/** The latest wall time, in 2094, that gives a valid token base. */
+export const LAST_BEGINNING_MS: number =
+  TOKEN_EPOCH_MS + Number((TOKEN_BASE_LIMIT - 1n) / TOKENS_PER_MS);
+
+/**
+ * The token base for a cluster created at this wall time. A clock before 2025 gives 0. That fails
+ * safely, because resources reject tokens lower than those they have seen.
+ */
+export function tokenBaseAt(wallTimeMs: number): FencingToken {
+  const sinceEpochMs = Math.max(0, Math.floor(wallTimeMs) - TOKEN_EPOCH_MS);
+  return (BigInt(sinceEpochMs) * TOKENS_PER_MS) as FencingToken;
+}

@@ -1,0 +1,265 @@
+import { assert } from '../assert.js';
+import type { ClientCommand, Renewal, SystemCommand } from '../commands/commands.js';
+import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
+import type { CommandResult, LiveGrant, RenewalResult } from '../commands/results.js';
+import {
+  endGrant,
+  type Ending,
+  leaveQueue,
+  markEnding,
+  settleElections,
+  touchElection,
+} from '../elections/grants.js';
+import { deleteKey } from '../keys/kv.js';
+import { GRACE_MIN_MS } from '../settings.js';
+import { type Entry, noteCarried } from '../state/entry.js';
+import { byCodeUnits } from '../state/ordered-map.js';
+import type { Election, Grant, Lease, LeaseFields, State } from '../state/state.js';
+import type { CampaignId, LeaseId, SessionId, Settings } from '../types.js';
+
+type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
+
+/** The TTL asked for is granted or refused, never silently changed. */
+export function onLeaseGrant(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  session: SessionId,
+  command: CommandOf<'lease-grant'>,
+): CommandResult {
+  const { lease: id, ttlMs, graceMs } = command;
+  const unnamed = emptyName({ lease: id });
+  if (unnamed !== undefined) return refused(unnamed);
+  const { leaseTtlMinMs, leaseTtlMaxMs } = settings;
+  if (!Number.isSafeInteger(ttlMs) || ttlMs < leaseTtlMinMs || ttlMs > leaseTtlMaxMs) {
+    const reason = `must be an integer from ${leaseTtlMinMs} to ${leaseTtlMaxMs} ms, not ${ttlMs}`;
+    return refused(invalidArgument('ttlMs', reason));
+  }
+  const isGrace = Number.isSafeInteger(graceMs) && Number(graceMs) >= GRACE_MIN_MS;
+  if (graceMs !== undefined && !(isGrace && graceMs < ttlMs)) {
+    const reason = `must be an integer from ${GRACE_MIN_MS} ms to below the TTL, not ${graceMs}`;
+    return refused(invalidArgument('graceMs', reason));
+  }
+  if (state.leases.has(id)) return refused({ code: 'LEASE_EXISTS', lease: id });
+  if (state.leases.size >= settings.leasesMax) {
+    return refused(capacityReached('leasesMax', settings));
+  }
+  const expiresAtMs = entry.timeMs + ttlMs;
+  const unused = { renewals: 0, attempt: 0, ending: false };
+  addLease(state, { id, ttlMs, owner: session, expiresAtMs, graceMs, ...unused });
+  if (graceMs !== undefined) noteCarried(entry, id, 0);
+  return { type: 'lease-grant', lease: id, ttlMs };
+}
+
+export function addLease(state: State, fields: LeaseFields): Lease {
+  const lease: Lease = {
+    id: fields.id,
+    ttlMs: fields.ttlMs,
+    owner: fields.owner,
+    expiresAtMs: fields.expiresAtMs,
+    renewals: fields.renewals,
+    attempt: fields.attempt,
+    ending: fields.ending,
+    graceMs: fields.graceMs,
+    keys: new Set(),
+    campaigns: new Map(),
+    campaignIds: new Set(),
+    bytes: 0,
+    savedAt: 0,
+    goneAt: 0,
+    previous: undefined,
+    next: undefined,
+    dueAtMs: 0,
+    heapPosition: -1,
+  };
+  state.leases.insert(lease.id, lease);
+  state.deadlines.leases.set(lease, lease.expiresAtMs);
+  return lease;
+}
+
+export function onLeaseRenew(
+  state: State,
+  entry: Entry,
+  session: SessionId,
+  command: CommandOf<'lease-renew'>,
+): CommandResult {
+  for (const { attempt } of command.renewals) {
+    if (!Number.isSafeInteger(attempt) || attempt < 1) {
+      return refused(invalidArgument('attempt', 'must be an integer from 1'));
+    }
+  }
+  const applied = command.renewals.map((renewal) => renew(state, entry, session, renewal));
+  // Promote first, so that the reply includes grants that this renewal made possible.
+  settleElections(state, entry);
+  return {
+    type: 'lease-renew',
+    renewals: command.renewals.map((renewal, at) =>
+      renewalResult(state, renewal, applied[at] === true),
+    ),
+  };
+}
+
+/**
+ * Returns true if the lease was extended. An overdue lease can be renewed until an entry expires
+ * it.
+ */
+function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal): boolean {
+  const lease = state.leases.get(renewal.lease);
+  if (lease === undefined || lease.ending || renewal.attempt <= lease.attempt) return false;
+  const hadTimeLeft = lease.expiresAtMs > entry.timeMs;
+  const draft = state.leases.edit(lease);
+  draft.attempt = renewal.attempt;
+  draft.renewals += 1;
+  draft.expiresAtMs = entry.timeMs + lease.ttlMs;
+  state.deadlines.leases.set(lease, lease.expiresAtMs);
+  if (lease.graceMs !== undefined) {
+    noteCarried(entry, lease.id, session === lease.owner ? lease.renewals : undefined);
+  }
+  if (hadTimeLeft) return true;
+  // Its candidates were skipped while the lease was overdue and may be eligible now.
+  for (const { election } of campaignsOf(state, lease)) touchElection(entry, election);
+  return true;
+}
+
+function renewalResult(
+  state: State,
+  { lease: id, attempt }: Renewal,
+  applied: boolean,
+): RenewalResult {
+  const lease = state.leases.get(id);
+  if (lease === undefined) return { outcome: 'not-found', lease: id, attempt };
+  return {
+    outcome: 'renewed',
+    lease: id,
+    attempt,
+    applied,
+    lastAttempt: lease.attempt,
+    ttlMs: lease.ttlMs,
+    ending: lease.ending,
+    grants: liveGrants(state, lease),
+  };
+}
+
+/**
+ * The owner has stopped its work, so its revoke takes effect immediately. Another session's revoke
+ * marks the grants as ending, and successors wait until the lease would have expired.
+ */
+export function onLeaseRevoke(
+  state: State,
+  entry: Entry,
+  session: SessionId,
+  command: CommandOf<'lease-revoke'>,
+): CommandResult {
+  const lease = state.leases.get(command.lease);
+  if (lease === undefined) return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
+  const waitMs = lease.expiresAtMs - entry.timeMs;
+  const hasGrants = campaignsOf(state, lease).some(({ grant }) => grant !== undefined);
+  if (session === lease.owner || !hasGrants || waitMs <= 0) {
+    const released = session === lease.owner;
+    endLease(state, entry, lease, { reason: 'lease-revoked', released });
+    return { type: 'lease-revoke', outcome: 'revoked', waitMs: 0 };
+  }
+  if (!lease.ending) becomeEnding(state, entry, lease);
+  return { type: 'lease-revoke', outcome: 'ending', waitMs };
+}
+
+function becomeEnding(state: State, entry: Entry, lease: Lease): void {
+  state.leases.edit(lease).ending = true;
+  const end = { endsAtMs: lease.expiresAtMs, reason: 'lease-revoked' } as const;
+  for (const { campaignId, election, grant } of campaignsOf(state, lease)) {
+    if (grant === undefined) leaveQueue(state, entry, election, campaignId, end.reason);
+    else markEnding(state, entry, election, grant, end);
+  }
+}
+
+/** Removes a lease with its campaigns and keys. Successors are promoted in the same entry. */
+export function endLease(state: State, entry: Entry, lease: Lease, end: Ending): void {
+  const { reason } = end;
+  for (const { campaignId, election, grant } of campaignsOf(state, lease)) {
+    if (grant === undefined) leaveQueue(state, entry, election, campaignId, reason);
+    else endGrant(state, entry, election, grant, end);
+  }
+  // Sort the keys, because the set's order differs between replicas.
+  const keys = Array.from(lease.keys).sort(byCodeUnits);
+  for (const key of keys) deleteKey(state, entry, key, reason);
+  state.leases.delete(lease.id);
+  state.deadlines.leases.clear(lease);
+  if (lease.graceMs !== undefined) noteCarried(entry, lease.id, undefined);
+}
+
+/** Removes a lease that another session revoked, once its last grant has ended. */
+export function endLeaseIfReleased(state: State, entry: Entry, id: LeaseId): void {
+  const lease = state.leases.get(id);
+  if (lease === undefined || !lease.ending || lease.campaigns.size > 0) return;
+  endLease(state, entry, lease, { reason: 'lease-revoked', released: true });
+}
+
+/**
+ * Expires leases that are overdue and were not renewed since the proposal (K-001, K-012). Leases
+ * that would exceed `keysPerEntryMax` are left for a later entry.
+ */
+export function onExpireLeases(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: Extract<SystemCommand, { type: 'expire-leases' }>,
+): void {
+  let touched = 0;
+  for (const { lease: id, renewals } of command.leases) {
+    const lease = state.leases.get(id);
+    if (lease === undefined || lease.renewals !== renewals) continue;
+    if (entry.timeMs < lease.expiresAtMs) continue;
+    const weight = lease.keys.size + lease.campaigns.size;
+    if (touched > 0 && touched + weight > settings.keysPerEntryMax) return;
+    touched += weight;
+    const reason = lease.ending ? 'lease-revoked' : 'lease-expired';
+    endLease(state, entry, lease, { reason, released: false });
+  }
+}
+
+/**
+ * Moves each expiry forward to the end of the grace period, counted from this entry and so never
+ * from before the disconnect. A renewal before then restores the full TTL.
+ */
+export function onShortenLeases(
+  state: State,
+  entry: Entry,
+  command: Extract<SystemCommand, { type: 'shorten-leases' }>,
+): void {
+  for (const { lease: id, renewals } of command.leases) {
+    const lease = state.leases.get(id);
+    if (lease?.graceMs === undefined || lease.renewals !== renewals) continue;
+    const endsAtMs = entry.timeMs + lease.graceMs;
+    if (endsAtMs >= lease.expiresAtMs) continue;
+    state.leases.edit(lease).expiresAtMs = endsAtMs;
+    state.deadlines.leases.set(lease, endsAtMs);
+  }
+}
+
+export function liveGrants(state: State, lease: Lease): LiveGrant[] {
+  const grants: LiveGrant[] = [];
+  for (const { campaignId, election, grant } of campaignsOf(state, lease)) {
+    if (grant === undefined) continue;
+    const { token, ending } = grant.leader;
+    grants.push({ election: election.name, campaignId, token, ending });
+  }
+  return grants;
+}
+
+interface Campaign {
+  readonly campaignId: CampaignId;
+  readonly election: Election;
+  /** Undefined while the campaign is queued. */
+  readonly grant: Grant | undefined;
+}
+
+/** Returns a copy, because callers remove campaigns while iterating. */
+function campaignsOf(state: State, lease: Lease): Campaign[] {
+  const campaigns: Campaign[] = [];
+  for (const [campaignId, name] of lease.campaigns) {
+    const election = state.elections.get(name);
+    assert(election !== undefined, 'campaign has no election');
+    campaigns.push({ campaignId, election, grant: election.grants.get(campaignId) });
+  }
+  return campaigns;
+}

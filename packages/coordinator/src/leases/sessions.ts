@@ -1,0 +1,197 @@
+import type { Stamp, SystemCommand } from '../commands/commands.js';
+import { capacityReached, invalidArgument, refused } from '../commands/refusals.js';
+import type { CommandResult, Refusal } from '../commands/results.js';
+import type { Entry } from '../state/entry.js';
+import { replyBytes } from '../state/sizes.js';
+import { REPLY_NOT_KEPT, type Session, type SessionFields, type State } from '../state/state.js';
+import type { Settings } from '../types.js';
+
+/** Either run the command in this session, or reply without running it. */
+export type Admission =
+  | { readonly type: 'run'; readonly session: Session }
+  | { readonly type: 'answer'; readonly result: CommandResult };
+
+/** Deduplicates a client command before it runs (§6.3, K-024). */
+export function admit(state: State, entry: Entry, settings: Settings, stamp: Stamp): Admission {
+  const malformed = stampRefusal(stamp);
+  if (malformed !== undefined) return answer(malformed);
+  let session = state.sessions.get(stamp.session);
+  if (session === undefined) {
+    const refusal = openingRefusal(state, entry, settings, stamp);
+    if (refusal !== undefined) return answer(refusal);
+    session = openSession(state, entry, stamp);
+  } else if (session.closed) return answer({ code: 'SESSION_EXPIRED' });
+  touch(state, entry, settings, session);
+  advanceMark(state, session, stamp.mark, settings.sessionWindow);
+  const { sequence } = stamp;
+  if (sequence < session.mark) {
+    return answer({ code: 'STALE_REQUEST', sequence, mark: session.mark });
+  }
+  if (sequence >= session.mark + settings.sessionWindow) {
+    return answer({ code: 'SESSION_WINDOW_FULL', sequence, limit: settings.sessionWindow });
+  }
+  const kept = session.replies.get(sequence);
+  if (kept === undefined) return { type: 'run', session };
+  if (kept === REPLY_NOT_KEPT) return answer({ code: 'REPLY_DROPPED', sequence });
+  return { type: 'answer', result: kept };
+}
+
+/** Caches a reply. Refusals bypass the size limit, because a dropped reply implies success. */
+export function keepReply(
+  state: State,
+  session: Session,
+  settings: Settings,
+  sequence: number,
+  result: CommandResult,
+): void {
+  const bytes = replyBytes(result);
+  const hasRoom = session.bytes + bytes <= settings.sessionReplyBytesMax;
+  const { replies } = state.sessions.edit(session);
+  if (!hasRoom && result.type !== 'refused') {
+    replies.set(sequence, REPLY_NOT_KEPT);
+    return;
+  }
+  replies.set(sequence, result);
+  state.sessions.addBytes(session, bytes);
+}
+
+/**
+ * Keeps the session alive if it exists. Renewals are ordered by attempt number and need no session,
+ * so an expired session cannot cost a client its lease.
+ */
+export function touchByRenewal(state: State, entry: Entry, settings: Settings, stamp: Stamp): void {
+  const session = state.sessions.get(stamp.session);
+  if (session === undefined || session.closed) return;
+  touch(state, entry, settings, session);
+}
+
+/**
+ * Closes a session, even an unknown one, and keeps a tombstone until no late duplicate can reopen
+ * it (K-050). Idempotent.
+ */
+export function onSessionClose(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  stamp: Stamp,
+): CommandResult {
+  const malformed = stampRefusal(stamp);
+  if (malformed !== undefined) return refused(malformed);
+  let session = state.sessions.get(stamp.session);
+  if (session === undefined) {
+    const refusal = openingRefusal(state, entry, settings, stamp);
+    // The session is too old to be reopened, so it needs no tombstone.
+    if (refusal?.code === 'SESSION_EXPIRED') return { type: 'done' };
+    if (refusal !== undefined) return refused(refusal);
+    session = openSession(state, entry, stamp);
+  }
+  const draft = state.sessions.edit(session);
+  draft.closed = true;
+  draft.replies.clear();
+  state.sessions.addBytes(session, -session.bytes);
+  state.deadlines.sessions.set(session, endsAtMs(session, settings));
+  return { type: 'done' };
+}
+
+/** Skips sessions that were used after the leader proposed their expiry (K-025, K-026). */
+export function onExpireSessions(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: Extract<SystemCommand, { type: 'expire-sessions' }>,
+): void {
+  for (const { session: id, touchedAtMs } of command.sessions) {
+    const session = state.sessions.get(id);
+    if (session === undefined || session.touchedAtMs !== touchedAtMs) continue;
+    if (entry.timeMs < endsAtMs(session, settings)) continue;
+    state.sessions.delete(id);
+    state.deadlines.sessions.clear(session);
+  }
+}
+
+/**
+ * An open session expires one TTL after its last command. A tombstone expires once `openingRefusal`
+ * would reject the session anyway.
+ */
+export function endsAtMs(session: Session, settings: Settings): number {
+  return (session.closed ? session.openedAtMs : session.touchedAtMs) + settings.sessionTtlMs;
+}
+
+/**
+ * An unknown session may be an expired one (K-025), so it is opened only if it is younger than the
+ * session TTL.
+ */
+function openingRefusal(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  stamp: Stamp,
+): Refusal | undefined {
+  const ageMs = entry.timeMs - stamp.openedAtMs;
+  if (ageMs < 0 || ageMs >= settings.sessionTtlMs) return { code: 'SESSION_EXPIRED' };
+  if (state.sessions.size >= settings.sessionsMax) return capacityReached('sessionsMax', settings);
+  return undefined;
+}
+
+function openSession(state: State, entry: Entry, stamp: Stamp): Session {
+  const { session: id, openedAtMs } = stamp;
+  return addSession(state, { id, openedAtMs, touchedAtMs: entry.timeMs, mark: 1, closed: false });
+}
+
+/** Inserts a new or restored session. The caller sets its deadline. */
+export function addSession(state: State, fields: SessionFields): Session {
+  const session: Session = {
+    id: fields.id,
+    openedAtMs: fields.openedAtMs,
+    touchedAtMs: fields.touchedAtMs,
+    mark: fields.mark,
+    closed: fields.closed,
+    replies: new Map(),
+    bytes: 0,
+    savedAt: 0,
+    goneAt: 0,
+    previous: undefined,
+    next: undefined,
+    dueAtMs: 0,
+    heapPosition: -1,
+  };
+  state.sessions.insert(session.id, session);
+  return session;
+}
+
+function touch(state: State, entry: Entry, settings: Settings, session: Session): void {
+  state.sessions.edit(session).touchedAtMs = entry.timeMs;
+  state.deadlines.sessions.set(session, endsAtMs(session, settings));
+}
+
+/** Drops the cached replies below the new watermark. */
+function advanceMark(state: State, session: Session, mark: number, window: number): void {
+  if (mark <= session.mark) return;
+  const draft = state.sessions.edit(session);
+  const end = Math.min(mark, session.mark + window);
+  for (let sequence = session.mark; sequence < end; sequence += 1) {
+    const kept = session.replies.get(sequence);
+    if (kept === undefined) continue;
+    draft.replies.delete(sequence);
+    if (kept !== REPLY_NOT_KEPT) state.sessions.addBytes(session, -replyBytes(kept));
+  }
+  draft.mark = mark;
+}
+
+function stampRefusal(stamp: Stamp): Refusal | undefined {
+  if (stamp.session === '') return invalidArgument('session', 'must not be empty');
+  if (!Number.isSafeInteger(stamp.openedAtMs)) {
+    return invalidArgument('openedAtMs', 'must be an integer');
+  }
+  if (!Number.isSafeInteger(stamp.sequence)) {
+    return invalidArgument('sequence', 'must be an integer');
+  }
+  if (!Number.isSafeInteger(stamp.mark) || stamp.mark < 1 || stamp.mark > stamp.sequence) {
+    return invalidArgument('mark', 'must be an integer from 1 to the sequence');
+  }
+  return undefined;
+}
+
+function answer(refusal: Refusal): Admission {
+  return { type: 'answer', result: refused(refusal) };
+}

@@ -1,8 +1,0 @@
-/** The snapshot is incomplete, inconsistent or unsupported. The current state is unchanged. */
-export class SnapshotError extends Error {
-  override readonly name = 'SnapshotError';
-}
-
-export function expectWhole(condition: boolean, fault: string): asserts condition {
-  if (!condition) throw new SnapshotError(fault);
-}

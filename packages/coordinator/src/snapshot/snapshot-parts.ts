@@ -1,0 +1,105 @@
+import type { CommandResult } from '../commands/results.js';
+import type {
+  Candidate,
+  Counters,
+  Fence,
+  GrantEnd,
+  LeaseFields,
+  SessionFields,
+} from '../state/state.js';
+import type {
+  CampaignId,
+  ElectionSettings,
+  HandOver,
+  KeyRecord,
+  LeaderRecord,
+  Pause,
+} from '../types.js';
+
+/**
+ * Increment this for format changes that no feature level gates, so that older releases reject the
+ * snapshot. Raise `FEATURE_LEVEL` too, because members that support the same level compare snapshot
+ * checksums.
+ */
+export const SNAPSHOT_FORMAT = 1;
+
+/** Part 0: the counters and the number of records of each kind. */
+export interface SnapshotHead extends Readonly<Counters> {
+  readonly type: 'head';
+  readonly format: typeof SNAPSHOT_FORMAT;
+  readonly sessions: number;
+  readonly leases: number;
+  readonly elections: number;
+  readonly fences: number;
+  readonly handOvers: number;
+  readonly keys: number;
+}
+
+/**
+ * Every later part carries its snapshot index and part number, to detect missing or mixed parts.
+ */
+export interface SnapshotRecords {
+  readonly type: 'records';
+  readonly appliedIndex: number;
+  readonly part: number;
+  readonly records: readonly SnapshotRecord[];
+}
+
+export type SnapshotPart = SnapshotHead | SnapshotRecords;
+
+/**
+ * Records appear in this order: sessions, leases, elections, fences, history, keys. Long lists are
+ * stored as separate records after their parent, which holds the count.
+ */
+export type SnapshotRecord =
+  | { readonly type: 'session'; readonly session: SessionFields; readonly replies: number }
+  | {
+      readonly type: 'reply';
+      readonly sequence: number;
+      /** Undefined if the command succeeded but its reply was not cached. */
+      readonly result: CommandResult | undefined;
+    }
+  | { readonly type: 'lease'; readonly lease: LeaseFields; readonly campaignIds: number }
+  | {
+      readonly type: 'campaign-id';
+      readonly campaignId: CampaignId;
+      /** Undefined if the campaign has ended or was withdrawn. */
+      readonly election: string | undefined;
+    }
+  | {
+      readonly type: 'election';
+      readonly name: string;
+      /** The exclusive grant. It is inline for compatibility with older snapshots. */
+      readonly leader: LeaderRecord | undefined;
+      readonly ending: GrantEnd | undefined;
+      readonly vacantSinceMs: number | undefined;
+      readonly pause: Pause | undefined;
+      readonly refusedWrites: number;
+      readonly settings: ElectionSettings;
+      readonly delayedSinceMs: number | undefined;
+      /** How many shared grants follow, the oldest first; then the queue. */
+      readonly sharing: number;
+      readonly queue: number;
+    }
+  | {
+      readonly type: 'shared-grant';
+      readonly leader: LeaderRecord;
+      readonly ending: GrantEnd | undefined;
+    }
+  | { readonly type: 'candidate'; readonly candidate: Candidate }
+  | { readonly type: 'fence'; readonly fence: Fence }
+  /** History records of all elections, oldest first. */
+  | { readonly type: 'hand-over'; readonly handOver: HandOver }
+  | { readonly type: 'key'; readonly key: KeyRecord };
+
+export type DecodedPart =
+  | { readonly ok: true; readonly value: SnapshotPart }
+  | { readonly ok: false; readonly error: { readonly message: string } };
+
+/** Encodes snapshot parts. It is injected, like `CommandCodec`. */
+export interface SnapshotCodec {
+  /** Must be deterministic, because replicas compare the bytes. */
+  encode(part: SnapshotPart): Uint8Array;
+  /** The result may refer to `bytes`, so the caller must not modify them. */
+  decode(bytes: Uint8Array): DecodedPart;
+}

@@ -1,0 +1,249 @@
+import { assertNever } from '../assert.js';
+import { addCampaignId, addCandidate, createElection } from '../elections/elections.js';
+import { addGrant, isInUse, setDeadline } from '../elections/grants.js';
+import { addHandOver } from '../elections/history.js';
+import { addLease } from '../leases/leases.js';
+import { addSession, endsAtMs } from '../leases/sessions.js';
+import { ownBytes } from '../state/own-bytes.js';
+import {
+  campaignBytes,
+  prefixBytes,
+  reasonBytes,
+  recordBytes,
+  replyBytes,
+} from '../state/sizes.js';
+import {
+  createState,
+  type Election,
+  type GrantEnd,
+  type Lease,
+  REPLY_NOT_KEPT,
+  type Session,
+  type State,
+} from '../state/state.js';
+import type { CampaignId, HandOver, KeyRecord, LeaderRecord, LeaseId } from '../types.js';
+import { expectValid } from './snapshot-error.js';
+import type { SnapshotHead, SnapshotRecord } from './snapshot-parts.js';
+
+type RecordOf<T extends SnapshotRecord['type']> = Extract<SnapshotRecord, { type: T }>;
+
+/** Top-level record kinds in snapshot order. Child records directly follow their parent. */
+const KINDS = ['session', 'lease', 'election', 'fence', 'hand-over', 'key'] as const;
+type Kind = (typeof KINDS)[number];
+
+interface Names {
+  has(name: string): boolean;
+}
+
+/** Disables the duplicate check, because an election has many history records. */
+const NO_NAMES: Names = new Set<string>();
+
+/**
+ * Builds a state from snapshot records. It uses the same functions as `apply`, so derived data such
+ * as deadlines and sizes comes out the same.
+ */
+export class StateBuilder {
+  readonly #state: State = createState();
+  /** Records that the header announced but that have not been read yet. */
+  readonly #missing: Record<Kind, number>;
+  #kind: Kind = 'session';
+  /** Child records still expected for the current parent. */
+  #following = 0;
+  #session: Session | undefined;
+  #lease: Lease | undefined;
+  #election: Election | undefined;
+  /** Shared grants of `#election` still to come, before its queue. */
+  #sharing = 0;
+  /** Campaigns listed by a lease but not yet seen in an election. */
+  #unclaimed = 0;
+
+  constructor(head: SnapshotHead) {
+    const { appliedIndex, clusterTimeMs, wallOffsetMs, revision, token } = head;
+    const { featureLevel, settings } = head;
+    const counters = { appliedIndex, clusterTimeMs, wallOffsetMs, revision, token };
+    Object.assign(this.#state, { ...counters, featureLevel, settings });
+    this.#missing = {
+      session: head.sessions,
+      lease: head.leases,
+      election: head.elections,
+      fence: head.fences,
+      'hand-over': head.handOvers,
+      key: head.keys,
+    };
+  }
+
+  /** @throws {SnapshotError} */
+  add(record: SnapshotRecord): void {
+    switch (record.type) {
+      case 'session':
+        return this.#addSession(record);
+      case 'reply':
+        return this.#addReply(record);
+      case 'lease':
+        this.#begin('lease', record.lease.id, this.#state.leases, record.campaignIds);
+        this.#lease = addLease(this.#state, record.lease);
+        return;
+      case 'campaign-id':
+        return this.#addCampaignId(record);
+      case 'election':
+        return this.#addElection(record);
+      case 'shared-grant':
+        return this.#addSharedGrant(record);
+      case 'candidate':
+        return this.#addCandidate(record);
+      case 'fence':
+        this.#begin('fence', record.fence.resource, this.#state.fences, 0);
+        expectValid(record.fence.token <= this.#state.token, 'fence token is too high');
+        this.#state.fences.set(record.fence.resource, record.fence);
+        return;
+      case 'hand-over':
+        return this.#addHandOver(record.handOver);
+      case 'key':
+        return this.#addKey(record.key);
+      /* v8 ignore next */
+      default:
+        return assertNever(record);
+    }
+  }
+
+  /** @throws {SnapshotError} */
+  finish(): State {
+    for (const kind of KINDS) {
+      expectValid(this.#missing[kind] === 0, `${this.#missing[kind]} ${kind} records are missing`);
+    }
+    expectValid(this.#following === 0, `${this.#following} records are missing at the end`);
+    expectValid(this.#unclaimed === 0, `${this.#unclaimed} campaigns are in no election`);
+    return this.#state;
+  }
+
+  #begin(kind: Kind, name: string, known: Names, following: number): void {
+    expectValid(this.#following === 0, `records are missing before ${kind} ${name}`);
+    if (kind !== this.#kind) {
+      const isLater = KINDS.indexOf(kind) > KINDS.indexOf(this.#kind);
+      expectValid(isLater, `${kind} ${name} comes after a ${this.#kind}`);
+      this.#kind = kind;
+    }
+    expectValid(!known.has(name), `duplicate ${kind} ${name}`);
+    this.#missing[kind] -= 1;
+    this.#following = following;
+  }
+
+  /** Counts a child record of the current parent. */
+  #follow(kind: Kind): void {
+    expectValid(this.#kind === kind && this.#following > 0, `child record has no parent ${kind}`);
+    this.#following -= 1;
+  }
+
+  #addSession({ session, replies }: RecordOf<'session'>): void {
+    const { settings } = this.#state;
+    expectValid(settings !== undefined, 'there are sessions, but no settings');
+    this.#begin('session', session.id, this.#state.sessions, replies);
+    this.#session = addSession(this.#state, session);
+    this.#state.deadlines.sessions.set(this.#session, endsAtMs(this.#session, settings));
+  }
+
+  #addReply({ sequence, result }: RecordOf<'reply'>): void {
+    this.#follow('session');
+    const session = this.#session;
+    const isNew = session?.replies.has(sequence) === false;
+    expectValid(session !== undefined && isNew, `duplicate reply ${sequence}`);
+    this.#state.sessions.edit(session).replies.set(sequence, result ?? REPLY_NOT_KEPT);
+    if (result !== undefined) this.#state.sessions.addBytes(session, replyBytes(result));
+  }
+
+  #addCampaignId({ campaignId, election }: RecordOf<'campaign-id'>): void {
+    this.#follow('lease');
+    const lease = this.#lease;
+    const isNew = lease?.campaignIds.has(campaignId) === false;
+    expectValid(lease !== undefined && isNew, `duplicate campaign ${campaignId}`);
+    addCampaignId(this.#state, lease, campaignId);
+    if (election === undefined) return;
+    this.#state.leases.edit(lease).campaigns.set(campaignId, election);
+    this.#unclaimed += 1;
+  }
+
+  #addElection(record: RecordOf<'election'>): void {
+    const { name, leader, ending, vacantSinceMs, pause, sharing, queue } = record;
+    this.#begin('election', name, this.#state.elections, sharing + queue);
+    expectValid(leader === undefined || sharing === 0, `${name} is both exclusive and shared`);
+    const election = createElection(this.#state, name);
+    this.#election = election;
+    this.#sharing = sharing;
+    const { refusedWrites, settings, delayedSinceMs } = record;
+    const fields = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
+    Object.assign(this.#state.elections.edit(election), fields);
+    this.#state.elections.addBytes(election, reasonBytes(pause) + prefixBytes(settings));
+    for (const prefix of settings.prefixes) this.#state.boundPrefixes.set(prefix, name);
+    setDeadline(this.#state, election);
+    expectValid(leader !== undefined || ending === undefined, `${name} is ending without a grant`);
+    expectValid(leader?.shared !== true, `${name} is both exclusive and shared`);
+    if (leader !== undefined) this.#addGrant(election, leader, ending);
+    const isVacant = sharing + queue === 0 && !isInUse(election);
+    expectValid(
+      isVacant === (vacantSinceMs !== undefined),
+      `${name} has an inconsistent vacancy time`,
+    );
+  }
+
+  #addSharedGrant({ leader, ending }: RecordOf<'shared-grant'>): void {
+    this.#follow('election');
+    const election = this.#election;
+    const isAnnounced = this.#sharing > 0 && leader.shared;
+    expectValid(election !== undefined && isAnnounced, 'unexpected shared grant');
+    this.#sharing -= 1;
+    this.#addGrant(election, leader, ending);
+  }
+
+  #addGrant(election: Election, leader: LeaderRecord, ending: GrantEnd | undefined): void {
+    const { name, pause } = election;
+    expectValid(
+      leader.ending === (ending !== undefined),
+      `${name} has an inconsistent ending flag`,
+    );
+    expectValid(pause === undefined || leader.ending, `${name} is paused but has an active holder`);
+    expectValid(leader.token <= this.#state.token, `the token of ${name} is too high`);
+    expectValid(!this.#state.grants.has(leader.token), `duplicate token ${leader.token}`);
+    expectValid(!election.grants.has(leader.holder), `duplicate holder ${leader.holder}`);
+    this.#claim(name, leader.lease, leader.holder);
+    addGrant(this.#state, election, { ...leader, metadata: ownBytes(leader.metadata) }, ending);
+    const bytes = campaignBytes(leader) + reasonBytes(ending?.intervention);
+    this.#state.elections.addBytes(election, bytes);
+  }
+
+  #addCandidate({ candidate }: RecordOf<'candidate'>): void {
+    this.#follow('election');
+    const election = this.#election;
+    const { campaignId, lease } = candidate;
+    expectValid(this.#sharing === 0, `candidate ${campaignId} precedes a shared grant`);
+    const isNew = election?.queue.has(campaignId) === false && !election.grants.has(campaignId);
+    expectValid(election !== undefined && isNew, `duplicate candidate ${campaignId}`);
+    this.#claim(election.name, lease, campaignId);
+    addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
+  }
+
+  /** Each campaign of a lease must appear exactly once in its election. */
+  #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
+    const lease = this.#state.leases.get(id);
+    const isKnown = lease?.campaigns.get(campaignId) === election;
+    expectValid(isKnown, `campaign ${campaignId} in ${election} has no lease`);
+    this.#unclaimed -= 1;
+  }
+
+  #addHandOver(handOver: HandOver): void {
+    const { election: name } = handOver;
+    const election = this.#state.elections.get(name);
+    expectValid(election !== undefined, `history refers to unknown election ${name}`);
+    this.#begin('hand-over', name, NO_NAMES, 0);
+    addHandOver(this.#state, election, handOver);
+  }
+
+  #addKey(record: KeyRecord): void {
+    this.#begin('key', record.key, this.#state.keys, 0);
+    this.#state.keys.set(record.key, { ...record, value: ownBytes(record.value) });
+    this.#state.keyBytes += recordBytes(record);
+    if (record.lease === undefined) return;
+    const lease = this.#state.leases.get(record.lease);
+    expectValid(lease !== undefined, `the lease of key ${record.key} is missing`);
+    lease.keys.add(record.key);
+  }
+}

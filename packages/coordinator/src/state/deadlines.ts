@@ -1,0 +1,121 @@
+import { assert } from '../assert.js';
+
+/**
+ * Heap bookkeeping, which is not replicated. `heapPosition` depends on insertion order, so it must
+ * never affect the result of `apply`.
+ */
+export interface Timed {
+  dueAtMs: number;
+  /** Index in the heap, or −1 if absent. */
+  heapPosition: number;
+}
+
+/**
+ * An indexed binary heap with O(log n) updates and an O(1) check when nothing is due. Due items
+ * stay until cleared, so that an expiry is retried until it is applied (K-006).
+ */
+export class Deadlines<T extends Timed> {
+  readonly #heap: T[] = [];
+  readonly #nameOf: (timed: T) => string;
+
+  /** `nameOf` must return a unique name, which breaks ties. */
+  constructor(nameOf: (timed: T) => string) {
+    this.#nameOf = nameOf;
+  }
+
+  get size(): number {
+    return this.#heap.length;
+  }
+
+  set(timed: T, atMs: number): void {
+    const before = timed.dueAtMs;
+    timed.dueAtMs = atMs;
+    if (timed.heapPosition === -1) {
+      timed.heapPosition = this.#heap.length;
+      this.#heap.push(timed);
+      this.#rise(timed);
+    } else if (atMs < before) this.#rise(timed);
+    else this.#sink(timed);
+  }
+
+  clear(timed: T): void {
+    if (timed.heapPosition === -1) return;
+    const last = this.#heap.pop();
+    assert(last !== undefined, 'item has a position but the heap is empty');
+    if (last !== timed) {
+      this.#place(last, timed.heapPosition);
+      this.#rise(last);
+      this.#sink(last);
+    }
+    timed.heapPosition = -1;
+  }
+
+  /**
+   * Returns up to `max` due items without removing them. They are sorted by time and name, so the
+   * result does not depend on the heap layout, which differs after a restore.
+   */
+  due(nowMs: number, max: number): T[] {
+    const found: T[] = [];
+    // Best-first search: the next earliest item is always a child of one already found.
+    const open: T[] = [];
+    this.#open(open, 0);
+    for (let next = open.pop(); next !== undefined; next = open.pop()) {
+      const last = found[max - 1];
+      const isEnough = last !== undefined && last.dueAtMs < next.dueAtMs;
+      if (isEnough || next.dueAtMs > nowMs) break;
+      found.push(next);
+      this.#open(open, 2 * next.heapPosition + 1);
+      this.#open(open, 2 * next.heapPosition + 2);
+    }
+    return found.sort((a, b) => this.#compare(a, b)).slice(0, max);
+  }
+
+  /** Inserts a heap item into `open`, which is sorted with the earliest last. */
+  #open(open: T[], position: number): void {
+    const timed = this.#heap[position];
+    if (timed === undefined) return;
+    let low = 0;
+    let high = open.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((open[middle]?.dueAtMs ?? 0) > timed.dueAtMs) low = middle + 1;
+      else high = middle;
+    }
+    open.splice(low, 0, timed);
+  }
+
+  #compare(a: T, b: T): number {
+    if (a.dueAtMs !== b.dueAtMs) return a.dueAtMs - b.dueAtMs;
+    return this.#nameOf(a) < this.#nameOf(b) ? -1 : 1;
+  }
+
+  #rise(timed: T): void {
+    while (timed.heapPosition > 0) {
+      const above = this.#heap[(timed.heapPosition - 1) >> 1];
+      if (above === undefined || above.dueAtMs <= timed.dueAtMs) return;
+      this.#swap(timed, above);
+    }
+  }
+
+  #sink(timed: T): void {
+    for (;;) {
+      const left = this.#heap[2 * timed.heapPosition + 1];
+      if (left === undefined) return;
+      const right = this.#heap[2 * timed.heapPosition + 2];
+      const below = right !== undefined && right.dueAtMs < left.dueAtMs ? right : left;
+      if (below.dueAtMs >= timed.dueAtMs) return;
+      this.#swap(below, timed);
+    }
+  }
+
+  #swap(a: T, b: T): void {
+    const position = a.heapPosition;
+    this.#place(a, b.heapPosition);
+    this.#place(b, position);
+  }
+
+  #place(timed: T, position: number): void {
+    this.#heap[position] = timed;
+    timed.heapPosition = position;
+  }
+}

@@ -1,0 +1,58 @@
+import type { ChangeEvent, EndReason } from '../commands/events.js';
+import type { Intervention, LeaseId, Revision } from '../types.js';
+import type { Election, Grant, State } from './state.js';
+
+/** The log entry being applied: its time, and the changes it has made so far. */
+export interface Entry {
+  /** Cluster time of the entry, never lower than that of an earlier one. */
+  readonly timeMs: number;
+  /** The revision shared by all of the entry's changes. */
+  readonly revision: Revision;
+  readonly events: ChangeEvent[];
+  /** Elections that `settleElections` must process before the entry ends. */
+  touched: Set<Election> | undefined;
+  /** Ended grants that are not yet recorded in the history. */
+  ended: Map<Election, EndedGrant[]> | undefined;
+  /** The operator action in this entry, if any. */
+  intervention: Intervention | undefined;
+  /** Changes to leases with a grace period; see `Applied`. */
+  carried: Carried[] | undefined;
+}
+
+/**
+ * A change to a lease with a grace period. `renewals` is the count after a renewal by the owner, or
+ * 0 for a new lease. It is undefined if the lease ended or another session renewed it, because that
+ * session's connection says nothing about the owner.
+ */
+export interface Carried {
+  readonly lease: LeaseId;
+  readonly renewals: number | undefined;
+}
+
+/** A grant that ended in the current entry. */
+export interface EndedGrant {
+  readonly grant: Grant;
+  readonly reason: EndReason;
+}
+
+export function beginEntry(state: State): Entry {
+  return {
+    timeMs: state.clusterTimeMs,
+    revision: (state.revision + 1) as Revision,
+    events: [],
+    touched: undefined,
+    ended: undefined,
+    intervention: undefined,
+    carried: undefined,
+  };
+}
+
+export function noteCarried(entry: Entry, lease: LeaseId, renewals: number | undefined): void {
+  entry.carried ??= [];
+  entry.carried.push({ lease, renewals });
+}
+
+/** The revision to reply with: the entry's own, or the current one if nothing changed. */
+export function revisionAfter(state: State, entry: Entry): Revision {
+  return entry.events.length > 0 ? entry.revision : state.revision;
+}

@@ -1,0 +1,133 @@
+import { assert } from '../assert.js';
+import { hasRoomFor, isInUse } from '../elections/grants.js';
+import { countBytes, sizeBytes } from '../snapshot/snapshot-walk.js';
+import { replyBytes } from './sizes.js';
+import { type Election, type Grant, REPLY_NOT_KEPT, type State } from './state.js';
+
+/** Checks grants, tokens and cross-references. Tests and the simulator run it after each step. */
+export function checkInvariants(state: State): void {
+  for (const election of state.elections.values()) checkElection(state, election);
+  checkTokens(state);
+  checkBinds(state);
+  checkLeases(state);
+  for (const { resource, token } of state.fences.values()) {
+    assert(token <= state.token, `fence ${resource} exceeds the token counter`);
+  }
+  checkSessions(state);
+  checkHistory(state);
+  assert(sizeBytes(state) === countBytes(state), 'tracked state size is wrong');
+}
+
+function checkElection(state: State, election: Election): void {
+  const { name, grants, queue } = election;
+  const holders = Array.from(grants.values());
+  for (const grant of holders) checkGrant(state, election, grant);
+  const isAlone = grants.size <= 1 || holders.every(({ leader }) => leader.shared);
+  assert(isAlone, `${name} has an exclusive holder and other holders`);
+  for (const { campaignId, lease: id } of queue.values()) {
+    const lease = state.leases.get(id);
+    assert(lease?.campaigns.get(campaignId) === name, `a candidate of ${name} has no lease`);
+    assert(!lease.ending, `a candidate of ${name} has a revoked lease`);
+  }
+  for (const prefix of election.settings.prefixes) {
+    const owner = state.boundPrefixes.get(prefix);
+    assert(owner === name, `a prefix of ${name} is not indexed`);
+  }
+  const mayStay = election.pause === undefined || holders.every(({ leader }) => leader.ending);
+  assert(mayStay, `${name} is paused but has an active holder`);
+  const isVacant = election.vacantSinceMs !== undefined;
+  assert(isVacant !== isInUse(election), `${name} has an inconsistent vacancy time`);
+  checkPromotion(state, election);
+}
+
+function checkGrant(state: State, { name, queue }: Election, grant: Grant): void {
+  const { leader, ending } = grant;
+  const lease = state.leases.get(leader.lease);
+  assert(lease?.campaigns.get(leader.holder) === name, `a holder of ${name} has no lease`);
+  assert(leader.ending === (ending !== undefined), `${name} has an inconsistent ending flag`);
+  assert(!queue.has(leader.holder), `a holder of ${name} is also queued`);
+  assert(state.grants.get(leader.token) === grant, `a grant of ${name} is not indexed`);
+}
+
+/**
+ * The first candidate must not be waiting for a free slot. One with an expired lease is exempt,
+ * because it is about to be removed.
+ */
+function checkPromotion(state: State, election: Election): void {
+  if (election.pause !== undefined || election.delayedSinceMs !== undefined) return;
+  const [next] = election.queue.values();
+  const endsAtMs = next && state.leases.get(next.lease)?.expiresAtMs;
+  if (next === undefined || (endsAtMs ?? 0) <= state.clusterTimeMs) return;
+  assert(!hasRoomFor(election, next), `${election.name} did not fill a free slot`);
+}
+
+/** Each history record is listed both globally and in its election. */
+function checkHistory(state: State): void {
+  let listed = 0;
+  for (const { name, handOvers } of state.elections.values()) {
+    for (const { id, handOver } of handOvers) {
+      assert(handOver.election === name, `${name} lists another election's history`);
+      assert(state.handOvers.has(id), `history of ${name} is missing from the global list`);
+    }
+    listed += handOvers.size;
+  }
+  assert(listed === state.handOvers.size, 'history record has no election');
+}
+
+/** A key belongs to one election at most. */
+function checkBinds({ boundPrefixes, elections }: State): void {
+  let bound = 0;
+  for (const { settings } of elections.values()) bound += settings.prefixes.length;
+  assert(bound === boundPrefixes.size, 'bound prefix counts differ');
+  let before: string | undefined;
+  for (const prefix of boundPrefixes.keys()) {
+    const isApart = before === undefined || !prefix.startsWith(before);
+    assert(isApart, 'bound prefixes overlap');
+    before = prefix;
+  }
+}
+
+function checkTokens(state: State): void {
+  let held = 0;
+  for (const { grants } of state.elections.values()) {
+    for (const { leader } of grants.values()) {
+      assert(leader.token <= state.token, 'token exceeds the counter');
+    }
+    held += grants.size;
+  }
+  assert(held === state.grants.size, 'token index does not match the grants');
+}
+
+function checkLeases(state: State): void {
+  let attached = 0;
+  for (const lease of state.leases.values()) {
+    for (const key of lease.keys) {
+      assert(state.keys.get(key)?.lease === lease.id, 'key does not refer to its lease');
+    }
+    attached += lease.keys.size;
+    for (const [campaignId, name] of lease.campaigns) {
+      const election = state.elections.get(name);
+      const isQueued = election?.queue.has(campaignId) === true;
+      const isHolder = election?.grants.has(campaignId) === true;
+      assert(isQueued !== isHolder, 'campaign must be either queued or granted');
+      assert(lease.campaignIds.has(campaignId), 'campaign id is not recorded');
+    }
+    assert(!lease.ending || lease.campaigns.size > 0, 'revoked lease has no grants left');
+  }
+  for (const record of state.keys.values()) attached -= record.lease === undefined ? 0 : 1;
+  assert(attached === 0, 'key is missing from its lease');
+  assert(state.deadlines.leases.size === state.leases.size, 'lease has no deadline');
+}
+
+function checkSessions(state: State): void {
+  for (const session of state.sessions.values()) {
+    let keptBytes = 0;
+    for (const [sequence, kept] of session.replies) {
+      assert(sequence >= session.mark, 'cached reply is below the watermark');
+      if (kept !== REPLY_NOT_KEPT) keptBytes += replyBytes(kept);
+    }
+    assert(session.bytes === keptBytes, 'tracked session size is wrong');
+    assert(!session.closed || session.replies.size === 0, 'closed session has cached replies');
+  }
+  assert(state.deadlines.sessions.size === state.sessions.size, 'session has no deadline');
+}

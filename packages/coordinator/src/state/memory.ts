@@ -1,0 +1,121 @@
+import { assertNever } from '../assert.js';
+import type { ClientCommand, Operation, Stamp } from '../commands/commands.js';
+import { historyBytes } from '../elections/history.js';
+import { campaignBytes, OVERHEAD_BYTES, recordBytes } from './sizes.js';
+import type { State } from './state.js';
+
+// Estimates of the memory that the state takes in a 64-bit V8. Only the leader reads them, before
+// it proposes a command, so they can change without a feature level.
+
+const KEY_BYTES = 352;
+const LEASE_BYTES = 1_024;
+const ELECTION_BYTES = 1_280;
+const FENCE_BYTES = 1_024;
+const SESSION_BYTES = 512;
+
+// Bytes of memory per snapshot byte, by kind of record.
+const CANDIDACY_FACTOR = 6;
+const HISTORY_FACTOR = 3;
+const REPLY_FACTOR = 2;
+
+/** Growth within one step of this size is free, so counters can be updated even at the quota. */
+const VALUE_STEP_BYTES = 64;
+
+/** Estimated bytes of memory. */
+export interface MemoryUse {
+  readonly total: number;
+  /** Leases and candidacies. */
+  readonly leadership: number;
+  readonly sessions: number;
+  readonly history: number;
+}
+
+/** The memory that a command would add, and its quota category. */
+export interface Growth {
+  /** Keys, new elections and new fences are `data`. Existing elections need the other two. */
+  readonly kind: 'data' | 'leadership' | 'sessions';
+  readonly bytes: number;
+}
+
+const NONE: Growth = { kind: 'sessions', bytes: 0 };
+
+export function memoryUse(state: State): MemoryUse {
+  const { keys, keyBytes, leases, elections, fences } = state;
+  const leadership = leases.size * LEASE_BYTES + leases.bytes + elections.bytes * CANDIDACY_FACTOR;
+  const sessions = state.sessions.size * SESSION_BYTES + state.sessions.bytes * REPLY_FACTOR;
+  const history = historyBytes(state) * HISTORY_FACTOR;
+  const data =
+    keyBytes + keys.size * KEY_BYTES + elections.size * ELECTION_BYTES + fences.size * FENCE_BYTES;
+  return { total: data + leadership + sessions + history, leadership, sessions, history };
+}
+
+/** Assumes that the command succeeds. The retry of an applied command adds nothing. */
+export function growthOf(state: State, stamp: Stamp, command: ClientCommand): Growth {
+  const session = state.sessions.get(stamp.session);
+  if (command.type === 'lease-renew' || session?.replies.has(stamp.sequence) === true) return NONE;
+  const { kind, bytes } = commandGrowth(state, command);
+  return { kind, bytes: bytes + (session === undefined ? SESSION_BYTES : 0) };
+}
+
+function commandGrowth(state: State, command: ClientCommand): Growth {
+  switch (command.type) {
+    case 'put':
+      return data(putBytes(state, [command]));
+    case 'txn':
+      return data(Math.max(putBytes(state, command.success), putBytes(state, command.failure)));
+    case 'lease-grant':
+      return { kind: 'leadership', bytes: LEASE_BYTES };
+    case 'campaign': {
+      const bytes = OVERHEAD_BYTES + campaignBytes(command) * CANDIDACY_FACTOR;
+      const created = electionBytes(state, command.election);
+      return created > 0 ? data(created + bytes) : { kind: 'leadership', bytes };
+    }
+    case 'election-bind': {
+      const bytes = command.bound ? command.prefix.length * CANDIDACY_FACTOR : 0;
+      return data(electionBytes(state, command.election) + bytes);
+    }
+    case 'election-pause':
+    case 'election-configure':
+      return data(electionBytes(state, command.election));
+    case 'fence-advance':
+      return data(state.fences.has(command.resource) ? 0 : FENCE_BYTES);
+    case 'delete':
+    case 'delete-range':
+    case 'lease-renew':
+    case 'lease-revoke':
+    case 'withdraw':
+    case 'reclaim':
+    case 'election-evict':
+    case 'election-transfer':
+    case 'election-resume':
+    case 'session-touch':
+    case 'session-close':
+      return NONE;
+    /* v8 ignore next */
+    default:
+      return assertNever(command);
+  }
+}
+
+function data(bytes: number): Growth {
+  return bytes > 0 ? { kind: 'data', bytes } : NONE;
+}
+
+function electionBytes(state: State, name: string): number {
+  return state.elections.has(name) ? 0 : ELECTION_BYTES;
+}
+
+function putBytes(state: State, operations: readonly Operation[]): number {
+  let bytes = 0;
+  for (const operation of operations) {
+    if (operation.type !== 'put') continue;
+    const previous = state.keys.get(operation.key);
+    if (previous === undefined) bytes += KEY_BYTES + recordBytes(operation);
+    else bytes += Math.max(0, steps(operation.value) - steps(previous.value)) * VALUE_STEP_BYTES;
+  }
+  return bytes;
+}
+
+function steps(value: Uint8Array): number {
+  return Math.floor(value.length / VALUE_STEP_BYTES);
+}

@@ -1,0 +1,88 @@
+import type {
+  CommandResult,
+  ElectionRecord,
+  LeaseRecord,
+  OperationResult,
+} from '../commands/results.js';
+import type { ElectionSettings, HandOver, KeyRecord, LeaderRecord, PastLeader } from '../types.js';
+
+/** Approximate size of a record, excluding its strings and byte arrays. */
+export const OVERHEAD_BYTES = 64;
+
+/** The size charged to a session for a cached reply. `apply` depends on it. */
+export function replyBytes(result: CommandResult): number {
+  if (result.type === 'txn') {
+    return result.results.reduce((sum, part) => sum + operationBytes(part), OVERHEAD_BYTES);
+  }
+  if (result.type === 'campaign' && result.state.state === 'granted') {
+    return OVERHEAD_BYTES + leaderBytes(result.state.leader);
+  }
+  return OVERHEAD_BYTES;
+}
+
+function operationBytes(result: OperationResult): number {
+  if (result.type !== 'get' || result.record === undefined) return OVERHEAD_BYTES;
+  return OVERHEAD_BYTES + recordBytes(result.record);
+}
+
+export function recordBytes(record: Pick<KeyRecord, 'key' | 'value'>): number {
+  return OVERHEAD_BYTES + record.key.length + record.value.byteLength;
+}
+
+/** The size of a campaign, whether queued or granted. */
+export function campaignBytes({ candidate, metadata }: CampaignContent): number {
+  return 2 * OVERHEAD_BYTES + candidate.length + metadata.byteLength;
+}
+
+/** The size of a stored operator reason. */
+export function reasonBytes(said: { readonly reason: string } | undefined): number {
+  return said === undefined ? 0 : OVERHEAD_BYTES + said.reason.length;
+}
+
+export function prefixBytes({ prefixes }: ElectionSettings): number {
+  return prefixes.reduce((sum, prefix) => sum + prefix.length, 0);
+}
+
+/** Excludes `OVERHEAD_BYTES` for the record itself. */
+export function handOverBytes({ election, from, to, reason }: HandOver): number {
+  return election.length + reason.length + pastLeaderBytes(from) + pastLeaderBytes(to);
+}
+
+function pastLeaderBytes(leader: PastLeader | undefined): number {
+  return leader === undefined ? 0 : OVERHEAD_BYTES + leader.candidate.length + leader.holder.length;
+}
+
+type CampaignContent = Pick<LeaderRecord, 'candidate' | 'metadata'>;
+
+export function leaderBytes(leader: LeaderRecord): number {
+  return (
+    OVERHEAD_BYTES +
+    leader.election.length +
+    leader.candidate.length +
+    leader.holder.length +
+    leader.lease.length +
+    leader.metadata.byteLength
+  );
+}
+
+/** The approximate size of an election in a query reply. */
+export function electionRecordBytes(record: ElectionRecord): number {
+  const { election, leader, holders, queue, settings } = record;
+  let bytes = OVERHEAD_BYTES + election.length + prefixBytes(settings);
+  if (leader !== undefined) bytes += leaderBytes(leader);
+  for (const { candidate, campaignId, lease } of queue) {
+    bytes += OVERHEAD_BYTES + candidate.length + campaignId.length + lease.length;
+  }
+  for (const { candidate, holder, lease } of holders) {
+    bytes += OVERHEAD_BYTES + candidate.length + holder.length + lease.length;
+  }
+  return bytes;
+}
+
+export function leaseRecordBytes({ lease, grants }: LeaseRecord): number {
+  let bytes = OVERHEAD_BYTES + lease.length;
+  for (const { election, campaignId } of grants) {
+    bytes += OVERHEAD_BYTES + election.length + campaignId.length;
+  }
+  return bytes;
+}

@@ -1,0 +1,207 @@
+import type { EndReason } from '../commands/events.js';
+import type { CommandResult } from '../commands/results.js';
+import type {
+  ByteString,
+  CampaignId,
+  ElectionSettings,
+  FencingToken,
+  HandOver,
+  Intervention,
+  KeyRecord,
+  LeaderRecord,
+  LeaseId,
+  Pause,
+  Revision,
+  SessionId,
+  Settings,
+} from '../types.js';
+import { Deadlines, type Timed } from './deadlines.js';
+import { createOrderedMap, type OrderedMap } from './ordered-map.js';
+import { Table, type TableRecord } from './table.js';
+
+export interface LeaseFields {
+  readonly id: LeaseId;
+  readonly ttlMs: number;
+  /** The session that created the lease. Only it can release a grant without a wait. */
+  readonly owner: SessionId;
+  /** Cluster time of the grant or last renewal, plus the TTL. Only a grace period shortens it. */
+  readonly expiresAtMs: number;
+  /** The number of applied renewals. An expiry applies only if it is unchanged (K-001, K-012). */
+  readonly renewals: number;
+  /** The highest renewal attempt applied. */
+  readonly attempt: number;
+  /** Revoked by another session. Renewals and new keys or campaigns are not accepted. */
+  readonly ending: boolean;
+  /** How long the lease survives after the connection that last renewed it closes. */
+  readonly graceMs?: number | undefined;
+}
+
+/** A lease owns keys and campaigns. It exists until a log entry removes it. */
+export interface Lease extends LeaseFields, Timed, TableRecord {
+  /** The attached keys, derived from the key records. */
+  readonly keys: Set<ByteString>;
+  /** Live candidacies, granted or queued, with their elections. */
+  readonly campaigns: ReadonlyMap<CampaignId, string>;
+  /** All campaign ids used or withdrawn on this lease. They cannot be reused. */
+  readonly campaignIds: ReadonlySet<CampaignId>;
+}
+
+export type KeyTable = OrderedMap<ByteString, KeyRecord>;
+
+export interface Candidate {
+  readonly campaignId: CampaignId;
+  readonly candidate: string;
+  readonly lease: LeaseId;
+  readonly metadata: Uint8Array;
+  readonly shared: boolean;
+  readonly priority: number;
+}
+
+/** Immutable apart from its heap fields. An update replaces the object. */
+export interface Grant extends Timed {
+  readonly leader: LeaderRecord;
+  /** Set, together with `leader.ending`, once another session has ended the grant. */
+  readonly ending: GrantEnd | undefined;
+}
+
+export interface GrantEnd {
+  readonly endsAtMs: number;
+  readonly reason: EndReason;
+  /** The operator action that ended the grant, if any. */
+  readonly intervention?: Intervention | undefined;
+}
+
+/** A record in the global history of holder changes. */
+export interface PastHandOver extends TableRecord {
+  /** A local id, which is not replicated. */
+  readonly id: string;
+  readonly handOver: HandOver;
+}
+
+/** Every candidate and holder has a live lease. */
+export interface Election extends Timed, TableRecord {
+  readonly name: string;
+  /** One exclusive grant or any number of shared ones, oldest first. */
+  readonly grants: ReadonlyMap<CampaignId, Grant>;
+  /** Waiting candidates, ordered by priority and then by arrival. */
+  readonly queue: ReadonlyMap<CampaignId, Candidate>;
+  readonly settings: ElectionSettings;
+  /** The cluster time at which the current lock delay started. */
+  readonly delayedSinceMs: number | undefined;
+  /** The cluster time since which the election has had no holder, queue, pause or settings. */
+  readonly vacantSinceMs: number | undefined;
+  /** While paused, no candidate is promoted and all remaining grants are ending. */
+  readonly pause: Pause | undefined;
+  readonly refusedWrites: number;
+  /** This election's history, oldest first. Derived from `State.handOvers`. */
+  readonly handOvers: Set<PastHandOver>;
+}
+
+/** The highest token used for an external resource. It outlives elections and leases. */
+export interface Fence {
+  readonly resource: string;
+  readonly election: string;
+  readonly token: FencingToken;
+}
+
+/** Marks a successful command whose reply did not fit in the session's cache. */
+export const REPLY_NOT_KEPT = 'reply-not-kept';
+
+export interface SessionFields {
+  readonly id: SessionId;
+  readonly openedAtMs: number;
+  readonly touchedAtMs: number;
+  /** The watermark: the client needs no replies below this sequence. */
+  readonly mark: number;
+  /** A tombstone, kept until no late duplicate could open the session again. */
+  readonly closed: boolean;
+}
+
+/** All cached sequences are in [mark, mark + window). */
+export interface Session extends SessionFields, Timed, TableRecord {
+  /** Cached replies by sequence. Their total size is the session's `bytes`. */
+  readonly replies: ReadonlyMap<number, CommandResult | typeof REPLY_NOT_KEPT>;
+}
+
+/** The scalar part of the replicated state. */
+export interface Counters {
+  appliedIndex: number;
+  clusterTimeMs: number;
+  /** Added to cluster time to get wall time, for display only. */
+  wallOffsetMs: number;
+  revision: Revision;
+  /** The last token issued. All later tokens are higher. */
+  token: FencingToken;
+  /** 0 and undefined until `initialize`. */
+  featureLevel: number;
+  settings: Settings | undefined;
+}
+
+/** The replicated state and the indexes derived from it. */
+export interface State extends Counters {
+  readonly keys: KeyTable;
+  /** Rough bytes of all keys with their values. */
+  keyBytes: number;
+  readonly leases: Table<LeaseId, Lease>;
+  readonly elections: Table<string, Election>;
+  /** Derived index of elections, sorted by name. */
+  readonly electionNames: OrderedMap<string, Election>;
+  /** Derived index of all grants by token, for checking guards. */
+  readonly grants: Map<FencingToken, Grant>;
+  /** Derived index from bound prefix to election name. */
+  readonly boundPrefixes: OrderedMap<ByteString, string>;
+  readonly fences: OrderedMap<string, Fence>;
+  /** The history of all elections, oldest first. */
+  readonly handOvers: Table<string, PastHandOver>;
+  /** A local counter for history record ids. */
+  handOversNoted: number;
+  readonly sessions: Table<SessionId, Session>;
+  readonly deadlines: DeadlineIndex;
+}
+
+/** Derived from the rest of the state; feeds `due` only. */
+export interface DeadlineIndex {
+  readonly leases: Deadlines<Lease>;
+  readonly sessions: Deadlines<Session>;
+  readonly endingGrants: Deadlines<Grant>;
+  /** Elections that are either in a lock delay or vacant. */
+  readonly elections: Deadlines<Election>;
+}
+
+export function createState(): State {
+  return {
+    appliedIndex: 0,
+    clusterTimeMs: 0,
+    wallOffsetMs: 0,
+    revision: 0 as Revision,
+    token: 0n as FencingToken,
+    featureLevel: 0,
+    settings: undefined,
+    keys: createOrderedMap(),
+    keyBytes: 0,
+    leases: new Table((lease) => ({
+      ...lease,
+      campaigns: new Map(lease.campaigns),
+      campaignIds: new Set(lease.campaignIds),
+    })),
+    elections: new Table((election) => ({
+      ...election,
+      grants: new Map(election.grants),
+      queue: new Map(election.queue),
+    })),
+    electionNames: createOrderedMap(),
+    grants: new Map(),
+    boundPrefixes: createOrderedMap(),
+    fences: createOrderedMap(),
+    // History records are immutable and need no copy.
+    handOvers: new Table((handOver) => handOver),
+    handOversNoted: 0,
+    sessions: new Table((session) => ({ ...session, replies: new Map(session.replies) })),
+    deadlines: {
+      leases: new Deadlines(({ id }) => id),
+      sessions: new Deadlines(({ id }) => id),
+      endingGrants: new Deadlines(({ leader }) => leader.token.toString()),
+      elections: new Deadlines(({ name }) => name),
+    },
+  };
+}

@@ -1,0 +1,186 @@
+/** Bookkeeping that a `Table` stores on each record. It is not replicated. */
+export interface TableRecord {
+  /** The approximate size of the record's variable-length data. */
+  bytes: number;
+  /** The view counter when the record was inserted or last copied. */
+  savedAt: number;
+  /** The view counter when the record was deleted, or 0 if it is live. */
+  goneAt: number;
+  /** Links in insertion order. */
+  previous: this | undefined;
+  next: this | undefined;
+}
+
+/** A writable record, obtained from `Table.edit`. */
+export type Draft<R> = {
+  -readonly [F in keyof R]: R[F] extends ReadonlyMap<infer K, infer V>
+    ? Map<K, V>
+    : R[F] extends ReadonlySet<infer T>
+      ? Set<T>
+      : R[F];
+};
+
+/**
+ * An insertion-ordered map with constant-time copy-on-write views. Records are read-only until
+ * passed to `edit`, which first copies them for open views. The live record keeps its identity, so
+ * open snapshots cannot affect `apply`.
+ */
+export class Table<K extends string, R extends TableRecord> {
+  readonly #copy: (record: R) => R;
+  readonly #records = new Map<K, R>();
+  readonly #views = new Set<TableView<R>>();
+  #viewsTaken = 0;
+  #first: R | undefined;
+  #last: R | undefined;
+  /** Deleted records that stay linked until all views are released. */
+  #gone: R[] = [];
+  #bytes = 0;
+
+  /** `copy` must return a copy that later edits cannot affect. */
+  constructor(copy: (record: R) => R) {
+    this.#copy = copy;
+  }
+
+  get size(): number {
+    return this.#records.size;
+  }
+
+  /** The sum over all records. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  has(name: K): boolean {
+    return this.#records.has(name);
+  }
+
+  get(name: K): R | undefined {
+    return this.#records.get(name);
+  }
+
+  values(): IterableIterator<R> {
+    return this.#records.values();
+  }
+
+  /** `name` must not be in the table. */
+  insert(name: K, record: R): void {
+    record.savedAt = this.#viewsTaken;
+    record.previous = this.#last;
+    if (this.#last === undefined) this.#first = record;
+    else this.#last.next = record;
+    this.#last = record;
+    this.#records.set(name, record);
+    this.#bytes += record.bytes;
+  }
+
+  delete(name: K): void {
+    const record = this.#records.get(name);
+    if (record === undefined) return;
+    this.#records.delete(name);
+    this.#bytes -= record.bytes;
+    record.goneAt = this.#viewsTaken;
+    if (this.#views.size > 0) this.#gone.push(record);
+    else this.#unlink(record);
+  }
+
+  /** Makes the record writable for the rest of the current entry. */
+  edit(record: R): Draft<R> {
+    if (record.savedAt !== this.#viewsTaken) this.#save(record);
+    return record as Draft<R>;
+  }
+
+  /** Adds `bytes`, which may be negative, to the record's size. */
+  addBytes(record: R, bytes: number): void {
+    record.bytes += bytes;
+    this.#bytes += bytes;
+  }
+
+  /** Opens a view of the current records. Iterate it to the end or release it. */
+  view(): TableView<R> {
+    this.#viewsTaken += 1;
+    const view: TableView<R> = new TableView({
+      takenAt: this.#viewsTaken,
+      size: this.#records.size,
+      first: this.#first,
+      last: this.#last,
+      onRelease: () => this.#close(view),
+    });
+    this.#views.add(view);
+    return view;
+  }
+
+  #close(view: TableView<R>): void {
+    this.#views.delete(view);
+    if (this.#views.size > 0) return;
+    for (const record of this.#gone) this.#unlink(record);
+    this.#gone = [];
+  }
+
+  /** Copies the record for each open view that has no copy yet. */
+  #save(record: R): void {
+    let saved: R | undefined;
+    for (const view of this.#views) {
+      if (view.takenAt <= record.savedAt) continue;
+      saved ??= this.#copy(record);
+      view.saved.set(record, saved);
+    }
+    record.savedAt = this.#viewsTaken;
+  }
+
+  #unlink(record: R): void {
+    const { previous, next } = record;
+    if (previous === undefined) this.#first = next;
+    else previous.next = next;
+    if (next === undefined) this.#last = previous;
+    else next.previous = previous;
+    record.previous = undefined;
+    record.next = undefined;
+  }
+}
+
+interface TableState<R> {
+  readonly takenAt: number;
+  readonly size: number;
+  readonly first: R | undefined;
+  readonly last: R | undefined;
+  readonly onRelease: () => void;
+}
+
+/** A point-in-time view that shares unchanged records with the table. */
+export class TableView<R extends TableRecord> {
+  /** The old versions of records that have changed. */
+  readonly saved: Map<R, R> = new Map();
+  readonly #state: TableState<R>;
+
+  constructor(state: TableState<R>) {
+    this.#state = state;
+  }
+
+  get takenAt(): number {
+    return this.#state.takenAt;
+  }
+
+  get size(): number {
+    return this.#state.size;
+  }
+
+  /**
+   * The table may change between steps, but each yielded record must be read before the next entry
+   * is applied. Releases the view at the end.
+   */
+  *values(): Generator<R, void> {
+    const { first, last, takenAt } = this.#state;
+    for (let record = first; record !== undefined; record = record.next) {
+      const wasThere = record.goneAt === 0 || record.goneAt >= takenAt;
+      if (wasThere) yield this.saved.get(record) ?? record;
+      if (record === last) break;
+    }
+    this.release();
+  }
+
+  /** Stops copying records for this view. */
+  release(): void {
+    this.saved.clear();
+    this.#state.onRelease();
+  }
+}

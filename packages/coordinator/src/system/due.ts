@@ -1,0 +1,75 @@
+import { assert } from '../assert.js';
+import type { SystemCommand } from '../commands/commands.js';
+import { removedAfterMs } from '../elections/elections.js';
+import { tokenBaseAt } from '../elections/tokens.js';
+import { ELECTION_VACANT_MS, SYSTEM_BATCH_MAX } from '../settings.js';
+import type { State } from '../state/state.js';
+import type { Settings } from '../types.js';
+
+/** Wall times are only for display, so offset changes below this are ignored. */
+const WALL_OFFSET_TOLERANCE_MS = 1000;
+
+/** The level that every release supports. The leader raises it later. */
+const FEATURE_LEVEL_AT_START = 1;
+
+/**
+ * Clients open sessions with a node's applied cluster time. An idle cluster logs its time ten times
+ * per session TTL, so that new sessions are not rejected as expired.
+ */
+export function isTimeStale(state: State, clusterTimeMs: number): boolean {
+  const { settings } = state;
+  assert(settings !== undefined, 'cluster is not initialized');
+  return clusterTimeMs - state.clusterTimeMs >= settings.sessionTtlMs / 10;
+}
+
+/** The commands that the leader should propose now. They are returned until applied (K-006). */
+export function dueCommands(
+  state: State,
+  clusterTimeMs: number,
+  wallTimeMs: number,
+): SystemCommand[] {
+  const commands: SystemCommand[] = [];
+  const { leases, sessions, endingGrants, elections } = state.deadlines;
+  const expired = leases.due(clusterTimeMs, SYSTEM_BATCH_MAX);
+  if (expired.length > 0) {
+    const named = expired.map(({ id, renewals }) => ({ lease: id, renewals }));
+    commands.push({ type: 'expire-leases', leases: named });
+  }
+  const ended = endingGrants.due(clusterTimeMs, SYSTEM_BATCH_MAX);
+  if (ended.length > 0) {
+    const grants = ended.map(({ leader: { election, token } }) => ({ election, token }));
+    commands.push({ type: 'end-grants', grants });
+  }
+  const untouched = sessions.due(clusterTimeMs, SYSTEM_BATCH_MAX);
+  if (untouched.length > 0) {
+    const named = untouched.map(({ id, touchedAtMs }) => ({ session: id, touchedAtMs }));
+    commands.push({ type: 'expire-sessions', sessions: named });
+  }
+  const ready = elections.due(clusterTimeMs, SYSTEM_BATCH_MAX);
+  const delayed = ready.filter(({ delayedSinceMs }) => delayedSinceMs !== undefined);
+  if (delayed.length > 0) {
+    commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
+  }
+  // Heap deadlines assume the normal retention. Look ahead if the shorter one applies.
+  const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
+  const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
+  const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);
+  if (vacant.length > 0) {
+    commands.push({ type: 'remove-elections', elections: vacant.map(({ name }) => name) });
+  }
+  const wallOffsetMs = Math.round(wallTimeMs - clusterTimeMs);
+  if (Math.abs(wallOffsetMs - state.wallOffsetMs) > WALL_OFFSET_TOLERANCE_MS) {
+    commands.push({ type: 'set-wall-offset', wallOffsetMs });
+  }
+  return commands;
+}
+
+/** The first command of a new cluster. */
+export function initialCommand(wallTimeMs: number, settings: Settings): SystemCommand {
+  return {
+    type: 'initialize',
+    tokenBase: tokenBaseAt(wallTimeMs),
+    settings,
+    featureLevel: FEATURE_LEVEL_AT_START,
+  };
+}

@@ -1,0 +1,38 @@
+import { invalidArgument } from '../commands/refusals.js';
+import type { Refusal } from '../commands/results.js';
+import { settleElections } from '../elections/grants.js';
+import { TOKEN_BASE_LIMIT } from '../elections/tokens.js';
+import { endLease } from '../leases/leases.js';
+import { beginEntry } from '../state/entry.js';
+import type { State } from '../state/state.js';
+import type { FencingToken } from '../types.js';
+
+/**
+ * Prepares the state for a new cluster, after a restore or a forced recovery. Ends all leases,
+ * grants and sessions, and starts tokens above all earlier ones. Elections, fences and keys without
+ * a lease are kept.
+ */
+export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal | undefined {
+  if (state.settings === undefined) {
+    return invalidArgument('cluster', 'was never initialized, so it has no state to recover');
+  }
+  if (tokenBase <= state.token || tokenBase >= TOKEN_BASE_LIMIT) {
+    const reason =
+      `must be above ${state.token}, the last token known, and below ${TOKEN_BASE_LIMIT}, ` +
+      'to leave room for new tokens';
+    return invalidArgument('tokenBase', reason);
+  }
+  const entry = beginEntry(state);
+  for (const lease of Array.from(state.leases.values())) {
+    endLease(state, entry, lease, { reason: 'lease-revoked', released: false });
+  }
+  // No candidates remain, so this promotes none.
+  settleElections(state, entry);
+  for (const session of Array.from(state.sessions.values())) {
+    state.sessions.delete(session.id);
+    state.deadlines.sessions.clear(session);
+  }
+  if (entry.events.length > 0) state.revision = entry.revision;
+  state.token = tokenBase;
+  return undefined;
+}

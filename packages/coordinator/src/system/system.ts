@@ -1,0 +1,47 @@
+import { assert } from '../assert.js';
+import type { SystemCommand } from '../commands/commands.js';
+import { invalidArgument, refused } from '../commands/refusals.js';
+import type { CommandResult } from '../commands/results.js';
+import { TOKEN_LIMIT } from '../elections/tokens.js';
+import type { State } from '../state/state.js';
+
+/** Sets a new cluster's limits and a token base above that of any earlier cluster. */
+export function onInitialize(
+  state: State,
+  featureLevelMax: number,
+  command: Extract<SystemCommand, { type: 'initialize' }>,
+): CommandResult {
+  const { tokenBase, settings, featureLevel } = command;
+  // Two leaders in a row may both have proposed it.
+  if (state.settings !== undefined) {
+    return refused(invalidArgument('initialize', 'this cluster is already initialized'));
+  }
+  if (tokenBase < 0n || tokenBase >= TOKEN_LIMIT) {
+    return refused(invalidArgument('tokenBase', `must be from 0 to below ${TOKEN_LIMIT}`));
+  }
+  assertFeatureLevel(featureLevel, featureLevelMax);
+  state.token = tokenBase;
+  state.settings = settings;
+  state.featureLevel = featureLevel;
+  return { type: 'done' };
+}
+
+/** Enables features once every member supports them. The level never decreases (K-029). */
+export function onRaiseFeatureLevel(
+  state: State,
+  featureLevelMax: number,
+  level: number,
+): CommandResult {
+  assertFeatureLevel(level, featureLevelMax);
+  state.featureLevel = Math.max(state.featureLevel, level);
+  return { type: 'done' };
+}
+
+/** Stops a node that could not apply the entries that follow. */
+function assertFeatureLevel(level: number, featureLevelMax: number): void {
+  assert(
+    Number.isSafeInteger(level) && level >= 1 && level <= featureLevelMax,
+    `the log needs feature level ${level}, but this node supports up to ` +
+      `${featureLevelMax}: upgrade it`,
+  );
+}

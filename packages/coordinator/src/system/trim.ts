@@ -1,0 +1,44 @@
+import type { SystemCommand } from '../commands/commands.js';
+import { removeVacant } from '../elections/elections.js';
+import { dropOldestHandOvers } from '../elections/history.js';
+import {
+  ELECTION_VACANT_CROWDED_MS,
+  ELECTION_VACANT_MS,
+  SYSTEM_BATCH_MAX,
+  TRIM_FROM_LEVEL,
+} from '../settings.js';
+import type { Entry } from '../state/entry.js';
+import { memoryUse } from '../state/memory.js';
+import type { State } from '../state/state.js';
+
+// Users cannot delete vacant elections or history, so the leader does when memory is short.
+
+type Trim = Extract<SystemCommand, { type: 'trim' }>;
+
+/** Trimming starts at this share of the quota. */
+const TRIM_FROM_SHARE = 3 / 4;
+/** The share of the quota that history may keep from then on. */
+const HISTORY_SHARE = 1 / 8;
+
+export function trimCommand(
+  state: State,
+  clusterTimeMs: number,
+  quotaBytes: number,
+): Trim | undefined {
+  const { total, history } = memoryUse(state);
+  if (state.featureLevel < TRIM_FROM_LEVEL || total < quotaBytes * TRIM_FROM_SHARE)
+    return undefined;
+  const dueMs = clusterTimeMs + ELECTION_VACANT_MS - ELECTION_VACANT_CROWDED_MS;
+  const elections = state.deadlines.elections
+    .due(dueMs, SYSTEM_BATCH_MAX)
+    .filter(({ vacantSinceMs }) => vacantSinceMs !== undefined)
+    .map(({ name }) => name);
+  const batch = Math.min(Math.ceil(state.handOvers.size / 10), SYSTEM_BATCH_MAX);
+  const handOvers = history > quotaBytes * HISTORY_SHARE ? batch : 0;
+  return elections.length + handOvers > 0 ? { type: 'trim', elections, handOvers } : undefined;
+}
+
+export function onTrim(state: State, entry: Entry, { elections, handOvers }: Trim): void {
+  dropOldestHandOvers(state, handOvers);
+  removeVacant(state, entry, elections, ELECTION_VACANT_CROWDED_MS);
+}

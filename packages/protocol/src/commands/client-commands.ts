@@ -1,0 +1,263 @@
+import type {
+  CampaignId,
+  ClientCommand,
+  LoggedCommand,
+  SessionId,
+  Stamp,
+} from '@raftd/coordinator';
+import { packCampaignOptions, readCampaignOptions } from '../records/elections.js';
+import { bytesOf } from '../wire/byte-string.js';
+import {
+  bound,
+  bytes,
+  flag,
+  key,
+  list,
+  name,
+  natural,
+  optional,
+  packToken,
+  positive,
+  row,
+  text,
+  token,
+} from '../wire/fields.js';
+import type { WireLimits } from '../wire/limits.js';
+import { CLIENT_COMMAND } from '../wire/tags.js';
+import { CodecTable } from './codec-table.js';
+import {
+  leaseId,
+  optionalLease,
+  packCompare,
+  packGuard,
+  packOperation,
+  readBranches,
+  readCompare,
+  readGuards,
+} from './operations.js';
+
+const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
+  put: {
+    count: 4,
+    pack: (c) => [bytesOf(c.key), c.value, c.lease, c.guards.map(packGuard)],
+    read: (f, limits) => ({
+      type: 'put',
+      key: key(f[0], 'key', limits.keyBytesMax),
+      value: bytes(f[1], 'value', limits.valueBytesMax),
+      lease: optionalLease(f[2], limits),
+      guards: readGuards(f[3], limits),
+    }),
+  },
+  delete: {
+    count: 2,
+    pack: (c) => [bytesOf(c.key), c.guards.map(packGuard)],
+    read: (f, limits) => ({
+      type: 'delete',
+      key: key(f[0], 'key', limits.keyBytesMax),
+      guards: readGuards(f[1], limits),
+    }),
+  },
+  'delete-range': {
+    count: 3,
+    pack: (c) => [
+      bytesOf(c.start),
+      c.end === undefined ? undefined : bytesOf(c.end),
+      c.guards.map(packGuard),
+    ],
+    read: (f, limits) => ({
+      type: 'delete-range',
+      start: bound(f[0], 'start', limits.keyBytesMax),
+      end: optional(f[1], (end) => bound(end, 'end', limits.keyBytesMax)),
+      guards: readGuards(f[2], limits),
+    }),
+  },
+  txn: {
+    count: 4,
+    pack: (c) => [
+      c.compares.map(packCompare),
+      c.success.map(packOperation),
+      c.failure.map(packOperation),
+      c.guards.map(packGuard),
+    ],
+    read: (f, limits) => ({
+      type: 'txn',
+      compares: list(f[0], 'compares', limits.txnOperationsMax, (item) =>
+        readCompare(item, limits),
+      ),
+      ...readBranches(f[1], f[2], limits),
+      guards: readGuards(f[3], limits),
+    }),
+  },
+  'lease-grant': {
+    count: 2,
+    // An unset grace period is omitted, for members below feature level 3.
+    extra: 1,
+    pack: (c) => [c.lease, c.ttlMs, ...(c.graceMs === undefined ? [] : [c.graceMs])],
+    read: (f, limits) => ({
+      type: 'lease-grant',
+      lease: leaseId(f[0], limits),
+      ttlMs: positive(f[1], 'ttlMs'),
+      ...(f.length > 2 && { graceMs: positive(f[2], 'graceMs') }),
+    }),
+  },
+  'lease-renew': {
+    count: 1,
+    pack: (c) => [c.renewals.map(({ lease, attempt }) => [lease, attempt])],
+    read: (f, limits) => ({
+      type: 'lease-renew',
+      renewals: list(f[0], 'renewals', limits.renewalsMax, (item) => {
+        const [lease, attempt] = row(item, 'renewal', 2);
+        return { lease: leaseId(lease, limits), attempt: positive(attempt, 'attempt') };
+      }),
+    }),
+  },
+  'lease-revoke': {
+    count: 1,
+    pack: (c) => [c.lease],
+    read: (f, limits) => ({ type: 'lease-revoke', lease: leaseId(f[0], limits) }),
+  },
+  campaign: {
+    count: 5,
+    extra: 2,
+    pack: (c) => [
+      c.election,
+      c.lease,
+      c.candidate,
+      c.metadata,
+      c.campaignId,
+      ...packCampaignOptions(c),
+    ],
+    read: (f, limits) => ({
+      type: 'campaign',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      lease: leaseId(f[1], limits),
+      candidate: name(f[2], 'candidate', limits.nameCharsMax),
+      metadata: bytes(f[3], 'metadata', limits.metadataBytesMax),
+      campaignId: name<CampaignId>(f[4], 'campaignId', limits.nameCharsMax),
+      ...readCampaignOptions(f, 'campaign', 5),
+    }),
+  },
+  withdraw: {
+    count: 3,
+    pack: (c) => [c.election, c.lease, c.campaignId],
+    read: (f, limits) => ({
+      type: 'withdraw',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      lease: leaseId(f[1], limits),
+      campaignId: name<CampaignId>(f[2], 'campaignId', limits.nameCharsMax),
+    }),
+  },
+  reclaim: {
+    count: 4,
+    pack: (c) => [c.election, packToken(c.token), c.lease, c.campaignId],
+    read: (f, limits) => ({
+      type: 'reclaim',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      token: token(f[1], 'token'),
+      lease: leaseId(f[2], limits),
+      campaignId: name<CampaignId>(f[3], 'campaignId', limits.nameCharsMax),
+    }),
+  },
+  'fence-advance': {
+    count: 3,
+    pack: (c) => [c.resource, c.election, packToken(c.token)],
+    read: (f, limits) => ({
+      type: 'fence-advance',
+      resource: name(f[0], 'resource', limits.nameCharsMax),
+      election: name(f[1], 'election', limits.nameCharsMax),
+      token: token(f[2], 'token'),
+    }),
+  },
+  'election-evict': {
+    count: 4,
+    pack: (c) => [c.election, packToken(c.expectToken), c.now, c.reason],
+    read: (f, limits) => ({
+      type: 'election-evict',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      expectToken: token(f[1], 'expectToken'),
+      now: flag(f[2], 'now'),
+      reason: text(f[3], 'reason', limits.reasonCharsMax),
+    }),
+  },
+  'election-transfer': {
+    count: 5,
+    pack: (c) => [
+      c.election,
+      c.to,
+      c.expectToken === undefined ? undefined : packToken(c.expectToken),
+      c.now,
+      c.reason,
+    ],
+    read: (f, limits) => ({
+      type: 'election-transfer',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      to: name(f[1], 'to', limits.nameCharsMax),
+      expectToken: optional(f[2], (value) => token(value, 'expectToken')),
+      now: flag(f[3], 'now'),
+      reason: text(f[4], 'reason', limits.reasonCharsMax),
+    }),
+  },
+  'election-pause': {
+    count: 2,
+    pack: (c) => [c.election, c.reason],
+    read: (f, limits) => ({
+      type: 'election-pause',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      reason: text(f[1], 'reason', limits.reasonCharsMax),
+    }),
+  },
+  'election-resume': {
+    count: 2,
+    pack: (c) => [c.election, c.reason],
+    read: (f, limits) => ({
+      type: 'election-resume',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      reason: text(f[1], 'reason', limits.reasonCharsMax),
+    }),
+  },
+  'election-configure': {
+    count: 3,
+    pack: (c) => [c.election, c.permits, c.lockDelayMs],
+    read: (f, limits) => ({
+      type: 'election-configure',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      permits: optional(f[1], (value) => natural(value, 'permits')),
+      lockDelayMs: optional(f[2], (value) => natural(value, 'lockDelayMs')),
+    }),
+  },
+  'election-bind': {
+    count: 3,
+    pack: (c) => [c.election, bytesOf(c.prefix), c.bound],
+    read: (f, limits) => ({
+      type: 'election-bind',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      prefix: key(f[1], 'prefix', limits.keyBytesMax),
+      bound: flag(f[2], 'bound'),
+    }),
+  },
+  'session-touch': { count: 0, pack: () => [], read: () => ({ type: 'session-touch' }) },
+  'session-close': { count: 0, pack: () => [], read: () => ({ type: 'session-close' }) },
+});
+
+/** `[tag, session, openedAtMs, sequence, mark, …fields]`. */
+export function packClientCommand(stamp: Stamp, command: ClientCommand): readonly unknown[] {
+  const { session, openedAtMs, sequence, mark } = stamp;
+  const tag = CLIENT_COMMAND[command.type];
+  return [tag, session, openedAtMs, sequence, mark, ...CODECS.pack(command)];
+}
+
+const STAMP_END = 5;
+
+export function readClientCommand(fields: readonly unknown[], limits: WireLimits): LoggedCommand {
+  const command = CODECS.read(fields, STAMP_END, limits);
+  return { stamp: readStamp(fields, limits), command };
+}
+
+function readStamp(fields: readonly unknown[], limits: WireLimits): Stamp {
+  return {
+    session: name<SessionId>(fields[1], 'session', limits.nameCharsMax),
+    openedAtMs: natural(fields[2], 'openedAtMs'),
+    sequence: positive(fields[3], 'sequence'),
+    mark: natural(fields[4], 'mark'),
+  };
+}

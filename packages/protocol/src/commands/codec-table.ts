@@ -1,0 +1,42 @@
+import { unknownKind } from '../wire/decoded.js';
+import { expectLength } from '../wire/fields.js';
+import type { WireLimits } from '../wire/limits.js';
+
+/** Encodes and decodes the fields that follow a command's header. */
+interface Codec<C> {
+  /** The number of required fields. */
+  readonly count: number;
+  /** The number of trailing fields that are either all present or all omitted. */
+  readonly extra?: number;
+  pack(command: C): readonly unknown[];
+  read(fields: readonly unknown[], limits: WireLimits): C;
+}
+
+/** Dispatches to one codec per command type. A command without a codec does not compile. */
+export class CodecTable<C extends { readonly type: string }> {
+  readonly #types: ReadonlyMap<unknown, C['type']>;
+  readonly #codecs: Readonly<Record<C['type'], Codec<C>>>;
+
+  constructor(
+    tags: Readonly<Record<C['type'], number>>,
+    codecs: { readonly [T in C['type']]: Codec<Extract<C, { type: T }>> },
+  ) {
+    this.#types = new Map(Object.entries(tags).map(([type, tag]) => [tag, type]));
+    this.#codecs = codecs;
+  }
+
+  pack(command: C): readonly unknown[] {
+    const type: C['type'] = command.type;
+    return this.#codecs[type].pack(command);
+  }
+
+  /** Decodes a row whose first field is the tag and whose command fields begin at `start`. */
+  read(row: readonly unknown[], start: number, limits: WireLimits): C {
+    const type = this.#types.get(row[0]);
+    if (type === undefined) throw unknownKind('command', row[0]);
+    const codec = this.#codecs[type];
+    const end = start + codec.count;
+    expectLength(row, type, row.length > end ? end + (codec.extra ?? 0) : end);
+    return codec.read(row.slice(start), limits);
+  }
+}

@@ -1,0 +1,29 @@
+/** User-facing messages for state machine limits, keyed by setting name. */
+const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
+  ['keysPerEntryMax', (limit) => `a transaction changes at most ${limit} keys: split it up`],
+  [
+    'txnReplyBytesMax',
+    (limit) => `a transaction reads at most ${limit} bytes: get fewer keys at once`,
+  ],
+  ['prefix', (limit) => `an election has at most ${limit} bound prefixes: unbind one first`],
+]);
+
+export function limitMessage(field: string, limit: number): string {
+  return LIMITS.get(field)?.(limit) ?? `${field} is above its limit of ${limit}`;
+}
+
+const CAPACITIES: ReadonlyMap<string, string> = new Map([
+  ['leasesMax', 'leases: revoke some or let them expire'],
+  ['keysPerLeaseMax', 'keys with this lease: use another lease'],
+  ['electionsMax', 'elections: retry once vacant ones have been removed'],
+  ['candidatesPerElectionMax', 'candidates in this election: wait until some have left'],
+  ['withdrawalsPerLeaseMax', 'campaign ids on this lease: use another lease'],
+  ['fencesMax', 'fenced resources: reuse a resource name'],
+  ['sessionsMax', 'sessions: close some clients or wait for idle sessions to expire'],
+]);
+
+export function capacityMessage(what: string, limit: number): string {
+  const many = CAPACITIES.get(what);
+  if (many === undefined) return `${what} has reached its limit of ${limit}`;
+  return `there are already ${limit} ${many}`;
+}

@@ -1,0 +1,103 @@
+import { assertNever } from '../assert.js';
+import { type Decoded, decodingFrame, exceeded } from '../wire/decoded.js';
+import { expectLength, list, optional, text, unknownTag } from '../wire/fields.js';
+import { checkVersion, unpackFrame } from '../wire/frame-bytes.js';
+import type { WireLimits } from '../wire/limits.js';
+import { pack } from '../wire/pack.js';
+import { CLIENT_FRAME } from '../wire/tags.js';
+import { PROTOCOL_VERSION, type ProtocolVersion } from '../wire/versions.js';
+import { arrayItems } from '../wire/wire-shape.js';
+import type { ClientHello, ClientToServerFrame } from './frames.js';
+import { nodeId } from './members.js';
+import { packRequest, readRequests, type ReadRequests } from './requests.js';
+
+/** A decoded requests frame, split into valid and invalid requests. */
+export interface DecodedRequests extends ReadRequests {
+  readonly type: 'requests';
+}
+
+export type DecodedClientFrame = ClientHello | DecodedRequests;
+
+/** Requests that are not validated yet. Pass the rows, or slices of them, to `decodeRequests`. */
+export interface PackedRequests {
+  readonly type: 'packed-requests';
+  readonly rows: readonly unknown[];
+}
+
+export function encodeClientFrame(
+  frame: ClientToServerFrame,
+  version: ProtocolVersion = PROTOCOL_VERSION,
+): Uint8Array {
+  switch (frame.type) {
+    case 'client-hello': {
+      const fields = [CLIENT_FRAME['client-hello'], version, frame.clusterId];
+      return pack(version < 3 ? fields : [...fields, frame.target]);
+    }
+    case 'requests':
+      return pack([CLIENT_FRAME.requests, frame.requests.map(packRequest)]);
+    default:
+      return assertNever(frame);
+  }
+}
+
+/** The most msgpack values in one request (a watch). A command payload counts as one. */
+const VALUES_PER_REQUEST = 12;
+
+/** Checks the request count before decoding, so that rejecting a frame is cheap. */
+function checkRequestsCount(bytes: Uint8Array, countMax: number): void {
+  // In `[tag, requests]`, the outer header and the tag take one byte each.
+  if (bytes[1] !== CLIENT_FRAME.requests) return;
+  const count = arrayItems(bytes, 2);
+  if (count > countMax) throw exceeded('requests', countMax, count);
+}
+
+/** Decodes a client frame. Never throws. On an error, close the connection. */
+export function decodeClientFrame(
+  bytes: Uint8Array,
+  limits: WireLimits,
+  version: ProtocolVersion = PROTOCOL_VERSION,
+): Decoded<DecodedClientFrame> {
+  const opened = openClientFrame(bytes, limits, version);
+  if (!opened.ok) return opened;
+  const frame = opened.value;
+  if (frame.type === 'client-hello') return { ok: true, value: frame };
+  return decodeRequests(frame.rows, limits);
+}
+
+/** Like `decodeClientFrame`, but leaves the requests to be validated in slices. */
+export function openClientFrame(
+  bytes: Uint8Array,
+  limits: WireLimits,
+  version: ProtocolVersion = PROTOCOL_VERSION,
+): Decoded<ClientHello | PackedRequests> {
+  return decodingFrame(() => {
+    checkRequestsCount(bytes, limits.requestsPerFrameMax);
+    const valuesMax = 16 + VALUES_PER_REQUEST * limits.requestsPerFrameMax;
+    const fields = unpackFrame(bytes, limits.frameBytesMax, valuesMax);
+    switch (fields[0]) {
+      case CLIENT_FRAME['client-hello']: {
+        checkVersion(fields[1], version);
+        expectLength(fields, 'client-hello', version < 3 ? 3 : 4);
+        const clusterId = optional(fields[2], (id) => text(id, 'clusterId', limits.nameCharsMax));
+        const target = optional(fields[3], (id) => nodeId(id, 'target'));
+        return { type: 'client-hello', clusterId, ...(target !== undefined && { target }) };
+      }
+      case CLIENT_FRAME.requests:
+        expectLength(fields, 'requests', 2);
+        return {
+          type: 'packed-requests',
+          rows: list(fields[1], 'requests', limits.requestsPerFrameMax, (item) => item),
+        };
+      default:
+        throw unknownTag('frame', fields[0]);
+    }
+  });
+}
+
+/** Validates some or all rows of a `PackedRequests` frame. */
+export function decodeRequests(
+  rows: readonly unknown[],
+  limits: WireLimits,
+): Decoded<DecodedRequests> {
+  return decodingFrame(() => ({ type: 'requests', ...readRequests(rows, limits) }));
+}

@@ -1,0 +1,255 @@
+import type {
+  ByteString,
+  Changes,
+  CommandResult,
+  LoggedCommand,
+  Query,
+  QueryResult,
+  Revision,
+} from '@raftd/coordinator';
+import type {
+  ClusterIdentity,
+  Configuration,
+  LogIndex,
+  NodeId,
+  Role,
+  Snapshot,
+  Term,
+} from '@raftd/raft';
+import type { ErrorBody } from '../errors/errors.js';
+
+export interface MemberAddress {
+  readonly id: NodeId;
+  /** HOST:PORT */
+  readonly address: string;
+}
+
+/** A peer with alternative addresses, in case the one in the log is outdated. */
+export interface PeerAddress extends MemberAddress {
+  readonly also?: readonly string[];
+}
+
+/** The current leader. Clients ignore a hint with an older term than they have seen (K-077). */
+export interface LeaderHint {
+  readonly term: Term;
+  readonly id: NodeId;
+  readonly address: string;
+}
+
+export interface ClientHello {
+  readonly type: 'client-hello';
+  /** The cluster that the client expects. A node of any other replies WRONG_CLUSTER. */
+  readonly clusterId: string | undefined;
+  /**
+   * The member that the client wants to reach. Any other node relays the connection to it. Nodes
+   * before protocol version 3 answer themselves, so the client checks `nodeId` in the welcome.
+   */
+  readonly target?: NodeId | undefined;
+}
+
+export interface Welcome {
+  readonly type: 'welcome';
+  readonly clusterId: string;
+  readonly nodeId: NodeId;
+  readonly leader: LeaderHint | undefined;
+  readonly members: readonly MemberAddress[];
+  /**
+   * The applied cluster time, used as `openedAtMs` for new sessions. Undefined while the node is
+   * catching up, because an old time would give an expired session. The client then retries or uses
+   * another node.
+   */
+  readonly clusterTimeMs: number | undefined;
+  readonly featureLevel: number;
+}
+
+/** The last frame on a connection. It gives the reason for closing. */
+export interface Goodbye {
+  readonly type: 'goodbye';
+  readonly error: ErrorBody;
+}
+
+export type WatchTarget =
+  | { readonly type: 'range'; readonly start: ByteString; readonly end: ByteString | undefined }
+  | { readonly type: 'election'; readonly election: string }
+  /** All current and future elections whose names have this prefix. */
+  | { readonly type: 'elections'; readonly prefix: string }
+  /** Events of one campaign only, so that a grant does not wake every waiting client. */
+  | { readonly type: 'campaign'; readonly election: string; readonly campaignId: string };
+
+/** Filters and extra fields for a key watch. */
+export interface WatchView {
+  /** Delivers only this event type. If undefined, delivers both. */
+  readonly only: 'put' | 'delete' | undefined;
+  /** Includes each key's previous record. */
+  readonly previous: boolean;
+}
+
+export type Consistency = 'linearizable' | 'stale';
+
+export type ClientRequest =
+  | {
+      readonly type: 'command';
+      readonly requestId: number;
+      /** The exact bytes to log. `logged` is their validated, decoded form. */
+      readonly payload: Uint8Array;
+      readonly logged: LoggedCommand;
+    }
+  | {
+      readonly type: 'query';
+      readonly requestId: number;
+      readonly consistency: Consistency;
+      readonly query: Query;
+    }
+  | {
+      readonly type: 'watch';
+      readonly requestId: number;
+      readonly watchId: number;
+      readonly target: WatchTarget;
+      /**
+       * The first revision to deliver; by default the next one. If too old, fails with COMPACTED.
+       */
+      readonly fromRevision: Revision | undefined;
+      /** By default, all events are delivered, without previous records. */
+      readonly view?: WatchView | undefined;
+    }
+  | { readonly type: 'unwatch'; readonly requestId: number; readonly watchId: number }
+  | { readonly type: 'status'; readonly requestId: number }
+  | { readonly type: 'member-list'; readonly requestId: number }
+  /** Answered by `members` once the change is committed. */
+  | { readonly type: 'member-change'; readonly requestId: number; readonly change: MemberChange }
+  /** Transfers leadership to `to`, or by default to the most up-to-date voter. */
+  | { readonly type: 'transfer'; readonly requestId: number; readonly to: NodeId | undefined }
+  /**
+   * Reads one part of a backup. Omit `id` for the first part, then pass the id from the reply on
+   * the same connection.
+   */
+  | {
+      readonly type: 'backup';
+      readonly requestId: number;
+      readonly id: number | undefined;
+      readonly part: number;
+    }
+  /** Returns the node's recent state checksums. `begin` makes all members compute a new one. */
+  | { readonly type: 'state-check'; readonly requestId: number; readonly begin: boolean };
+
+export type MemberChange =
+  /** Registers a learner that has not started yet and so has no incarnation. */
+  | {
+      readonly type: 'add';
+      readonly id: NodeId;
+      readonly address: string;
+      /** The voter that it replaces after catching up. */
+      readonly replaces: NodeId | undefined;
+    }
+  /** Sent by a running node that wants to join. */
+  | {
+      readonly type: 'join';
+      readonly id: NodeId;
+      readonly address: string;
+      readonly incarnation: string;
+      /** The node is an existing member that has lost its data directory. */
+      readonly rejoin: boolean;
+    }
+  /** `force` allows the removal even if too few live voters would remain for a quorum. */
+  | { readonly type: 'remove'; readonly id: NodeId; readonly force: boolean }
+  /** Makes a learner a voter. */
+  | { readonly type: 'promote'; readonly id: NodeId };
+
+export interface RequestsFrame {
+  readonly type: 'requests';
+  readonly requests: readonly ClientRequest[];
+}
+
+export interface NodeStatus {
+  readonly clusterId: string;
+  readonly id: NodeId;
+  readonly address: string;
+  readonly role: Role;
+  readonly term: Term;
+  readonly leader: LeaderHint | undefined;
+  readonly commitIndex: number;
+  readonly appliedIndex: number;
+  readonly revision: Revision;
+  readonly version: string;
+  readonly members: readonly MemberAddress[];
+  /** The latest snapshot's index, or 0. This and the next three fields need protocol version 2. */
+  readonly snapshotIndex: number | undefined;
+  /** Memory used by the log since that snapshot. */
+  readonly logBytes: number | undefined;
+  /** The approximate size of the state as a snapshot. */
+  readonly stateBytes: number | undefined;
+  /** Free space on the data directory's disk. */
+  readonly freeBytes: number | undefined;
+  /** The estimated memory use of the state. Since protocol version 3. */
+  readonly quotaUsedBytes?: number | undefined;
+  /** The state quota of the smallest voter. Since protocol version 3. */
+  readonly quotaBytes?: number | undefined;
+  /** The node's wall clock, in milliseconds since 1970. Since protocol version 3. */
+  readonly wallMs?: number | undefined;
+}
+
+/** The state checksum at a log index. A difference between members means that one has diverged. */
+export interface StateCheck {
+  readonly index: LogIndex;
+  readonly checksum: number;
+}
+
+export type ReplyBody =
+  | { readonly type: 'command'; readonly result: CommandResult }
+  | { readonly type: 'query'; readonly result: QueryResult }
+  /** The watch is active and delivers events from `revision` on. */
+  | { readonly type: 'watching'; readonly revision: Revision }
+  | { readonly type: 'unwatched' }
+  | { readonly type: 'status'; readonly status: NodeStatus }
+  | {
+      readonly type: 'members';
+      /** The identity that a joining node stores. */
+      readonly cluster: ClusterIdentity;
+      readonly configuration: Configuration;
+      readonly configurationIndex: LogIndex;
+      readonly committed: boolean;
+    }
+  /** The new leader and its term. */
+  | { readonly type: 'transferred'; readonly term: Term; readonly leader: NodeId }
+  | {
+      readonly type: 'backup-part';
+      readonly id: number;
+      /** Present only in the first part. */
+      readonly snapshot: Snapshot | undefined;
+      readonly bytes: Uint8Array;
+      readonly last: boolean;
+      /** The chained checksum of all parts so far. */
+      readonly checksum: number;
+    }
+  | { readonly type: 'state-checks'; readonly checks: readonly StateCheck[] }
+  | { readonly type: 'error'; readonly error: ErrorBody };
+
+export interface Reply {
+  readonly requestId: number;
+  readonly body: ReplyBody;
+}
+
+export interface RepliesFrame {
+  readonly type: 'replies';
+  readonly replies: readonly Reply[];
+}
+
+/**
+ * A watch's changes, in order and without gaps. A large revision is split across frames, with
+ * `more` set on all but the last part. The client reassembles it.
+ */
+export interface EventsFrame {
+  readonly type: 'events';
+  readonly watchId: number;
+  readonly changes: readonly (Changes & { readonly more: boolean })[];
+}
+
+/** Unless the error is COMPACTED, the client can resume after the last revision delivered. */
+export interface WatchEndedFrame {
+  readonly type: 'watch-ended';
+  readonly watchId: number;
+  readonly error: ErrorBody;
+}
+
+export type ClientToServerFrame = ClientHello | RequestsFrame;
+export type ServerToClientFrame = Welcome | Goodbye | RepliesFrame | EventsFrame | WatchEndedFrame;

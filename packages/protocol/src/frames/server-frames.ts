@@ -1,0 +1,110 @@
+import { assertNever } from '../assert.js';
+import { packError, readError } from '../errors/error-fields.js';
+import { packChanges, readChanges } from '../records/changes.js';
+import { type Decoded, decodingFrame } from '../wire/decoded.js';
+import { expectLength, list, natural, optional, unknownTag } from '../wire/fields.js';
+import { checkVersion, unpackFrame } from '../wire/frame-bytes.js';
+import type { WireLimits } from '../wire/limits.js';
+import { pack } from '../wire/pack.js';
+import { SERVER_FRAME } from '../wire/tags.js';
+import { PROTOCOL_VERSION, type ProtocolVersion } from '../wire/versions.js';
+import type { Reply, ServerToClientFrame, Welcome } from './frames.js';
+import {
+  clusterName,
+  nodeId,
+  packAddresses,
+  packLeaderHint,
+  readAddresses,
+  readLeaderHint,
+} from './members.js';
+import { packReply, readReply } from './replies.js';
+
+const ANY = Number.MAX_SAFE_INTEGER;
+
+/** Encodes a frame without checking its size. */
+export function encodeServerFrame(
+  frame: ServerToClientFrame,
+  version: ProtocolVersion = PROTOCOL_VERSION,
+): Uint8Array {
+  const tag = SERVER_FRAME[frame.type];
+  switch (frame.type) {
+    case 'welcome':
+      return pack(packWelcome(frame, version));
+    case 'goodbye':
+      return pack([tag, packError(frame.error, version)]);
+    case 'replies':
+      return pack([tag, frame.replies.map((reply) => packReply(reply, version))]);
+    case 'events':
+      return pack([tag, frame.watchId, frame.changes.map(packChanges)]);
+    case 'watch-ended':
+      return pack([tag, frame.watchId, packError(frame.error, version)]);
+    default:
+      return assertNever(frame);
+  }
+}
+
+/** Decodes a server frame. Never throws. On an error, close the connection. */
+export function decodeServerFrame(
+  bytes: Uint8Array,
+  limits: WireLimits,
+  version: ProtocolVersion = PROTOCOL_VERSION,
+): Decoded<ServerToClientFrame> {
+  return decodingFrame(() => {
+    const fields = unpackFrame(bytes, limits.frameBytesMax, bytes.length);
+    switch (fields[0]) {
+      case SERVER_FRAME.welcome:
+        return readWelcome(fields, version);
+      case SERVER_FRAME.goodbye:
+        expectLength(fields, 'goodbye', 2);
+        return { type: 'goodbye', error: readError(fields[1]) };
+      case SERVER_FRAME.replies: {
+        expectLength(fields, 'replies', 2);
+        const read = (reply: unknown): Reply => readReply(reply, version);
+        return { type: 'replies', replies: list(fields[1], 'replies', ANY, read) };
+      }
+      case SERVER_FRAME.events:
+        expectLength(fields, 'events', 3);
+        return {
+          type: 'events',
+          watchId: natural(fields[1], 'watchId'),
+          changes: list(fields[2], 'changes', ANY, readChanges),
+        };
+      case SERVER_FRAME['watch-ended']:
+        expectLength(fields, 'watch-ended', 3);
+        return {
+          type: 'watch-ended',
+          watchId: natural(fields[1], 'watchId'),
+          error: readError(fields[2]),
+        };
+      default:
+        throw unknownTag('frame', fields[0]);
+    }
+  });
+}
+
+function packWelcome(welcome: Welcome, version: ProtocolVersion): readonly unknown[] {
+  return [
+    SERVER_FRAME.welcome,
+    version,
+    welcome.clusterId,
+    welcome.nodeId,
+    packLeaderHint(welcome.leader),
+    packAddresses(welcome.members),
+    welcome.clusterTimeMs,
+    welcome.featureLevel,
+  ];
+}
+
+function readWelcome(fields: readonly unknown[], version: ProtocolVersion): Welcome {
+  checkVersion(fields[1], version);
+  expectLength(fields, 'welcome', 8);
+  return {
+    type: 'welcome',
+    clusterId: clusterName(fields[2], 'clusterId'),
+    nodeId: nodeId(fields[3], 'nodeId'),
+    leader: optional(fields[4], readLeaderHint),
+    members: readAddresses(fields[5]),
+    clusterTimeMs: optional(fields[6], (timeMs) => natural(timeMs, 'clusterTimeMs')),
+    featureLevel: natural(fields[7], 'featureLevel'),
+  };
+}

@@ -1,0 +1,106 @@
+import type { Revision, SnapshotCodec, SnapshotHead, SnapshotPart } from '@raftd/coordinator';
+import { packSettings, readSettings } from '../commands/system-commands.js';
+import { type Decoded, DecodeFault, decoding } from '../wire/decoded.js';
+import {
+  expectLength,
+  integer,
+  list,
+  natural,
+  optional,
+  packToken,
+  positive,
+  taggedRow,
+  token,
+  unknownTag,
+} from '../wire/fields.js';
+import { pack, retain, unpack } from '../wire/pack.js';
+import { SNAPSHOT_PART } from '../wire/tags.js';
+import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
+
+/** The only supported format. Its type forces an update here if the coordinator's changes. */
+const FORMAT: SnapshotHead['format'] = 1;
+
+/** The deepest nesting is a record in a cached transaction result. */
+const PART_DEPTH_MAX = 8;
+
+/** The encoding is deterministic, because replicas compare the bytes. */
+export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
+  if (part.type === 'head') return retain(pack(packHead(part)));
+  const tag = SNAPSHOT_PART.records;
+  return retain(pack([tag, part.appliedIndex, part.part, part.records.map(packSnapshotRecord)]));
+}
+
+/** The result refers to `bytes`. No limits apply, as replicas must read each other's snapshots. */
+export function decodeSnapshotPart(bytes: Uint8Array): Decoded<SnapshotPart> {
+  return decoding(() => {
+    // Each value takes at least one byte, so the input length bounds their number.
+    const bounds = { depthMax: PART_DEPTH_MAX, valuesMax: bytes.length };
+    const fields = taggedRow(unpack(bytes, 'part', bounds), 'part');
+    if (fields[0] === SNAPSHOT_PART.head) return readHead(fields);
+    if (fields[0] !== SNAPSHOT_PART.records) throw unknownTag('part', fields[0]);
+    expectLength(fields, 'records', 4);
+    return {
+      type: 'records',
+      appliedIndex: natural(fields[1], 'appliedIndex'),
+      part: natural(fields[2], 'part'),
+      records: list(fields[3], 'records', bytes.length, readSnapshotRecord),
+    };
+  });
+}
+
+export const snapshotCodec: SnapshotCodec = {
+  encode: encodeSnapshotPart,
+  decode: decodeSnapshotPart,
+};
+
+function packHead(head: SnapshotHead): readonly unknown[] {
+  return [
+    SNAPSHOT_PART.head,
+    head.format,
+    head.appliedIndex,
+    head.clusterTimeMs,
+    head.wallOffsetMs,
+    head.revision,
+    packToken(head.token),
+    head.featureLevel,
+    head.settings === undefined ? undefined : packSettings(head.settings),
+    head.sessions,
+    head.leases,
+    head.elections,
+    head.fences,
+    head.keys,
+    // Omitted if there is no history, for members below feature level 3.
+    ...(head.handOvers === 0 ? [] : [head.handOvers]),
+  ];
+}
+
+function readHead(fields: readonly unknown[]): SnapshotHead {
+  const format = readFormat(fields[1]);
+  const hasHistory = fields.length > 14;
+  expectLength(fields, 'head', hasHistory ? 15 : 14);
+  return {
+    type: 'head',
+    format,
+    appliedIndex: natural(fields[2], 'appliedIndex'),
+    clusterTimeMs: natural(fields[3], 'clusterTimeMs'),
+    wallOffsetMs: integer(fields[4], 'wallOffsetMs'),
+    revision: natural(fields[5], 'revision') as Revision,
+    token: token(fields[6], 'token'),
+    featureLevel: natural(fields[7], 'featureLevel'),
+    settings: optional(fields[8], readSettings),
+    sessions: natural(fields[9], 'sessions'),
+    leases: natural(fields[10], 'leases'),
+    elections: natural(fields[11], 'elections'),
+    fences: natural(fields[12], 'fences'),
+    keys: natural(fields[13], 'keys'),
+    handOvers: hasHistory ? positive(fields[14], 'handOvers') : 0,
+  };
+}
+
+/** Check the format before reading any field whose layout depends on it. */
+function readFormat(value: unknown): SnapshotHead['format'] {
+  const theirs = natural(value, 'format');
+  if (theirs === FORMAT) return FORMAT;
+  const message = `is ${theirs}, this node reads ${FORMAT}: upgrade it`;
+  throw new DecodeFault('UNSUPPORTED_VERSION', 'format', message, { theirs, ours: FORMAT });
+}

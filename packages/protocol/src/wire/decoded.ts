@@ -1,0 +1,68 @@
+import type { ErrorBody, ErrorCode, ErrorDetails } from '../errors/errors.js';
+
+/** The result of a public decoder. Decoders never throw on bad input. */
+export type Decoded<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: ErrorBody };
+
+/**
+ * Thrown by field readers and converted to a `Decoded` error by the public decoders. It is not an
+ * `Error`, so that invalid requests do not cost a stack trace each.
+ */
+export class DecodeFault {
+  readonly code: ErrorCode;
+  readonly field: string;
+  readonly message: string;
+  readonly details: ErrorDetails;
+
+  constructor(code: ErrorCode, field: string, message: string, details: ErrorDetails) {
+    this.code = code;
+    this.field = field;
+    this.message = message;
+    this.details = details;
+  }
+
+  /** Prefixes the field path with `outer`. */
+  within(outer: string): DecodeFault {
+    return new DecodeFault(this.code, `${outer}.${this.field}`, this.message, this.details);
+  }
+
+  body(): ErrorBody {
+    const details = { field: this.field, ...this.details };
+    return { code: this.code, message: `${this.field} ${this.message}`, details };
+  }
+}
+
+export function invalid(field: string, reason: string): DecodeFault {
+  return new DecodeFault('INVALID_ARGUMENT', field, reason, { reason });
+}
+
+export function exceeded(field: string, limit: number, actual: number): DecodeFault {
+  const message = `is ${actual}, above its limit of ${limit}`;
+  return new DecodeFault('LIMIT_EXCEEDED', field, message, { limit, actual });
+}
+
+/** A kind of request that this version does not know. */
+export function unknownKind(field: string, tag: unknown): DecodeFault {
+  const shown = typeof tag === 'number' ? tag : typeof tag;
+  return new DecodeFault('UNKNOWN_REQUEST', field, `has the unknown tag ${shown}`, {
+    tag: shown,
+  });
+}
+
+/** Runs a decoder and returns a `DecodeFault` as a value. Other exceptions propagate. */
+export function decoding<T>(decode: () => T): Decoded<T> {
+  try {
+    return { ok: true, value: decode() };
+  } catch (fault) {
+    if (fault instanceof DecodeFault) return { ok: false, error: fault.body() };
+    throw fault;
+  }
+}
+
+/** Like `decoding`, but reports an invalid field as `MALFORMED_FRAME`. */
+export function decodingFrame<T>(decode: () => T): Decoded<T> {
+  const decoded = decoding(decode);
+  if (decoded.ok || decoded.error.code !== 'INVALID_ARGUMENT') return decoded;
+  return { ok: false, error: { ...decoded.error, code: 'MALFORMED_FRAME' } };
+}

@@ -1,0 +1,36 @@
+import { DecodeFault, invalid } from './decoded.js';
+import { taggedRow } from './fields.js';
+import { unpack } from './pack.js';
+import type { ProtocolVersion } from './versions.js';
+
+/** The deepest nesting is a record in a transaction result in a reply. */
+const FRAME_DEPTH_MAX = 12;
+
+/** Checks a frame's size and shape and returns its fields. Throws `DecodeFault`. */
+export function unpackFrame(
+  bytes: Uint8Array,
+  bytesMax: number,
+  valuesMax: number,
+): readonly unknown[] {
+  if (bytes.length > bytesMax) throw tooLarge(bytes.length, bytesMax);
+  return taggedRow(unpack(bytes, 'frame', { depthMax: FRAME_DEPTH_MAX, valuesMax }), 'frame');
+}
+
+function tooLarge(actual: number, limit: number): DecodeFault {
+  return new DecodeFault('FRAME_TOO_LARGE', 'frame', `has ${actual} bytes, the limit is ${limit}`, {
+    limit,
+    actual,
+  });
+}
+
+/**
+ * Checks a hello's version against the negotiated one. It is always the field after the tag, so it
+ * can be read before any version-specific field.
+ */
+export function checkVersion(value: unknown, version: ProtocolVersion): void {
+  if (value === version) return;
+  if (typeof value !== 'number') throw invalid('protocolVersion', 'must be a number');
+  const message = `is ${value}, but this connection uses ${version}`;
+  const details = { theirs: value, ours: version };
+  throw new DecodeFault('UNSUPPORTED_VERSION', 'protocolVersion', message, details);
+}

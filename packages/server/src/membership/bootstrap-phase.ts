@@ -1,0 +1,224 @@
+import { errorBody, type ErrorBody, type PeerHello } from '@raftd/protocol';
+import {
+  Bootstrap,
+  type BootstrapOutcome,
+  type ClusterIdentity,
+  LOG_ORIGIN,
+  type LogPosition,
+  type NodeId,
+} from '@raftd/raft';
+import { NodeFault } from '../faults.js';
+import type { ServerOptions } from '../options.js';
+import type { Ports } from '../ports.js';
+import { type HelloRules, refuseHello, refuseUnlisted } from './peer-hellos.js';
+
+type Superseded = NonNullable<ServerOptions['superseded']>[number];
+
+/** The membership from the log, which takes precedence over `--peers`. */
+export interface KnownMembers {
+  readonly configuredAt: LogPosition;
+  /** Returns an error if the peer must not connect. */
+  refuse(hello: PeerHello): ErrorBody | undefined;
+}
+
+export interface BootstrapHandlers {
+  /** Called once, when the cluster identity is durable and Raft can start. */
+  readonly onMember: (identity: ClusterIdentity) => void;
+  /** Returns undefined until `onMember` is called. */
+  readonly members: () => KnownMembers | undefined;
+}
+
+/**
+ * Handles peer handshakes. With a new data directory it runs the bootstrap, and Raft does not start
+ * until the cluster identity is durable. After that it admits only members of its cluster.
+ */
+export class BootstrapPhase {
+  readonly #options: ServerOptions;
+  readonly #ports: Ports;
+  readonly #rules: HelloRules;
+  readonly #handlers: BootstrapHandlers;
+  readonly #bootstrap: Bootstrap;
+  /** Set once the identity is durable. */
+  #identity: ClusterIdentity | undefined;
+  #saving = false;
+  #stopped = false;
+  readonly #startedAtMs: number;
+  #loggedSplit = false;
+  /** Listed peers whose last hello named a different cluster. */
+  readonly #foreign = new Set<NodeId>();
+
+  constructor(options: ServerOptions, ports: Ports, handlers: BootstrapHandlers) {
+    const { id, incarnation, clusterName } = options;
+    const members = options.members.map((member) => member.id);
+    this.#options = options;
+    this.#ports = ports;
+    this.#handlers = handlers;
+    this.#identity = options.identity;
+    this.#startedAtMs = ports.clock.wallMs();
+    this.#rules = { id, clusterName, members };
+    this.#bootstrap = new Bootstrap({
+      self: { id, incarnation },
+      listed: members,
+      hash: options.hash,
+    });
+  }
+
+  /** Starts an existing member immediately, or begins the bootstrap. */
+  start(): void {
+    if (this.#identity !== undefined) {
+      this.#handlers.onMember(this.#identity);
+      return;
+    }
+    const peers = this.#rules.members.filter((id) => id !== this.#rules.id);
+    if (peers.length > 0) {
+      this.#ports.log.info(
+        { event: 'waiting_for_peers', peers },
+        `listening; waiting for ${peers.join(', ')} to form the cluster`,
+      );
+    }
+    this.#follow(this.#bootstrap.outcome);
+  }
+
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  hello(to: NodeId, lane: PeerHello['lane']): PeerHello {
+    const { id, incarnation, clusterName, featureLevel, members, address } = this.#options;
+    return {
+      type: 'peer-hello',
+      clusterName,
+      from: { id, incarnation },
+      to,
+      cluster: this.#identity,
+      lane,
+      featureLevel,
+      configuredAt: this.#handlers.members()?.configuredAt ?? LOG_ORIGIN,
+      address: members.find((member) => member.id === id)?.address ?? address,
+      clientAddress: address,
+      stateQuotaBytes: this.#options.limits.stateQuotaBytes,
+    };
+  }
+
+  onHello(hello: PeerHello): ErrorBody | undefined {
+    const refusal = refuseHello(hello, this.#rules);
+    if (refusal !== undefined) return refusal;
+    const members = this.#handlers.members();
+    if (members !== undefined) return this.#onHelloAsMember(hello, members);
+    const unlisted = refuseUnlisted(hello, this.#rules);
+    if (unlisted !== undefined) return unlisted;
+    const outcome = this.#bootstrap.hear({ member: hello.from, cluster: hello.cluster });
+    this.#follow(outcome);
+    if (outcome.type !== 'refused') return undefined;
+    return errorBody('WRONG_NODE', outcome.reason, { id: this.#options.id });
+  }
+
+  /**
+   * Handles a peer's rejection. Members dial only each other, so this is how a new node learns that
+   * the cluster formed without it or has removed it.
+   */
+  onRefused(error: ErrorBody): void {
+    if (this.#stopped) return;
+    if (this.#identity !== undefined) {
+      this.#onRefusedAsMember(error, this.#identity);
+      return;
+    }
+    if (error.code !== 'REMOVED' || this.#saving) return;
+    const help = 'correct --peers, or use --join to add this node';
+    this.#refuse(`${error.message}: ${help}`);
+  }
+
+  /**
+   * Handles a peer that replaced this cluster with `--force-new-cluster`. A node started after that
+   * exits, because two clusters would elect different holders. A node that was already running only
+   * logs an error: the peer was just partitioned, and a working quorum should not stop for that
+   * mistake.
+   */
+  #onRefusedAsMember({ code, message, details }: ErrorBody, { clusterId }: ClusterIdentity): void {
+    if (code !== 'WRONG_CLUSTER' || details['superseded'] !== clusterId) return;
+    if (Number(details['supersededAtMs']) <= this.#startedAtMs) return this.#refuse(message);
+    if (this.#loggedSplit) return;
+    this.#loggedSplit = true;
+    this.#ports.log.error(
+      { event: 'split_cluster' },
+      `two clusters are running: ${message}; or stop that node and discard its data`,
+    );
+  }
+
+  #follow(outcome: BootstrapOutcome): void {
+    if (this.#stopped) return;
+    if (outcome.type === 'refused') this.#refuse(outcome.reason);
+    else if (outcome.type === 'formed') this.#save(outcome.identity);
+    else if (outcome.type === 'adopted') this.#adopt(outcome.identity);
+  }
+
+  /**
+   * Rejects a cluster formed with different `--peers`, as this node would not dial all its members.
+   */
+  #adopt(identity: ClusterIdentity): void {
+    const formed = identity.members.map((member) => member.id);
+    const { members: listed } = this.#rules;
+    if (formed.length === listed.length && formed.every((id) => listed.includes(id))) {
+      this.#save(identity);
+      return;
+    }
+    this.#refuse(
+      `the cluster was formed by ${formed.join(', ')}, but --peers names ${listed.join(', ')}: ` +
+        'give all nodes the same --peers',
+    );
+  }
+
+  #save(identity: ClusterIdentity): void {
+    if (this.#saving) return;
+    this.#saving = true;
+    this.#ports.storage.saveIdentity(identity, (error) => {
+      if (this.#stopped) return;
+      if (error !== undefined) {
+        const message = `the cluster identity could not be stored: ${error.message}`;
+        this.#ports.fatal(new NodeFault('STORAGE_FAILED', message, error));
+        return;
+      }
+      this.#identity = identity;
+      this.#handlers.onMember(identity);
+    });
+  }
+
+  /**
+   * Rejects a peer from another cluster. If most listed peers are from another cluster, this node
+   * has the wrong data directory and exits.
+   */
+  #onHelloAsMember(hello: PeerHello, members: KnownMembers): ErrorBody | undefined {
+    const theirs = hello.cluster?.clusterId;
+    const over = this.#options.superseded?.find(({ clusterId }) => clusterId === theirs);
+    if (over !== undefined) return this.#supersededError(over, hello.from.id);
+    const refusal = members.refuse(hello);
+    if (refusal?.code !== 'WRONG_CLUSTER') {
+      this.#foreign.delete(hello.from.id);
+      return refusal;
+    }
+    if (this.#rules.members.includes(hello.from.id)) this.#foreign.add(hello.from.id);
+    if (this.#foreign.size * 2 > this.#rules.members.length && !this.#stopped) {
+      const others = [...this.#foreign].join(', ');
+      const own = this.#identity?.clusterId;
+      this.#refuse(
+        `${others} belong to another cluster than this data directory (${own}): start ` +
+          'this node with its data directory for that cluster, or correct --peers',
+      );
+    }
+    return refusal;
+  }
+
+  #supersededError({ clusterId: superseded, atMs }: Superseded, peer: NodeId): ErrorBody {
+    const clusterId = this.#identity?.clusterId ?? '';
+    const message =
+      `cluster ${superseded} was replaced using --force-new-cluster, and ` +
+      `${this.#options.id} now runs cluster ${clusterId}: start ${peer} with --rejoin to ` +
+      'join it';
+    return errorBody('WRONG_CLUSTER', message, { clusterId, superseded, supersededAtMs: atMs });
+  }
+
+  #refuse(reason: string): void {
+    this.#stopped = true;
+    this.#ports.fatal(new NodeFault('WRONG_IDENTITY', reason));
+  }
+}

@@ -1,0 +1,40 @@
+import type { NodeId, RaftState } from '@raftd/raft';
+
+/** A learner within this many entries of the commit index can be promoted (R-050). */
+const CAUGHT_UP_ENTRIES = 1_000;
+
+/**
+ * `alive`: the leader itself, or a member that responded within an election timeout. `unheard`: the
+ * member has not responded yet, but it is too early to call it `silent`.
+ */
+export type Liveness = 'alive' | 'silent' | 'unheard';
+
+/** The leader's view of member health, used to validate membership changes. */
+export interface MemberHealth {
+  livenessOf(id: NodeId): Liveness;
+  /** Whether the member is replicating and close to the commit index (§4.2.1). */
+  isCaughtUp(id: NodeId): boolean;
+}
+
+/** On a node that is not the leader, all other members count as silent. */
+export function memberHealth(state: Readonly<RaftState>, nowMs: number): MemberHealth {
+  const { role, options, commitIndex } = state;
+  const progressOf = (id: NodeId) =>
+    role.type === 'leader' ? role.progress.find((progress) => progress.id === id) : undefined;
+  return {
+    livenessOf: (id) => {
+      if (id === options.id) return 'alive';
+      const progress = progressOf(id);
+      // Until the first response, `contactMs` is when the leader started tracking the member.
+      if (progress === undefined || nowMs - progress.contactMs > options.electionTimeoutMs) {
+        return 'silent';
+      }
+      return progress.ackedRound === 0 ? 'unheard' : 'alive';
+    },
+    isCaughtUp: (id) => {
+      const progress = progressOf(id);
+      if (progress?.flow.type !== 'replicate') return false;
+      return progress.match >= commitIndex - CAUGHT_UP_ENTRIES;
+    },
+  };
+}

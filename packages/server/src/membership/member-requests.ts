@@ -1,0 +1,159 @@
+import { errorBody, type ErrorBody, type MemberChange, type ReplyBody } from '@raftd/protocol';
+import type {
+  ChangeProposed,
+  ClusterIdentity,
+  Configuration,
+  Membership,
+  NodeId,
+  Role,
+  Term,
+} from '@raftd/raft';
+import type { Connection } from '../requests/connections.js';
+import { OUTCOME_UNKNOWN } from '../requests/error-bodies.js';
+import type { MemberHealth } from './member-health.js';
+import { planChange, planPromotion } from './member-plan.js';
+
+export interface ChangedMembership {
+  readonly role: Role;
+  readonly term: Term;
+  readonly membership: Membership;
+  readonly settledMembership: Membership;
+  changeConfiguration(target: Configuration): ChangeProposed;
+}
+
+export interface MemberRequestsParts {
+  readonly self: NodeId;
+  readonly identity: ClusterIdentity;
+  readonly replica: ChangedMembership;
+  readonly health: () => MemberHealth;
+  readonly featureLevel: () => number;
+  /** Transfers leadership and reports whether that succeeded. */
+  readonly handOver: (done: (handedOver: boolean) => void) => void;
+  /** The error that redirects a client to the new leader. */
+  readonly notLeader: () => ErrorBody;
+}
+
+/** Members below this feature level would exit on a configuration entry. */
+const CONFIGURATIONS_FROM_LEVEL = 2;
+
+interface Waiting {
+  readonly connection: Connection;
+  readonly requestId: number;
+}
+
+/** Handles membership changes on the leader, one at a time (§4). */
+export class MemberRequests {
+  readonly #parts: MemberRequestsParts;
+  /** Requests that are waiting for the current change to commit. */
+  #waiting: Waiting[] = [];
+  /** The term in which this leader last tried a transfer before its own removal. */
+  #transferTriedIn: Term | undefined;
+
+  constructor(parts: MemberRequestsParts) {
+    this.#parts = parts;
+  }
+
+  list(): ReplyBody {
+    const { membership } = this.#parts.replica;
+    return {
+      type: 'members',
+      cluster: this.#parts.identity,
+      configuration: membership.configuration,
+      configurationIndex: membership.index,
+      committed: this.#isSettled(),
+    };
+  }
+
+  /** Replies once the requested configuration is committed, even if another request proposed it. */
+  change(connection: Connection, requestId: number, change: MemberChange): void {
+    const { featureLevel, replica, health } = this.#parts;
+    if (featureLevel() < CONFIGURATIONS_FROM_LEVEL) {
+      connection.replyError(requestId, TOO_OLD);
+      return;
+    }
+    const { configuration } = replica.membership;
+    const plan = planChange(configuration, change, health());
+    if (plan.type === 'refused') {
+      connection.replyError(requestId, plan.error);
+      return;
+    }
+    const target = plan.configuration;
+    if (target === configuration) this.#await(connection, requestId);
+    else if (!this.#isSettled()) connection.replyError(requestId, CHANGE_PENDING);
+    else if (this.#shouldTransferFor(target)) this.#redirect(connection, requestId, change);
+    else if (this.#propose(target)) this.#await(connection, requestId);
+    else connection.replyError(requestId, NOT_NOW);
+  }
+
+  /** Replies to completed changes and promotes learners. The leader calls it in every iteration. */
+  observe(): void {
+    if (!this.#isSettled()) return;
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const { connection, requestId } of waiting) connection.reply(requestId, this.list());
+    const { configuration } = this.#parts.replica.membership;
+    if (configuration.members.every(({ role }) => role === 'voter')) return;
+    const next = planPromotion(configuration, this.#parts.health());
+    if (next === undefined) return;
+    if (this.#shouldTransferFor(next)) this.#parts.handOver(() => undefined);
+    else this.#propose(next);
+  }
+
+  /** Called on losing leadership. The next leader may commit or discard the pending change. */
+  abandon(): void {
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const { connection, requestId } of waiting) {
+      connection.replyError(requestId, OUTCOME_UNKNOWN);
+    }
+  }
+
+  #await(connection: Connection, requestId: number): void {
+    this.#waiting.push({ connection, requestId });
+    this.observe();
+  }
+
+  #propose(target: Configuration): boolean {
+    return this.#parts.replica.changeConfiguration(target).type === 'accepted';
+  }
+
+  /**
+   * Whether to transfer leadership before a change that removes this leader, which avoids an
+   * election timeout. It is tried once per term, because it pauses writes. If it fails, the leader
+   * commits its own removal and then steps down (§4.2.2).
+   */
+  #shouldTransferFor({ members }: Configuration): boolean {
+    const { self, replica } = this.#parts;
+    if (members.some(({ id, role }) => id === self && role === 'voter')) return false;
+    if (this.#transferTriedIn === replica.term) return false;
+    this.#transferTriedIn = replica.term;
+    return true;
+  }
+
+  #redirect(connection: Connection, requestId: number, change: MemberChange): void {
+    this.#parts.handOver((handedOver) => {
+      // This node may have stepped down even though no successor is known yet.
+      const stillLeads = !handedOver && this.#parts.replica.role === 'leader';
+      if (stillLeads) this.change(connection, requestId, change);
+      else connection.replyError(requestId, this.#parts.notLeader());
+    });
+  }
+
+  /** Whether the configuration is committed and not joint. */
+  #isSettled(): boolean {
+    const { membership, settledMembership } = this.#parts.replica;
+    return membership === settledMembership && membership.halves.length === 1;
+  }
+}
+
+const TOO_OLD = errorBody(
+  'FEATURE_UNAVAILABLE',
+  'a member does not support membership changes; upgrade it first',
+);
+
+const CHANGE_PENDING = errorBody(
+  'CHANGE_PENDING',
+  'another membership change is in progress; try again when it has finished',
+);
+
+const NOT_NOW = errorBody('UNAVAILABLE', 'a leadership transfer is in progress; try again');

@@ -1,0 +1,241 @@
+import { errorBody, type ErrorBody, type MemberAddress, type PeerHello } from '@raftd/protocol';
+import {
+  type ClusterIdentity,
+  type ConfigurationMember,
+  isLater,
+  type LogIndex,
+  type LogPosition,
+  type Member,
+  type Membership,
+  type NodeId,
+  type Role,
+  type Term,
+} from '@raftd/raft';
+import { NodeFault } from '../faults.js';
+import type { PeerTransport } from '../ports.js';
+import type { PeerAnnouncements } from './peer-announcements.js';
+import { PeersAhead } from './peers-ahead.js';
+
+/** The membership according to this node's log. */
+export interface KnownMembership {
+  /** The latest configuration, which may be uncommitted. */
+  readonly membership: Membership;
+  /** The latest committed configuration. */
+  readonly settledMembership: Membership;
+  readonly role: Role;
+  /** The log position of a configuration. */
+  placeOf(membership: Membership): LogPosition;
+}
+
+export interface MembersParts {
+  /** Where clients reach this node. */
+  readonly address: string;
+  /** The members listed in `--peers`. */
+  readonly listed: readonly MemberAddress[];
+  readonly peers: PeerTransport;
+  readonly announcements: PeerAnnouncements;
+  readonly onRemoved: (fault: NodeFault) => void;
+}
+
+/**
+ * Decides from the log which peers to dial and admit, and which addresses clients get. Also detects
+ * this node's removal, from its log or from a peer's rejection.
+ */
+export class Members {
+  readonly #self: Member;
+  readonly #identity: ClusterIdentity;
+  readonly #parts: MembersParts;
+  readonly #ahead = new PeersAhead();
+  #inForce: Membership;
+  #settled: Membership;
+  /** The log positions of the latest and the committed configuration. */
+  #configuredAt: LogPosition;
+  #settledAt: LogPosition;
+  /** Addresses from members' hellos, which may be newer than those in the log. */
+  readonly #announced = new Map<NodeId, string>();
+  /**
+   * Whether this incarnation was ever a member. A joining node must not conclude it was removed.
+   */
+  #wasMember = false;
+  #isRemoved = false;
+  #leads = false;
+  /** Whether the transport needs an updated peer list. */
+  #isDirty = true;
+
+  constructor(
+    self: Member,
+    identity: ClusterIdentity,
+    known: KnownMembership,
+    parts: MembersParts,
+  ) {
+    this.#self = self;
+    this.#identity = identity;
+    this.#parts = parts;
+    this.#inForce = known.membership;
+    this.#settled = known.settledMembership;
+    this.#configuredAt = known.placeOf(known.membership);
+    this.#settledAt = known.placeOf(known.settledMembership);
+  }
+
+  /** The members, with the addresses that clients should dial. */
+  get addresses(): readonly MemberAddress[] {
+    return this.#inForce.configuration.members.flatMap(({ id }) => {
+      const address = this.clientAddressOf(id);
+      return address === undefined ? [] : [{ id, address }];
+    });
+  }
+
+  /** The member's `--advertise` address, or its peer address until it has announced one. */
+  clientAddressOf(id: NodeId): string | undefined {
+    return this.#parts.announcements.of(id)?.clientAddress ?? this.addressOf(id);
+  }
+
+  /**
+   * A member's peer address. Falls back to its hello if the log has none yet. Undefined for a
+   * member that left before this node joined.
+   */
+  addressOf(id: NodeId): string | undefined {
+    if (id === this.#self.id) return this.#parts.address;
+    const member = this.#concerned.find((one) => one.id === id);
+    if (member === undefined) return this.#ahead.addressOf(id);
+    return this.#ahead.addressOf(id) ?? (member.address || this.#announced.get(id));
+  }
+
+  #named(id: NodeId): readonly MemberAddress[] {
+    const address = this.addressOf(id);
+    return address === undefined ? [] : [{ id, address }];
+  }
+
+  /** Includes members whose removal is uncommitted, because one of them may still be the leader. */
+  get #concerned(): readonly ConfigurationMember[] {
+    const { members } = this.#inForce.configuration;
+    const leaving = this.#settled.configuration.members.filter(
+      (one) => !members.some(({ id }) => id === one.id),
+    );
+    return [...members, ...leaving];
+  }
+
+  get configuredAt(): LogPosition {
+    return this.#configuredAt;
+  }
+
+  /** Called in every loop iteration. */
+  observe(known: KnownMembership): void {
+    const { membership, settledMembership } = known;
+    if (membership !== this.#inForce || settledMembership !== this.#settled) {
+      this.#inForce = membership;
+      this.#settled = settledMembership;
+      this.#configuredAt = known.placeOf(membership);
+      this.#settledAt = known.placeOf(settledMembership);
+      this.#ahead.forgetUpTo(this.#configuredAt, this.#settledAt.index);
+      this.#isDirty = true;
+    }
+    const leads = known.role === 'leader';
+    if (leads !== this.#leads) this.#isDirty = true;
+    this.#leads = leads;
+    if (!this.#isDirty) return;
+    this.#updatePeers();
+    if (!this.#includes(this.#self)) this.#leave(settledMembership.index);
+  }
+
+  /** Returns an error if the peer must not connect. */
+  refuse({ from, cluster, configuredAt, address }: PeerHello): ErrorBody | undefined {
+    const { clusterId } = this.#identity;
+    if (cluster !== undefined && cluster.clusterId !== clusterId) {
+      const message =
+        `${from.id} belongs to cluster ${cluster.clusterId}, this is ${clusterId}: ` +
+        'correct --peers, or, if one cluster replaced the other, start the old nodes with ' +
+        'raftd --rejoin';
+      return errorBody('WRONG_CLUSTER', message, { clusterId });
+    }
+    // Any configuration newer than a committed one has a higher index, regardless of its term.
+    const mayBeAhead = cluster !== undefined && configuredAt.index > this.#settledAt.index;
+    if (mayBeAhead && isLater(configuredAt, this.#configuredAt)) {
+      // The peer has a newer configuration and may be the leader, so admit it.
+      const before = this.addressOf(from.id);
+      this.#ahead.meet(from.id, address, configuredAt);
+      if (this.addressOf(from.id) !== before) this.#isDirty = true;
+      return undefined;
+    }
+    const current = this.#inForce.configuration.members.find(({ id }) => id === from.id);
+    if (this.#includes(from)) {
+      // A leader would credit the old incarnation's acks to the new one (R-026). Followers admit
+      // it, because it may become leader and undo its replacement.
+      const isReplaced = current !== undefined && current.incarnation !== from.incarnation;
+      if (isReplaced && this.#leads) return REPLACED;
+      if (address !== '' && this.#announced.get(from.id) !== address) {
+        this.#announced.set(from.id, address);
+        this.#isDirty = true;
+      }
+      return undefined;
+    }
+    if (cluster === undefined && current !== undefined) {
+      const message =
+        `the data directory of ${from.id} is not the one it joined cluster ${clusterId} with: ` +
+        'a node that lost its data must not vote under its old identity; start it with --rejoin';
+      return errorBody('WRONG_NODE', message, { id: from.id });
+    }
+    const { index, term } = this.#settledAt;
+    const message = `${from.id} is not a member of cluster ${clusterId} as of entry ${index}`;
+    return errorBody('REMOVED', message, { configurationIndex: index, configurationTerm: term });
+  }
+
+  /**
+   * Handles a REMOVED rejection. It is trusted only if the peer's configuration is at least as new
+   * as ours, because a lagging peer may not know about a new member.
+   */
+  onRefused(error: ErrorBody): void {
+    const { configurationIndex: index, configurationTerm: term } = error.details;
+    if (error.code !== 'REMOVED' || typeof index !== 'number' || typeof term !== 'number') return;
+    const theirs = { index: index as LogIndex, term: term as Term };
+    const isNewer = isLater(theirs, this.#configuredAt);
+    const isSame = !isNewer && !isLater(this.#configuredAt, theirs);
+    if (isNewer || (isSame && !isIn(this.#inForce, this.#self))) this.#leave(index);
+  }
+
+  /** A member counts until its removal is committed. */
+  #includes(member: Member): boolean {
+    return isIn(this.#inForce, member) || isIn(this.#settled, member);
+  }
+
+  #updatePeers(): void {
+    this.#isDirty = false;
+    this.#wasMember ||= this.#includes(this.#self);
+    const members = this.#concerned;
+    const unknownPeers = this.#ahead.peers.filter(
+      (peer) => !members.some(({ id }) => id === peer.id),
+    );
+    const { peers, announcements } = this.#parts;
+    const named = members
+      .flatMap(({ id }) => this.#named(id))
+      .map((peer) => ({ ...peer, also: this.#elsewhere(peer) }));
+    peers.setPeers([...named, ...unknownPeers]);
+    announcements.setMembers(this.#inForce.configuration.members.map(({ id }) => id));
+  }
+
+  /** Alternative addresses for a member. If all nodes moved at once, only `--peers` is current. */
+  #elsewhere({ id, address }: MemberAddress): readonly string[] {
+    const listed = this.#parts.listed.find((one) => one.id === id)?.address;
+    const others = [this.#announced.get(id), listed].filter((one) => one !== undefined);
+    return [...new Set(others)].filter((one) => one !== address);
+  }
+
+  #leave(index: number): void {
+    if (!this.#wasMember || this.#isRemoved) return;
+    this.#isRemoved = true;
+    const message =
+      `${this.#self.id} was removed from cluster ${this.#identity.clusterId} by entry ${index}; ` +
+      'to make it a member again, start it with --rejoin';
+    this.#parts.onRemoved(new NodeFault('REMOVED', message));
+  }
+}
+
+/** Retryable, because the replacement may still be undone. */
+const REPLACED = errorBody(
+  'UNAVAILABLE',
+  'this member is being replaced by a node with a new data directory',
+);
+
+function isIn({ configuration }: Membership, { id, incarnation }: Member): boolean {
+  return configuration.members.some((one) => one.id === id && one.incarnation === incarnation);
+}

@@ -1,0 +1,56 @@
+import type { Entry, Snapshot } from '@raftd/raft';
+import type { StateMachine } from '../ports.js';
+import type { Proposals } from '../requests/proposals.js';
+import type { Watches } from '../watches/watches.js';
+import { applyEntry } from './apply-entry.js';
+import type { Leadership } from './leadership.js';
+import type { LeaseConnections } from './lease-connections.js';
+import type { StateChecks } from './state-checks.js';
+
+/**
+ * Applies entries serially. Apart from a snapshot restore, nothing else changes the state (R-066).
+ */
+export class Applier {
+  readonly #machine: StateMachine;
+  readonly #proposals: Proposals;
+  readonly #watches: Watches;
+  readonly #leadership: Leadership;
+  readonly #checks: StateChecks;
+  readonly #leaseConnections: LeaseConnections;
+
+  constructor(
+    machine: StateMachine,
+    proposals: Proposals,
+    watches: Watches,
+    leadership: Leadership,
+    checks: StateChecks,
+    leaseConnections: LeaseConnections,
+  ) {
+    this.#machine = machine;
+    this.#proposals = proposals;
+    this.#watches = watches;
+    this.#leadership = leadership;
+    this.#checks = checks;
+    this.#leaseConnections = leaseConnections;
+  }
+
+  /** Applies each entry, replies to its proposer, then notifies watches. */
+  apply(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      const { index, term } = entry;
+      const applied = applyEntry(this.#machine, entry);
+      const { result, changes, carried } = applied;
+      const from = this.#proposals.applied(index, term, result);
+      if (carried !== undefined) this.#leaseConnections.applied(carried, from);
+      if (changes !== undefined) this.#watches.publish(changes);
+      this.#leadership.applied(index, term);
+      if (applied.checksState === true) this.#checks.begin(index);
+    }
+  }
+
+  /** Updates watches and leadership after the state jumped to a snapshot. */
+  restored({ index, term }: Snapshot): void {
+    this.#watches.restartAfter(this.#machine.revision);
+    this.#leadership.applied(index, term);
+  }
+}

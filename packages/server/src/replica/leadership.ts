@@ -1,0 +1,200 @@
+import { type CarriedLease, errorBody, type ErrorBody } from '@raftd/protocol';
+import type { LogIndex, Term } from '@raftd/raft';
+import type { PeerAnnouncements } from '../membership/peer-announcements.js';
+import type { ServerLimits } from '../options.js';
+import type { Clock, Logger, Ports, StateMachine } from '../ports.js';
+import type { StateQuota } from '../requests/state-quota.js';
+import { TIME_ONLY } from './apply-entry.js';
+import type { ClusterClock } from './cluster-clock.js';
+import type { Replica } from './replica.js';
+
+/** While leases exist, the leader logs the cluster time at least this often. */
+const STAMP_EVERY_MS = 250;
+
+/**
+ * A leader is `elected` until its no-op is applied, because its state may lack earlier commits. It
+ * is then `serving` (R-067).
+ */
+export type Phase =
+  | { readonly type: 'none' }
+  | { readonly type: 'elected'; readonly term: Term }
+  | { readonly type: 'serving'; readonly term: Term };
+
+/** Synchronous callbacks for leadership changes. */
+export interface LeadershipListener {
+  /** The leader's no-op is applied and the cluster is initialized, so commands may be proposed. */
+  onServing(): void;
+  /** The outcome of pending proposals is now unknown. */
+  onLeadershipStopped(): void;
+}
+
+/**
+ * Tracks leadership, runs the cluster clock and proposes system commands: initialization, expiries,
+ * feature level changes and time entries.
+ */
+export class Leadership {
+  readonly #machine: StateMachine;
+  readonly #clock: Clock;
+  readonly #log: Logger;
+  readonly #clusterClock: ClusterClock;
+  readonly #announcements: PeerAnnouncements;
+  readonly #quota: Pick<StateQuota, 'bytes'>;
+  #phase: Phase = { type: 'none' };
+  #serving = false;
+  /** Highest term among the entries applied here. */
+  #appliedTerm = 0;
+  #appliedIndex = 0;
+  #followedTerm = 0;
+  /** The index of the last system command proposed, or 0. */
+  #dueIndex = 0;
+  #stampedAtMs = 0;
+  readonly #stateCheckEveryMs: number;
+  /** The time of the last state check, or of the election. */
+  #checkedAtMs = 0;
+
+  constructor(
+    ports: Pick<Ports, 'machine' | 'clock' | 'log'>,
+    clusterClock: ClusterClock,
+    announcements: PeerAnnouncements,
+    { stateCheckEveryMs }: Pick<ServerLimits, 'stateCheckEveryMs'>,
+    quota: Pick<StateQuota, 'bytes'>,
+  ) {
+    this.#quota = quota;
+    this.#stateCheckEveryMs = stateCheckEveryMs;
+    this.#machine = ports.machine;
+    this.#clock = ports.clock;
+    this.#log = ports.log;
+    this.#clusterClock = clusterClock;
+    this.#announcements = announcements;
+  }
+
+  /** Whether client commands may be proposed. */
+  get serving(): boolean {
+    return this.#serving;
+  }
+
+  applied(index: LogIndex, term: Term): void {
+    this.#appliedIndex = index;
+    this.#appliedTerm = term;
+  }
+
+  /** Records a proposal, which postpones the next time entry. */
+  stamped(nowMs: number): void {
+    this.#stampedAtMs = nowMs;
+  }
+
+  /** Proposes a state check. Returns an error if that is not possible. */
+  proposeCheck(replica: Replica): ErrorBody | undefined {
+    const payload = this.#machine.checkState();
+    if (payload === undefined) return CHECKS_UNKNOWN;
+    const nowMs = this.#clock.monotonicMs();
+    if (!this.#propose(replica, payload, nowMs)) return NOT_NOW;
+    this.#checkedAtMs = nowMs;
+    return undefined;
+  }
+
+  /** Proposes starting these leases' grace periods. Returns false if it must be retried. */
+  proposeLost(replica: Replica, leases: readonly CarriedLease[], nowMs: number): boolean {
+    if (!this.#serving || !replica.hearsQuorum(nowMs)) return false;
+    return this.#propose(replica, this.#machine.connectionsLost(leases), nowMs);
+  }
+
+  /** Called after every loop iteration and on every tick. */
+  observe(replica: Replica, listener: LeadershipListener, nowMs: number): void {
+    const leads = replica.role === 'leader';
+    if (this.#phase.type !== 'none' && !(leads && this.#phase.term === replica.term)) {
+      this.#stop(listener);
+    }
+    if (!leads) return this.#logLeader(replica);
+    if (this.#phase.type === 'none') this.#elected(replica, nowMs);
+    if (this.#phase.type === 'elected' && this.#appliedTerm === this.#phase.term) {
+      this.#phase = { type: 'serving', term: this.#phase.term };
+      this.#log.info({ event: 'leader_ready', term: this.#phase.term }, 'serving as leader');
+    }
+    if (this.#phase.type !== 'serving') return;
+    this.#proposeDue(replica, nowMs);
+    if (!this.#serving && this.#machine.initialized) {
+      this.#serving = true;
+      listener.onServing();
+    }
+  }
+
+  #logLeader({ leader, term }: Replica): void {
+    if (leader === undefined || term === this.#followedTerm) return;
+    this.#followedTerm = term;
+    this.#log.info({ event: 'leader_changed', leader, term }, `following ${leader}`);
+  }
+
+  #elected(replica: Replica, nowMs: number): void {
+    this.#clusterClock.start(Math.max(replica.lastStampMs, this.#machine.clusterTimeMs), nowMs);
+    this.#phase = { type: 'elected', term: replica.term };
+    this.#dueIndex = 0;
+    this.#stampedAtMs = nowMs;
+    this.#checkedAtMs = nowMs;
+    this.#log.info({ event: 'leader_elected', term: replica.term }, 'elected leader');
+  }
+
+  #stop(listener: LeadershipListener): void {
+    this.#log.info({ event: 'leader_stepped_down' }, 'stepped down as leader');
+    this.#phase = { type: 'none' };
+    this.#serving = false;
+    listener.onLeadershipStopped();
+  }
+
+  /**
+   * Proposes system commands, one batch at a time. Each is conditional on the state that it was
+   * based on, so a stale leader cannot expire a renewed lease.
+   */
+  #proposeDue(replica: Replica, nowMs: number): void {
+    // Read the clock even if nothing is due, because it loses time between distant readings.
+    const clusterTimeMs = this.#clusterClock.read(nowMs);
+    if (this.#dueIndex > this.#appliedIndex) return;
+    if (!replica.hearsQuorum(nowMs)) return;
+    for (const payload of this.#machine.due(
+      clusterTimeMs,
+      this.#clock.wallMs(),
+      this.#quota.bytes,
+    )) {
+      this.#propose(replica, payload, nowMs);
+    }
+    if (!this.#machine.initialized || this.#dueIndex > this.#appliedIndex) return;
+    const raise = this.#raise();
+    if (raise !== undefined) this.#propose(replica, raise, nowMs);
+    else if (nowMs - this.#stampedAtMs >= STAMP_EVERY_MS && this.#machine.needsTime()) {
+      this.#propose(replica, TIME_ONLY, nowMs);
+    } else if (nowMs - this.#checkedAtMs >= this.#stateCheckEveryMs) {
+      this.#checkPeriodically(replica, nowMs);
+    }
+  }
+
+  /**
+   * Runs the periodic state check (K-088). Skipped while members support different feature levels,
+   * because they might encode equal states differently and the minority would exit.
+   */
+  #checkPeriodically(replica: Replica, nowMs: number): void {
+    this.#checkedAtMs = nowMs;
+    if (this.#announcements.areAlike()) this.proposeCheck(replica);
+  }
+
+  #raise(): Uint8Array | undefined {
+    const level = this.#announcements.supportedByAll();
+    if (level === undefined || level <= this.#machine.featureLevel) return undefined;
+    return this.#machine.raiseFeatureLevel(level);
+  }
+
+  #propose(replica: Replica, payload: Uint8Array, nowMs: number): boolean {
+    const kind = payload.length === 0 ? 'no-op' : 'command';
+    const proposed = replica.propose(payload, kind, nowMs, { urgent: true });
+    if (proposed.type !== 'accepted') return false;
+    this.#dueIndex = proposed.index;
+    this.#stampedAtMs = nowMs;
+    return true;
+  }
+}
+
+const CHECKS_UNKNOWN = errorBody(
+  'FEATURE_UNAVAILABLE',
+  'a member does not support state checks; upgrade it first',
+);
+
+const NOT_NOW = errorBody('UNAVAILABLE', 'the leader cannot accept proposals right now; try again');

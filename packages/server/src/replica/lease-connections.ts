@@ -1,0 +1,78 @@
+import type { Carried, CarriedLease, LeaseId } from '@raftd/protocol';
+import type { Connection } from '../requests/connections.js';
+
+/** Leases per `shorten-leases` entry, which bounds the time to apply it. */
+const BATCH_MAX = 1000;
+
+/**
+ * Tracks which connection last renewed each lease that has a grace period. It covers only renewals
+ * that this leader proposed in its current term. Other leases expire by their TTL.
+ */
+export class LeaseConnections {
+  readonly #connections = new Map<LeaseId, Connection>();
+  readonly #leases = new Map<Connection, Map<LeaseId, number>>();
+  /** Leases whose connection closed and whose `shorten-leases` is not proposed yet. */
+  readonly #lost = new Map<LeaseId, number>();
+
+  /** `from` is the connection that sent the entry, if it is known on this node. */
+  applied(carried: readonly Carried[], from: Connection | undefined): void {
+    for (const { lease, renewals } of carried) {
+      this.#forget(lease);
+      if (renewals === undefined || from === undefined) continue;
+      // The connection closed while its renewal was being committed.
+      if (!from.open) this.#lost.set(lease, renewals);
+      else this.#keep(from, lease, renewals);
+    }
+  }
+
+  /** Returns true if the connection had leases to shorten. */
+  closed(connection: Connection): boolean {
+    const leases = this.#leases.get(connection);
+    if (leases === undefined) return false;
+    this.#leases.delete(connection);
+    for (const [lease, renewals] of leases) {
+      this.#connections.delete(lease);
+      this.#lost.set(lease, renewals);
+    }
+    return true;
+  }
+
+  /** The next batch of leases to shorten. It is returned until passed to `markProposed`. */
+  lost(): readonly CarriedLease[] {
+    const leases: CarriedLease[] = [];
+    for (const [lease, renewals] of this.#lost) {
+      leases.push({ lease, renewals });
+      if (leases.length === BATCH_MAX) break;
+    }
+    return leases;
+  }
+
+  /** Marks the leases as proposed. */
+  markProposed(leases: readonly CarriedLease[]): void {
+    for (const { lease } of leases) this.#lost.delete(lease);
+  }
+
+  /** Called on losing leadership, because renewals now go to another node. */
+  clear(): void {
+    this.#connections.clear();
+    this.#leases.clear();
+    this.#lost.clear();
+  }
+
+  #keep(connection: Connection, lease: LeaseId, renewals: number): void {
+    this.#connections.set(lease, connection);
+    const leases = this.#leases.get(connection);
+    if (leases === undefined) this.#leases.set(connection, new Map([[lease, renewals]]));
+    else leases.set(lease, renewals);
+  }
+
+  #forget(lease: LeaseId): void {
+    this.#lost.delete(lease);
+    const connection = this.#connections.get(lease);
+    if (connection === undefined) return;
+    this.#connections.delete(lease);
+    const leases = this.#leases.get(connection);
+    leases?.delete(lease);
+    if (leases?.size === 0) this.#leases.delete(connection);
+  }
+}

@@ -1,0 +1,427 @@
+import {
+  type ChangeProposed,
+  type Configuration,
+  type ConfirmedRead,
+  type Entry,
+  type EntryKind,
+  type LogIndex,
+  type LogPosition,
+  type LogWrite,
+  type Membership,
+  type Message,
+  NO_INDEX,
+  type NodeId,
+  placeOf,
+  type Proposed,
+  type ProposeOptions,
+  type Raft,
+  type RaftState,
+  type Ready,
+  type Role,
+  type Snapshot,
+  type SnapshotFetch,
+  type Term,
+  type TransferRequested,
+} from '@raftd/raft';
+import { NodeFault } from '../faults.js';
+import type { Ports } from '../ports.js';
+import type { ReadSource } from '../requests/reads.js';
+import { ApplyQueue } from './apply-queue.js';
+import type { ClusterClock } from './cluster-clock.js';
+import { rollbackFault } from './rollback.js';
+
+/** An empty `Ready`, used to continue applying a backlog. */
+const NOTHING_NEW: Ready = {
+  write: undefined,
+  messages: [],
+  messagesAfterWrite: [],
+  restore: undefined,
+  committed: [],
+  confirmedReads: [],
+  abortedReads: [],
+  fetch: undefined,
+};
+
+/** Callbacks from the replica loop. */
+export interface ReplicaHandlers {
+  /** Called after all input is processed and before `Ready` is taken. Register reads here. */
+  beforePump(): void;
+  /** Throws if the node must stop. */
+  apply(entries: readonly Entry[]): void;
+  /** Restore the state machine from this snapshot, then call `replica.restored`. */
+  restore(snapshot: Snapshot): void;
+  /** Download this snapshot, then call `replica.installSnapshot`. */
+  fetch(fetch: SnapshotFetch): void;
+  readConfirmed(readId: number): void;
+  readAborted(readId: number): void;
+  /** The leader changed the configuration. Called before messages to new members are sent. */
+  membersChanged(): void;
+  /** Called after all `Ready` values are processed. Handle role changes and send replies here. */
+  afterPump(nowMs: number): void;
+  /** The node is about to exit. Fail pending requests with an unknown outcome. */
+  failed(): void;
+}
+
+interface WriteInFlight {
+  readonly sinceMs: number;
+  readonly write: LogWrite;
+  readonly messagesAfterWrite: readonly Message[];
+}
+
+/**
+ * The replica loop, and the only code that drives `Raft`. Each input schedules an iteration
+ * ("turn") that runs after all pending input, which batches the work. A completed write runs one
+ * immediately, to minimize commit latency.
+ */
+export class Replica implements ReadSource {
+  readonly #raft: Raft;
+  readonly #ports: Ports;
+  readonly #clusterClock: ClusterClock;
+  readonly #handlers: ReplicaHandlers;
+  #appliedIndex: LogIndex = NO_INDEX;
+  #writing: WriteInFlight | undefined;
+  readonly #applyQueue = new ApplyQueue();
+  /** Confirmed by a quorum, index not applied yet. */
+  #confirmed: readonly ConfirmedRead[] = [];
+  #turnQueued = false;
+  #stopped = false;
+  #whenIdle: (() => void)[] = [];
+  #cancelTimer: (() => void) | undefined;
+  #timerAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(raft: Raft, ports: Ports, clusterClock: ClusterClock, handlers: ReplicaHandlers) {
+    this.#raft = raft;
+    this.#ports = ports;
+    this.#clusterClock = clusterClock;
+    this.#handlers = handlers;
+  }
+
+  /** Callers must not modify the state. */
+  get state(): Readonly<RaftState> {
+    return this.#raft.state;
+  }
+
+  get role(): Role {
+    return this.#raft.state.role.type;
+  }
+
+  get term(): Term {
+    return this.#raft.state.hardState.term;
+  }
+
+  get commitIndex(): LogIndex {
+    return this.#raft.state.commitIndex;
+  }
+
+  get appliedIndex(): LogIndex {
+    return this.#appliedIndex;
+  }
+
+  get leader(): NodeId | undefined {
+    return this.#raft.leader();
+  }
+
+  /** Whether the applied state lags by no more than normal replication delay. */
+  isUpToDate(nowMs: number): boolean {
+    return this.#raft.isUpToDate(nowMs);
+  }
+
+  /** Cluster time of the last entry of the log, committed or not. */
+  get lastStampMs(): number {
+    return this.#raft.lastClusterTimeMs;
+  }
+
+  /** A quorum, this node included, answered within the last election time-out. */
+  hearsQuorum(nowMs: number): boolean {
+    return this.#raft.hearsQuorum(nowMs, { beside: false });
+  }
+
+  /** The latest configuration, which may be uncommitted. */
+  get membership(): Membership {
+    return this.#raft.state.membership;
+  }
+
+  /** The latest committed configuration. */
+  get settledMembership(): Membership {
+    const { membership, supersededMemberships, commitIndex } = this.#raft.state;
+    if (membership.index <= commitIndex) return membership;
+    return supersededMemberships.findLast(({ index }) => index <= commitIndex) ?? membership;
+  }
+
+  /** The log position of a configuration. */
+  placeOf(membership: Membership): LogPosition {
+    return placeOf(this.#raft.state, membership);
+  }
+
+  /** Size of the log after the last snapshot. */
+  get logBytes(): number {
+    return this.#raft.logBytes;
+  }
+
+  /** The part of `logBytes` that a snapshot taken now would cover. */
+  get appliedLogBytes(): number {
+    return this.#raft.appliedLogBytes;
+  }
+
+  /** The latest snapshot's index, or 0. */
+  get snapshotIndex(): LogIndex {
+    return this.#raft.state.start?.snapshot.index ?? NO_INDEX;
+  }
+
+  /** Whether a snapshot restore is pending or in progress. */
+  get isRestoring(): boolean {
+    return this.#raft.state.installation !== undefined;
+  }
+
+  get isTransferring(): boolean {
+    const { role } = this.#raft.state;
+    return role.type === 'leader' && role.transfer !== undefined;
+  }
+
+  onMessages(messages: readonly Message[]): void {
+    if (this.#stopped) return;
+    const nowMs = this.#ports.clock.monotonicMs();
+    for (const message of messages) {
+      const fault = rollbackFault(this.#raft.state, message);
+      if (fault !== undefined) return this.fail(fault);
+      this.#raft.step(message, nowMs);
+    }
+    this.wake();
+  }
+
+  /** Proposes an entry at the current cluster time. The cluster clock must have been started. */
+  propose(
+    payload: Uint8Array,
+    kind: EntryKind,
+    nowMs: number,
+    options: ProposeOptions = {},
+  ): Proposed {
+    const clusterTimeMs = this.#clusterClock.read(nowMs);
+    const proposed = this.#raft.propose(payload, kind, clusterTimeMs, nowMs, options);
+    if (proposed.type === 'accepted') this.wake();
+    return proposed;
+  }
+
+  readIndex(): ReturnType<ReadSource['readIndex']> {
+    const requested = this.#raft.readIndex(this.#ports.clock.monotonicMs());
+    return requested.type === 'accepted' ? requested.readId : requested.code;
+  }
+
+  snapshotPoint(): Snapshot | undefined {
+    return this.#raft.snapshotPoint();
+  }
+
+  compact(snapshot: Snapshot): void {
+    this.#raft.compact(snapshot);
+    this.wake();
+  }
+
+  installSnapshot(snapshot: Snapshot): void {
+    this.#raft.installSnapshot(snapshot, this.#ports.clock.monotonicMs());
+    this.wake();
+  }
+
+  /** Reports that the state machine was restored from this snapshot. */
+  restored({ index }: Snapshot): void {
+    if (this.#stopped) return;
+    this.#appliedIndex = index;
+    this.#raft.applied(index);
+    this.wake();
+  }
+
+  limitLog(bytes: number): void {
+    this.#raft.limitLog(bytes);
+  }
+
+  changeConfiguration(target: Configuration): ChangeProposed {
+    const proposed = this.#raft.changeConfiguration(target, this.#ports.clock.monotonicMs());
+    if (proposed.type === 'accepted') {
+      this.#handlers.membersChanged();
+      this.wake();
+    }
+    return proposed;
+  }
+
+  transferLeadership(to: NodeId | undefined): TransferRequested {
+    const requested = this.#raft.transferLeadership(to, this.#ports.clock.monotonicMs());
+    if (requested.type === 'accepted') this.wake();
+    return requested;
+  }
+
+  leaseReadIndex(): LogIndex | undefined {
+    return this.#raft.leaseReadIndex(this.#ports.clock.monotonicMs());
+  }
+
+  /** Schedules an iteration to run after pending input. */
+  wake(): void {
+    if (this.#turnQueued || this.#stopped) return;
+    this.#turnQueued = true;
+    this.#ports.timers.defer(this.#queuedTurn);
+  }
+
+  /** Stops accepting input. Calls `done` once no write is in flight. */
+  stop(done: () => void): void {
+    this.#stopped = true;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+    if (this.#writing === undefined) done();
+    else this.#whenIdle.push(done);
+  }
+
+  readonly #queuedTurn = (): void => {
+    this.#turnQueued = false;
+    this.#turn();
+  };
+
+  #turn(): void {
+    if (this.#stopped) return;
+    const nowMs = this.#ports.clock.monotonicMs();
+    // Fire overdue timers first, so that a stalled node notices before it serves anything.
+    if (nowMs >= this.#deadlineMs()) this.#raft.tick(nowMs);
+    this.#yieldIfDiskStalls(nowMs);
+    this.#handlers.beforePump();
+    this.#pump();
+    if (this.#stopped) return;
+    this.#handlers.afterPump(nowMs);
+    if (!this.#stopped) this.#armTimer(nowMs);
+  }
+
+  /**
+   * Steps down if a write has taken an election timeout and the others have committed entries
+   * without this node. If all disks are stalled, a new leader would not help.
+   */
+  #yieldIfDiskStalls(nowMs: number): void {
+    if (this.#writing === undefined) return;
+    const { commitIndex, persistence, options } = this.#raft.state;
+    if (nowMs - this.#writing.sinceMs < options.electionTimeoutMs) return;
+    if (commitIndex <= persistence.durableIndex) return;
+    if (this.#raft.hearsQuorum(nowMs, { beside: true })) this.#raft.stepDown(nowMs);
+  }
+
+  /**
+   * Processes each `Ready`. Votes, vote requests and acknowledgements are in `messagesAfterWrite`
+   * and must wait until the write is durable. A leader's appends are sent in parallel with its own
+   * write (§10.2.1).
+   */
+  #pump(): void {
+    this.#applyQueue.beginTurn();
+    for (;;) {
+      const ready = this.#raft.ready() ?? (this.#applyQueue.isEmpty ? undefined : NOTHING_NEW);
+      if (ready === undefined) return;
+      this.#append(ready);
+      this.#send(ready.messages);
+      if (ready.fetch !== undefined) this.#handlers.fetch(ready.fetch);
+      if (ready.restore !== undefined) this.#restore(ready.restore);
+      const more = this.#apply(ready.committed);
+      if (this.#stopped) return;
+      this.#complete(ready);
+      if (more) return this.wake();
+    }
+  }
+
+  #append(ready: Ready): void {
+    const { write, messagesAfterWrite } = ready;
+    if (write === undefined) return;
+    if (this.#writing !== undefined) throw new Error('replica: a second write in flight');
+    const sinceMs = this.#ports.clock.monotonicMs();
+    this.#writing = { sinceMs, write, messagesAfterWrite };
+    this.#ports.storage.append(write, this.#onWritten);
+  }
+
+  /** Discards unapplied entries, which the snapshot covers (R-066). */
+  #restore(snapshot: Snapshot): void {
+    this.#applyQueue.clear();
+    this.#handlers.restore(snapshot);
+  }
+
+  #send(messages: readonly Message[]): void {
+    for (const message of messages) this.#ports.peers.send(message);
+  }
+
+  /** Returns true if entries remain for the next iteration. */
+  #apply(committed: readonly Entry[]): boolean {
+    this.#applyQueue.add(committed);
+    for (;;) {
+      const entries = this.#applyQueue.take();
+      const last = entries?.at(-1);
+      if (entries === undefined || last === undefined) return !this.#applyQueue.isEmpty;
+      try {
+        this.#handlers.apply(entries);
+      } catch (error) {
+        this.fail(new NodeFault('APPLY_FAILED', `apply failed: ${String(error)}`, error));
+        return false;
+      }
+      this.#appliedIndex = last.index;
+      this.#raft.applied(last.index);
+    }
+  }
+
+  #complete(ready: Ready): void {
+    for (const readId of ready.abortedReads) this.#handlers.readAborted(readId);
+    if (ready.confirmedReads.length > 0) {
+      this.#confirmed =
+        this.#confirmed.length === 0
+          ? ready.confirmedReads
+          : [...this.#confirmed, ...ready.confirmedReads];
+    }
+    if (this.#confirmed.length === 0) return;
+    const later: ConfirmedRead[] = [];
+    for (const read of this.#confirmed) {
+      if (read.index <= this.#appliedIndex) this.#handlers.readConfirmed(read.readId);
+      else later.push(read);
+    }
+    this.#confirmed = later;
+  }
+
+  readonly #onWritten = (error: Error | undefined): void => {
+    const written = this.#writing;
+    if (written === undefined) throw new Error('replica: a write completed twice');
+    this.#writing = undefined;
+    if (this.#stopped) {
+      for (const done of this.#whenIdle) done();
+      return;
+    }
+    if (error !== undefined) {
+      this.fail(new NodeFault('STORAGE_FAILED', `the log write failed: ${error.message}`, error));
+      return;
+    }
+    const { write, messagesAfterWrite } = written;
+    this.#send(messagesAfterWrite);
+    this.#raft.persisted(write.lastTerm, write.lastIndex, this.#ports.clock.monotonicMs());
+    this.#turn();
+  };
+
+  /** Stops all Raft activity and exits. */
+  fail(fault: NodeFault): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
+    this.#cancelTimer?.();
+    this.#handlers.failed();
+    this.#ports.fatal(fault);
+  }
+
+  #deadlineMs(): number {
+    return this.#raft.nextDeadlineMs() ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Reschedules the timer only for an earlier deadline. Firing early just costs one iteration. */
+  #armTimer(nowMs: number): void {
+    const deadlineMs = this.#deadlineMs();
+    if (deadlineMs >= this.#timerAtMs) return;
+    this.#cancelTimer?.();
+    this.#timerAtMs = deadlineMs;
+    const delayMs = Math.max(0, Math.ceil(deadlineMs - nowMs));
+    this.#cancelTimer = this.#ports.timers.after(delayMs, this.#onTimer);
+  }
+
+  readonly #onTimer = (): void => {
+    this.#cancelTimer = undefined;
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+    this.#turn();
+  };
+
+  /** Runs the first iteration, which starts the timer. */
+  start(): void {
+    this.#turn();
+  }
+}

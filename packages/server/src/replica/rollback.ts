@@ -1,0 +1,21 @@
+import { lastIndex, type Message, type RaftState } from '@raftd/raft';
+import { NodeFault } from '../faults.js';
+
+/**
+ * Detects a data directory that was replaced by an older copy of itself. Every heartbeat carries
+ * the highest index that this node acknowledged to that leader. An acknowledgement is sent only
+ * after the term and the entries are durable, and only a later leader can remove those entries.
+ */
+export function rollbackFault(state: Readonly<RaftState>, message: Message): NodeFault | undefined {
+  if (message.type !== 'heartbeat' || message.matchIndex === 0) return undefined;
+  const { term } = state.hardState;
+  const last = lastIndex(state.log);
+  if (message.term < term || (message.term === term && message.matchIndex <= last))
+    return undefined;
+  return new NodeFault(
+    'DATA_ROLLED_BACK',
+    `this node acknowledged entry ${message.matchIndex} to ${message.from} in term ` +
+      `${message.term}, but its data ends at entry ${last} in term ${term}. The data directory ` +
+      'is an older copy, or the disk lost writes. Start this node with --rejoin',
+  );
+}

@@ -1,0 +1,143 @@
+import { type ClientRequest, errorBody, type ErrorBody, type LeaderHint } from '@raftd/protocol';
+import type { ClusterIdentity } from '@raftd/raft';
+import { memberHealth } from '../membership/member-health.js';
+import { MemberRequests } from '../membership/member-requests.js';
+import type { ServerOptions } from '../options.js';
+import type { Ports } from '../ports.js';
+import type { Replica } from '../replica/replica.js';
+import type { StateChecks } from '../replica/state-checks.js';
+import { Transfers } from '../replica/transfers.js';
+import { Backups } from '../snapshots/backups.js';
+import type { Connection } from './connections.js';
+import { notLeader } from './error-bodies.js';
+
+/** Cluster administration requests. */
+export type OperatorRequest = Extract<
+  ClientRequest,
+  {
+    readonly type: 'member-list' | 'member-change' | 'transfer' | 'backup' | 'state-check';
+  }
+>;
+
+export interface AdministrationParts {
+  readonly options: ServerOptions;
+  readonly ports: Ports;
+  readonly identity: ClusterIdentity;
+  readonly replica: Replica;
+  readonly checks: StateChecks;
+  /** Whether this node is the leader and accepts commands. */
+  readonly isServing: () => boolean;
+  /** Whether this node has caught up since it started and is not restoring a snapshot. */
+  readonly hasState: () => boolean;
+  /** Proposes a state check. Returns an error if that is not possible. */
+  readonly proposeCheck: () => ErrorBody | undefined;
+  readonly otherLeader: () => LeaderHint | undefined;
+}
+
+/** Election timeouts to wait for a transfer, allowing for a new election if the target fails. */
+const TRANSFER_ELECTIONS = 3;
+
+/** Caps that wait, because process managers often kill a process after ten seconds. */
+const TRANSFER_MAX_MS = 5_000;
+
+/** Routes membership, leadership transfer, backup and state check requests. */
+export class Administration {
+  readonly #parts: AdministrationParts;
+  readonly #members: MemberRequests;
+  readonly #transfers: Transfers;
+  readonly #backups: Backups;
+
+  constructor(parts: AdministrationParts) {
+    const { options, ports, identity, replica } = parts;
+    const { id, electionTimeoutMs, limits } = options;
+    const timeoutMs = Math.min(TRANSFER_ELECTIONS * electionTimeoutMs, TRANSFER_MAX_MS);
+    this.#parts = parts;
+    this.#transfers = new Transfers(id, replica, ports.timers, timeoutMs);
+    this.#members = new MemberRequests({
+      self: id,
+      identity,
+      replica,
+      health: () => memberHealth(replica.state, ports.clock.monotonicMs()),
+      featureLevel: () => ports.machine.featureLevel,
+      handOver: (done) => this.#transfers.handOver((successor) => done(successor !== undefined)),
+      notLeader: () => notLeader(parts.otherLeader()),
+    });
+    this.#backups = new Backups(ports, limits.backupsMax, () => replica.snapshotPoint());
+  }
+
+  onRequest(connection: Connection, request: OperatorRequest): void {
+    const { requestId } = request;
+    const { checks, ports } = this.#parts;
+    const refusal = this.#refusal(request);
+    if (refusal !== undefined) {
+      connection.replyError(requestId, refusal);
+      return;
+    }
+    switch (request.type) {
+      case 'member-list':
+        connection.reply(requestId, this.#members.list());
+        return;
+      case 'member-change':
+        this.#members.change(connection, requestId, request.change);
+        return;
+      case 'transfer':
+        this.#transfers.request(connection, requestId, request.to);
+        return;
+      case 'backup':
+        this.#backups.answer(connection, request, ports.clock.monotonicMs());
+        return;
+      case 'state-check':
+        connection.reply(requestId, { type: 'state-checks', checks: checks.checks });
+        return;
+    }
+  }
+
+  /** Whether a leadership transfer is waiting for its result. */
+  get isTransferPending(): boolean {
+    return this.#transfers.isPending;
+  }
+
+  /** Transfers leadership, if this node has it, to avoid an election timeout. Calls `done` once. */
+  handOver(done: () => void): void {
+    this.#transfers.handOver(done);
+  }
+
+  /** Called after every loop iteration and on every tick. */
+  observe(): void {
+    this.#transfers.observe();
+    if (this.#parts.isServing() && !this.#parts.replica.isTransferring) this.#members.observe();
+  }
+
+  /** Called on every tick. */
+  sweep(nowMs: number): void {
+    this.#backups.sweep(nowMs);
+  }
+
+  onLeadershipStopped(): void {
+    this.#members.abandon();
+  }
+
+  forget(connection: Connection): void {
+    this.#backups.forget(connection);
+  }
+
+  stop(): void {
+    this.#transfers.stop();
+    this.#members.abandon();
+    this.#backups.stop();
+  }
+
+  /** Any node serves backups and lists its checksums. Other requests need the leader. */
+  #refusal(request: OperatorRequest): ErrorBody | undefined {
+    const { isServing, hasState, otherLeader, checks, proposeCheck } = this.#parts;
+    if (request.type === 'backup') return hasState() ? undefined : NO_STATE;
+    const isForAny = request.type === 'state-check' && !request.begin;
+    if (isForAny) return undefined;
+    if (!isServing()) return notLeader(otherLeader());
+    // Members skip a new check while they are still computing the previous one.
+    const isNewCheck = request.type === 'state-check' && !checks.isBusy;
+    return isNewCheck ? proposeCheck() : undefined;
+  }
+}
+
+const NO_STATE = errorBody('UNAVAILABLE', 'this node is catching up and cannot serve a backup yet');

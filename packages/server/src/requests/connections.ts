@@ -1,0 +1,232 @@
+import {
+  type ErrorBody,
+  oversizeReply,
+  type RefusedRequest,
+  type Reply,
+  type ReplyBody,
+  type ServerToClientFrame,
+  type Welcome,
+} from '@raftd/protocol';
+import type { ServerLimits } from '../options.js';
+import type { ClientConnection } from '../ports.js';
+import type { Watch, WatchedChanges, WatchOwner } from '../watches/watches.js';
+import { slowConsumer } from './error-bodies.js';
+import { replyBytes } from './sizes.js';
+
+interface ConnectionListener {
+  /** Called when a connection queues its first reply since the last flush. */
+  onReply(connection: Connection): void;
+  /** Called when a connection's unsent data grows by `bytes`. */
+  onUnread(bytes: number): void;
+}
+
+/** A client connection, with its pending requests, watches and queued replies. */
+export class Connection implements WatchOwner {
+  readonly watches: Map<number, Watch> = new Map();
+  /** True once the hello was accepted; requests before it close the connection. */
+  welcomed = false;
+  /** Requests without a reply yet. */
+  pending = 0;
+  #open = true;
+  #replies: Reply[] = [];
+  #replyBytes = 0;
+  /** The send buffer size at the last check. */
+  #unreadBytes = 0;
+  /** The size of command results that are deferred until the client reads. */
+  #heldBytes = 0;
+  readonly #client: ClientConnection;
+  readonly #limits: ServerLimits;
+  readonly #listener: ConnectionListener;
+
+  constructor(client: ClientConnection, limits: ServerLimits, listener: ConnectionListener) {
+    this.#client = client;
+    this.#limits = limits;
+    this.#listener = listener;
+  }
+
+  get open(): boolean {
+    return this.#open;
+  }
+
+  /** Whether the send buffer has room. The size is cached while replies are queued. */
+  get isReading(): boolean {
+    const bytes = this.#replies.length === 0 ? this.bufferedBytes() : this.#unreadBytes;
+    return this.#open && bytes <= this.#limits.answersBufferedBytesMax;
+  }
+
+  bufferedBytes(): number {
+    this.#unreadBytes = this.#client.bufferedBytes();
+    return this.#unreadBytes;
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.#client.setPaused?.(isPaused);
+  }
+
+  /** Buffered bytes plus deferred results. */
+  get owedBytes(): number {
+    return this.bufferedBytes() + this.#heldBytes;
+  }
+
+  /** Adjusts the size of deferred results. `bytes` may be negative. */
+  hold(bytes: number): void {
+    this.#heldBytes += bytes;
+    if (bytes > 0) this.#listener.onUnread(bytes);
+  }
+
+  /** Called when the client has not read for a long time. */
+  closeIfTooMuchIsHeld(): void {
+    const bytes = this.owedBytes;
+    if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
+  }
+
+  /**
+   * Queues a request's only reply. Replies are sent at the end of the loop iteration, or earlier if
+   * they fill a frame.
+   */
+  reply(requestId: number, body: ReplyBody): void {
+    this.pending -= 1;
+    if (!this.#open) return;
+    const { replyBytesMax, frameBytesTarget } = this.#limits;
+    const bytes = replyBytes(body);
+    if (this.#replies.length > 0 && this.#replyBytes + bytes > frameBytesTarget) this.flush();
+    if (this.#replies.length === 0) {
+      this.bufferedBytes();
+      this.#listener.onReply(this);
+    }
+    const reply = { requestId, body };
+    this.#replies.push(bytes > replyBytesMax ? oversizeReply(reply, bytes, replyBytesMax) : reply);
+    this.#replyBytes += bytes;
+  }
+
+  replyError(requestId: number, error: ErrorBody): void {
+    this.reply(requestId, { type: 'error', error });
+  }
+
+  /** Replies to invalid requests through the normal path, so that buffer limits apply. */
+  refuse(refused: readonly RefusedRequest[]): void {
+    this.pending += refused.length;
+    for (const { requestId, error } of refused) this.replyError(requestId, error);
+  }
+
+  /** Sends the queued replies. */
+  flush(): void {
+    const replies = this.#replies;
+    if (replies.length === 0) return;
+    this.#replies = [];
+    this.#replyBytes = 0;
+    this.send({ type: 'replies', replies });
+  }
+
+  sendWelcome(welcome: Welcome): void {
+    this.welcomed = true;
+    this.send(welcome);
+  }
+
+  sendEvents(watchId: number, changes: readonly WatchedChanges[]): void {
+    this.send({ type: 'events', watchId, changes });
+  }
+
+  sendWatchEnded(watchId: number, error: ErrorBody): void {
+    this.send({ type: 'watch-ended', watchId, error });
+  }
+
+  /** All output goes through here, so that the buffer limit applies to every kind of frame. */
+  send(frame: ServerToClientFrame): void {
+    if (!this.#open) return;
+    this.#client.send(frame);
+    const before = this.#unreadBytes;
+    const bytes = this.bufferedBytes();
+    if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
+    else if (bytes > before) this.#listener.onUnread(bytes - before);
+  }
+
+  /** Sends the error and closes. The transport then calls `onClose`. */
+  close(error: ErrorBody): void {
+    if (!this.#open) return;
+    this.#open = false;
+    this.#client.close(error);
+  }
+
+  /** Discards queued replies after the connection has closed. */
+  closed(): void {
+    this.#open = false;
+    this.#replies = [];
+  }
+}
+
+/** Slow clients are disconnected until buffers fall to this fraction of the limit. */
+const RELIEVED_PART = 0.75;
+
+/** All client connections of the node, and those with replies to send. */
+export class Connections implements ConnectionListener {
+  readonly #all = new Set<Connection>();
+  readonly #limits: ServerLimits;
+  #dirty: Connection[] = [];
+  /**
+   * An upper bound on all buffered bytes, because the transport does not report when they drain.
+   */
+  #unreadBytes = 0;
+  /** Schedules a flush when the first reply is queued. */
+  readonly #wake: () => void;
+
+  constructor(limits: ServerLimits, wake: () => void) {
+    this.#limits = limits;
+    this.#wake = wake;
+  }
+
+  get count(): number {
+    return this.#all.size;
+  }
+
+  open(client: ClientConnection): Connection {
+    const connection = new Connection(client, this.#limits, this);
+    this.#all.add(connection);
+    return connection;
+  }
+
+  remove(connection: Connection): void {
+    this.#all.delete(connection);
+    connection.closed();
+  }
+
+  flush(): void {
+    const dirty = this.#dirty;
+    if (dirty.length === 0) return;
+    this.#dirty = [];
+    for (const connection of dirty) connection.flush();
+  }
+
+  /** Flushes first, because a stopping node runs no further loop iteration. */
+  closeAll(error: ErrorBody): void {
+    this.flush();
+    for (const connection of this.#all) connection.close(error);
+    this.#all.clear();
+  }
+
+  onReply(connection: Connection): void {
+    if (this.#dirty.length === 0) this.#wake();
+    this.#dirty.push(connection);
+  }
+
+  onUnread(bytes: number): void {
+    this.#unreadBytes += bytes;
+    if (this.#unreadBytes > this.#limits.bufferedBytesMax) this.#relieve();
+  }
+
+  /** Measures all buffers and disconnects the clients with the largest ones if necessary. */
+  #relieve(): void {
+    const open = [...this.#all].filter((connection) => connection.open);
+    const unread = open.map((connection) => ({ connection, bytes: connection.owedBytes }));
+    unread.sort((one, other) => other.bytes - one.bytes);
+    this.#unreadBytes = 0;
+    for (const { bytes } of unread) this.#unreadBytes += bytes;
+    // Go well below the limit, so that this scan does not run for every frame.
+    const bytesMax = this.#limits.bufferedBytesMax * RELIEVED_PART;
+    for (const { connection, bytes } of unread) {
+      if (this.#unreadBytes <= bytesMax) return;
+      this.#unreadBytes -= bytes;
+      connection.close(slowConsumer(bytes));
+    }
+  }
+}

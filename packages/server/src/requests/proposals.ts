@@ -1,0 +1,135 @@
+import {
+  type CommandResult,
+  errorBody,
+  type ErrorBody,
+  type ReplyBody,
+  type Stamp,
+} from '@raftd/protocol';
+import type { LogIndex, Term } from '@raftd/raft';
+import type { Connection } from './connections.js';
+import { OUTCOME_UNKNOWN } from './error-bodies.js';
+import type { ReplyQueue } from './reply-queue.js';
+
+/** A request that is waiting for an entry. Retries are added to the same list. */
+interface Waiter {
+  readonly connection: Connection;
+  readonly requestId: number;
+  readonly next: Waiter | undefined;
+}
+
+interface Pending {
+  readonly index: LogIndex;
+  readonly term: Term;
+  readonly stamp: Stamp;
+  /** The connection of the first attempt. */
+  readonly connection: Connection;
+  readonly deadlineMs: number;
+  waiters: Waiter | undefined;
+}
+
+const OVERWRITTEN: ErrorBody = errorBody(
+  'NOT_LEADER',
+  'another leader overwrote this entry, so the command was not applied',
+);
+
+const TIMED_OUT: ErrorBody = errorBody(
+  'OUTCOME_UNKNOWN',
+  'the command was not committed in time; retry with the same request id',
+);
+
+/**
+ * Tracks unanswered proposals by log index. Each is resolved exactly once (R-065):
+ * - with its result, if its index is applied with the same term;
+ * - as rejected, if its index is applied with another term;
+ * - as unknown on timeout or loss of leadership, so the client can retry elsewhere without delay.
+ */
+export class Proposals {
+  /** Ordered by index and so by deadline, which lets `sweep` stop early. */
+  readonly #byIndex = new Map<LogIndex, Pending>();
+  readonly #bySession = new Map<string, Map<number, Pending>>();
+  readonly #answers: ReplyQueue;
+  readonly #timeoutMs: number;
+
+  constructor(answers: ReplyQueue, timeoutMs: number) {
+    this.#answers = answers;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  get count(): number {
+    return this.#byIndex.size;
+  }
+
+  /** Attaches a retry to its pending proposal, so that it is not logged twice. */
+  join(stamp: Stamp, connection: Connection, requestId: number): boolean {
+    const pending = this.#bySession.get(stamp.session)?.get(stamp.sequence);
+    if (pending === undefined) return false;
+    pending.waiters = { connection, requestId, next: pending.waiters };
+    return true;
+  }
+
+  add(
+    index: LogIndex,
+    term: Term,
+    stamp: Stamp,
+    connection: Connection,
+    requestId: number,
+    nowMs: number,
+  ): void {
+    if (this.#byIndex.has(index)) throw new Error(`proposals: index ${index} is taken`);
+    const pending: Pending = {
+      index,
+      term,
+      stamp,
+      connection,
+      deadlineMs: nowMs + this.#timeoutMs,
+      waiters: { connection, requestId, next: undefined },
+    };
+    this.#byIndex.set(index, pending);
+    const session = this.#bySession.get(stamp.session);
+    if (session === undefined) {
+      this.#bySession.set(stamp.session, new Map([[stamp.sequence, pending]]));
+    } else session.set(stamp.sequence, pending);
+  }
+
+  /**
+   * Called for every applied entry. Returns the connection that sent it, if it was pending here.
+   */
+  applied(index: LogIndex, term: Term, result: CommandResult): Connection | undefined {
+    const pending = this.#byIndex.get(index);
+    if (pending === undefined) return undefined;
+    const body: ReplyBody =
+      pending.term === term ? { type: 'command', result } : { type: 'error', error: OVERWRITTEN };
+    this.#settle(pending, body);
+    return pending.term === term ? pending.connection : undefined;
+  }
+
+  /** Fails all pending proposals when the node loses leadership or stops. */
+  abandonAll(error: ErrorBody = OUTCOME_UNKNOWN): void {
+    const body: ReplyBody = { type: 'error', error };
+    for (const pending of this.#byIndex.values()) this.#settle(pending, body);
+  }
+
+  sweep(nowMs: number): void {
+    for (const pending of this.#byIndex.values()) {
+      if (pending.deadlineMs > nowMs) return;
+      this.#settle(pending, { type: 'error', error: TIMED_OUT });
+    }
+  }
+
+  #settle(pending: Pending, body: ReplyBody): void {
+    this.#byIndex.delete(pending.index);
+    this.#forget(pending);
+    for (let waiter = pending.waiters; waiter !== undefined; waiter = waiter.next) {
+      this.#answers.give(waiter.connection, waiter.requestId, body);
+    }
+    pending.waiters = undefined;
+  }
+
+  #forget(pending: Pending): void {
+    const { stamp } = pending;
+    const session = this.#bySession.get(stamp.session);
+    if (session?.get(stamp.sequence) !== pending) return;
+    session.delete(stamp.sequence);
+    if (session.size === 0) this.#bySession.delete(stamp.session);
+  }
+}

@@ -1,0 +1,158 @@
+import { errorBody, type ErrorBody } from '@raftd/protocol';
+import type { LogIndex } from '@raftd/raft';
+import type { PendingQuery, ReplyQueue } from './reply-queue.js';
+
+interface Read extends PendingQuery {
+  readonly deadlineMs: number;
+}
+
+/** Reads that one quorum round confirms together. */
+interface Round {
+  readonly reads: readonly Read[];
+}
+
+export interface ReadSource {
+  readonly appliedIndex: LogIndex;
+  readIndex(): number | 'NOT_LEADER' | 'NOT_READY' | 'OVERLOADED';
+  /** Returns undefined if the leader lease is not valid. */
+  leaseReadIndex(): LogIndex | undefined;
+}
+
+const NOT_CONFIRMED: ErrorBody = errorBody(
+  'UNAVAILABLE',
+  'no quorum confirmed that this node is still the leader',
+);
+
+/**
+ * Linearizable reads (§6.4). Reads from one loop iteration share a heartbeat round that starts
+ * after they arrived, and are answered once its index is applied (R-055 to R-060). In `lease` mode
+ * they are answered immediately if the lease is valid before and after building the replies.
+ *
+ * A confirmed read may be deferred, because later states also contain all earlier writes.
+ */
+export class Reads {
+  readonly #answers: ReplyQueue;
+  readonly #lease: boolean;
+  readonly #timeoutMs: number;
+  #waiting: Read[] = [];
+  readonly #rounds = new Map<number, Round>();
+
+  constructor(answers: ReplyQueue, reads: 'quorum' | 'lease', timeoutMs: number) {
+    this.#answers = answers;
+    this.#lease = reads === 'lease';
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** The number of unconfirmed reads. */
+  get count(): number {
+    let count = this.#waiting.length;
+    for (const round of this.#rounds.values()) count += round.reads.length;
+    return count;
+  }
+
+  add(pending: PendingQuery, nowMs: number): void {
+    if (!this.#answers.take(pending)) return;
+    const { connection, requestId, query } = pending;
+    this.#waiting.push({ connection, requestId, query, deadlineMs: nowMs + this.#timeoutMs });
+  }
+
+  /** Answers from the local state without confirming leadership. */
+  addStale(pending: PendingQuery): void {
+    if (this.#answers.take(pending)) this.#answer(pending);
+  }
+
+  /** Requests one read index for all waiting reads. Called once per iteration. */
+  register(source: ReadSource): void {
+    if (this.#waiting.length === 0) return;
+    if (this.#lease && this.#serveByLease(source)) return;
+    const readId = source.readIndex();
+    // On failure the reads stay queued, to be redirected or retried in a later iteration.
+    if (typeof readId === 'string') return;
+    this.#rounds.set(readId, { reads: this.#waiting });
+    this.#waiting = [];
+  }
+
+  /** The round is confirmed and its index applied. */
+  confirmed(readId: number): void {
+    const round = this.#rounds.get(readId);
+    if (round === undefined) return;
+    this.#rounds.delete(readId);
+    for (const read of round.reads) this.#answer(read);
+  }
+
+  /** Requeues reads that a leadership transfer aborted, in case the transfer fails. */
+  retry(readId: number): void {
+    const round = this.#rounds.get(readId);
+    if (round === undefined) return;
+    this.#rounds.delete(readId);
+    this.#waiting = [...round.reads, ...this.#waiting];
+  }
+
+  /** The leader stepped down before the round was confirmed. */
+  aborted(readId: number, error: ErrorBody): void {
+    const round = this.#rounds.get(readId);
+    if (round === undefined) return;
+    this.#rounds.delete(readId);
+    this.#reject(round.reads, error);
+  }
+
+  /** Rejects all unconfirmed reads. */
+  rejectAll(error: ErrorBody): void {
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    this.#reject(waiting, error);
+    for (const readId of [...this.#rounds.keys()]) this.aborted(readId, error);
+  }
+
+  /** Serves deferred replies once per iteration. Returns true if more are ready. */
+  flush(): boolean {
+    return this.#answers.flush();
+  }
+
+  stop(error: ErrorBody): void {
+    this.rejectAll(error);
+    this.#answers.rejectAll(error);
+  }
+
+  sweep(nowMs: number): void {
+    this.#answers.retrySlow();
+    for (const [readId, round] of this.#rounds) {
+      const first = round.reads[0];
+      // Rounds are ordered by deadline, so stop at the first that has not expired.
+      if (first !== undefined && first.deadlineMs > nowMs) break;
+      this.aborted(readId, NOT_CONFIRMED);
+    }
+    const first = this.#waiting[0];
+    if (first === undefined || first.deadlineMs > nowMs) return;
+    const late = this.#waiting.filter((read) => read.deadlineMs <= nowMs);
+    this.#waiting = this.#waiting.filter((read) => read.deadlineMs > nowMs);
+    this.#reject(late, NOT_CONFIRMED);
+  }
+
+  #serveByLease(source: ReadSource): boolean {
+    const index = source.leaseReadIndex();
+    if (index === undefined || source.appliedIndex < index) return false;
+    const reads = this.#waiting;
+    const bodies = reads.map((read) => this.#answers.build(read));
+    // Check the lease again: if the process stalled while building the replies, another leader may
+    // have accepted writes.
+    if (source.leaseReadIndex() === undefined) return false;
+    this.#waiting = [];
+    for (const [at, read] of reads.entries()) {
+      const body = bodies[at];
+      if (body === undefined) this.#answers.wait(read);
+      else this.#answers.settle(read, body);
+    }
+    return true;
+  }
+
+  #answer(pending: PendingQuery): void {
+    const body = this.#answers.build(pending);
+    if (body === undefined) this.#answers.wait(pending);
+    else this.#answers.settle(pending, body);
+  }
+
+  #reject(reads: readonly Read[], error: ErrorBody): void {
+    for (const read of reads) this.#answers.settle(read, { type: 'error', error });
+  }
+}

@@ -1,0 +1,94 @@
+import {
+  type ClientRequest,
+  errorBody,
+  type MemberAddress,
+  type ServerToClientFrame,
+  type Welcome,
+} from '@raftd/protocol';
+import type { DialClient, Timers, Upstream } from '../ports.js';
+import type { Connection } from './connections.js';
+
+/** With this much unsent to one side, the relay stops reading from the other. */
+const BUFFERED_BYTES_MAX = 256 * 1024;
+const DRAIN_CHECK_MS = 5;
+
+export interface RelayOptions {
+  readonly connection: Connection;
+  readonly target: MemberAddress;
+  readonly clusterId: string;
+  readonly dial: DialClient;
+  readonly timers: Timers;
+}
+
+/**
+ * Forwards one client connection to one member, over one connection of its own.
+ *
+ * A client takes any reply as proof that the leader had not yet seen the connection close, and
+ * counts its grace period from that. So a relay never answers a valid request itself, never
+ * reconnects, and closes each side when the other closes.
+ */
+export class Relay {
+  readonly #options: RelayOptions;
+  readonly #upstream: Upstream;
+  #cancelDrainCheck: (() => void) | undefined;
+
+  constructor(options: RelayOptions) {
+    this.#options = options;
+    const { target, clusterId, dial } = options;
+    // This hello has no target, so relays cannot form a chain or a loop.
+    this.#upstream = dial(
+      target,
+      { type: 'client-hello', clusterId },
+      {
+        onWelcome: (welcome) => this.#onWelcome(welcome),
+        onReplies: (replies) => this.#toClient({ type: 'replies', replies }),
+        onEvents: (frame) => this.#toClient(frame),
+        onWatchEnded: (frame) => this.#toClient(frame),
+        onClose: (error) => this.#fail(error.message),
+      },
+    );
+  }
+
+  forward(requests: readonly ClientRequest[]): void {
+    this.#upstream.send(requests);
+    this.#applyBackpressure();
+  }
+
+  /** Called when the client's connection has closed. */
+  close(): void {
+    this.#cancelDrainCheck?.();
+    this.#upstream.close();
+  }
+
+  #onWelcome(welcome: Welcome): void {
+    const { connection, target } = this.#options;
+    if (welcome.nodeId === target.id) connection.sendWelcome(welcome);
+    else this.#fail(`${target.address} is node ${welcome.nodeId}`);
+  }
+
+  #toClient(frame: ServerToClientFrame): void {
+    this.#options.connection.send(frame);
+    this.#applyBackpressure();
+  }
+
+  /** Always UNAVAILABLE: an error of the second hop says nothing about the client's endpoint. */
+  #fail(reason: string): void {
+    const { connection, target } = this.#options;
+    const message = `cannot relay to ${target.id}: ${reason}`;
+    connection.close(errorBody('UNAVAILABLE', message, { id: target.id }));
+  }
+
+  #applyBackpressure(): void {
+    const { connection, timers } = this.#options;
+    if (!connection.open) return;
+    const isClientSlow = connection.bufferedBytes() > BUFFERED_BYTES_MAX;
+    const isTargetSlow = this.#upstream.bufferedBytes() > BUFFERED_BYTES_MAX;
+    this.#upstream.setPaused?.(isClientSlow);
+    connection.setPaused(isTargetSlow);
+    if (!isClientSlow && !isTargetSlow) return;
+    this.#cancelDrainCheck ??= timers.after(DRAIN_CHECK_MS, () => {
+      this.#cancelDrainCheck = undefined;
+      this.#applyBackpressure();
+    });
+  }
+}

@@ -1,0 +1,179 @@
+import { errorBody, type ErrorBody, type Query, type ReplyBody } from '@raftd/protocol';
+import type { ServerLimits } from '../options.js';
+import type { StateMachine } from '../ports.js';
+import type { Connection } from './connections.js';
+import { limitReached } from './error-bodies.js';
+import { queryBytes, replyBytes } from './sizes.js';
+
+/** A query that has not been answered yet. */
+export interface PendingQuery {
+  readonly connection: Connection;
+  readonly requestId: number;
+  readonly query: Query;
+}
+
+/** A command result that is waiting to be sent. */
+interface Result {
+  readonly connection: Connection;
+  readonly requestId: number;
+  readonly body: ReplyBody;
+  readonly bytes: number;
+}
+
+/** Smaller results are sent immediately, because even a full pipeline of them is cheap. */
+const LARGE_RESULT_BYTES = 1024;
+
+/** A client over its buffer limit is disconnected after this many ticks without reading. */
+const SLOW_TICKS_MAX = 100;
+
+/**
+ * Applies backpressure to query replies and large command results, because a tiny request can
+ * produce a 1 MiB reply. Output is limited per loop iteration and by each client's read speed.
+ * Deferred queries are served round-robin from the state at that later time.
+ */
+export class ReplyQueue {
+  readonly #machine: StateMachine;
+  readonly #limits: ServerLimits;
+  /** The size of all pending queries, including those waiting for a quorum. */
+  #queryBytes = 0;
+  /** The remaining budget for immediate replies in this iteration. */
+  #bytesLeft: number;
+  readonly #waiting = new Map<Connection, (PendingQuery | Result)[]>();
+  /** Connections with deferred work, in round-robin order. */
+  readonly #next = new Set<Connection>();
+  /** Connections with a full send buffer, retried on the next tick. */
+  readonly #slow = new Set<Connection>();
+  /** How many ticks each has been blocked. */
+  readonly #slowTicks = new Map<Connection, number>();
+
+  constructor(machine: StateMachine, limits: ServerLimits) {
+    this.#machine = machine;
+    this.#limits = limits;
+    this.#bytesLeft = limits.answerBytesPerTurn;
+  }
+
+  /** Admits a query. If too many are pending, replies OVERLOADED and returns false. */
+  take({ connection, requestId, query }: PendingQuery): boolean {
+    const { queryBytesMax } = this.#limits;
+    const bytes = queryBytes(query);
+    if (this.#queryBytes + bytes > queryBytesMax) {
+      connection.replyError(requestId, limitReached('OVERLOADED', 'queryBytes', queryBytesMax));
+      return false;
+    }
+    this.#queryBytes += bytes;
+    return true;
+  }
+
+  /** Replies to an admitted query. Call it exactly once for each. */
+  settle({ connection, requestId, query }: PendingQuery, body: ReplyBody): void {
+    this.#queryBytes -= queryBytes(query);
+    connection.reply(requestId, body);
+  }
+
+  /** Builds a reply from the current state. Returns undefined if the query must `wait`. */
+  build({ connection, query }: PendingQuery): ReplyBody | undefined {
+    if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
+    const body = this.#answer(query);
+    this.#bytesLeft -= replyBytes(body);
+    return body;
+  }
+
+  /** Sends a command result, queueing it if it is large. */
+  give(connection: Connection, requestId: number, body: ReplyBody): void {
+    const bytes = replyBytes(body);
+    // An oversized result becomes a small REPLY_DROPPED error, so it need not be queued.
+    const isKept = bytes >= LARGE_RESULT_BYTES && bytes <= this.#limits.replyBytesMax;
+    if (!isKept || !connection.open) {
+      connection.reply(requestId, body);
+      return;
+    }
+    connection.hold(bytes);
+    this.wait({ connection, requestId, body, bytes });
+  }
+
+  /** Defers a reply. A query may then be answered from any later state. */
+  wait(pending: PendingQuery | Result): void {
+    const { connection } = pending;
+    const waiting = this.#waiting.get(connection);
+    if (waiting !== undefined) {
+      waiting.push(pending);
+      return;
+    }
+    this.#waiting.set(connection, [pending]);
+    this.#next.add(connection);
+  }
+
+  /** Serves deferred work once per iteration. Returns true if more is ready. */
+  flush(): boolean {
+    let bytesLeft = this.#limits.answerBytesPerTurn;
+    this.#bytesLeft = bytesLeft;
+    for (const connection of this.#next) {
+      if (bytesLeft <= 0) return true;
+      // A connection with more work is re-added at the end, where this loop visits it again.
+      this.#next.delete(connection);
+      if (!connection.open) this.#drop(connection, GONE);
+      else if (!connection.isReading) this.#slow.add(connection);
+      else bytesLeft -= this.#answerOne(connection);
+    }
+    return false;
+  }
+
+  /** Called on every tick. */
+  retrySlow(): void {
+    for (const connection of this.#slow) {
+      this.#next.add(connection);
+      const ticks = (this.#slowTicks.get(connection) ?? 0) + 1;
+      this.#slowTicks.set(connection, ticks);
+      if (ticks > SLOW_TICKS_MAX) connection.closeIfTooMuchIsHeld();
+    }
+    this.#slow.clear();
+  }
+
+  rejectAll(error: ErrorBody): void {
+    for (const connection of this.#waiting.keys()) this.#drop(connection, error);
+    this.#next.clear();
+    this.#slow.clear();
+  }
+
+  /** @returns the bytes of the answer */
+  #answerOne(connection: Connection): number {
+    const waiting = this.#waiting.get(connection) ?? [];
+    const pending = waiting.shift();
+    this.#slowTicks.delete(connection);
+    if (waiting.length > 0) this.#next.add(connection);
+    else this.#waiting.delete(connection);
+    if (pending === undefined) return 0;
+    if ('body' in pending) {
+      this.#release(pending);
+      return pending.bytes;
+    }
+    const body = this.#answer(pending.query);
+    this.settle(pending, body);
+    return replyBytes(body);
+  }
+
+  #drop(connection: Connection, error: ErrorBody): void {
+    const waiting = this.#waiting.get(connection) ?? [];
+    this.#waiting.delete(connection);
+    this.#slowTicks.delete(connection);
+    for (const pending of waiting) {
+      // An applied command must never be reported as rejected.
+      if ('body' in pending) this.#release(pending);
+      else this.settle(pending, { type: 'error', error });
+    }
+  }
+
+  #release({ connection, requestId, body, bytes }: Result): void {
+    connection.hold(-bytes);
+    connection.reply(requestId, body);
+  }
+
+  #answer(query: Query): ReplyBody {
+    const result = this.#machine.query(query);
+    if (result.type !== 'cursor-expired') return { type: 'query', result };
+    const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; restart the range');
+    return { type: 'error', error };
+  }
+}
+
+const GONE: ErrorBody = errorBody('UNAVAILABLE', 'the connection is closed');

@@ -1,0 +1,258 @@
+import {
+  type ClientRequest,
+  errorBody,
+  type ErrorBody,
+  type LeaderHint,
+  type NodeStatus,
+  refusalBody,
+} from '@raftd/protocol';
+import type { ServerLimits } from '../options.js';
+import type { Clock, StateMachine } from '../ports.js';
+import type { Leadership } from '../replica/leadership.js';
+import type { Replica } from '../replica/replica.js';
+import type { Watches } from '../watches/watches.js';
+import type { Administration } from './administration.js';
+import { isUrgent, needsDiskSpace } from './command-policy.js';
+import type { Connection } from './connections.js';
+import { limitReached, notLeader, SHUTTING_DOWN } from './error-bodies.js';
+import type { Proposals } from './proposals.js';
+import type { Reads } from './reads.js';
+import type { StateQuota } from './state-quota.js';
+
+type CommandRequest = Extract<ClientRequest, { readonly type: 'command' }>;
+type QueryRequest = Extract<ClientRequest, { readonly type: 'query' }>;
+type WatchRequest = Extract<ClientRequest, { readonly type: 'watch' }>;
+
+interface HeldCommand {
+  readonly connection: Connection;
+  readonly request: CommandRequest;
+}
+
+export interface RequestParts {
+  readonly limits: ServerLimits;
+  readonly clock: Clock;
+  readonly machine: StateMachine;
+  readonly replica: Replica;
+  readonly leadership: Leadership;
+  readonly proposals: Proposals;
+  readonly reads: Reads;
+  readonly watches: Watches;
+  readonly administration: Administration;
+  readonly quota: StateQuota;
+  /** A voter whose disk is nearly full, if any. */
+  readonly shortOfSpace: () => string | undefined;
+  readonly leaderHint: () => LeaderHint | undefined;
+  /** Whether this node has lagged for at least two election timeouts. */
+  readonly isLeftBehind: () => boolean;
+  /** Whether the applied state lags by no more than normal replication delay. */
+  readonly isUpToDate: () => boolean;
+  /** Whether stale reads can be served. */
+  readonly hasState: () => boolean;
+  readonly status: () => NodeStatus;
+}
+
+const NO_STATE: ErrorBody = errorBody(
+  'UNAVAILABLE',
+  'this node is catching up and cannot serve reads yet',
+);
+
+const CATCHING_UP: ErrorBody = errorBody(
+  'WATCH_INTERRUPTED',
+  'this node has not caught up yet; watch on another node or try again later',
+);
+
+const FULL = {
+  uncommittedBytesMax: 'too much is waiting to be committed; slow down',
+  logBytesMax: 'the log is full until a snapshot is written; try again later',
+} as const;
+
+/** Urgent commands may exceed the queue and pipelining limits by this factor. */
+const URGENT_HEADROOM = 1.25;
+
+function headroomOf(request: ClientRequest): number {
+  if (request.type !== 'command' || request.logged.stamp === undefined) return 1;
+  return isUrgent(request.logged.command) ? URGENT_HEADROOM : 1;
+}
+
+/** Applies request limits and routes each request to its handler. */
+export class Requests {
+  readonly #parts: RequestParts;
+  /** Commands queued while the leader is starting up or transferring leadership. */
+  #held: HeldCommand[] = [];
+  #heldBytes = 0;
+  #stopping = false;
+
+  constructor(parts: RequestParts) {
+    this.#parts = parts;
+  }
+
+  get heldCount(): number {
+    return this.#held.length;
+  }
+
+  onRequests(connection: Connection, requests: readonly ClientRequest[]): void {
+    const { pipelinedRequestsMax } = this.#parts.limits;
+    for (const request of requests) {
+      // Replies to earlier requests may have closed a slow client's connection.
+      if (!connection.open) return;
+      connection.pending += 1;
+      if (connection.pending > pipelinedRequestsMax * headroomOf(request)) {
+        const error = limitReached('TOO_MANY_REQUESTS', 'pipelinedRequests', pipelinedRequestsMax);
+        connection.replyError(request.requestId, error);
+      } else if (this.#stopping) connection.replyError(request.requestId, SHUTTING_DOWN);
+      else this.#onRequest(connection, request);
+    }
+  }
+
+  #onRequest(connection: Connection, request: ClientRequest): void {
+    switch (request.type) {
+      case 'command':
+        this.#onCommand(connection, request);
+        return;
+      case 'query':
+        this.#onQuery(connection, request);
+        return;
+      case 'watch':
+        this.#onWatch(connection, request);
+        return;
+      case 'unwatch': {
+        const watch = connection.watches.get(request.watchId);
+        if (watch !== undefined) this.#parts.watches.unsubscribe(watch);
+        connection.reply(request.requestId, { type: 'unwatched' });
+        return;
+      }
+      case 'status':
+        connection.reply(request.requestId, { type: 'status', status: this.#parts.status() });
+        return;
+      case 'member-list':
+      case 'member-change':
+      case 'transfer':
+      case 'backup':
+      case 'state-check':
+        this.#parts.administration.onRequest(connection, request);
+        return;
+    }
+  }
+
+  #onCommand(connection: Connection, request: CommandRequest): void {
+    const { leadership, leaderHint } = this.#parts;
+    if (leadership.serving) this.#propose(connection, request);
+    else if (!this.#leads()) connection.replyError(request.requestId, notLeader(leaderHint()));
+    else this.#hold(connection, request);
+  }
+
+  #hold(connection: Connection, request: CommandRequest): void {
+    const { heldCommandsMax, heldBytesMax } = this.#parts.limits;
+    const { requestId, payload } = request;
+    const bytes = this.#heldBytes + payload.length;
+    const headroom = headroomOf(request);
+    if (this.#held.length >= heldCommandsMax * headroom) {
+      const error = limitReached('OVERLOADED', 'heldCommands', heldCommandsMax);
+      connection.replyError(requestId, error);
+    } else if (bytes > heldBytesMax * headroom) {
+      connection.replyError(requestId, limitReached('OVERLOADED', 'heldBytes', heldBytesMax));
+    } else {
+      this.#held.push({ connection, request });
+      this.#heldBytes = bytes;
+    }
+  }
+
+  #takeHeld(): readonly HeldCommand[] {
+    const held = this.#held;
+    this.#held = [];
+    this.#heldBytes = 0;
+    return held;
+  }
+
+  #propose(connection: Connection, request: CommandRequest): void {
+    const { clock, leadership, proposals, replica, leaderHint, quota } = this.#parts;
+    const { requestId, logged, payload } = request;
+    if (logged.stamp === undefined) {
+      const error = errorBody('UNKNOWN_REQUEST', `${logged.command.type} is not a client command`);
+      connection.replyError(requestId, error);
+      return;
+    }
+    const { stamp, command } = logged;
+    // A renewal is never deduplicated: each attempt counts from its own send time.
+    if (command.type !== 'lease-renew' && proposals.join(stamp, connection, requestId)) return;
+    const unavailable = this.#parts.machine.unavailable(command);
+    if (unavailable !== undefined) {
+      connection.replyError(requestId, refusalBody(unavailable));
+      return;
+    }
+    const full = needsDiskSpace(command) ? this.#parts.shortOfSpace() : undefined;
+    if (full !== undefined) {
+      const message = `the disk of ${full} is nearly full; writes resume once space is freed`;
+      connection.replyError(requestId, errorBody('QUOTA_EXCEEDED', message, { id: full }));
+      return;
+    }
+    const growth = this.#parts.machine.growthOf?.(stamp, command);
+    const overQuota = growth && quota.refusal(connection, command, growth);
+    if (overQuota !== undefined) {
+      connection.replyError(requestId, overQuota);
+      return;
+    }
+    const nowMs = clock.monotonicMs();
+    const proposed = replica.propose(payload, 'command', nowMs, { urgent: isUrgent(command) });
+    if (proposed.type === 'accepted') {
+      proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
+      if (growth !== undefined) quota.proposed(connection, command, growth, proposed.index);
+      leadership.stamped(nowMs);
+    } else if (proposed.code === 'TRANSFERRING') {
+      // Queue the command until the leadership transfer succeeds or fails.
+      this.#hold(connection, request);
+    } else if (proposed.code === 'NOT_LEADER') {
+      connection.replyError(requestId, notLeader(leaderHint()));
+    } else {
+      connection.replyError(requestId, errorBody('OVERLOADED', FULL[proposed.limit]));
+    }
+  }
+
+  #onQuery(connection: Connection, request: QueryRequest): void {
+    const { reads, replica, leaderHint, clock } = this.#parts;
+    const { requestId, query } = request;
+    if (request.consistency === 'stale') {
+      // A node that has just restarted would answer from an empty state.
+      if (!this.#parts.hasState()) connection.replyError(requestId, NO_STATE);
+      else reads.addStale({ connection, requestId, query });
+    } else if (!this.#leads()) connection.replyError(requestId, notLeader(leaderHint()));
+    else {
+      reads.add({ connection, requestId, query }, clock.monotonicMs());
+      replica.wake();
+    }
+  }
+
+  #onWatch(connection: Connection, request: WatchRequest): void {
+    const { requestId, fromRevision } = request;
+    // A node that is replaying its log would deliver old events as new ones.
+    const isFromNow = fromRevision === undefined;
+    if (this.#parts.isLeftBehind() || (isFromNow && !this.#parts.isUpToDate())) {
+      connection.replyError(requestId, CATCHING_UP);
+      return;
+    }
+    const subscribed = this.#parts.watches.subscribe(connection, request);
+    if ('code' in subscribed) connection.replyError(requestId, subscribed);
+    else connection.reply(requestId, { type: 'watching', revision: subscribed.revision });
+  }
+
+  /** Proposes the queued commands in order of arrival. */
+  proposeHeld(): void {
+    for (const { connection, request } of this.#takeHeld()) this.#propose(connection, request);
+  }
+
+  /** Rejects the queued commands, which were never proposed. */
+  rejectHeld(error: ErrorBody): void {
+    for (const { connection, request } of this.#takeHeld()) {
+      connection.replyError(request.requestId, error);
+    }
+  }
+
+  stop(): void {
+    this.#stopping = true;
+    this.rejectHeld(SHUTTING_DOWN);
+  }
+
+  #leads(): boolean {
+    return this.#parts.replica.role === 'leader';
+  }
+}

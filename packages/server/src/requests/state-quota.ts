@@ -1,0 +1,130 @@
+import {
+  type ClientCommand,
+  errorBody,
+  type ErrorBody,
+  type Growth,
+  type LeaseId,
+  type MemoryUse,
+} from '@raftd/protocol';
+import type { NodeId } from '@raftd/raft';
+import type { PeerAnnouncements } from '../membership/peer-announcements.js';
+import type { Logger, Ports, StateMachine } from '../ports.js';
+import type { Connection } from './connections.js';
+
+/** Above the quota, leadership and sessions may still use this share of it. */
+const RESERVE_SHARE = 1 / 8;
+
+/**
+ * A campaign starts with a lease, so leases may use the reserve. One connection gets this many
+ * that have no campaign yet, so that a client that leaks leases cannot block other candidates.
+ */
+const IDLE_LEASES_MAX = 64;
+
+// The warning is logged above the first share, and again only after use fell below the second.
+const WARN_ABOVE_SHARE = 0.8;
+const WARN_RESET_SHARE = 0.7;
+
+/** Rejects commands before they are proposed if they would exceed the lowest quota of any voter. */
+export class StateQuota {
+  readonly #machine: StateMachine;
+  readonly #log: Logger;
+  readonly #announcements: PeerAnnouncements;
+  #smallest: { readonly id: NodeId; readonly bytes: number } | undefined;
+  /** The growth of entries that are proposed but not applied, by log index. */
+  readonly #pending = new Map<number, number>();
+  #pendingBytes = 0;
+  /** Leases granted from the reserve that have no campaign, with their log indexes. */
+  readonly #idleLeases = new WeakMap<Connection, Map<LeaseId, number>>();
+  #hasWarned = false;
+
+  constructor({ machine, log }: Pick<Ports, 'machine' | 'log'>, announcements: PeerAnnouncements) {
+    this.#machine = machine;
+    this.#log = log;
+    this.#announcements = announcements;
+  }
+
+  /** Undefined if no voter has announced a quota. */
+  get bytes(): number | undefined {
+    return this.#smallest?.bytes;
+  }
+
+  get usedBytes(): number | undefined {
+    return this.#machine.memoryUse?.().total;
+  }
+
+  /** Called on every tick. */
+  observe(voters: readonly NodeId[]): void {
+    this.#smallest = undefined;
+    for (const id of voters) {
+      const bytes = this.#announcements.of(id)?.stateQuotaBytes;
+      if (bytes !== undefined && bytes <= (this.bytes ?? bytes)) this.#smallest = { id, bytes };
+    }
+    const { bytes: quotaBytes, usedBytes } = this;
+    if (quotaBytes === undefined || usedBytes === undefined) return;
+    if (usedBytes < quotaBytes * WARN_RESET_SHARE) this.#hasWarned = false;
+    if (this.#hasWarned || usedBytes < quotaBytes * WARN_ABOVE_SHARE) return;
+    this.#hasWarned = true;
+    this.#log.warn(
+      { event: 'state_quota_nearly_full', usedBytes, quotaBytes },
+      'the state uses more than 80% of its quota',
+    );
+  }
+
+  refusal(connection: Connection, command: ClientCommand, growth: Growth): ErrorBody | undefined {
+    const use = growth.bytes > 0 ? this.#machine.memoryUse?.() : undefined;
+    if (use === undefined || this.#smallest === undefined) return undefined;
+    const { id, bytes: limit } = this.#smallest;
+    const used = use.total + this.#pendingBytes;
+    if (used + growth.bytes <= limit) return undefined;
+    if (this.#fitsReserve(use, growth, limit)) {
+      if (command.type !== 'lease-grant' || this.#mayAddIdleLease(connection)) return undefined;
+    }
+    const message =
+      `the state quota of ${mebibytes(limit)} on node ${id} is full (${mebibytes(used)} used); ` +
+      'delete keys or revoke leases, or give the nodes more memory (see raftd --state-quota)';
+    return errorBody('QUOTA_EXCEEDED', message, { node: id, limit, used });
+  }
+
+  proposed(connection: Connection, command: ClientCommand, growth: Growth, index: number): void {
+    if (command.type === 'campaign' || command.type === 'reclaim') {
+      this.#idleLeases.get(connection)?.delete(command.lease);
+    }
+    if (growth.bytes === 0 || this.bytes === undefined) return;
+    this.#pending.set(index, growth.bytes);
+    this.#pendingBytes += growth.bytes;
+    if (command.type === 'lease-grant' && (this.usedBytes ?? 0) + this.#pendingBytes > this.bytes) {
+      const leases = this.#idleLeases.get(connection) ?? new Map<LeaseId, number>();
+      this.#idleLeases.set(connection, leases.set(command.lease, index));
+    }
+  }
+
+  /** The entries up to `appliedIndex` now count in the state itself. */
+  settle(appliedIndex: number): void {
+    for (const [index, bytes] of this.#pending) {
+      if (index > appliedIndex) return;
+      this.#pending.delete(index);
+      this.#pendingBytes -= bytes;
+    }
+  }
+
+  /** The second condition keeps elections working on stored data far above the quota. */
+  #fitsReserve(use: MemoryUse, { kind, bytes }: Growth, limit: number): boolean {
+    const room = limit * RESERVE_SHARE - this.#pendingBytes - bytes;
+    return kind !== 'data' && (use.total - limit <= room || use[kind] <= room);
+  }
+
+  #mayAddIdleLease(connection: Connection): boolean {
+    const leases = this.#idleLeases.get(connection);
+    if (leases === undefined || leases.size < IDLE_LEASES_MAX) return true;
+    for (const [lease, index] of leases) {
+      const shown = this.#machine.query({ type: 'lease-show', lease });
+      const isAbsent = shown.type === 'lease-show' && shown.lease === undefined;
+      if (isAbsent && !this.#pending.has(index)) leases.delete(lease);
+    }
+    return leases.size < IDLE_LEASES_MAX;
+  }
+}
+
+function mebibytes(bytes: number): string {
+  return `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+}

@@ -1,0 +1,10 @@
+import type { Snapshot } from '@raftd/raft';
+import type { StateMachine } from '../ports.js';
+import type { StateSnapshot } from './snapshot-ports.js';
+
+/** Takes a state snapshot and asserts that it is at the index in `snapshot`. */
+export function freezeState(machine: StateMachine, snapshot: Snapshot): StateSnapshot {
+  const state = machine.snapshot();
+  if (state.index === snapshot.index) return state;
+  throw new Error(`snapshot: the state is at ${state.index}, the log at ${snapshot.index}`);
+}

@@ -1,0 +1,158 @@
+import type { Snapshot } from '@raftd/raft';
+import type { ServerLimits } from '../options.js';
+import type { Logger, StateMachine, Storage, Timers } from '../ports.js';
+import { freezeState } from './frozen-state.js';
+import type { SnapshotWriter, StateSnapshot } from './snapshot-ports.js';
+
+export interface CompactedLog {
+  /** Log bytes applied since the last snapshot. Only these can be compacted. */
+  readonly appliedLogBytes: number;
+  /** All log bytes since the last snapshot. */
+  readonly logBytes: number;
+  /** Metadata for a snapshot of the applied state, or undefined if nothing is applied. */
+  snapshotPoint(): Snapshot | undefined;
+  compact(snapshot: Snapshot): void;
+  limitLog(bytes: number): void;
+  /** Transfers to the most up-to-date voter. Does nothing on a follower. */
+  transferLeadership(to: undefined): unknown;
+}
+
+/** The leader rejects commands once the log reaches this multiple of the snapshot threshold. */
+const LOG_CAP_FACTOR = 2;
+
+/** At this multiple, a leader that cannot write snapshots transfers leadership. */
+const TRANSFER_FACTOR = 1.5;
+
+/** The delay after a failed snapshot. */
+const RETRY_MS = 10_000;
+
+interface Making {
+  readonly snapshot: Snapshot;
+  readonly state: StateSnapshot;
+  readonly writer: SnapshotWriter;
+  readonly sinceMs: number;
+}
+
+/**
+ * Writes snapshots so that the log can be compacted (§5.1). It yields to the event loop between
+ * parts, so requests are not blocked.
+ */
+export class SnapshotMaker {
+  readonly #machine: StateMachine;
+  readonly #storage: Storage;
+  readonly #timers: Timers;
+  readonly #log: Logger;
+  readonly #limits: ServerLimits;
+  readonly #replica: CompactedLog;
+  #making: Making | undefined;
+  #retryAtMs = 0;
+  /** The latest snapshot is unreadable. */
+  #isDamaged = false;
+
+  constructor(
+    ports: {
+      readonly machine: StateMachine;
+      readonly storage: Storage;
+      readonly timers: Timers;
+      readonly log: Logger;
+    },
+    limits: ServerLimits,
+    replica: CompactedLog,
+  ) {
+    this.#machine = ports.machine;
+    this.#storage = ports.storage;
+    this.#timers = ports.timers;
+    this.#log = ports.log;
+    this.#limits = limits;
+    this.#replica = replica;
+  }
+
+  /** The log size that triggers a snapshot. */
+  get thresholdBytes(): number {
+    const { snapshotLogBytesMin, snapshotLogBytesMax } = this.#limits;
+    return Math.min(Math.max(this.#machine.sizeBytes, snapshotLogBytesMin), snapshotLogBytesMax);
+  }
+
+  /** The log size at which the leader rejects commands. */
+  get logCapBytes(): number {
+    return LOG_CAP_FACTOR * this.thresholdBytes;
+  }
+
+  /** Called on every tick. */
+  observe(nowMs: number): void {
+    this.#replica.limitLog(this.logCapBytes);
+    if (this.#making !== undefined || nowMs < this.#retryAtMs) return;
+    const { appliedLogBytes } = this.#replica;
+    const isWorth = appliedLogBytes >= this.thresholdBytes;
+    if (isWorth || (this.#isDamaged && appliedLogBytes > 0)) this.#begin(nowMs);
+  }
+
+  /** Schedules a new snapshot from the in-memory state to replace an unreadable one. */
+  replaceDamaged(): void {
+    this.#isDamaged = true;
+  }
+
+  /** Aborts the snapshot in progress, on shutdown or before a restore. */
+  stop(): void {
+    this.#making?.writer.abort();
+    this.#end();
+  }
+
+  #begin(sinceMs: number): void {
+    const snapshot = this.#replica.snapshotPoint();
+    if (snapshot === undefined) return;
+    const writer = this.#storage.snapshots.create(snapshot);
+    this.#making = { snapshot, state: freezeState(this.#machine, snapshot), writer, sinceMs };
+    this.#writeNext(this.#making);
+  }
+
+  #writeNext(making: Making): void {
+    if (this.#making !== making) return;
+    const part = making.state.next();
+    if (part === undefined) {
+      making.writer.finish((error) => this.#onFinished(making, error));
+      return;
+    }
+    making.writer.write(part, (error) => {
+      if (error !== undefined) this.#onFailed(making, error);
+      else this.#timers.defer(() => this.#writeNext(making));
+    });
+  }
+
+  #onFinished(making: Making, error: Error | undefined): void {
+    if (this.#making !== making) return;
+    if (error !== undefined) {
+      this.#onFailed(making, error);
+      return;
+    }
+    this.#end();
+    this.#isDamaged = false;
+    const { snapshot, writer } = making;
+    this.#log.info(
+      { event: 'snapshot_saved', index: snapshot.index, parts: writer.parts },
+      'saved a snapshot',
+    );
+    this.#replica.compact(snapshot);
+  }
+
+  /**
+   * Schedules a retry. A leader near its log limit transfers leadership, because it would otherwise
+   * soon reject all writes.
+   */
+  #onFailed(making: Making, error: Error): void {
+    if (this.#making !== making) return;
+    this.#end();
+    this.#retryAtMs = making.sinceMs + RETRY_MS;
+    this.#log.error(
+      { event: 'snapshot_save_failed', error: error.message },
+      'failed to save a snapshot',
+    );
+    const isUrgent = this.#replica.logBytes >= TRANSFER_FACTOR * this.thresholdBytes;
+    if (isUrgent) this.#replica.transferLeadership(undefined);
+  }
+
+  #end(): void {
+    this.#making?.state.release();
+    this.#making = undefined;
+  }
+}

@@ -1,0 +1,70 @@
+import type { MemberAddress, SnapshotRequest } from '@raftd/protocol';
+import type { Snapshot, SnapshotFetch } from '@raftd/raft';
+import type { NodeFault } from '../faults.js';
+import type { ServerLimits } from '../options.js';
+import type { Ports, SnapshotStream } from '../ports.js';
+import type { Replica } from '../replica/replica.js';
+import { SnapshotFetcher } from './snapshot-fetcher.js';
+import { SnapshotMaker } from './snapshot-maker.js';
+import { SnapshotRestorer } from './snapshot-restorer.js';
+import { serveSnapshot } from './snapshot-serving.js';
+
+export interface SnapshotsHandlers {
+  readonly addressOf: (id: MemberAddress['id']) => string | undefined;
+  /** The state machine is now at the snapshot's index. */
+  readonly onRestored: (snapshot: Snapshot) => void;
+  readonly onFault: (fault: NodeFault) => void;
+}
+
+/** Coordinates creating, fetching, restoring and serving snapshots (§5). */
+export class Snapshots {
+  readonly #ports: Ports;
+  readonly #maker: SnapshotMaker;
+  readonly #restorer: SnapshotRestorer;
+  readonly #fetcher: SnapshotFetcher;
+
+  constructor(ports: Ports, limits: ServerLimits, replica: Replica, handlers: SnapshotsHandlers) {
+    this.#ports = ports;
+    this.#maker = new SnapshotMaker(ports, limits, replica);
+    this.#restorer = new SnapshotRestorer(ports, handlers);
+    this.#fetcher = new SnapshotFetcher(ports, handlers.addressOf, (snapshot) => {
+      replica.installSnapshot(snapshot);
+    });
+  }
+
+  /** The log size at which the leader rejects commands. */
+  get logCapBytes(): number {
+    return this.#maker.logCapBytes;
+  }
+
+  /** Called on every tick. */
+  observe(nowMs: number): void {
+    this.#maker.observe(nowMs);
+  }
+
+  restore(snapshot: Snapshot): void {
+    this.#maker.stop();
+    this.#restorer.restore(snapshot);
+  }
+
+  fetch(fetch: SnapshotFetch): void {
+    this.#fetcher.fetch(fetch);
+  }
+
+  serve(request: SnapshotRequest, stream: SnapshotStream): void {
+    serveSnapshot(this.#ports.storage, request, stream, (error) => {
+      const details = { index: request.position.index, error: error.message };
+      this.#ports.log.error(
+        { event: 'snapshot_read_failed', ...details },
+        'failed to read a snapshot; a new one will replace it',
+      );
+      this.#maker.replaceDamaged();
+    });
+  }
+
+  stop(): void {
+    this.#maker.stop();
+    this.#restorer.stop();
+    this.#fetcher.stop();
+  }
+}

@@ -1,0 +1,393 @@
+import {
+  type ChangeEvent,
+  type Changes,
+  errorBody,
+  type ErrorBody,
+  type Revision,
+  type WatchTarget,
+  type WatchView,
+} from '@raftd/protocol';
+import type { ServerLimits } from '../options.js';
+import { limitReached, slowConsumer } from '../requests/error-bodies.js';
+import { eventBytes } from '../requests/sizes.js';
+import { EventWindow } from './event-window.js';
+import { concerns, searchOf, WatchIndex } from './watch-index.js';
+
+export type WatchedChanges = Changes & { readonly more: boolean };
+
+/** The connection a watch belongs to. */
+export interface WatchOwner {
+  readonly watches: Map<number, Watch>;
+  sendEvents(watchId: number, changes: readonly WatchedChanges[]): void;
+  sendWatchEnded(watchId: number, error: ErrorBody): void;
+  bufferedBytes(): number;
+}
+
+export interface WatchRequest {
+  readonly watchId: number;
+  readonly target: WatchTarget;
+  readonly view?: WatchView | undefined;
+  /** Defaults to the next revision. */
+  readonly fromRevision: Revision | undefined;
+}
+
+/** One subscription. Only `Watches` may use the mutable fields. */
+export interface Watch {
+  readonly owner: WatchOwner;
+  readonly watchId: number;
+  readonly target: WatchTarget;
+  readonly view: WatchView;
+  /** Earlier revisions are never delivered, even if this node is lagging (K-038, K-043). */
+  readonly fromRevision: number;
+  /** The next window position to read, or undefined once the watch has caught up. */
+  position: number | undefined;
+  /** Events of the revision that is being published. */
+  events: ChangeEvent[];
+  /** Changes to send at the end of the loop iteration. */
+  outbox: WatchedChanges[];
+  outboxBytes: number;
+  /** The last revision sent to the client, as events or as a progress notification. */
+  sentRevision: number;
+}
+
+/**
+ * Changes that one watch may replay per iteration, so that a long resume does not starve others.
+ */
+const CATCH_UP_CHANGES = 1_000;
+
+/** The budget for all watches together, because many resume at once when another node fails. */
+const CATCH_UP_CHANGES_PER_TURN = 10_000;
+const CATCH_UP_FRAMES_PER_TURN = 8;
+
+/** Frames per iteration for caught-up watches. The rest switch to replaying from the window. */
+const LIVE_FRAMES_PER_TURN = 16;
+
+/**
+ * Progress notifications are sent at this interval, or after a quarter of the window is written.
+ */
+const PROGRESS_MS = 10_000;
+const PROGRESS_PART = 4;
+
+/**
+ * Ordered, gapless, resumable event streams. A watch from a past revision replays the event window
+ * at its client's pace, then receives new events through the index.
+ */
+export class Watches {
+  readonly #limits: ServerLimits;
+  readonly #window: EventWindow;
+  readonly #index = new WatchIndex<Watch>();
+  readonly #catchingUp = new Set<Watch>();
+  /** The replay budget used in this iteration. */
+  #caughtUp = { changes: 0, bytes: 0 };
+  readonly #touched: Watch[] = [];
+  #unsent: Watch[] = [];
+  readonly #all = new Set<Watch>();
+  /** The number of watches per `searchOf` key. */
+  readonly #searches = new Map<string, number>();
+  /** The last revision applied here. */
+  #revision = 0;
+  /** The time and revision of the last progress notification. */
+  #progress = { atMs: 0, revision: 0 };
+
+  constructor(limits: ServerLimits) {
+    this.#limits = limits;
+    this.#window = new EventWindow(limits.windowEventsMax, limits.windowBytesMax);
+  }
+
+  get count(): number {
+    return this.#all.size;
+  }
+
+  /** Returns the watch's first revision, or an error. */
+  subscribe(
+    owner: WatchOwner,
+    { watchId, target, view = PLAIN, fromRevision: from }: WatchRequest,
+  ): { readonly revision: Revision } | ErrorBody {
+    const refusal = this.#refusal(owner, watchId, target);
+    if (refusal !== undefined) return refusal;
+    const fromRevision = from ?? this.#revision + 1;
+    if (fromRevision < this.#window.lowestRevision) return this.#compacted();
+    const position =
+      fromRevision <= this.#revision ? this.#window.positionOf(fromRevision) : undefined;
+    const watch: Watch = {
+      owner,
+      watchId,
+      target,
+      view,
+      fromRevision,
+      position,
+      events: [],
+      outbox: [],
+      outboxBytes: 0,
+      sentRevision: fromRevision - 1,
+    };
+    owner.watches.set(watchId, watch);
+    this.#all.add(watch);
+    this.#countSearch(target, 1);
+    if (position === undefined) this.#index.add(watch);
+    else this.#catchingUp.add(watch);
+    return { revision: fromRevision as Revision };
+  }
+
+  unsubscribe(watch: Watch): void {
+    if (!this.#all.delete(watch)) return;
+    watch.owner.watches.delete(watch.watchId);
+    this.#countSearch(watch.target, -1);
+    if (!this.#catchingUp.delete(watch)) this.#index.remove(watch);
+    watch.outbox = [];
+  }
+
+  /** Called once per applied revision, in order. */
+  publish(changes: Changes): void {
+    this.#window.push(changes);
+    this.#revision = changes.revision;
+    if (this.#all.size === this.#catchingUp.size) return;
+    for (const event of changes.events) this.#index.forEach(event, this.#touch);
+    for (const watch of this.#touched) {
+      const { events } = watch;
+      watch.events = [];
+      if (changes.revision >= watch.fromRevision) this.#deliver(watch, changes.revision, events);
+    }
+    this.#touched.length = 0;
+  }
+
+  /**
+   * After a snapshot restore, ends the watches that missed events. Those that start after
+   * `revision` continue.
+   */
+  restartAfter(revision: number): void {
+    if (revision === this.#revision) return;
+    for (const watch of [...this.#all]) {
+      if (watch.fromRevision <= revision) this.#end(watch, JUMPED);
+    }
+    this.#window.restartAfter(revision);
+    this.#revision = revision;
+  }
+
+  /** Sends queued events. Returns true if more replay work is ready. */
+  flush(): boolean {
+    let bytesLeft = LIVE_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
+    for (const watch of this.#takeUnsent()) {
+      if (bytesLeft <= 0 && this.#fallBehind(watch)) continue;
+      bytesLeft -= watch.outboxBytes;
+      this.#send(watch);
+    }
+    const more = this.#catchUpInTurn();
+    for (const watch of this.#takeUnsent()) this.#send(watch);
+    return more;
+  }
+
+  #takeUnsent(): readonly Watch[] {
+    const unsent = this.#unsent;
+    if (unsent.length > 0) this.#unsent = [];
+    return unsent;
+  }
+
+  /**
+   * Drops a watch's queued events, to replay them later. Returns false if they have left the
+   * window.
+   */
+  #fallBehind(watch: Watch): boolean {
+    const [first] = watch.outbox;
+    if (first === undefined || first.revision < this.#window.lowestRevision) return false;
+    if (!this.#all.has(watch)) return true;
+    watch.outbox = [];
+    watch.outboxBytes = 0;
+    watch.position = this.#window.positionOf(first.revision);
+    this.#index.remove(watch);
+    this.#catchingUp.add(watch);
+    return true;
+  }
+
+  /**
+   * Sends the current revision to idle watches. They resume from there after a reconnect, so writes
+   * to other keys do not cause COMPACTED.
+   */
+  sendProgress(nowMs: number): void {
+    const { atMs, revision } = this.#progress;
+    const isDue = this.#revision - revision >= this.#limits.windowEventsMax / PROGRESS_PART;
+    if (!isDue && nowMs - atMs < PROGRESS_MS) return;
+    this.#progress = { atMs: nowMs, revision: this.#revision };
+    for (const watch of this.#all) {
+      const hasAll = watch.position === undefined && watch.outbox.length === 0;
+      if (!hasAll || watch.sentRevision >= this.#revision) continue;
+      watch.sentRevision = this.#revision;
+      const mark = { revision: this.#revision as Revision, events: [], more: false };
+      watch.owner.sendEvents(watch.watchId, [mark]);
+    }
+  }
+
+  /** Ends every watch; each can be resumed at another node. */
+  endAll(error: ErrorBody): void {
+    for (const watch of [...this.#all]) this.#end(watch, error);
+  }
+
+  readonly #touch = (watch: Watch, event: ChangeEvent): void => {
+    const shown = shownIn(watch.view, event);
+    if (shown === undefined) return;
+    if (watch.events.length === 0) this.#touched.push(watch);
+    watch.events.push(shown);
+  };
+
+  /** Replays events within this iteration's budget. Returns true if more are ready. */
+  #catchUpInTurn(): boolean {
+    const bytesMax = CATCH_UP_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
+    this.#caughtUp = { changes: 0, bytes: 0 };
+    let more = false;
+    let unseen = this.#catchingUp.size;
+    for (const watch of this.#catchingUp) {
+      if (unseen === 0) break;
+      unseen -= 1;
+      const { changes, bytes } = this.#caughtUp;
+      if (changes >= CATCH_UP_CHANGES_PER_TURN || bytes >= bytesMax) return true;
+      if (!this.#catchUp(watch)) continue;
+      more = true;
+      // Move it to the end, so that other watches go first next time.
+      this.#catchingUp.delete(watch);
+      this.#catchingUp.add(watch);
+    }
+    return more;
+  }
+
+  /** Replays one batch for a watch. Returns true if more are ready. */
+  #catchUp(watch: Watch): boolean {
+    if (watch.owner.bufferedBytes() > this.#limits.frameBytesTarget) return false;
+    let position = watch.position ?? this.#window.endPosition;
+    if (position < this.#window.firstPosition) {
+      // The window moved past this watch. Report the gap instead of skipping it (K-036).
+      this.#end(watch, this.#compacted());
+      return false;
+    }
+    const stop = Math.min(position + CATCH_UP_CHANGES, this.#window.endPosition);
+    while (position < stop && watch.outboxBytes < this.#limits.frameBytesTarget) {
+      const changes = this.#window.at(position);
+      if (changes === undefined) throw new Error(`window: no changes at position ${position}`);
+      position += 1;
+      const events: ChangeEvent[] = [];
+      for (const event of changes.events) {
+        const shown = concerns(event, watch.target) ? shownIn(watch.view, event) : undefined;
+        if (shown !== undefined) events.push(shown);
+      }
+      if (events.length > 0) this.#deliver(watch, changes.revision, events);
+      this.#caughtUp.changes += 1;
+    }
+    this.#caughtUp.bytes += watch.outboxBytes;
+    if (position < this.#window.endPosition) {
+      watch.position = position;
+      return true;
+    }
+    watch.position = undefined;
+    this.#catchingUp.delete(watch);
+    this.#index.add(watch);
+    return false;
+  }
+
+  /** Queues one revision in frame-sized parts, with `more` set on all but the last. */
+  #deliver(watch: Watch, revision: Revision, events: readonly ChangeEvent[]): void {
+    watch.sentRevision = revision;
+    if (watch.outbox.length === 0) this.#unsent.push(watch);
+    let start = 0;
+    let partBytes = 0;
+    for (const [at, event] of events.entries()) {
+      const bytes = eventBytes(event);
+      if (at > start && partBytes + bytes > this.#limits.frameBytesTarget) {
+        watch.outbox.push({ revision, events: events.slice(start, at), more: true });
+        start = at;
+        partBytes = 0;
+      }
+      partBytes += bytes;
+      watch.outboxBytes += bytes;
+    }
+    watch.outbox.push({
+      revision,
+      events: start === 0 ? events : events.slice(start),
+      more: false,
+    });
+  }
+
+  #send(watch: Watch): void {
+    if (!this.#all.has(watch)) return;
+    const { outbox } = watch;
+    watch.outbox = [];
+    watch.outboxBytes = 0;
+    let start = 0;
+    let frameBytes = 0;
+    for (const [at, changes] of outbox.entries()) {
+      let bytes = 0;
+      for (const event of changes.events) bytes += eventBytes(event);
+      if (at > start && frameBytes + bytes > this.#limits.frameBytesTarget) {
+        if (!this.#sendFrame(watch, outbox.slice(start, at))) return;
+        start = at;
+        frameBytes = 0;
+      }
+      frameBytes += bytes;
+    }
+    this.#sendFrame(watch, start === 0 ? outbox : outbox.slice(start));
+  }
+
+  /** Ends the watch and returns false if the client has too much unread data. */
+  #sendFrame(watch: Watch, changes: readonly WatchedChanges[]): boolean {
+    const bytes = watch.owner.bufferedBytes();
+    if (bytes > this.#limits.watchBufferedBytesMax) {
+      this.#end(watch, slowConsumer(bytes));
+      return false;
+    }
+    watch.owner.sendEvents(watch.watchId, changes);
+    return true;
+  }
+
+  #end(watch: Watch, error: ErrorBody): void {
+    this.unsubscribe(watch);
+    watch.owner.sendWatchEnded(watch.watchId, error);
+  }
+
+  #refusal(owner: WatchOwner, watchId: number, target: WatchTarget): ErrorBody | undefined {
+    const { watchesPerConnectionMax, watchesMax, watchedRangesMax } = this.#limits;
+    if (owner.watches.has(watchId)) {
+      const message = `watch ${watchId} already exists on this connection`;
+      return errorBody('INVALID_ARGUMENT', message, { field: 'watchId', watchId });
+    }
+    if (owner.watches.size >= watchesPerConnectionMax) {
+      return limitReached('TOO_MANY_WATCHES', 'watchesPerConnection', watchesPerConnectionMax);
+    }
+    if (this.#all.size >= watchesMax) {
+      return limitReached('TOO_MANY_WATCHES', 'watches', watchesMax);
+    }
+    const search = searchOf(target);
+    const isNew = search !== undefined && !this.#searches.has(search);
+    if (isNew && this.#searches.size >= watchedRangesMax) {
+      return limitReached('TOO_MANY_WATCHES', 'watchedRanges', watchedRangesMax);
+    }
+    return undefined;
+  }
+
+  #countSearch(target: WatchTarget, change: 1 | -1): void {
+    const search = searchOf(target);
+    if (search === undefined) return;
+    const count = (this.#searches.get(search) ?? 0) + change;
+    if (count === 0) this.#searches.delete(search);
+    else this.#searches.set(search, count);
+  }
+
+  #compacted(): ErrorBody {
+    const revision = this.#window.lowestRevision;
+    return errorBody('COMPACTED', `events before revision ${revision} are no longer available`, {
+      revision,
+    });
+  }
+}
+
+const JUMPED: ErrorBody = errorBody(
+  'WATCH_INTERRUPTED',
+  'this node restored a snapshot; resume the watch on any node',
+);
+
+const PLAIN: WatchView = { only: undefined, previous: false };
+
+/** Applies the watch's view to an event. Returns undefined if it is filtered out. */
+function shownIn({ only, previous }: WatchView, event: ChangeEvent): ChangeEvent | undefined {
+  if (event.type !== 'put' && event.type !== 'delete') return event;
+  if (only !== undefined && only !== event.type) return undefined;
+  if (previous || event.previous === undefined) return event;
+  return { ...event, previous: undefined };
+}

@@ -1,0 +1,99 @@
+import { randomBytes } from 'node:crypto';
+import { rmSync, statfsSync } from 'node:fs';
+import { appendFile, rm, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { StorageError } from '../storage-error.js';
+import { freeBytesOf } from './free-bytes.js';
+
+const STEP_BYTES = 1024 * 1024;
+const random = promisify(randomBytes);
+
+/**
+ * A file that reserves disk space. Deleting it lets a node start on a full disk, which it must do
+ * to compact its log or process deletions.
+ */
+export class Ballast {
+  readonly #path: string;
+  readonly #bytes: number;
+  #isWhole: boolean;
+  #step: Promise<void> | undefined = undefined;
+
+  /** A size of 0 disables the ballast. */
+  constructor(directory: string, bytes: number) {
+    this.#path = join(directory, 'ballast');
+    this.#bytes = bytes;
+    this.#isWhole = bytes === 0;
+  }
+
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Grows the file by one step in the background, so that log writes are not delayed. */
+  grow(): void {
+    if (this.#isWhole || this.#step !== undefined) return;
+    const end = (): void => {
+      this.#step = undefined;
+    };
+    this.#step = this.#addStep().then(end, end);
+  }
+
+  /** Waits for the current step to finish. */
+  async close(): Promise<void> {
+    await this.#step;
+  }
+
+  /** Whether free space is below the size of the ballast. */
+  isNeeded(): boolean {
+    try {
+      return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;
+    } catch {
+      // The directory is missing or inaccessible. Opening it reports any real error.
+      return false;
+    }
+  }
+
+  /** Deletes the file. Returns false if there was none. */
+  release(): boolean {
+    try {
+      rmSync(this.#path);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  async #addStep(): Promise<void> {
+    const size = await stat(this.#path).then(
+      (stats) => stats.size,
+      () => 0,
+    );
+    const left = this.#bytes - size;
+    this.#isWhole = left <= STEP_BYTES;
+    if (left <= 0) return;
+    try {
+      // Use random bytes, because zeros take no space on a compressing file system.
+      await appendFile(this.#path, await random(Math.min(left, STEP_BYTES)));
+    } catch {
+      this.#isWhole = false;
+      // The disk is probably full, so free the space.
+      await rm(this.#path, { force: true });
+    }
+  }
+}
+
+/**
+ * Runs `attempt`, first deleting the ballast if space is low. If the disk fills up while the
+ * ballast still exists, deletes it and retries once.
+ */
+export async function withDiskSpace<T>(ballast: Ballast, attempt: () => Promise<T>): Promise<T> {
+  if (ballast.isNeeded()) ballast.release();
+  try {
+    return await attempt();
+  } catch (error) {
+    const isFull = error instanceof StorageError && error.code === 'DISK_FULL';
+    if (!isFull || !ballast.release()) throw error;
+    return attempt();
+  }
+}

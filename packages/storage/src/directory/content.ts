@@ -1,0 +1,144 @@
+import { existsSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { diskError } from '../disk-error.js';
+import { whileLocked } from '../leveldb/lock.js';
+import { StorageError } from '../storage-error.js';
+import { Ballast, withDiskSpace } from './ballast.js';
+import { makeDirectory, syncDirectory } from './directory.js';
+
+/**
+ * The parts of a data directory, in the order in which they are moved. They move one by one because
+ * the directory may be a mount point. An interrupted move leaves a log without a mark file, which
+ * fails to open. The log moves last, so a `retired-N` without one is resumed.
+ */
+const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
+
+/** Replacement data is built in `seeding`, which is renamed to `seeded` when complete. */
+const SEEDING = 'seeding';
+const SEEDED = 'seeded';
+
+/**
+ * Archives the data to `retired-N`, so that the node next starts empty. Returns the archive path,
+ * or undefined if there was no data. Archives are never deleted. After an interruption the
+ * directory does not open until this is called again.
+ */
+export function retireDirectory(directory: string): Promise<string | undefined> {
+  const retire = (): string | undefined => {
+    rmSync(join(directory, SEEDING), { recursive: true, force: true });
+    return retireContent(directory);
+  };
+  return withDiskSpace(new Ballast(directory, 0), () => changed(directory, retire));
+}
+
+/** Creates an empty staging directory for replacement data. */
+export function beginContent(directory: string): Promise<string> {
+  return changed(directory, () => {
+    const path = join(directory, SEEDING);
+    rmSync(path, { recursive: true, force: true });
+    makeDirectory(path);
+    return path;
+  });
+}
+
+/** Archives the current data and moves the staged data in. Returns the archive path, if any. */
+export function commitContent(directory: string): Promise<string | undefined> {
+  return changed(directory, () => {
+    renameSync(join(directory, SEEDING), join(directory, SEEDED));
+    syncDirectory(directory);
+    return settleSeeded(directory);
+  });
+}
+
+/** Runs `change` after checking that the directory is unused and finishing any interrupted move. */
+async function changed<T>(directory: string, change: () => T): Promise<T> {
+  try {
+    assertOwn(directory);
+    await assertUnused(directory);
+    settleSeeded(directory);
+    return change();
+  } catch (cause) {
+    throw diskError(cause, `changing the content of data directory ${directory}`);
+  }
+}
+
+/** Rejects a directory such as /var, whose `log` folder belongs to another program. */
+function assertOwn(directory: string): void {
+  const log = join(directory, 'log');
+  const names = existsSync(log) ? readdirSync(log) : [];
+  if (names.length === 0 || names.includes('LOCK') || existsSync(join(directory, 'mark'))) return;
+  const message = `${log} holds files that are not raftd's: choose a dedicated data directory`;
+  throw new StorageError('DATA_UNWRITABLE', message);
+}
+
+/** Completes or rolls back an interrupted replacement before the directory is opened. */
+export function settleContent(directory: string): void {
+  assertOwn(directory);
+  settleSeeded(directory);
+  const path = join(directory, SEEDING);
+  if (!existsSync(path)) return;
+  if (!CONTENT.some((name) => existsSync(join(directory, name)))) {
+    throw new StorageError(
+      'DATA_DAMAGED',
+      `the restore into data directory ${directory} is incomplete: restore it again, or ` +
+        `remove ${path} to start empty`,
+    );
+  }
+  rmSync(path, { recursive: true });
+}
+
+/** Moves each staged part into place after archiving the part that it replaces. */
+function settleSeeded(directory: string): string | undefined {
+  const seeded = join(directory, SEEDED);
+  if (!existsSync(seeded)) return undefined;
+  let retired: string | undefined;
+  for (const name of CONTENT) {
+    if (!existsSync(join(seeded, name))) continue;
+    if (existsSync(join(directory, name))) {
+      retired = retiredPath(directory);
+      move(name, directory, retired);
+    }
+    move(name, seeded, directory);
+  }
+  rmdirSync(seeded);
+  syncDirectory(directory);
+  return retired;
+}
+
+function retireContent(directory: string): string | undefined {
+  const present = CONTENT.filter((name) => existsSync(join(directory, name)));
+  if (present.length === 0) return undefined;
+  const path = retiredPath(directory);
+  for (const name of present) move(name, directory, path);
+  return path;
+}
+
+/** The next free `retired-N`, or the last one if it is not complete. */
+function retiredPath(directory: string): string {
+  let last = 0;
+  for (const name of readdirSync(directory)) {
+    last = Math.max(last, Number(/^retired-(\d+)$/.exec(name)?.[1] ?? 0));
+  }
+  const path = join(directory, `retired-${last}`);
+  const isComplete = last === 0 || existsSync(join(path, 'log'));
+  return isComplete ? join(directory, `retired-${last + 1}`) : path;
+}
+
+function move(name: string, from: string, to: string): void {
+  makeDirectory(to);
+  renameSync(join(from, name), join(to, name));
+  syncDirectory(to);
+  syncDirectory(from);
+}
+
+/** Throws if another process has the directory open. */
+async function assertUnused(directory: string): Promise<void> {
+  if (!existsSync(join(directory, 'log', 'LOCK'))) return;
+  try {
+    await whileLocked(directory, () => undefined);
+  } catch (cause) {
+    const error = diskError(cause, `locking data directory ${directory}`);
+    // LevelDB's other errors, such as a full disk, occur once the lock is held.
+    const hadLock = (cause as NodeJS.ErrnoException).syscall !== 'mkdtemp';
+    if (error.code === 'DATA_LOCKED' || !hadLock) throw error;
+  }
+}

@@ -1,0 +1,38 @@
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { StorageError } from '../storage-error.js';
+
+/** Durably creates `path` and any missing parents. */
+export function makeDirectory(path: string): void {
+  const missing: string[] = [];
+  for (let above = resolve(path); !existsSync(above); above = dirname(above)) missing.push(above);
+  if (missing.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
+  // Create them one by one: a recursive mkdir loops forever if the system returns ENOENT.
+  for (const name of missing.reverse()) {
+    makeOne(name);
+    syncDirectory(dirname(name));
+  }
+}
+
+function makeOne(path: string): void {
+  try {
+    mkdirSync(path);
+  } catch (cause) {
+    // Another process created it. `existsSync` is false for a dangling symbolic link.
+    if (existsSync(path)) return;
+    // The parent exists, so translate ENOENT, which would otherwise be reported as data loss.
+    if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause;
+    const message = `cannot create ${path}: choose another data directory`;
+    throw new StorageError('DATA_UNWRITABLE', message, { cause });
+  }
+}
+
+/** A new directory entry survives a power failure only after the directory is synced. */
+export function syncDirectory(path: string): void {
+  const descriptor = openSync(path, 'r');
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+}

@@ -1,0 +1,38 @@
+import { statfs } from 'node:fs';
+import type { Ballast } from './ballast.js';
+import { freeBytesOf } from './free-bytes.js';
+
+/** Free space below this counts as low. */
+const PLENTY_BYTES = 1024 * 1024 * 1024;
+
+/** Monitors free disk space and grows the ballast. */
+export class Space {
+  readonly #directory: string;
+  readonly #ballast: Ballast;
+
+  constructor(directory: string, ballast: Ballast) {
+    this.#directory = directory;
+    this.#ballast = ballast;
+  }
+
+  /**
+   * Reports free space, or undefined if unknown. Calls `reclaim` if space is low, and grows the
+   * ballast if there is plenty.
+   */
+  freeBytes(reclaim: () => void, done: (bytes: number | undefined) => void): void {
+    statfs(this.#directory, (error, stats) => {
+      const bytes = error === null ? freeBytesOf(stats) : undefined;
+      if (bytes !== undefined) this.#adapt(bytes, reclaim);
+      done(bytes);
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#ballast.close();
+  }
+
+  #adapt(bytes: number, reclaim: () => void): void {
+    if (bytes < PLENTY_BYTES) reclaim();
+    else if (bytes >= PLENTY_BYTES + this.#ballast.bytes) this.#ballast.grow();
+  }
+}

@@ -1,0 +1,125 @@
+import {
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { syncDirectory } from '../directory/directory.js';
+
+/** Opening LevelDB replaces these files and never modifies them, so hard links preserve them. */
+const DATA_FILE = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))$/;
+const NO_LINKS: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'ENOSYS', 'EXDEV']);
+
+/**
+ * Hard links to LevelDB's files as they were before opening. LevelDB skips a write-ahead log that
+ * it cannot read and then deletes it, so a start that fails has to be undone. `take`, `restore` and
+ * `discard` need the lock of the data directory.
+ */
+export class Checkpoint {
+  readonly #log: string;
+  readonly #mark: string;
+  readonly #complete: string;
+  /** The checkpoint's path while it is being created or removed. */
+  readonly #partial: string;
+  #lastLogNumber = 0;
+
+  constructor(log: string, mark: string) {
+    this.#log = log;
+    this.#mark = mark;
+    this.#complete = join(log, 'checkpoint');
+    this.#partial = join(log, 'checkpoint.tmp');
+  }
+
+  #exists(): boolean {
+    // Not `existsSync`, which is also false after an I/O error.
+    return readdirSync(this.#log).includes('checkpoint');
+  }
+
+  /** Creates a checkpoint, after restoring any that an interrupted start left behind. */
+  take(): void {
+    this.restore();
+    mkdirSync(this.#partial);
+    for (const name of dataFiles(this.#log)) {
+      linkOrCopy(join(this.#log, name), join(this.#partial, name));
+      if (!name.endsWith('.log')) continue;
+      this.#lastLogNumber = Math.max(this.#lastLogNumber, Number.parseInt(name, 10));
+    }
+    writeFileSync(join(this.#partial, 'mark'), this.#readMark(), { flush: true });
+    syncDirectory(this.#partial);
+    renameSync(this.#partial, this.#complete);
+    syncDirectory(this.#log);
+  }
+
+  /** The fallback if `take` is not possible. It misses an error that only LevelDB gets. */
+  assertReadable(): void {
+    for (const name of dataFiles(this.#log)) {
+      if (name.endsWith('.log')) readFileSync(join(this.#log, name));
+    }
+  }
+
+  /**
+   * Throws if LevelDB could not read a write-ahead log, which it reports only in its `LOG` file.
+   * The mark does not always show the loss: after a power failure it can be behind the log.
+   */
+  assertRecovered(): void {
+    if (this.#lastLogNumber === 0) return;
+    const report = readFileSync(join(this.#log, 'LOG'), 'utf8');
+    const ignored = /ignoring error.*?(IO error: .*)/i.exec(report);
+    if (ignored !== null) throw new Error(ignored[1]);
+    if (report.includes(`Recovering log #${this.#lastLogNumber}\n`)) return;
+    throw new Error(`LevelDB did not report reading write-ahead log ${this.#lastLogNumber}`);
+  }
+
+  /** Puts the files back. Can be repeated if it is interrupted. */
+  restore(): void {
+    rmSync(this.#partial, { recursive: true, force: true });
+    if (!this.#exists()) return;
+    // If the mark changed, a release that ignores checkpoints has written newer data.
+    if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
+      const names = dataFiles(this.#complete);
+      for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));
+      for (const name of names) linkOrCopy(join(this.#complete, name), join(this.#log, name));
+    }
+    this.discard();
+  }
+
+  /** Keeps the files as they are now. Must precede the first write. */
+  discard(): void {
+    if (!this.#exists()) return;
+    syncDirectory(this.#log);
+    renameSync(this.#complete, this.#partial);
+    syncDirectory(this.#log);
+    rmSync(this.#partial, { recursive: true });
+  }
+
+  #readMark(): Buffer {
+    try {
+      return readFileSync(this.#mark);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+      return Buffer.alloc(0);
+    }
+  }
+}
+
+/** Whether creating a link failed because the file system does not support it. */
+export function lacksLinks(error: unknown): boolean {
+  return NO_LINKS.has((error as NodeJS.ErrnoException).code);
+}
+
+function dataFiles(directory: string): readonly string[] {
+  return readdirSync(directory).filter((name) => DATA_FILE.test(name));
+}
+
+function linkOrCopy(from: string, to: string): void {
+  try {
+    linkSync(from, to);
+  } catch (error) {
+    if (!lacksLinks(error)) throw error;
+    writeFileSync(to, readFileSync(from), { flush: true });
+  }
+}

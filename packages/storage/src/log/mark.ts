@@ -1,0 +1,91 @@
+import {
+  closeSync,
+  fdatasync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
+import { dirname } from 'node:path';
+import { syncDirectory } from '../directory/directory.js';
+import type { Seal } from './seal.js';
+import { decodeSeal, encodeSeal } from './seal.js';
+
+/** The slots are in different pages, so one torn write cannot damage both. */
+const SLOT_BYTES = 4096;
+const FILE_BYTES = 2 * SLOT_BYTES;
+
+export interface MarkContent {
+  /** The latest valid seal. */
+  readonly seal: Seal;
+  /** The slot that holds `seal`. */
+  readonly slot: 0 | 1;
+  /** Whether both slots are valid. */
+  readonly bothValid: boolean;
+}
+
+/**
+ * Stores the last two seals outside LevelDB, which silently drops a damaged end of its write-ahead
+ * log. Comparing the two detects that loss. A seal overwrites the older slot after its batch is
+ * synced.
+ */
+export class MarkFile {
+  readonly #descriptor: number;
+  #slot: 0 | 1;
+
+  private constructor(descriptor: number, slot: 0 | 1) {
+    this.#descriptor = descriptor;
+    this.#slot = slot;
+  }
+
+  /** Creates the file atomically and durably. Must precede the first batch. */
+  static create(path: string, seal: Seal): void {
+    const bytes = Buffer.alloc(FILE_BYTES);
+    bytes.set(encodeSeal(seal), 0);
+    bytes.set(encodeSeal(seal), SLOT_BYTES);
+    const fresh = `${path}.new`;
+    writeFileSync(fresh, bytes, { flush: true });
+    renameSync(fresh, path);
+    syncDirectory(dirname(path));
+  }
+
+  /** Returns undefined if neither slot is valid. */
+  static read(path: string): MarkContent | undefined {
+    const bytes = readFileSync(path);
+    const first = decodeSeal(bytes.subarray(0, SLOT_BYTES));
+    const second = decodeSeal(bytes.subarray(SLOT_BYTES, FILE_BYTES));
+    if (first === undefined) {
+      return second === undefined ? undefined : { seal: second, slot: 1, bothValid: false };
+    }
+    if (second === undefined) return { seal: first, slot: 0, bothValid: false };
+    if (second.sequence > first.sequence) return { seal: second, slot: 1, bothValid: true };
+    return { seal: first, slot: 0, bothValid: true };
+  }
+
+  static open(path: string, content: MarkContent): MarkFile {
+    return new MarkFile(openSync(path, 'r+'), content.slot);
+  }
+
+  /** Writes to the page cache, which survives a process crash but not a power failure. */
+  write(encodedSeal: Buffer): void {
+    const slot = this.#slot === 0 ? 1 : 0;
+    const at = slot * SLOT_BYTES;
+    writeSync(this.#descriptor, encodedSeal, 0, encodedSeal.length, at);
+    this.#slot = slot;
+  }
+
+  sync(done: (error: Error | null) => void): void {
+    fdatasync(this.#descriptor, done);
+  }
+
+  /** A blocking sync, for use during startup. */
+  syncNow(): void {
+    fsyncSync(this.#descriptor);
+  }
+
+  close(): void {
+    closeSync(this.#descriptor);
+  }
+}

@@ -1,0 +1,85 @@
+import type { Database, Operation } from '../leveldb/database.js';
+import { LOG_RANGE, logKey } from './keys.js';
+
+/**
+ * Runs deleted with each write. This exceeds what a write adds, so no backlog builds under load.
+ */
+const RUNS_WITH_A_WRITE = 8;
+/** Runs deleted per idle batch. Kept small because a new write waits for the batch. */
+const RUNS_AT_ONCE = 64;
+
+/**
+ * Deletes compacted runs a few at a time. Correctness does not depend on it: startup skips leftover
+ * runs and resumes deleting them.
+ *
+ * Its unsynced batches never overlap a write. LevelDB continues after failing to log one, which
+ * could leave a later, acknowledged batch unreadable.
+ */
+export class Purge {
+  readonly #database: Pick<Database, 'write' | 'compact'>;
+  /** First indexes of the runs to remove, the lowest last. */
+  #runs: number[];
+  /** First index of the last run deleted since the last manual compaction. */
+  #removed = 0;
+  #isRunning = false;
+  #next: NodeJS.Immediate | undefined = undefined;
+  #batch: Promise<void> | undefined = undefined;
+
+  constructor(database: Pick<Database, 'write' | 'compact'>, runs: readonly number[]) {
+    this.#database = database;
+    this.#runs = runs.toReversed();
+  }
+
+  add(runs: readonly number[]): void {
+    if (runs.length === 0) return;
+    this.#runs = [...runs.toReversed(), ...this.#runs];
+  }
+
+  /** Adds a few deletions to a write batch. */
+  addToBatch(operations: Operation[]): void {
+    this.#take(RUNS_WITH_A_WRITE, operations);
+  }
+
+  /** Deletes in the background until `pause` is called. */
+  run(fail: (cause: unknown) => void): void {
+    if (this.#isRunning || this.#runs.length === 0) return;
+    this.#isRunning = true;
+    this.#next = setImmediate(() => {
+      const operations: Operation[] = [];
+      this.#take(RUNS_AT_ONCE, operations);
+      this.#batch = this.#database.write(operations).then(() => {
+        this.#batch = undefined;
+        if (!this.#isRunning) return;
+        this.#isRunning = false;
+        this.run(fail);
+      }, fail);
+    });
+  }
+
+  /** Returns the batch in flight: a write must wait for it. */
+  pause(): Promise<void> | undefined {
+    clearImmediate(this.#next);
+    this.#isRunning = false;
+    return this.#batch;
+  }
+
+  /**
+   * Reclaims the space of deleted runs immediately. Used only if disk space is low, because
+   * automatic compaction is cheaper.
+   */
+  compact(): void {
+    if (this.#removed === 0 || this.#runs.length > 0) return;
+    const end = this.#removed + 1;
+    this.#removed = 0;
+    // An error here also fails the next write, which reports it.
+    this.#database.compact(LOG_RANGE.gte, logKey(end)).catch(() => undefined);
+  }
+
+  #take(count: number, operations: Operation[]): void {
+    if (this.#runs.length === 0) return;
+    for (const firstIndex of this.#runs.splice(-count).reverse()) {
+      operations.push({ type: 'del', key: logKey(firstIndex) });
+      this.#removed = firstIndex;
+    }
+  }
+}

@@ -1,0 +1,92 @@
+import type { Database, Operation } from '../leveldb/database.js';
+import { damaged } from '../storage-error.js';
+import { logKey } from './keys.js';
+import type { LogPlace, LogPoint } from './run.js';
+import { recordsOf } from './run.js';
+
+/** Tracks where each stored run starts, for truncation and compaction. */
+export class RunIndex {
+  // Parallel number arrays save memory, as there can be one run per entry.
+  readonly #firstIndexes: number[] = [];
+  readonly #chainsBefore: number[] = [];
+  readonly #termsBefore: number[] = [];
+
+  add(firstIndex: number, before: LogPoint): void {
+    this.#firstIndexes.push(firstIndex);
+    this.#chainsBefore.push(before.chain);
+    this.#termsBefore.push(before.term);
+  }
+
+  /**
+   * Adds the operations that delete entries at and above `from`, rewriting a run that spans it.
+   * They join the caller's batch, because a separate truncation could leave a gap (R-071). Returns
+   * the point before `from`. Throws if the run to rewrite is damaged.
+   */
+  truncate(from: number, database: Database, operations: Operation[]): LogPoint {
+    for (;;) {
+      const firstIndex = this.#firstIndexes.pop();
+      const chain = this.#chainsBefore.pop();
+      const term = this.#termsBefore.pop();
+      if (firstIndex === undefined || chain === undefined || term === undefined) {
+        throw damaged(`no run of entries holds entry ${from}`);
+      }
+      const before: LogPoint = { chain, term };
+      if (firstIndex < from) {
+        this.add(firstIndex, before);
+        return cutRun(firstIndex, before, from, database, operations);
+      }
+      operations.push({ type: 'del', key: logKey(firstIndex) });
+      if (firstIndex === from) return before;
+    }
+  }
+
+  /**
+   * Drops the runs that end at or before `base`; `end` is the end of the log. A run that spans
+   * `base` is kept, to avoid reading it. Returns the new origin and the first indexes of the
+   * dropped runs.
+   */
+  begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly passed: number[] } {
+    const count = base < end.index ? this.#positionOf(base + 1) : this.#firstIndexes.length;
+    const index = this.#firstIndexes[count];
+    const chain = this.#chainsBefore[count];
+    const term = this.#termsBefore[count];
+    this.#chainsBefore.splice(0, count);
+    this.#termsBefore.splice(0, count);
+    const passed = this.#firstIndexes.splice(0, count);
+    if (index === undefined || chain === undefined || term === undefined) {
+      return { origin: end, passed };
+    }
+    return { origin: { index: index - 1, chain, term }, passed };
+  }
+
+  /** The position of the run that holds the entry at `index`: the last that starts at or below. */
+  #positionOf(index: number): number {
+    let [low, high] = [0, this.#firstIndexes.length];
+    while (high - low > 1) {
+      const middle = (low + high) >>> 1;
+      if ((this.#firstIndexes[middle] ?? 0) <= index) low = middle;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+/** Truncates a run before `from` and returns its new end. */
+function cutRun(
+  firstIndex: number,
+  before: LogPoint,
+  from: number,
+  database: Database,
+  operations: Operation[],
+): LogPoint {
+  const key = logKey(firstIndex);
+  const value = database.readNow(key);
+  if (value === undefined) throw damaged(`the log record at entry ${firstIndex} is missing`);
+  const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
+  for (const { entry, chain, endsAt } of recordsOf({ firstIndex, before, bytes })) {
+    if (entry.index !== from - 1) continue;
+    operations.push({ type: 'put', key, value: bytes.subarray(0, endsAt) });
+    return { chain, term: entry.term };
+  }
+  throw damaged(`entry ${from - 1} is damaged`);
+}

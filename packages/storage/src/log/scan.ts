@@ -1,0 +1,97 @@
+import type { Entry, LogPosition } from '@raftd/raft';
+import type { LevelDatabase } from '../leveldb/database.js';
+import { damaged } from '../storage-error.js';
+import { LOG_RANGE, logKey, logKeyIndex } from './keys.js';
+import { RunIndex } from './run-index.js';
+import type { LogPlace, LogPoint, Run } from './run.js';
+import { recordsOf } from './run.js';
+import type { Seal } from './seal.js';
+
+export interface ScannedLog {
+  readonly entries: readonly Entry[];
+  readonly runs: RunIndex;
+  /** First indexes of compacted runs that have not been deleted yet. */
+  readonly passed: readonly number[];
+}
+
+/**
+ * Reads the log and verifies its indexes, terms and checksums against the seal. `origin` precedes
+ * the first stored run. `base` is the last compacted entry, which may be inside that run.
+ */
+export async function scanLog(
+  database: LevelDatabase,
+  seal: Seal,
+  origin: LogPlace,
+  base: LogPosition | undefined,
+): Promise<ScannedLog> {
+  const entries: Entry[] = [];
+  const runs = new RunIndex();
+  const firstKey = logKey(origin.index + 1);
+  let point: LogPoint = origin;
+  for await (const portion of database.portions({ ...LOG_RANGE, gte: firstKey })) {
+    for (const [key, value] of portion) {
+      const firstIndex = origin.index + entries.length + 1;
+      if (logKeyIndex(key) !== firstIndex) throw damaged(gapBefore(firstIndex, key));
+      runs.add(firstIndex, point);
+      point = readRun(entries, { firstIndex, before: point, bytes: asBuffer(value) });
+    }
+  }
+  assertSealed(seal, { ...point, index: origin.index + entries.length });
+  if (base !== undefined) dropThrough(base, origin, entries);
+  const passed = await database.keys({ ...LOG_RANGE, lt: firstKey });
+  return { entries, runs, passed: passed.map(logKeyIndex).filter(Number.isSafeInteger) };
+}
+
+function assertSealed(seal: Seal, end: LogPlace): void {
+  if (end.index !== seal.lastIndex || end.chain !== seal.chain) {
+    throw damaged(
+      `the log ends at entry ${end.index}, expected ${seal.lastIndex}` +
+        (end.index === seal.lastIndex ? ' with other content' : ''),
+    );
+  }
+  if (end.term !== seal.lastTerm) {
+    throw damaged(`the last entry has term ${end.term}, expected ${seal.lastTerm}`);
+  }
+}
+
+/** Removes the compacted entries that the first run still contains. */
+function dropThrough(base: LogPosition, origin: LogPlace, entries: Entry[]): void {
+  const gone = entries.splice(0, base.index - origin.index);
+  const term = gone.at(-1)?.term ?? origin.term;
+  if (term !== base.term) {
+    throw damaged(`entry ${base.index} has term ${term}, expected ${base.term}`);
+  }
+}
+
+/** Appends the entries of one run to `entries`; returns the point after its last one. */
+function readRun(entries: Entry[], run: Run): LogPoint {
+  let { chain, term }: LogPoint = run.before;
+  let next = run.firstIndex;
+  let endsAt = 0;
+  for (const record of recordsOf(run)) {
+    const { entry } = record;
+    if (entry.term < term) {
+      throw damaged(`term ${entry.term} of entry ${entry.index} follows term ${term}`);
+    }
+    entries.push(entry);
+    term = entry.term;
+    chain = record.chain;
+    next = entry.index + 1;
+    endsAt = record.endsAt;
+  }
+  if (endsAt !== run.bytes.length || endsAt === 0) {
+    throw damaged(`entry ${next} is damaged`);
+  }
+  return { chain, term };
+}
+
+function gapBefore(expected: number, key: Uint8Array): string {
+  const found = logKeyIndex(key);
+  return found > expected
+    ? `entries ${expected} to ${found - 1} are missing`
+    : `unexpected records follow entry ${expected - 1}`;
+}
+
+function asBuffer(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}

@@ -1,0 +1,119 @@
+import { crc32 } from 'node:zlib';
+import type { HardState, NodeId, Term } from '@raftd/raft';
+import { assert } from '../assert.js';
+import type { LogPlace } from './run.js';
+import { readWide, writeWide } from './wide-integer.js';
+
+/**
+ * A summary of the whole store, rewritten by every batch. It holds the hard state and the log's
+ * chain checksum, so the loss of any earlier batch that still matters is detected.
+ */
+export interface Seal {
+  /** Number of the batch, from 1; 0 is the state before the first. */
+  readonly sequence: number;
+  readonly hardState: HardState;
+  /** The entry before the first live run. Earlier runs are awaiting deletion. */
+  readonly origin: LogPlace;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  /** The chain checksum of the last entry, or of the origin if the log is empty. */
+  readonly chain: number;
+  /** CRC-32 of the stored cluster identity; 0: none stored yet. */
+  readonly identity: number;
+  /** CRC-32 of the log start record, or 0 if there is no snapshot. */
+  readonly start: number;
+}
+
+/** The origin of an uncompacted log. Its real chain seed is derived from the incarnation. */
+export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
+
+/**
+ * crc u32 (of the rest) · layout u8 · sequence u64 · term u64 · promise f64 · last index u64 · last
+ * term u64 · chain u32 · identity u32 · origin: index u64, term u64, chain u32 · start u32 · vote
+ * length u8 · vote (UTF-8)
+ *
+ * Format 1 has no layout, origin or start. It is recognized by a 0 in the layout position, which is
+ * the first byte of its sequence.
+ */
+const LAYOUT = 2;
+const LAYOUT_AT = 4;
+const VOTE_LENGTH_AT = 77;
+const VOTE_LENGTH_AT_1 = 52;
+
+export function encodeSeal(seal: Seal): Buffer {
+  const vote = Buffer.from(seal.hardState.votedFor ?? '', 'utf8');
+  assert(vote.length <= 255, `node id of ${vote.length} bytes, at most 255`);
+  assert(seal.hardState.votedFor === undefined || vote.length > 0, 'a vote for an empty id');
+  const bytes = Buffer.allocUnsafe(VOTE_LENGTH_AT + 1 + vote.length);
+  bytes[LAYOUT_AT] = LAYOUT;
+  writeWide(bytes, seal.sequence, 5);
+  writeWide(bytes, seal.hardState.term, 13);
+  bytes.writeDoubleBE(seal.hardState.promiseMs, 21);
+  writeWide(bytes, seal.lastIndex, 29);
+  writeWide(bytes, seal.lastTerm, 37);
+  bytes.writeUInt32BE(seal.chain, 45);
+  bytes.writeUInt32BE(seal.identity, 49);
+  writeWide(bytes, seal.origin.index, 53);
+  writeWide(bytes, seal.origin.term, 61);
+  bytes.writeUInt32BE(seal.origin.chain, 69);
+  bytes.writeUInt32BE(seal.start, 73);
+  bytes[VOTE_LENGTH_AT] = vote.length;
+  bytes.set(vote, VOTE_LENGTH_AT + 1);
+  bytes.writeUInt32BE(crc32(bytes.subarray(4)), 0);
+  return bytes;
+}
+
+/** Decodes the seal at the start of `bytes`. Returns undefined if it is invalid. */
+export function decodeSeal(bytes: Uint8Array): Seal | undefined {
+  const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  switch (source[LAYOUT_AT]) {
+    case 0: {
+      const vote = voteOf(source, VOTE_LENGTH_AT_1);
+      return vote === undefined
+        ? undefined
+        : { ...readCommon(source, LAYOUT_AT, vote), origin: UNCOMPACTED, start: 0 };
+    }
+    case LAYOUT: {
+      const vote = voteOf(source, VOTE_LENGTH_AT);
+      if (vote === undefined) return undefined;
+      const origin: LogPlace = {
+        index: readWide(source, 53),
+        term: readWide(source, 61),
+        chain: source.readUInt32BE(69),
+      };
+      return { ...readCommon(source, 5, vote), origin, start: source.readUInt32BE(73) };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Verifies the seal's checksum and returns its vote field, or undefined on a mismatch. */
+function voteOf(source: Buffer, lengthAt: number): string | undefined {
+  const end = lengthAt + 1 + (source[lengthAt] ?? 0);
+  if (end > source.length) return undefined;
+  if (crc32(source.subarray(4, end)) !== source.readUInt32BE(0)) return undefined;
+  return source.toString('utf8', lengthAt + 1, end);
+}
+
+/** Reads the fields that both layouts share, starting at offset `at`. */
+function readCommon(source: Buffer, at: number, vote: string): Omit<Seal, 'origin' | 'start'> {
+  return {
+    sequence: readWide(source, at),
+    hardState: {
+      term: readWide(source, at + 8) as Term,
+      votedFor: vote === '' ? undefined : (vote as NodeId),
+      promiseMs: source.readDoubleBE(at + 16),
+    },
+    lastIndex: readWide(source, at + 24),
+    lastTerm: readWide(source, at + 32),
+    chain: source.readUInt32BE(at + 40),
+    identity: source.readUInt32BE(at + 44),
+  };
+}
+
+export function describeSeal(seal: Seal): string {
+  const { term, votedFor } = seal.hardState;
+  const log = `log ends at ${seal.lastIndex}/${seal.lastTerm}`;
+  return `batch ${seal.sequence} (term ${term}, vote ${votedFor ?? 'none'}, ${log})`;
+}

@@ -1,0 +1,99 @@
+import type { LogStart, LogWrite } from '@raftd/raft';
+import { diskError } from '../disk-error.js';
+import type { Database, Operation } from '../leveldb/database.js';
+import { logKey, START_KEY } from './keys.js';
+import { recordChecksum } from './meta.js';
+import type { RunIndex } from './run-index.js';
+import type { LogPlace } from './run.js';
+import { RunEncoder } from './run.js';
+import type { Seal } from './seal.js';
+import type { StartRecord } from './start-record.js';
+import { encodeStart } from './start-record.js';
+import { assertContinues, assertTermContinues } from './write-check.js';
+
+export interface LogChange {
+  readonly operations: Operation[];
+  readonly seal: Omit<Seal, 'sequence'>;
+  /** First indexes of the runs that this write compacted. */
+  readonly passed: readonly number[];
+}
+
+/** Translates a `LogWrite` into database operations: truncate, compact, then append. */
+export class StoredLog {
+  readonly #database: Database;
+  readonly #runs: RunIndex;
+  readonly #encoder: RunEncoder = new RunEncoder();
+  #start: LogStart | undefined;
+
+  constructor(database: Database, runs: RunIndex, start: LogStart | undefined) {
+    this.#database = database;
+    this.#runs = runs;
+    this.#start = start;
+  }
+
+  /**
+   * `record` describes `write.start`, if present. The operations are valid until the next call.
+   * Throws a `StorageError` if a run to truncate is unreadable.
+   */
+  change(write: LogWrite, seal: Seal, record: StartRecord | undefined): LogChange {
+    const { hardState, lastIndex } = seal;
+    assertContinues({ hardState, start: this.#start, lastIndex }, write);
+    const operations: Operation[] = [];
+    const kept = this.#truncate(write.truncateFrom, seal, operations);
+    const begun = this.#begin(record, kept, seal, operations);
+    assertTermContinues(begun.end.term, write);
+    const encoded = this.#encoder.encode(write.entries, begun.end);
+    for (const run of encoded.runs) {
+      operations.push({ type: 'put', key: logKey(run.firstIndex), value: run.bytes });
+      this.#runs.add(run.firstIndex, run.before);
+    }
+    return {
+      operations,
+      passed: begun.passed,
+      seal: {
+        origin: begun.origin,
+        start: begun.start,
+        hardState: write.hardState ?? hardState,
+        lastIndex: write.lastIndex,
+        lastTerm: write.lastTerm,
+        chain: encoded.chain,
+        identity: seal.identity,
+      },
+    };
+  }
+
+  /** Returns the new end of the log. */
+  #truncate(from: number | undefined, seal: Seal, operations: Operation[]): LogPlace {
+    const { lastIndex, lastTerm, chain } = seal;
+    if (from === undefined || from > lastIndex) return { index: lastIndex, term: lastTerm, chain };
+    try {
+      return { index: from - 1, ...this.#runs.truncate(from, this.#database, operations) };
+    } catch (cause) {
+      throw diskError(cause, 'truncating the log');
+    }
+  }
+
+  /**
+   * Applies a new log start to a log that ends at `kept`. New entries follow the returned `end`.
+   */
+  #begin(
+    record: StartRecord | undefined,
+    kept: LogPlace,
+    seal: Seal,
+    operations: Operation[],
+  ): Pick<Seal, 'origin' | 'start'> & Pick<LogChange, 'passed'> & { readonly end: LogPlace } {
+    if (record === undefined) {
+      return { origin: seal.origin, start: seal.start, end: kept, passed: [] };
+    }
+    const { base } = record.start;
+    this.#start = record.start;
+    const value = encodeStart(record);
+    operations.push({ type: 'put', key: START_KEY, value });
+    const start = recordChecksum(value);
+    const { origin, passed } = this.#runs.begin(base.index, kept);
+    if (base.index <= kept.index) return { origin, start, end: kept, passed };
+    // The snapshot replaces the whole log, so seed a new chain from the start record.
+    const restarted: LogPlace = { ...base, chain: start };
+    return { origin: restarted, start, end: restarted, passed };
+  }
+}

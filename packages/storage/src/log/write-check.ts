@@ -1,0 +1,54 @@
+import type { HardState, LogStart, LogWrite } from '@raftd/raft';
+import { assert } from '../assert.js';
+
+/** The log before a write, and the hard state it is written under. */
+export interface LogBefore {
+  readonly hardState: HardState;
+  readonly start: LogStart | undefined;
+  readonly lastIndex: number;
+}
+
+/** Asserts that `write` is consistent with the existing log. A failure is a caller bug. */
+export function assertContinues(before: LogBefore, write: LogWrite): void {
+  const hardState = write.hardState ?? before.hardState;
+  assert(hardState.term >= before.hardState.term, `term ${hardState.term} goes back`);
+  const { truncateFrom, entries, lastIndex, lastTerm } = write;
+  if (truncateFrom !== undefined) {
+    const covered = before.start?.snapshot.index ?? 0;
+    assert(truncateFrom > covered, `truncateFrom ${truncateFrom}, but ${covered} was committed`);
+    assert(truncateFrom <= before.lastIndex + 1, `truncateFrom ${truncateFrom} leaves a gap`);
+  }
+  if (write.start !== undefined) assertBeginsLater(before.start, write.start, lastIndex);
+  const kept = (truncateFrom ?? before.lastIndex + 1) - 1;
+  let previous = Math.max(kept, write.start?.base.index ?? 0);
+  let term = 0;
+  for (const entry of entries) {
+    assert(entry.index === previous + 1, `entry ${entry.index} follows ${previous}`);
+    assert(entry.term >= term, `term ${entry.term} of entry ${entry.index} follows ${term}`);
+    previous = entry.index;
+    term = entry.term;
+  }
+  assert(lastIndex === previous, `lastIndex ${lastIndex}, but the log ends at ${previous}`);
+  assert(lastTerm <= hardState.term, `lastTerm ${lastTerm} is above term ${hardState.term}`);
+  if (entries.length > 0) assert(lastTerm === term, `lastTerm ${lastTerm}, last entry's ${term}`);
+}
+
+/** The log start never moves back, and the log must reach its snapshot index (R-034). */
+function assertBeginsLater(before: LogStart | undefined, start: LogStart, lastIndex: number): void {
+  const { base, snapshot } = start;
+  const [baseBefore, snapshotBefore] = [before?.base.index ?? 0, before?.snapshot.index ?? 0];
+  assert(base.index >= baseBefore, `base ${base.index} goes back from ${baseBefore}`);
+  assert(snapshot.index >= snapshotBefore, `snapshot ${snapshot.index} after ${snapshotBefore}`);
+  assert(snapshot.index >= base.index, `snapshot ${snapshot.index} ends before ${base.index}`);
+  assert(snapshot.index <= lastIndex, `snapshot ${snapshot.index} ends after ${lastIndex}`);
+}
+
+/** `termBefore` is the term of the entry that precedes `write`, or 0 if there is none. */
+export function assertTermContinues(termBefore: number, write: LogWrite): void {
+  const first = write.entries[0];
+  if (first === undefined) {
+    assert(write.lastTerm === termBefore, `lastTerm ${write.lastTerm}, last entry's ${termBefore}`);
+  } else {
+    assert(first.term >= termBefore, `term ${first.term} of ${first.index} after ${termBefore}`);
+  }
+}

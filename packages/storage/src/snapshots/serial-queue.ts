@@ -1,0 +1,10 @@
+/** Runs async tasks one at a time, continuing after failures. */
+export class SerialQueue {
+  #last: Promise<unknown> = Promise.resolve();
+
+  take<T>(turn: () => Promise<T>): Promise<T> {
+    const taken = this.#last.then(turn);
+    this.#last = taken.catch(() => undefined);
+    return taken;
+  }
+}

@@ -1,0 +1,124 @@
+import { rm } from 'node:fs/promises';
+import type { LogPosition } from '@raftd/raft';
+import { assert } from '../assert.js';
+import { diskError } from '../disk-error.js';
+import type { StorageError } from '../storage-error.js';
+import type { SerialQueue } from './serial-queue.js';
+import type { SnapshotFile } from './snapshot-file.js';
+import type { SnapshotWriter } from './snapshot-store.js';
+import { PART_BYTES_MAX } from './snapshot-store.js';
+import type { UnfinishedFile } from './unfinished-file.js';
+
+type Done = (error: StorageError | undefined) => void;
+
+export interface WriterPlace {
+  readonly position: LogPosition;
+  readonly path: string;
+  readonly queue: SerialQueue;
+  /** Renames the synced and closed file to its final name. */
+  readonly publish: (file: SnapshotFile) => Promise<void>;
+}
+
+/** Implements `SnapshotWriter` on an unfinished file. */
+export class SnapshotFileWriter implements SnapshotWriter {
+  readonly #place: WriterPlace;
+  /** Undefined before it is open, and once it is closed. */
+  #file: UnfinishedFile | undefined = undefined;
+  #parts = 0;
+  #checksum = 0;
+  #isBusy = false;
+  #isOver = false;
+  #failure: StorageError | undefined = undefined;
+
+  constructor(place: WriterPlace) {
+    this.#place = place;
+  }
+
+  get parts(): number {
+    return this.#parts;
+  }
+
+  get checksum(): number {
+    return this.#checksum;
+  }
+
+  /** Must be called first. Later calls are queued, so they need not wait for it. */
+  open(begin: () => Promise<UnfinishedFile>): Promise<StorageError | undefined> {
+    return this.#attempt(async () => {
+      this.#file = await begin();
+    });
+  }
+
+  write(part: Uint8Array, done: Done): void {
+    assert(part.length <= PART_BYTES_MAX, `snapshot part of ${part.length} bytes is too large`);
+    this.#call(done, (file) => file.append(part));
+  }
+
+  finish(done: Done): void {
+    this.#call(done, async (file) => {
+      const { parts, bytes, checksum } = file;
+      await file.sync();
+      await this.#close();
+      const { index, term } = this.#place.position;
+      await this.#place.publish({ index, term, parts, bytes, checksum });
+      this.#isOver = true;
+    });
+  }
+
+  abort(): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    void this.#place.queue.take(() => this.#drop());
+  }
+
+  /** Closes the writer and keeps the file, so that another writer can resume it. */
+  leave(): Promise<void> {
+    this.#isOver = true;
+    return this.#place.queue.take(() => this.#close());
+  }
+
+  #call(done: Done, operation: (file: UnfinishedFile) => Promise<void>): void {
+    assert(!this.#isOver, 'snapshot writer is closed');
+    assert(!this.#isBusy, 'snapshot writer already has a call in flight');
+    this.#isBusy = true;
+    const attempt = this.#attempt(async () => {
+      assert(this.#file !== undefined, 'snapshot writer is not open');
+      await operation(this.#file);
+    });
+    void attempt.then((error) => {
+      this.#isBusy = false;
+      done(error);
+    });
+  }
+
+  /**
+   * The first error is permanent and deletes the file. After a failed sync its contents on disk are
+   * unknown, even if reads succeed (R-073).
+   */
+  #attempt(operation: () => Promise<void>): Promise<StorageError | undefined> {
+    return this.#place.queue.take(async () => {
+      if (this.#failure !== undefined) return this.#failure;
+      try {
+        await operation();
+        this.#parts = this.#file?.parts ?? this.#parts;
+        this.#checksum = this.#file?.checksum ?? this.#checksum;
+      } catch (cause) {
+        this.#failure = diskError(cause, `writing snapshot ${this.#place.path}`);
+        await this.#drop();
+      }
+      return this.#failure;
+    });
+  }
+
+  async #drop(): Promise<void> {
+    await this.#close();
+    // Ignore errors: the next start deletes leftover files.
+    await rm(this.#place.path, { force: true }).catch(() => undefined);
+  }
+
+  async #close(): Promise<void> {
+    const file = this.#file;
+    this.#file = undefined;
+    await file?.close().catch(() => undefined);
+  }
+}

@@ -1,0 +1,51 @@
+import type { Clock, Timers } from './ports.js';
+
+/** One client's queued frames. */
+export interface WaitingFrames {
+  /** Processes one slice of the first frame. Returns true if more is queued. */
+  takeNext(): boolean;
+}
+
+/**
+ * Limits the time spent on client frames in each event loop iteration. Remaining work is served
+ * round-robin in later iterations, so a busy client cannot starve peers, timers or other clients.
+ */
+export class ClientScheduler {
+  readonly #turnMs: number;
+  readonly #clock: Clock;
+  readonly #timers: Timers;
+  readonly #waiting = new Set<WaitingFrames>();
+  /** When this iteration's time budget ends. Undefined until its first frame. */
+  #endsAtMs: number | undefined;
+
+  constructor(turnMs: number, clock: Clock, timers: Timers) {
+    this.#turnMs = turnMs;
+    this.#clock = clock;
+    this.#timers = timers;
+  }
+
+  /** Whether this iteration has time left. The first call also schedules the next iteration. */
+  hasTime(): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    if (this.#endsAtMs === undefined) {
+      this.#endsAtMs = nowMs + this.#turnMs;
+      this.#timers.defer(this.#next);
+    }
+    return nowMs < this.#endsAtMs;
+  }
+
+  /** Queues work after `hasTime` returned false. */
+  wait(frames: WaitingFrames): void {
+    this.#waiting.add(frames);
+  }
+
+  readonly #next = (): void => {
+    this.#endsAtMs = undefined;
+    for (const frames of this.#waiting) {
+      if (!this.hasTime()) return;
+      // Re-adding moves the client to the end of the set, where this loop visits it again.
+      this.#waiting.delete(frames);
+      if (frames.takeNext()) this.#waiting.add(frames);
+    }
+  };
+}

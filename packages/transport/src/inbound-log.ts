@@ -1,0 +1,66 @@
+import { describeError, type ErrorBody } from '@raftd/protocol';
+import type { Clock, Logger } from './ports.js';
+import type { TransportSettings } from './settings.js';
+
+/** Truncate error text, because the remote side may control it. */
+const ERROR_CHARS_MAX = 500;
+
+/**
+ * Rate-limited logging for inbound peer connections, so that repeated rejections cannot fill the
+ * disk or hide other messages.
+ */
+export class InboundLog {
+  readonly #settings: TransportSettings;
+  readonly #clock: Clock;
+  readonly #log: Logger;
+  #windowStartMs = 0;
+  #lines = 0;
+  #unsaid = 0;
+
+  constructor(settings: TransportSettings, clock: Clock, log: Logger) {
+    this.#settings = settings;
+    this.#clock = clock;
+    this.#log = log;
+  }
+
+  refused(peer: string | undefined, error: ErrorBody): void {
+    const unsaid = this.#takeLine();
+    if (unsaid === undefined) return;
+    this.#log.warn(
+      { event: 'peer_rejected', peer, error: shorten(error), ...unsaid },
+      'rejected a peer connection',
+    );
+  }
+
+  goodbye(peer: string, error: ErrorBody): void {
+    const unsaid = this.#takeLine();
+    if (unsaid === undefined) return;
+    this.#log.info(
+      { event: 'peer_closed', peer, error: shorten(error), ...unsaid },
+      'peer closed the connection',
+    );
+  }
+
+  /** Returns undefined if rate-limited. Otherwise `unsaid` counts the lines suppressed before. */
+  #takeLine(): { readonly unsaid?: number } | undefined {
+    const { doorLinesMax, doorLinesWindowMs } = this.#settings;
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs - this.#windowStartMs >= doorLinesWindowMs) {
+      this.#windowStartMs = nowMs;
+      this.#lines = 0;
+    }
+    if (this.#lines >= doorLinesMax) {
+      this.#unsaid += 1;
+      return undefined;
+    }
+    this.#lines += 1;
+    const unsaid = this.#unsaid;
+    this.#unsaid = 0;
+    return unsaid === 0 ? {} : { unsaid };
+  }
+}
+
+function shorten(error: ErrorBody): string {
+  const text = describeError(error);
+  return text.length > ERROR_CHARS_MAX ? `${text.slice(0, ERROR_CHARS_MAX)}…` : text;
+}

@@ -1,0 +1,160 @@
+import type { Duplex } from 'node:stream';
+import {
+  decodePeerFrame,
+  encodePeerFrame,
+  errorBody,
+  type ErrorBody,
+  type PeerFrame,
+  type PeerHello,
+  type PeerMessagesFrame,
+  type SnapshotRequest,
+  type WireLimits,
+} from '@raftd/protocol';
+import type { InboundLog } from './inbound-log.js';
+import { InboundSocket } from './inbound-socket.js';
+import type { PeerHandlers, Timers } from './ports.js';
+import type { TransportSettings } from './settings.js';
+import { SnapshotSender } from './snapshot-sender.js';
+import type { UnfinishedFrames } from './unfinished-frames.js';
+import type { NamedCloseSocket } from './web-socket.js';
+
+export interface InboundPeerOptions {
+  readonly socket: NamedCloseSocket;
+  readonly stream: Duplex;
+  readonly unfinished: UnfinishedFrames;
+  readonly limits: WireLimits;
+  readonly settings: TransportSettings;
+  readonly timers: Timers;
+  readonly log: InboundLog;
+  readonly handlers: PeerHandlers;
+  readonly onHandshakeDone: () => void;
+  /** The peer was admitted, so any older connection on the same lane must be closed (R-086). */
+  readonly onAdmitted: (hello: PeerHello) => void;
+  readonly onClosed: () => void;
+}
+
+/** An inbound peer connection. Checks and answers the hello, then dispatches frames. */
+export class InboundPeer {
+  readonly #options: InboundPeerOptions;
+  readonly #socket: InboundSocket;
+  #hello: PeerHello | undefined;
+  #sender: SnapshotSender | undefined;
+
+  constructor(options: InboundPeerOptions) {
+    this.#options = options;
+    const { socket, stream, unfinished, settings, timers, onHandshakeDone, onClosed } = options;
+    this.#socket = new InboundSocket({
+      socket,
+      stream,
+      unfinished,
+      settings,
+      timers,
+      who: 'peer',
+      goodbye: (error, version) => encodePeerFrame({ type: 'goodbye', error }, version),
+      onBytes: (bytes) => this.#onBytes(bytes),
+      onHandshakeDone,
+      onClosed: () => {
+        this.#sender?.closed();
+        onClosed();
+      },
+    });
+  }
+
+  refuse(error: ErrorBody): void {
+    this.#socket.refuse(error);
+  }
+
+  terminate(error: ErrorBody): void {
+    this.#socket.terminate(error);
+  }
+
+  /** Closes the connection if the peer would no longer be admitted. */
+  review(): void {
+    const error = this.#hello && this.#options.handlers.onHello(this.#hello);
+    if (error !== undefined) this.#logAndRefuse(error);
+  }
+
+  #onBytes(bytes: Uint8Array): void {
+    const decoded = decodePeerFrame(bytes, this.#options.limits, this.#socket.version);
+    if (!decoded.ok) this.#logAndRefuse(decoded.error);
+    else if (this.#hello !== undefined) this.#onFrame(decoded.value, this.#hello);
+    else if (decoded.value.type === 'peer-hello') this.#onHello(decoded.value);
+    else this.#logAndRefuse(errorBody('MALFORMED_FRAME', 'the first frame must be a hello'));
+  }
+
+  #onHello(hello: PeerHello): void {
+    const { handlers } = this.#options;
+    const error = handlers.onHello(hello);
+    if (error !== undefined) {
+      this.#logAndRefuse(error);
+      return;
+    }
+    this.#socket.handshakeDone();
+    this.#hello = hello;
+    this.#options.onAdmitted(hello);
+    this.#socket.send(
+      encodePeerFrame(handlers.hello(hello.from.id, hello.lane), this.#socket.version),
+    );
+  }
+
+  #onFrame(frame: PeerFrame, hello: PeerHello): void {
+    const { handlers, log } = this.#options;
+    switch (frame.type) {
+      case 'peer-messages':
+        this.#onMessages(frame, hello);
+        break;
+      case 'peer-report':
+        handlers.onReport(hello.from.id, frame);
+        break;
+      case 'snapshot-request':
+        this.#onSnapshotRequest(frame, hello);
+        break;
+      case 'snapshot-taken':
+        if (this.#sender !== undefined) this.#sender.taken(frame.parts);
+        else this.#logAndRefuse(errorBody('MALFORMED_FRAME', 'no snapshot was requested'));
+        break;
+      case 'goodbye':
+        log.goodbye(hello.from.id, frame.error);
+        break;
+      case 'peer-hello':
+        this.#logAndRefuse(errorBody('MALFORMED_FRAME', 'received a second hello frame'));
+        break;
+      case 'snapshot-part':
+      case 'snapshot-end':
+        this.#logAndRefuse(
+          errorBody('MALFORMED_FRAME', 'unexpected snapshot data on an inbound connection'),
+        );
+        break;
+    }
+  }
+
+  /** Each message's sender and recipient must match the hello (R-083, R-087). */
+  #onMessages(frame: PeerMessagesFrame, hello: PeerHello): void {
+    for (const { from, to } of frame.messages) {
+      if (from === hello.from.id && to === hello.to) continue;
+      const message =
+        `message from ${from} to ${to} arrived on the connection from ${hello.from.id} to ` +
+        `${hello.to}`;
+      this.#logAndRefuse(errorBody('WRONG_NODE', message, { from, to }));
+      return;
+    }
+    this.#options.handlers.onMessages(hello.from.id, frame.messages);
+  }
+
+  #onSnapshotRequest(request: SnapshotRequest, hello: PeerHello): void {
+    if (hello.lane !== 'snapshot' || this.#sender !== undefined) {
+      const message = 'each snapshot request needs a new snapshot connection';
+      this.#logAndRefuse(errorBody('MALFORMED_FRAME', message));
+      return;
+    }
+    const { handlers, limits, settings, timers } = this.#options;
+    const sender = new SnapshotSender({ socket: this.#socket, request, limits, settings, timers });
+    this.#sender = sender;
+    handlers.onSnapshotRequest(hello.from.id, request, sender);
+  }
+
+  #logAndRefuse(error: ErrorBody): void {
+    this.#options.log.refused(this.#hello?.from.id, error);
+    this.refuse(error);
+  }
+}

@@ -1,0 +1,143 @@
+import type { Duplex } from 'node:stream';
+import { errorBody, type ErrorBody, type ProtocolVersion } from '@raftd/protocol';
+import { FrameSocket, type Goodbye } from './frame-socket.js';
+import { KeepAlive } from './keep-alive.js';
+import type { Timers } from './ports.js';
+import type { TransportSettings } from './settings.js';
+import type { UnfinishedFrames } from './unfinished-frames.js';
+import type { NamedCloseSocket } from './web-socket.js';
+
+export interface InboundSocketOptions {
+  readonly socket: NamedCloseSocket;
+  /** The underlying TCP stream. */
+  readonly stream: Duplex;
+  readonly unfinished: UnfinishedFrames;
+  readonly settings: TransportSettings;
+  readonly timers: Timers;
+  /** The kind of remote side. */
+  readonly who: 'client' | 'peer';
+  readonly goodbye: Goodbye;
+  readonly onBytes: (bytes: Uint8Array) => void;
+  /** Called once, when the hello is accepted or the connection closes. */
+  readonly onHandshakeDone: () => void;
+  /** Called once, after all other callbacks. */
+  readonly onClosed: () => void;
+}
+
+type PauseReason = 'inbox' | 'relay';
+
+/** Maximum size of a ping or pong frame. */
+const CONTROL_FRAME_BYTES_MAX = 131;
+
+/** An accepted connection with a handshake timeout and keep-alive checks. */
+export class InboundSocket {
+  readonly #options: InboundSocketOptions;
+  readonly #frames: FrameSocket;
+  readonly #keepAlive: KeepAlive;
+  #cancelHandshake: (() => void) | undefined;
+  /** Whether the latest read completed a message or a ping or pong. */
+  #came: 'frame' | 'beat' | undefined;
+  #unfinishedBytes = 0;
+  readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };
+
+  constructor(options: InboundSocketOptions) {
+    this.#options = options;
+    const { socket, settings, timers, who } = options;
+    this.#frames = new FrameSocket({
+      socket,
+      timers,
+      closeTimeoutMs: settings.closeTimeoutMs,
+      goodbye: options.goodbye,
+      onOpen: () => undefined,
+      onBytes: (bytes) => {
+        this.#came = 'frame';
+        this.#keepAlive.heard();
+        options.onBytes(bytes);
+      },
+      onBeat: () => {
+        this.#came ??= 'beat';
+        this.#keepAlive.heard();
+      },
+      onClosed: () => this.#onClosed(),
+    });
+    // This listener runs after `ws` has parsed the same data.
+    options.stream.on('data', (bytes: Buffer) => this.#onRead(bytes.length));
+    // Peers ping the connections that they dial, so only clients are pinged from this side.
+    const isPeer = who === 'peer';
+    this.#keepAlive = new KeepAlive({
+      everyMs: isPeer ? settings.peerPingMs : settings.clientPingMs,
+      missesMax: isPeer ? settings.peerSilenceMissesMax : settings.pingMissesMax,
+      timers,
+      ping: () => (isPeer ? undefined : this.#frames.ping()),
+      dead: () => this.terminate(errorBody('UNAVAILABLE', `the ${who} stopped responding`)),
+    });
+    this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
+      this.refuse(errorBody('TIMEOUT', `no hello within ${settings.handshakeTimeoutMs} ms`));
+    });
+  }
+
+  get isOpen(): boolean {
+    return this.#frames.isOpen;
+  }
+
+  get isEnding(): boolean {
+    return this.#frames.isEnding;
+  }
+
+  /** Reading resumes when every reason for a pause has been lifted. */
+  pause(reason: PauseReason = 'inbox'): void {
+    this.#pauses[reason] = true;
+    this.#frames.pause();
+  }
+
+  resume(reason: PauseReason = 'inbox'): void {
+    this.#pauses[reason] = false;
+    if (!this.#pauses.inbox && !this.#pauses.relay) this.#frames.resume();
+  }
+
+  get version(): ProtocolVersion {
+    return this.#frames.version;
+  }
+
+  send(bytes: Uint8Array): void {
+    this.#frames.send(bytes);
+  }
+
+  bufferedBytes(): number {
+    return this.#frames.bufferedBytes();
+  }
+
+  /** Sends the error and closes the connection. */
+  refuse(error: ErrorBody): void {
+    this.#frames.refuse(error);
+  }
+
+  terminate(error: ErrorBody): void {
+    this.#frames.terminate(error);
+  }
+
+  handshakeDone(): void {
+    if (this.#cancelHandshake === undefined) return;
+    this.#cancelHandshake();
+    this.#cancelHandshake = undefined;
+    this.#options.onHandshakeDone();
+  }
+
+  /** Counts incomplete frame bytes. Admitted peers are exempt, so client load cannot evict them. */
+  #onRead(bytes: number): void {
+    const came = this.#came;
+    this.#came = undefined;
+    if (came === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
+    const { who, unfinished } = this.#options;
+    const isCounted = this.isOpen && (who === 'client' || this.#cancelHandshake !== undefined);
+    this.#unfinishedBytes = came === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
+    unfinished.update(this, this.#unfinishedBytes);
+  }
+
+  #onClosed(): void {
+    this.handshakeDone();
+    this.#options.unfinished.update(this, 0);
+    this.#keepAlive.stop();
+    this.#options.onClosed();
+  }
+}
