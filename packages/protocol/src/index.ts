@@ -133,4 +133,14 @@ export {
 export type { ProtocolVersion } from './wire/versions.js';
 export { chooseSubprotocol, SUBPROTOCOLS, versionOf } from './wire/versions.js';
 export type { Growth, MemoryUse } from '@raftd/coordinator';
-export type * from './ports.js';
+export type {
+  ClientConnection,
+  ClientDialHandlers,
+  ClientHandlers,
+  Logger,
+  PeerHandlers,
+  SnapshotFetchOptions,
+  SnapshotResult,
+  SnapshotStream,
+  Timers,
+} from './ports.js';

@@ -12,24 +12,41 @@ import {
 import { CLIENT_FRAME, PEER_FRAME, SERVER_FRAME } from '../src/wire/tags.js';
 import { anyRefusal } from './arbitraries.js';
 
-const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/internals/protocol.md', import.meta.url), 'utf8');
 
-/** Rows of the README's tables, cells trimmed, code marks gone. */
-const rows = readme
+/** The page's table rows, without padding or backticks. */
+const rows = page
   .split('\n')
   .filter((line) => line.startsWith('|'))
   .map((line) => line.split('|').slice(1, -1))
   .map((cells) => cells.map((cell) => cell.trim().replaceAll('`', '')));
 
-test('the README has the error table as it is', () => {
-  const documented = rows.filter(([code]) => code !== undefined && isErrorCode(code));
-  const table = Object.entries(ERRORS).map(([code, row]) => {
-    return [code, row.class, row.retryable ? 'yes' : 'no', row.says];
-  });
-  expect(documented).toEqual(table);
+const ERRORS_HEADER = `<!-- Generated: npx vitest run packages/protocol/test/errors.test.ts -u -->
+
+# Error codes
+
+Match on an error's code, because messages may change. Its class describes the outcome:
+
+- **rejected**: the request had no effect.
+- **indeterminate**: the request may have been applied. Only a retry with the same request id is
+  safe; the client library makes such retries until the call's deadline.
+- **invalid**: the request cannot succeed unless it is changed.
+
+| Code | Class | Retryable | Meaning |
+| --- | --- | --- | --- |
+`;
+
+test('docs/errors.md matches the error table', async () => {
+  const lines = Object.entries(ERRORS).map(
+    ([code, row]) =>
+      `| \`${code}\` | ${row.class} | ${row.retryable ? 'yes' : 'no'} | ${row.says} |\n`,
+  );
+  await expect(ERRORS_HEADER + lines.sort().join('')).toMatchFileSnapshot(
+    '../../../docs/errors.md',
+  );
 });
 
-test('the README has every frame with its tag', () => {
+test('the protocol page lists every frame with its tag', () => {
   const frames = (path: string, ways: readonly string[]): object => {
     const found = rows.filter(([at, way]) => at === path && ways.includes(way ?? ''));
     return Object.fromEntries(found.map(([, , tag, frame]) => [frame, Number(tag)]));

@@ -99,8 +99,8 @@ test('the cluster time of entries never decreases along the log', () => {
 });
 
 test('the defaults match the documentation', () => {
-  const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
-  const section = readme.split('## Defaults\n')[1]?.split('\n## ')[0] ?? '';
+  const page = readFileSync(new URL('../../../docs/internals/raft.md', import.meta.url), 'utf8');
+  const section = page.split('## Defaults\n')[1]?.split('\n## ')[0] ?? '';
   const units: Record<string, number> = { KiB: 2 ** 10, MiB: 2 ** 20 };
   const stated = [...section.matchAll(/^\| `(?:limits\.)?(\w+)` +\| (\S+) (\w*)/gm)].map(
     ([, name, value = '', unit = '']) => [

@@ -11,7 +11,7 @@ export function oversizeReply({ requestId, body }: Reply, actual: number, limit:
 
 function oversize(type: Reply['body']['type'], actual: number, limit: number): ErrorBody {
   if (type === 'command') {
-    const message = `the command was applied, but its reply of about ${actual} bytes exceeds ${limit}`;
+    const message = `command applied, but its reply of about ${actual} bytes exceeds ${limit}`;
     return errorBody('REPLY_DROPPED', message, { limit, actual });
   }
   const message = `the reply of about ${actual} bytes exceeds ${limit}: request less data`;
