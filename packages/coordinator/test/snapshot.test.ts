@@ -23,7 +23,7 @@ function filled(): TestLog {
 }
 
 /** Switches to one replica without per-entry checks, for speed. */
-function hasten(log: TestLog): TestLog {
+function unchecked(log: TestLog): TestLog {
   log.apply = (payload) =>
     log.coordinator.apply(log.coordinator.appliedIndex + 1, log.nowMs, payload).result;
   return log;
@@ -79,7 +79,7 @@ test('a restore expires range cursors', () => {
 describe('a slow reader', () => {
   /** Large enough for several parts of each kind. */
   function crowded(): TestLog {
-    const log = hasten(new TestLog());
+    const log = unchecked(new TestLog());
     for (let at = 0; at < 2500; at += 1) {
       const by = `session-${at}`;
       log.grantLease(`l${at}`, 60_000, by);
@@ -165,7 +165,7 @@ test('a part has at most 64 KiB unless a single record is larger', () => {
 });
 
 describe('invalid snapshots are rejected:', () => {
-  const log = hasten(filled());
+  const log = unchecked(filled());
   for (let at = 0; at < 2000; at += 1) log.put(`many-${at}`);
   const parts = partsOf(log.coordinator);
   log.put('later');

@@ -33,7 +33,7 @@ import {
   token,
   variant,
 } from './basic-arbitraries.js';
-import { election, leader, sharing, wish } from './election-arbitraries.js';
+import { election, leader, sharing, campaignOptions } from './election-arbitraries.js';
 import { handOver, history, interventionCause, pause, extra } from './history-arbitraries.js';
 import { check, cluster, configuration, error, snapshot } from './peer-arbitraries.js';
 
@@ -90,7 +90,7 @@ export const clientCommand = as<ClientCommand>(
       candidate: name,
       metadata: bytes,
       campaignId: name,
-      ...wish,
+      ...campaignOptions,
     }),
     variant('withdraw', { election: name, lease: name, campaignId: name }),
     variant('fence-advance', { resource: name, election: name, token }),
@@ -456,7 +456,7 @@ const snapshotRecord = fc.oneof(
       candidate: name,
       lease: name,
       metadata: bytes,
-      ...wish,
+      ...campaignOptions,
     }),
   }),
   variant('fence', { fence: fc.record({ resource: name, election: name, token }) }),

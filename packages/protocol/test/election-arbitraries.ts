@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { HolderRecord, LeaderRecord } from '../src/index.js';
 import { as, bytes, few, flag, key, name, natural, option, token } from './basic-arbitraries.js';
 
-export const wish = { shared: flag, priority: natural };
+export const campaignOptions = { shared: flag, priority: natural };
 
 const settings = fc.record({ permits: natural, lockDelayMs: natural, prefixes: few(key) });
 const plain = fc.constant({ permits: 0, lockDelayMs: 0, prefixes: [] });

@@ -34,7 +34,7 @@ function put(value: Uint8Array, at: ByteString = key): ClientCommand {
 }
 
 /** Encodes one request and validates it as the server does. */
-function door(request: ClientRequest, limits: Partial<WireLimits> = {}): unknown {
+function validate(request: ClientRequest, limits: Partial<WireLimits> = {}): unknown {
   const frame = encodeClientFrame({ type: 'requests', requests: [request] });
   const decoded = decodeClientFrame(frame, { ...DEFAULT_WIRE_LIMITS, ...limits });
   if (!decoded.ok || decoded.value.type !== 'requests') return decoded;
@@ -48,12 +48,12 @@ function exceeded(field: string, limit: number, actual: number): object {
 test('key and value are taken up to their limits and refused above, by name and number', () => {
   const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
   const longKey = utf8ByteString('k'.repeat(keyBytesMax));
-  expect(door(command(1, put(new Uint8Array(valueBytesMax), longKey)))).toBe('accepted');
-  expect(door(command(1, put(new Uint8Array(valueBytesMax + 1))))).toMatchObject(
+  expect(validate(command(1, put(new Uint8Array(valueBytesMax), longKey)))).toBe('accepted');
+  expect(validate(command(1, put(new Uint8Array(valueBytesMax + 1))))).toMatchObject(
     exceeded('value', valueBytesMax, valueBytesMax + 1),
   );
   const tooLong = utf8ByteString('k'.repeat(keyBytesMax + 1));
-  expect(door(command(1, put(new Uint8Array(1), tooLong)))).toMatchObject(
+  expect(validate(command(1, put(new Uint8Array(1), tooLong)))).toMatchObject(
     exceeded('key', keyBytesMax, keyBytesMax + 1),
   );
 });
@@ -69,15 +69,15 @@ test('a transaction has its operations counted over both branches', () => {
       guards: [],
     });
   };
-  expect(door(txn(64, 64))).toBe('accepted');
-  expect(door(txn(64, 65))).toMatchObject(exceeded('operations', 128, 129));
+  expect(validate(txn(64, 64))).toBe('accepted');
+  expect(validate(txn(64, 65))).toMatchObject(exceeded('operations', 128, 129));
 });
 
 test('a transaction is bounded in bytes', () => {
   const operation = { type: 'put', key, value: new Uint8Array(800_000), lease: undefined } as const;
   const operations = [operation, operation];
   const txn = { type: 'txn', compares: [], success: operations, failure: [], guards: [] } as const;
-  expect(door(command(1, txn))).toMatchObject({
+  expect(validate(command(1, txn))).toMatchObject({
     error: { code: 'LIMIT_EXCEEDED', details: { field: 'command', limit: 1536 * 1024 } },
   });
 });
@@ -88,40 +88,42 @@ test('a fault inside a list says which item it is in', () => {
     { type: 'put', key, value: new Uint8Array(20), lease: undefined } as const,
   ];
   const txn = { type: 'txn', compares: [], success: operations, failure: [], guards: [] } as const;
-  expect(door(command(1, txn), { valueBytesMax: 10 })).toMatchObject(
+  expect(validate(command(1, txn), { valueBytesMax: 10 })).toMatchObject(
     exceeded('success[1].value', 10, 20),
   );
 });
 
 test('renewals, names, reasons and range limits are bounded', () => {
   const renewals = Array.from({ length: 4 }, () => ({ lease, attempt: 1 }));
-  expect(door(command(1, { type: 'lease-renew', renewals }), { renewalsMax: 3 })).toMatchObject(
+  expect(validate(command(1, { type: 'lease-renew', renewals }), { renewalsMax: 3 })).toMatchObject(
     exceeded('renewals', 3, 4),
   );
   const revoke = command(1, { type: 'lease-revoke', lease: 'x'.repeat(257) as LeaseId });
-  expect(door(revoke)).toMatchObject(exceeded('lease', 256, 257));
+  expect(validate(revoke)).toMatchObject(exceeded('lease', 256, 257));
   const pause = (reason: string): ClientRequest =>
     command(1, { type: 'election-pause', election: 'e', reason });
-  expect(door(pause('x'.repeat(1024)))).toBe('accepted');
-  expect(door(pause('x'.repeat(1025)))).toMatchObject(exceeded('reason', 1024, 1025));
+  expect(validate(pause('x'.repeat(1024)))).toBe('accepted');
+  expect(validate(pause('x'.repeat(1025)))).toMatchObject(exceeded('reason', 1024, 1025));
   const range: ClientRequest = {
     type: 'query',
     requestId: 1,
     consistency: 'stale',
     query: { type: 'range', start: key, end: undefined, limit: 10_001 },
   };
-  expect(door(range)).toMatchObject(exceeded('limit', 10_000, 10_001));
+  expect(validate(range)).toMatchObject(exceeded('limit', 10_000, 10_001));
 });
 
 test('values that are never accepted are INVALID_ARGUMENT with the field', () => {
   const invalid = (field: string): object => {
     return { error: { code: 'INVALID_ARGUMENT', details: { field } } };
   };
-  expect(door(command(1, put(new Uint8Array(1), utf8ByteString(''))))).toMatchObject(
+  expect(validate(command(1, put(new Uint8Array(1), utf8ByteString(''))))).toMatchObject(
     invalid('key'),
   );
   for (const ttlMs of [0, -1, 1.5, 2 ** 53, Number.NaN]) {
-    expect(door(command(1, { type: 'lease-grant', lease, ttlMs }))).toMatchObject(invalid('ttlMs'));
+    expect(validate(command(1, { type: 'lease-grant', lease, ttlMs }))).toMatchObject(
+      invalid('ttlMs'),
+    );
   }
 });
 
@@ -194,7 +196,7 @@ test('a client cannot send what only a leader may propose', () => {
     command: { type: 'expire-leases', leases: [{ lease, renewals: 0 }] },
   });
   const logged = { stamp, command: { type: 'session-touch' } } as const;
-  expect(door({ type: 'command', requestId: 1, payload, logged })).toMatchObject({
+  expect(validate({ type: 'command', requestId: 1, payload, logged })).toMatchObject({
     requestId: 1,
     error: { code: 'INVALID_ARGUMENT', details: { field: 'command' } },
   });

@@ -17,7 +17,7 @@ import {
 const WALL_MS = Date.UTC(2026, 0, 1);
 
 /** A coordinator with every kind of record, built with the real codec. */
-function lived(featureLevel = 3): Coordinator {
+function populated(featureLevel = 3): Coordinator {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   const apply = (payload: Uint8Array): void => {
     machine.apply(machine.appliedIndex + 1, 1000 + machine.appliedIndex, payload);
@@ -69,7 +69,7 @@ function partsOf(machine: Coordinator): Uint8Array[] {
 }
 
 test('a machine restored from bytes equals the original', () => {
-  const machine = lived();
+  const machine = populated();
   const restored = new Coordinator({ codec: commandCodec, snapshotCodec });
   const restore = restored.beginRestore();
   for (const part of partsOf(machine)) restore.add(part);
@@ -85,7 +85,7 @@ test('a machine restored from bytes equals the original', () => {
 });
 
 test('history, pause and why a grant is ending are in a snapshot', () => {
-  const text = partsOf(lived()).map((part) => JSON.stringify(decodeSnapshotPart(part), plain));
+  const text = partsOf(populated()).map((part) => JSON.stringify(decodeSnapshotPart(part), plain));
   expect(text.join()).toMatch(/"pause":\{"reason":"pourquoi/);
   expect(text.join()).toMatch(/"intervention":\{"cause":"paused","reason":"pourquoi/);
   expect(text.join()).toMatch(/"refusedWrites":1/);
@@ -93,7 +93,7 @@ test('history, pause and why a grant is ending are in a snapshot', () => {
 });
 
 test('shared grants, the settings of their election and what waits are in a snapshot', () => {
-  const text = partsOf(lived()).map((part) => JSON.stringify(decodeSnapshotPart(part), plain));
+  const text = partsOf(populated()).map((part) => JSON.stringify(decodeSnapshotPart(part), plain));
   expect(text.join()).toMatch(
     /"settings":\{"permits":2,"lockDelayMs":100,"prefixes":\[\]\},"sharing":2/,
   );
@@ -105,7 +105,7 @@ const plain = (_name: string, value: unknown): unknown =>
   typeof value === 'bigint' ? value.toString() : value;
 
 test('below feature level 3 every row has the length that older members read', () => {
-  const parts = partsOf(lived(2)).map((part) => unpack(part) as unknown[]);
+  const parts = partsOf(populated(2)).map((part) => unpack(part) as unknown[]);
   const [head, ...others] = parts;
   expect(head).toHaveLength(14);
   expect(head?.[8]).toHaveLength(14);
@@ -127,7 +127,7 @@ test('a snapshot of another format is refused by its number, whatever else it ho
 });
 
 test('every setting is in the first part', () => {
-  const [head] = partsOf(lived());
+  const [head] = partsOf(populated());
   const decoded = decodeSnapshotPart(head ?? new Uint8Array());
   expect(decoded).toMatchObject({ value: { settings: DEFAULT_SETTINGS } });
 });

@@ -59,7 +59,7 @@ export interface RaftOptions {
   readonly leaseReads: boolean;
   /** Maximum drift rate of a monotonic clock, as a fraction below 0.1. Default 0.01. */
   readonly clockRateBound: number;
-  /** Uniform in [0, 1); independent streams on different nodes. */
+  /** Returns a uniform number in [0, 1). Each node needs an independent stream. */
   readonly random: () => number;
   readonly limits: RaftLimits;
 }

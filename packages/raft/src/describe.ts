@@ -2,14 +2,14 @@ import { assertNever } from './assert.js';
 import type { Message } from './messages.js';
 import type { Entry } from './types.js';
 
-/** `3/2 command 12 B`: index/term, kind, size. */
+/** Formats an entry as `3/2 command 12 B` (index/term, kind, size). */
 export function describeEntry(entry: Entry): string {
   const { kind, payload } = entry;
   const what = kind === 'no-op' ? kind : `${kind} ${payload.length} B`;
   return `${entry.index}/${entry.term} ${what}`;
 }
 
-/** `n1→n2 t3 append prev 4/2 entries 5/3..7/3 commit 4`. */
+/** Formats a message, such as `n1→n2 t3 append prev 4/2 entries 5/3..7/3 commit 4`. */
 export function describeMessage(message: Message): string {
   return `${message.from}→${message.to} t${message.term} ${describeBody(message)}`;
 }
@@ -56,7 +56,7 @@ function describeBody(message: Message): string {
   }
 }
 
-/** `5/3..7/3`, `5/3` or `none`. */
+/** Formats a range of entries as `5/3..7/3`, `5/3` or `none`. */
 export function describeSpan(entries: readonly Entry[]): string {
   const [first] = entries;
   const last = entries.at(-1);

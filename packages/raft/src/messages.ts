@@ -43,7 +43,7 @@ export interface AppendRequest extends Envelope {
   readonly prevIndex: LogIndex;
   readonly prevTerm: Term;
   readonly entries: readonly Entry[];
-  /** The leader's commit index; the follower clamps it to what this request proves it holds. */
+  /** The leader's commit index. The follower caps it at its match index. */
   readonly commitIndex: LogIndex;
 }
 
@@ -54,8 +54,8 @@ export interface AppendAccepted extends Envelope {
 }
 
 /**
- * The consistency check failed at `prevIndex`. The hint: the highest index at which the follower
- * may agree with the leader, and its term there; whole terms are skipped on both sides.
+ * The consistency check failed at `prevIndex`. The hint is the highest position at which the logs
+ * may match, which lets the leader skip whole terms.
  */
 export interface AppendRejected extends Envelope {
   readonly type: 'append-rejected';

@@ -21,7 +21,7 @@ export type Flow =
   | { readonly type: 'replicate'; readonly inflight: Inflight }
   | { readonly type: 'snapshot'; readonly index: LogIndex };
 
-/** What the leader knows of one peer. `0 ≤ match < next`; `match` never falls in one term. */
+/** The leader's replication state for a peer. `0 ≤ match < next`, and `match` never decreases. */
 export interface Progress {
   readonly id: NodeId;
   /** The highest index known to match and be durable on the peer. */
@@ -37,7 +37,7 @@ export interface Progress {
   contactMs: number;
   /** The highest commit index sent to the peer. */
   toldCommit: LogIndex;
-  /** The highest heartbeat round it answered. */
+  /** The highest heartbeat round that the peer has acknowledged. */
   ackedRound: number;
   /** Send time of the latest round that the peer acknowledged with a lease promise. */
   promisedFromMs: number | undefined;

@@ -34,7 +34,7 @@ export interface RaftState {
   readonly log: RaftLog;
   /** Compared by identity, so never modified in place. Undefined if there is no snapshot. */
   start: LogStart | undefined;
-  /** Set until the machine is restored from it; nothing is applied meanwhile. */
+  /** A pending snapshot restore. No entries are applied while it is set. */
   installation: Installation | undefined;
   /** How large the log may grow beyond the last snapshot. */
   logBytesMax: number;
@@ -42,7 +42,7 @@ export interface RaftState {
   commitIndex: LogIndex;
   /** The last index returned in `Ready.committed`. At most `commitIndex` and `durableIndex`. */
   handedIndex: LogIndex;
-  /** Applied by the driver. */
+  /** The last index that the driver has applied. */
   appliedIndex: LogIndex;
   role: RoleState;
   /** This node's lease promise: it votes only for that leader until the deadline (§6.4.1). */
@@ -101,7 +101,7 @@ export interface CandidateState {
 export interface LeaderState {
   readonly type: 'leader';
   heartbeatDeadlineMs: number;
-  /** One for each other member. */
+  /** The replication state of each other member. */
   readonly progress: Progress[];
   readonly reads: Reads;
   /** Lease expiry on the local clock, or undefined if there is no lease. */

@@ -15,7 +15,7 @@ export type FaultCode =
   /** This node's state checksum differs from that of a majority. */
   | 'STATE_DIVERGED';
 
-/** Handed to `Ports.fatal`; the node does nothing more after it. */
+/** A fatal error. The node stops after passing it to `Ports.fatal`. */
 export class NodeFault extends Error {
   readonly code: FaultCode;
 

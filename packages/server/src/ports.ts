@@ -46,7 +46,7 @@ export type {
 export interface Ports {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** [0, 1), an independent stream for each node. */
+  /** Returns a uniform number in [0, 1). Each node needs an independent stream. */
   readonly random: () => number;
   readonly storage: Storage;
   readonly peers: PeerTransport;
@@ -63,7 +63,7 @@ export interface Ports {
 export type Checksum = (bytes: Uint8Array, before: number) => number;
 
 export interface Clock {
-  /** Never goes back, unaffected by wall-clock steps. */
+  /** Monotonic time, unaffected by changes to the wall clock. */
   monotonicMs(): number;
   /** Unix time in milliseconds. It never decides an expiry or a timeout. */
   wallMs(): number;

@@ -74,7 +74,7 @@ test('leases are reported until proposed, 1,000 at a time', () => {
   const first = leaseConnections.lost();
   expect(first).toHaveLength(1000);
   expect(leaseConnections.lost()).toEqual(first);
-  leaseConnections.told(first);
+  leaseConnections.markProposed(first);
   expect(leaseConnections.lost()).toEqual([{ lease: 'l1000', renewals: 0 }]);
 });
 

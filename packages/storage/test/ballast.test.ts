@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { openLevelStorage, StorageError } from '../src/index.js';
 import { Ballast, withDiskSpace } from '../src/directory/ballast.js';
-import { append, close, load, NODE, suffix } from './stage.js';
+import { append, close, load, NODE, suffix } from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 
 const MIB = 1024 * 1024;

@@ -26,7 +26,7 @@ import {
   readSnapshot,
   snapshotAt,
   suffix,
-} from './stage.js';
+} from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 import { openWhole } from './whole-state.js';
 

@@ -18,7 +18,7 @@ import {
   settled,
   snapshotAt,
   suffix,
-} from './stage.js';
+} from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 import { describeWhole, openWhole } from './whole-state.js';
 

@@ -10,7 +10,7 @@ import {
   WRITES,
   writeAheadLog,
 } from './history.js';
-import { append, close, load, open, suffix } from './stage.js';
+import { append, close, load, open, suffix } from './fixtures.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 /**

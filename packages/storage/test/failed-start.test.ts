@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Checkpoint } from '../src/leveldb/checkpoint.js';
 import { LevelDatabase } from '../src/leveldb/database.js';
-import { addition, append, close, errorOf, load, open, suffix } from './stage.js';
+import { addition, append, close, errorOf, load, open, suffix } from './fixtures.js';
 import { temporaryDirectory } from './temporary-directory.js';
 import { unprivileged } from './unprivileged.js';
 

@@ -5,7 +5,17 @@ import { LevelDatabase } from '../src/leveldb/database.js';
 import { META_KEY } from '../src/log/keys.js';
 import { decodeMeta } from '../src/log/meta.js';
 import { describeState, history, IDENTITY, recordEnds, writeAheadLog } from './history.js';
-import { addition, append, at, beginning, close, load, open, snapshotAt, take } from './stage.js';
+import {
+  addition,
+  append,
+  at,
+  beginning,
+  close,
+  load,
+  open,
+  snapshotAt,
+  take,
+} from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 
 /*

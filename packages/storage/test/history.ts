@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ClusterIdentity, LogWrite, NodeId, Term } from '@raftd/raft';
 import type { LoadedStore } from '../src/index.js';
 import { StorageError } from '../src/index.js';
-import { addition, append, close, describeEntries, load, open, suffix } from './stage.js';
+import { addition, append, close, describeEntries, load, open, suffix } from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 
 /** Covers terms, votes, appends, truncations in and between runs, and hard state alone. */

@@ -22,7 +22,7 @@ import {
   open,
   snapshotAt,
   suffix,
-} from './stage.js';
+} from './fixtures.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 const EMPTY: Seal = {

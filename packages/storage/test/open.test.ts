@@ -17,7 +17,7 @@ import { META_KEY, SEAL_KEY } from '../src/log/keys.js';
 import { MarkFile } from '../src/log/mark.js';
 import { encodeDocument } from '../src/log/meta.js';
 import { UNCOMPACTED } from '../src/log/seal.js';
-import { append, close, errorOf, load, NODE, open, suffix } from './stage.js';
+import { append, close, errorOf, load, NODE, open, suffix } from './fixtures.js';
 import { temporaryDirectory } from './temporary-directory.js';
 import { unprivileged } from './unprivileged.js';
 

@@ -20,7 +20,7 @@ import {
   snapshotAt,
   suffix,
   take,
-} from './stage.js';
+} from './fixtures.js';
 import { IDENTITY } from './history.js';
 import { memoryDirectory } from './temporary-directory.js';
 import { openWhole } from './whole-state.js';

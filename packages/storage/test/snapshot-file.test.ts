@@ -19,7 +19,7 @@ import {
   settled,
   snapshotAt,
   take,
-} from './stage.js';
+} from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 
 const SNAPSHOT = snapshotAt(12, 3);

@@ -1,6 +1,6 @@
 import type { OpenStorage } from '../src/index.js';
 import { StorageError } from '../src/index.js';
-import { close, describeEntries, open, readSnapshot } from './stage.js';
+import { close, describeEntries, open, readSnapshot } from './fixtures.js';
 
 /** Describes the loaded state and the full snapshot in one comparable string. */
 export async function describeWhole({ store, loaded }: OpenStorage): Promise<string> {

@@ -5,7 +5,7 @@ export class BackOff {
   readonly #random: () => number;
   #boundMs: number;
 
-  /** @param random [0, 1) */
+  /** @param random returns a number in [0, 1) */
   constructor(floorMs: number, capMs: number, random: () => number) {
     this.#floorMs = floorMs;
     this.#capMs = capMs;

@@ -27,9 +27,9 @@ import { UnfinishedFrames } from './unfinished-frames.js';
 import { NamedCloseSocket, socketLimits } from './web-socket.js';
 
 export interface ListenerOptions {
-  /** Name or address to bind; undefined: all interfaces. */
+  /** The name or address to bind, or undefined for all interfaces. */
   readonly host: string | undefined;
-  /** 0: any free port, see `address()`. */
+  /** Use 0 for any free port, and read it from `address()`. */
   readonly port: number;
   readonly limits: WireLimits;
   readonly settings: TransportSettings;

@@ -21,7 +21,7 @@ export type Message = PeerMessagesFrame['messages'][number];
 export type NodeId = PeerHello['to'];
 
 export interface Clock {
-  /** Never goes back, unaffected by wall-clock steps. */
+  /** Monotonic time, unaffected by changes to the wall clock. */
   monotonicMs(): number;
 }
 

@@ -106,7 +106,10 @@ export type CommandResult =
   | { readonly type: 'lease-renew'; readonly renewals: readonly RenewalResult[] }
   | {
       readonly type: 'lease-revoke';
-      /** `ending`: its grants are refused from now on; successors wait at most `waitMs`. */
+      /**
+       * With `ending`, guards already reject the lease's grants, and successors wait up to
+       * `waitMs`.
+       */
       readonly outcome: 'revoked' | 'ending';
       readonly waitMs: number;
     }
@@ -183,7 +186,7 @@ export type QueryResult =
       /** The same for all pages of one range. */
       readonly revision: Revision;
       readonly records: readonly KeyRecord[];
-      /** Present when there is more. */
+      /** The cursor for the next page, if there is one. */
       readonly cursor: string | undefined;
     }
   | {

@@ -26,7 +26,7 @@ interface Pin {
  * keys or expires.
  */
 export class Cursors {
-  /** In order of last use. A clone is O(1) and shares what later writes leave alone. */
+  /** Ordered by last use. Each pin is a constant-time, copy-on-write clone. */
   readonly #pins = new Map<Revision, Pin>();
 
   pin(revision: Revision, keys: KeyTable, nowMs: number): void {
@@ -64,7 +64,7 @@ export class Cursors {
   }
 }
 
-/** Opaque to clients; at most the two keys and 64 characters long. */
+/** Encodes a position as an opaque string of at most two keys plus 64 characters. */
 export function formatCursor({ revision, start, end, limit }: Position): string {
   const head = `${revision}.${limit}.${start.length}.${start}`;
   return end === undefined ? head : `${head}-${end}`;

@@ -9,7 +9,7 @@ export function stateHash(view: StateView, codec: SnapshotCodec): string {
   let low = 0x811c9dc5;
   let high = 0x1000193;
   for (const part of partsOf(view, codec)) {
-    // Two FNV-1a lanes.
+    // Two 32-bit hashes in the style of FNV-1a.
     for (const byte of part) {
       low = Math.imul(low ^ byte, 0x01000193);
       high = Math.imul(high ^ (byte + 0x9e37), 0x85ebca6b) ^ (low >>> 15);

@@ -32,7 +32,9 @@ export interface MemoryUse {
 
 /** The memory that a command would add, and its quota category. */
 export interface Growth {
-  /** Keys, new elections and new fences are `data`. Existing elections need the other two. */
+  /**
+   * `data` covers keys, new elections and new fences. The other kinds may use the quota's reserve.
+   */
   readonly kind: 'data' | 'leadership' | 'sessions';
   readonly bytes: number;
 }

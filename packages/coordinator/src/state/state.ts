@@ -132,7 +132,7 @@ export interface Counters {
   revision: Revision;
   /** The last token issued. All later tokens are higher. */
   token: FencingToken;
-  /** 0 and undefined until `initialize`. */
+  /** Before `initialize`, the level is 0 and `settings` is undefined. */
   featureLevel: number;
   settings: Settings | undefined;
 }

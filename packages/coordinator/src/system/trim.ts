@@ -17,7 +17,7 @@ type Trim = Extract<SystemCommand, { type: 'trim' }>;
 
 /** Trimming starts at this share of the quota. */
 const TRIM_FROM_SHARE = 3 / 4;
-/** The share of the quota that history may keep from then on. */
+/** The share of the quota that history may use once trimming has started. */
 const HISTORY_SHARE = 1 / 8;
 
 export function trimCommand(

@@ -81,7 +81,7 @@ export class Replica implements ReadSource {
   #appliedIndex: LogIndex = NO_INDEX;
   #writing: WriteInFlight | undefined;
   readonly #applyQueue = new ApplyQueue();
-  /** Confirmed by a quorum, index not applied yet. */
+  /** Reads that a quorum has confirmed but whose index is not applied yet. */
   #confirmed: readonly ConfirmedRead[] = [];
   #turnQueued = false;
   #stopped = false;

@@ -135,7 +135,7 @@ export class ReplyQueue {
     this.#slow.clear();
   }
 
-  /** @returns the bytes of the answer */
+  /** Sends the connection's next deferred reply and returns its size. */
   #answerOne(connection: Connection): number {
     const waiting = this.#waiting.get(connection) ?? [];
     const pending = waiting.shift();

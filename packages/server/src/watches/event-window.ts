@@ -85,7 +85,7 @@ export class EventWindow {
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;
-    // Released now: the dropped slots could hold a gigabyte of values until the array is cut.
+    // Clear the slot now, because dropped slots could retain a gigabyte until compaction.
     this.#changes[this.#head] = undefined;
     this.#head += 1;
     this.#firstPosition += 1;

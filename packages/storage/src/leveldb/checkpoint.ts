@@ -54,7 +54,7 @@ export class Checkpoint {
     syncDirectory(this.#log);
   }
 
-  /** The fallback if `take` is not possible. It misses an error that only LevelDB gets. */
+  /** A fallback for when `take` is impossible. It cannot detect read errors that occur later. */
   assertReadable(): void {
     for (const name of dataFiles(this.#log)) {
       if (name.endsWith('.log')) readFileSync(join(this.#log, name));
@@ -78,7 +78,7 @@ export class Checkpoint {
   restore(): void {
     rmSync(this.#partial, { recursive: true, force: true });
     if (!this.#exists()) return;
-    // If the mark changed, a release that ignores checkpoints has written newer data.
+    // If the mark file changed, a release that ignores checkpoints has written newer data.
     if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
       const names = dataFiles(this.#complete);
       for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));
@@ -87,7 +87,7 @@ export class Checkpoint {
     this.discard();
   }
 
-  /** Keeps the files as they are now. Must precede the first write. */
+  /** Deletes the checkpoint and keeps the current files. Must precede the first write. */
   discard(): void {
     if (!this.#exists()) return;
     syncDirectory(this.#log);

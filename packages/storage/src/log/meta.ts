@@ -47,7 +47,7 @@ export function decodeIdentity(bytes: Uint8Array): ClusterIdentity | undefined {
   return members.every(isMember) ? { clusterId, members } : undefined;
 }
 
-/** Undefined if the bytes are not what `encodeDocument` wrote. */
+/** Returns undefined on a checksum mismatch. */
 export function decodeDocument(bytes: Uint8Array): unknown {
   if (bytes.length < 4) return undefined;
   const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);

@@ -5,7 +5,7 @@ const WINDOW_BYTES = 256 * 1024;
 
 interface Window {
   readonly startsAt: number;
-  /** Shorter than a window only where the file ends. */
+  /** Shorter than `WINDOW_BYTES` only at the end of the file. */
   readonly bytes: Buffer;
 }
 

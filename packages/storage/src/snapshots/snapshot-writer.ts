@@ -22,7 +22,7 @@ export interface WriterPlace {
 /** Implements `SnapshotWriter` on an unfinished file. */
 export class SnapshotFileWriter implements SnapshotWriter {
   readonly #place: WriterPlace;
-  /** Undefined before it is open, and once it is closed. */
+  /** The file, while it is open. */
   #file: UnfinishedFile | undefined = undefined;
   #parts = 0;
   #checksum = 0;
