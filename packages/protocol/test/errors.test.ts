@@ -1,14 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  describeError,
-  ERRORS,
-  errorBody,
-  type FencingToken,
-  isErrorCode,
-  refusalBody,
-} from '../src/index.js';
+import { describeError, ERRORS, errorBody, type FencingToken, refusalBody } from '../src/index.js';
 import { CLIENT_FRAME, PEER_FRAME, SERVER_FRAME } from '../src/wire/tags.js';
 import { anyRefusal } from './arbitraries.js';
 
