@@ -34,7 +34,7 @@ import {
   variant,
 } from './basic-arbitraries.js';
 import { election, leader, sharing, campaignOptions } from './election-arbitraries.js';
-import { handOver, history, interventionCause, pause, extra } from './history-arbitraries.js';
+import { handOver, history, interventionCause, pause, reasonText } from './history-arbitraries.js';
 import { check, cluster, configuration, error, snapshot } from './peer-arbitraries.js';
 
 /** Generators for every wire and log variant, including edge cases. */
@@ -94,16 +94,21 @@ export const clientCommand = as<ClientCommand>(
     }),
     variant('withdraw', { election: name, lease: name, campaignId: name }),
     variant('fence-advance', { resource: name, election: name, token }),
-    variant('election-evict', { election: name, expectToken: token, now: flag, reason: extra }),
+    variant('election-evict', {
+      election: name,
+      expectToken: token,
+      now: flag,
+      reason: reasonText,
+    }),
     variant('election-transfer', {
       election: name,
       to: name,
       expectToken: option(token),
       now: flag,
-      reason: extra,
+      reason: reasonText,
     }),
-    variant('election-pause', { election: name, reason: extra }),
-    variant('election-resume', { election: name, reason: extra }),
+    variant('election-pause', { election: name, reason: reasonText }),
+    variant('election-resume', { election: name, reason: reasonText }),
     variant('reclaim', { election: name, token, lease: name, campaignId: name }),
     variant('election-bind', { election: name, prefix: key, bound: flag }),
     variant('election-configure', {
@@ -151,6 +156,7 @@ export const systemCommand = as<SystemCommand>(
     variant('trim', { elections: few(name), handOvers: fc.nat() }),
     variant('set-wall-offset', { wallOffsetMs: fc.maxSafeInteger().map((ms) => ms + 0) }),
     variant('raise-feature-level', { level: natural }),
+    variant('check-state'),
   ),
 );
 
@@ -408,7 +414,7 @@ export const serverFrame = as<ServerToClientFrame>(
 const ending = fc.record({
   endsAtMs: natural,
   reason,
-  intervention: option(fc.record({ cause: interventionCause, reason: extra })),
+  intervention: option(fc.record({ cause: interventionCause, reason: reasonText })),
 });
 const snapshotRecord = fc.oneof(
   variant('session', {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { few, flag, name, natural, option, token } from './basic-arbitraries.js';
 
-export const extra = fc.oneof(fc.constant(''), name);
+export const reasonText = fc.oneof(fc.constant(''), name);
 const pastLeader = fc.record({ candidate: name, holder: name, token });
 export const interventionCause = fc.constantFrom('evicted', 'transferred', 'paused', 'resumed');
 export const handOver = fc.record({
@@ -12,11 +12,11 @@ export const handOver = fc.record({
     fc.constantFrom('campaigned', 'resigned', 'withdrawn', 'lease-expired', 'lease-revoked'),
     interventionCause,
   ),
-  reason: extra,
+  reason: reasonText,
   atMs: natural,
   atWallMs: natural,
 });
-export const pause = fc.record({ reason: extra, sinceMs: natural, sinceWallMs: natural });
+export const pause = fc.record({ reason: reasonText, sinceMs: natural, sinceWallMs: natural });
 export const history = fc.record({
   election: name,
   handOvers: few(handOver),

@@ -48,11 +48,11 @@ function populated(featureLevel = 3): Coordinator {
   run({ type: 'fence-advance', resource: 'db', election, token: token as FencingToken });
   run({ type: 'lease-revoke', lease: 'none' as LeaseId });
   // Below level 3 these commands are rejected.
-  const extra = { election, reason: 'pourquoi\u00a0?' };
-  run({ type: 'election-resume', ...extra });
-  run({ type: 'election-transfer', ...extra, to: 'second', expectToken: undefined, now: true });
+  const target = { election, reason: 'pourquoi\u00a0?' };
+  run({ type: 'election-resume', ...target });
+  run({ type: 'election-transfer', ...target, to: 'second', expectToken: undefined, now: true });
   run({ type: 'put', key, value, lease, guards: [{ election, token: token as FencingToken }] });
-  run({ type: 'election-pause', ...extra });
+  run({ type: 'election-pause', ...target });
   const readers = { election: 'readers', lease, metadata: value, shared: true, priority: 1 };
   run({ type: 'election-configure', election: 'readers', permits: 2, lockDelayMs: 100 });
   for (const id of ['one', 'two', 'three']) {
