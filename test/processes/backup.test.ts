@@ -50,7 +50,7 @@ test('a damaged backup is refused on every node, and the data directories stay a
   const again = await raftctl(cluster, 'snapshot', 'save', file);
   expect(again).toMatchObject({
     code: 0,
-    stderr: `raftctl: ${file} was there before, and is replaced\n`,
+    stderr: `raftctl: ${file} already existed and was replaced\n`,
   });
   await cluster.killAll();
   const bytes = await readFile(file);

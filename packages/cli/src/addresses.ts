@@ -7,10 +7,10 @@ export interface HostPort {
   readonly port: number;
 }
 
-/** Ids appear in file names, logs and tables: short and plain. */
+/** Ids are restricted because they appear in file names, logs and tables. */
 export const NODE_ID_PATTERN: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 
-/** What to do about an id that does not match. */
+/** The advice for an invalid id. */
 export const NODE_ID_RULE =
   'use 1 to 63 letters, digits, dots, dashes and underscores, a letter or digit first';
 
@@ -75,14 +75,14 @@ export function normalizeEndpoints(text: string, source: string): string {
 /** True for 0.0.0.0 and [::], which a node can listen on but others cannot connect to. */
 export function isWildcard(address: string): boolean {
   if (!URL.canParse(`ws://${address}`)) return false;
-  // As the resolver reads them: `0` and `[0::0]` are the same two.
+  // URL parsing normalizes other spellings, such as `0` and `[0::0]`.
   const { hostname } = new URL(`ws://${address}`);
   return hostname === '0.0.0.0' || hostname === '[::]';
 }
 
 const PEERS_RULE = 'list every node of the cluster, as in n1=10.0.0.1:7400,n2=10.0.0.2:7400';
 
-/** `n1=10.0.0.1:7400,n2=…` → the members, in order; throws what is wrong with which part. */
+/** Parses `n1=10.0.0.1:7400,n2=…`. An error names the invalid item. */
 export function parsePeers(text: string, source = '--peers'): readonly MemberAddress[] {
   const members: MemberAddress[] = [];
   for (const part of splitList(text)) {

@@ -19,14 +19,14 @@ export const EXIT: ExitCodes = {
 
 export interface ExitCodes {
   readonly ok: number;
-  /** A fault of the program itself. */
+  /** A bug in the program. */
   readonly internal: number;
   /** Usage or configuration. */
   readonly usage: number;
   readonly notFound: number;
-  /** Fenced, compare failed, expired, exists. */
+  /** The request was refused, for example by a guard or a comparison. */
   readonly refused: number;
-  /** No leader, no quorum, time-out before effect. */
+  /** The request had no effect because the cluster is unavailable. */
   readonly unavailable: number;
   readonly outcomeUnknown: number;
   /** Reserved: no command exits with it. */
@@ -39,7 +39,7 @@ export interface ExitCodes {
   readonly diskFailed: number;
   /** `raftd`: wrong cluster or identity. */
   readonly wrongIdentity: number;
-  /** `elect`, `lock`: the grant was lost, the command was ended. */
+  /** `elect`, `lock`: the grant was lost and the command was stopped. */
   readonly grantLost: number;
   readonly waitLimitPassed: number;
   readonly unreachable: number;

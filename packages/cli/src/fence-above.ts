@@ -1,7 +1,7 @@
 import { parseToken, TOKEN_MAX } from './token.js';
 import { UsageError } from './usage-error.js';
 
-/** `--fence-above TOKEN`, of two commands: a decimal number, as tokens are shown. */
+/** Parses the decimal token of `--fence-above`. */
 export function parseFenceAbove(text: string | undefined): bigint | undefined {
   if (text === undefined) return undefined;
   const token = parseToken(text);

@@ -9,57 +9,55 @@ import {
   type Term,
 } from '@raftd/raft';
 import { seedDirectory } from '@raftd/storage';
-import { addBeginning, type Beginning, knownBeginnings } from './notes.js';
-import { clusterHash, drawIncarnation } from './surroundings.js';
+import { addRecovery, type Recovery, knownRecoveries } from './markers.js';
+import { clusterHash, drawIncarnation } from './system.js';
 import { UsageError } from './usage-error.js';
 
 /**
- * Ends what others hold in a state that goes on without them, and starts its tokens above every one
- * that was ever granted: above those that it knows, `above` if that is given, by the clock above
- * those that were granted after it, and above those of clusters that began in `directory` with a
- * higher base. Returns where they start.
+ * Ends all leases, grants and sessions, and returns the new token base. The base is the highest of
+ * the clock-derived value, `above`, and the bounds of earlier recoveries in `directory`.
  */
-export function beginAnew(
+export function resetForNewCluster(
   machine: Coordinator,
   directory: string,
   above: bigint | undefined,
 ): bigint {
   const byClock = tokenBaseAt(Date.now());
-  const bases = [byClock, above ?? 0n, ...knownBeginnings(directory).map(highestSince)];
+  const bases = [byClock, above ?? 0n, ...knownRecoveries(directory).map(highestSince)];
   const tokenBase = bases.reduce((highest, base) => (base > highest ? base : highest));
   const refusal = machine.beginNewCluster({ tokenBase: tokenBase as typeof byClock });
   if (refusal === undefined) return tokenBase;
   const reason = refusal.code === 'INVALID_ARGUMENT' ? `${refusal.field} ${refusal.reason}` : '';
   const message =
-    `${reason}. By the clock of this machine, ${new Date().toISOString()}, it would be ` +
-    `${byClock}: correct the clock, or name a token above all granted ones with --fence-above`;
+    `${reason}. This machine's clock (${new Date().toISOString()}) gives a token base of ` +
+    `${byClock}: correct the clock, or pass --fence-above with a token above all issued ones`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
-/** Grants cannot outrun the base that the clock gives: as far as that has come, so may they. */
-function highestSince({ tokenBase, atMs }: Beginning): bigint {
+/** An upper bound for that cluster's tokens. Tokens cannot grow faster than the clock's base. */
+function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
   return BigInt(tokenBase) + (tokenBaseAt(now) - tokenBaseAt(Math.min(atMs, now)));
 }
 
 export interface NewClusterOptions {
   readonly directory: string;
-  /** The node that begins it, alone; others join. */
+  /** The only initial member. */
   readonly member: MemberAddress;
   readonly machine: Coordinator;
   readonly term: Term;
-  readonly by: Beginning['by'];
-  /** The cluster that is given up for it. */
+  readonly by: Recovery['by'];
+  /** The id of the cluster that this one replaces, if recorded. */
   readonly supersedes?: string | undefined;
   readonly tokenBase: bigint;
   readonly onPart?: (part: Uint8Array) => void;
-  /** Where the old content of the directory went, if there was any. */
+  /** Called with the path to which existing data was moved. */
   readonly onRetired?: (path: string) => void;
 }
 
 /**
- * Makes a data directory in which the machine's state is the beginning of a new cluster with one
- * member. What the directory held is put away, once all of it is durable.
+ * Writes a data directory for a one-node cluster with the given state. Existing data is moved aside
+ * only after the new data is durable.
  */
 export async function seedNewCluster(options: NewClusterOptions): Promise<ClusterIdentity> {
   const { directory, member, machine, term } = options;
@@ -68,7 +66,7 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
   const configuration: Configuration = {
     members: [{ ...member, incarnation, role: 'voter', replaces: undefined }],
   };
-  const beginning: Beginning = {
+  const recovery: Recovery = {
     cluster: identity.clusterId,
     by: options.by,
     tokenBase: options.tokenBase.toString(),
@@ -88,8 +86,8 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
       configurationIndex: NO_INDEX,
     },
     parts: partsOf(machine, options.onPart),
-    // Once the directory is of this cluster the note must not be missing.
-    onWhole: () => addBeginning(directory, beginning),
+    // The record must exist before the directory switches to the new cluster.
+    onWhole: () => addRecovery(directory, recovery),
   });
   if (retired !== undefined) options.onRetired?.(retired);
   return identity;

@@ -14,7 +14,7 @@ export function parseSizeBytes(text: string): number | undefined {
   return Number.isSafeInteger(bytes) && bytes > 0 ? bytes : undefined;
 }
 
-/** Three digits or more, in the largest unit that has them: `900 B`, `64.0 MiB`. */
+/** Formats a size, such as `900 B` or `64.0 MiB`. */
 export function shownSize(bytes: number | undefined): string | undefined {
   if (bytes === undefined || bytes < 1024) return bytes === undefined ? undefined : `${bytes} B`;
   const power = Math.min(Math.floor(Math.log2(bytes) / 10), UNITS.length);

@@ -1,7 +1,7 @@
 import type { StorageError, StorageErrorCode } from '@raftd/storage';
 import { EXIT } from './exit-codes.js';
 
-/** What a data directory that cannot be used ends a command with. */
+/** The exit code for each storage error. */
 export const STORAGE_EXITS: Readonly<Record<StorageErrorCode, number>> = {
   DATA_LOCKED: EXIT.inUse,
   DATA_UNWRITABLE: EXIT.diskFailed,

@@ -1,7 +1,7 @@
-/** Tokens stay exact as numbers of a double, for resources that compare them so. */
+/** Tokens fit in a double, so that any resource can compare them exactly. */
 export const TOKEN_MAX: bigint = BigInt(Number.MAX_SAFE_INTEGER);
 
-/** A decimal number from 0 to `TOKEN_MAX`; undefined: anything else. */
+/** Parses a decimal number up to `TOKEN_MAX`. Returns undefined if it is invalid. */
 export function parseToken(text: string): bigint | undefined {
   if (!/^\d+$/.test(text)) return undefined;
   const token = BigInt(text);

@@ -6,8 +6,8 @@ import { commandCodec, snapshotCodec } from '@raftd/protocol';
 import type { NodeId, Term } from '@raftd/raft';
 import { openLevelStorage } from '@raftd/storage';
 import { afterAll, describe, expect, it } from 'vitest';
-import { beginAnew, seedNewCluster } from '../src/new-cluster.js';
-import { addBeginning, beginningOf, readNote, writeNote } from '../src/notes.js';
+import { resetForNewCluster, seedNewCluster } from '../src/new-cluster.js';
+import { addRecovery, recoveryOf, readMarker, writeMarker } from '../src/markers.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-new-cluster-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -26,24 +26,24 @@ const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 describe('the tokens of a state that begins anew', () => {
   it('go on by the clock, above all that could be granted since the state was saved', () => {
     const before = Date.now();
-    const base = beginAnew(machineBegunAt(before - YEAR_MS), EMPTY, undefined);
+    const base = resetForNewCluster(machineBegunAt(before - YEAR_MS), EMPTY, undefined);
     expect(base).toBeGreaterThanOrEqual(tokenBaseAt(before));
   });
 
   it('go on above a token that is named, where that is higher', () => {
     const above = tokenBaseAt(Date.now() + YEAR_MS);
-    expect(beginAnew(machineBegunAt(Date.now() - YEAR_MS), EMPTY, above)).toBe(above);
-    expect(beginAnew(machineBegunAt(Date.now() - YEAR_MS), EMPTY, 7n)).toBeGreaterThan(7n);
+    expect(resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), EMPTY, above)).toBe(above);
+    expect(resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), EMPTY, 7n)).toBeGreaterThan(7n);
   });
 
   it('are refused where the clock is behind them, with what to do', () => {
     const machine = machineBegunAt(Date.now() + YEAR_MS);
-    expect(() => beginAnew(machine, EMPTY, undefined)).toThrow(/correct the clock.*--fence-above/);
+    expect(() => resetForNewCluster(machine, EMPTY, undefined)).toThrow(/correct the clock.*--fence-above/);
   });
 
   it('are refused so near to their end that a cluster could run out of them', () => {
     const machine = machineBegunAt(Date.now() - YEAR_MS);
-    expect(() => beginAnew(machine, EMPTY, (1n << 53n) - 1n)).toThrow(/below 9\d+, to leave room/);
+    expect(() => resetForNewCluster(machine, EMPTY, (1n << 53n) - 1n)).toThrow(/below 9\d+, to leave room/);
   });
 
   it('go on above those of a cluster that began here with a higher base, and its grants', () => {
@@ -51,8 +51,8 @@ describe('the tokens of a state that begins anew', () => {
     const base = tokenBaseAt(Date.now() + YEAR_MS);
     const atMs = Date.now() - 60_000;
     const beginning = { cluster: 'c', by: 'restore', tokenBase: base.toString(), atMs } as const;
-    addBeginning(directory, beginning);
-    const next = beginAnew(machineBegunAt(Date.now() - YEAR_MS), directory, undefined);
+    addRecovery(directory, beginning);
+    const next = resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), directory, undefined);
     expect(next).toBeGreaterThanOrEqual(base + 60_000n * 4096n);
   });
 });
@@ -74,7 +74,7 @@ describe('the directory of a new cluster', () => {
       expect(cluster).toEqual(identity);
       expect(identity.members).toEqual([{ id: 'n1', incarnation }]);
       expect(start?.snapshot).toMatchObject({ index: 1, term: 3, configurationIndex: 0 });
-      expect(beginningOf(directory, identity.clusterId)).toMatchObject({ by: 'restore' });
+      expect(recoveryOf(directory, identity.clusterId)).toMatchObject({ by: 'restore' });
       ids.add(identity.clusterId);
     }
     expect(ids.size).toBe(2);
@@ -100,23 +100,23 @@ describe('a new cluster that comes to nothing', () => {
     for (let attempt = 1; attempt <= 10; attempt += 1) {
       await expect(seedNewCluster({ ...options(), onPart })).rejects.toThrow(/disk is full/);
     }
-    expect(beginningOf(directory, clusterId)).toBeDefined();
+    expect(recoveryOf(directory, clusterId)).toBeDefined();
   });
 });
 
 describe('notes', () => {
   it('are there as written, or not at all', () => {
     const directory = join(scratch, 'notes');
-    expect(readNote(directory, 'join')).toBeUndefined();
-    writeNote(directory, 'join', { endpoints: 'a:1' });
-    writeNote(directory, 'join', { endpoints: 'b:1' });
-    expect(readNote(directory, 'join')).toEqual({ endpoints: 'b:1' });
+    expect(readMarker(directory, 'join')).toBeUndefined();
+    writeMarker(directory, 'join', { endpoints: 'a:1' });
+    writeMarker(directory, 'join', { endpoints: 'b:1' });
+    expect(readMarker(directory, 'join')).toEqual({ endpoints: 'b:1' });
   });
 
   it('are refused by name when a bit has flipped or their end is gone', () => {
     const directory = join(scratch, 'damaged');
     const path = join(directory, 'begun.json');
-    writeNote(directory, 'begun', { beginnings: [] });
+    writeMarker(directory, 'begun', { beginnings: [] });
     const whole = readFileSync(path);
     // All but the line's end after the checksum.
     for (let at = 0; at < whole.length - 1; at += 1) {
@@ -124,7 +124,7 @@ describe('notes', () => {
       flipped[at] = (flipped[at] ?? 0) ^ (1 << (at % 8));
       for (const harmed of [flipped, whole.subarray(0, at)]) {
         writeFileSync(path, harmed);
-        expect(() => readNote(directory, 'begun')).toThrow(/begun\.json is damaged.*--rejoin/);
+        expect(() => readMarker(directory, 'begun')).toThrow(/begun\.json is damaged.*--rejoin/);
       }
     }
   });

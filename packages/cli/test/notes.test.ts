@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { addBeginning, supersededBy } from '../src/notes.js';
+import { addRecovery, supersededBy } from '../src/markers.js';
 
 test('a cluster supersedes all that were given up for it, not those of an attempt that failed', () => {
   const directory = mkdtempSync(join(tmpdir(), 'raftd-notes-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const begin = (cluster: string, supersedes?: string): void => {
-    addBeginning(directory, {
+    addRecovery(directory, {
       cluster,
       by: 'force-new-cluster',
       tokenBase: '1',

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { systemRandom } from '../src/surroundings.js';
+import { systemRandom } from '../src/system.js';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -1,4 +1,4 @@
-/** Resolves once the signal has aborted, also where it had before anybody asked. */
+/** Resolves when the signal aborts, or immediately if it already has. */
 export function aborted(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();

@@ -1,7 +1,7 @@
 // A byte order mark at the beginning is part of the value.
 const strictUtf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Bytes in JSON: text where they are UTF-8, otherwise `{ "base64": … }`. */
+/** A string if the bytes are valid UTF-8, otherwise `{ "base64": … }`. */
 export type JsonBytes = string | { readonly base64: string };
 
 export function jsonBytes(bytes: Uint8Array): JsonBytes {
@@ -12,13 +12,13 @@ export function jsonBytes(bytes: Uint8Array): JsonBytes {
   }
 }
 
-/** Bytes on a terminal: text where they are UTF-8, otherwise base64 that says so. */
+/** Formats bytes as text if they are valid UTF-8, otherwise as `base64:…`. */
 export function shownBytes(bytes: Uint8Array): string {
   const json = jsonBytes(bytes);
   return typeof json === 'string' ? json : `base64:${json.base64}`;
 }
 
-/** Eight hexadecimal digits, wherever people compare checksums by eye. */
+/** Formats a checksum as eight hexadecimal digits. */
 export function shownChecksum(checksum: number): string {
   return checksum.toString(16).padStart(8, '0');
 }

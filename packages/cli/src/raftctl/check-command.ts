@@ -25,7 +25,7 @@ function check(globals: GlobalOptions): Promise<void> {
         return [id, address, checked.index, shown];
       }),
     );
-    assertAlike(checked);
+    assertEqualStates(checked);
   });
 }
 
@@ -35,7 +35,7 @@ function jsonNode(node: CheckedNode): object {
   return { id, address, checksum: shown, error: error?.message ?? null };
 }
 
-function assertAlike({ agree, nodes }: ClusterCheck): void {
+function assertEqualStates({ agree, nodes }: ClusterCheck): void {
   if (!agree) {
     const fact = 'the states differ: reads depend on which node is the leader';
     throw new ExitError(EXIT.damaged, `${fact}; start those in the minority with --rejoin`);
@@ -43,5 +43,5 @@ function assertAlike({ agree, nodes }: ClusterCheck): void {
   const silent = nodes.filter(({ checksum }) => checksum === undefined);
   if (silent.length === 0) return;
   const reasons = silent.map(({ id, address, error }) => `${id ?? address}: ${error?.message}`);
-  throw new ExitError(EXIT.unavailable, `not all could be compared. ${reasons.join('; ')}`);
+  throw new ExitError(EXIT.unavailable, `some nodes could not be checked. ${reasons.join('; ')}`);
 }

@@ -16,7 +16,6 @@ interface ConfigureOptions {
   readonly lockDelay?: number;
 }
 
-/** What holds for all candidates of an election, until somebody says otherwise. */
 export function addConfigureCommand(election: Command, globals: () => GlobalOptions): void {
   election
     .command('set <NAME>')
@@ -54,7 +53,6 @@ function configure(name: string, options: ConfigureOptions, globals: GlobalOptio
   });
 }
 
-/** Clients then write under the prefix only while they name a grant of this election. */
 function bind(name: string, prefix: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
@@ -63,7 +61,7 @@ function bind(name: string, prefix: string, globals: GlobalOptions): Promise<voi
   });
 }
 
-/** A prefix mistyped stays bound to the election: whoever unbinds has to hear of it. */
+/** Fails if the prefix is not bound, so that a typing error is noticed. */
 function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
@@ -77,7 +75,7 @@ function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<v
   });
 }
 
-/** Of an election that was removed again between the two calls: nothing is set any more. */
+/** Shown if the election was removed between the change and the query. */
 const UNSET: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 async function show(election: Election, output: Output): Promise<void> {

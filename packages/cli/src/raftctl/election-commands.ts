@@ -7,7 +7,7 @@ import { addConfigureCommand } from './configure-command.js';
 import { holdersTable, queueTable } from './election-tables.js';
 import { addInterventionCommands } from './intervention-commands.js';
 import { keyOrPrefix, type PrefixFlag } from './kv-arguments.js';
-import { LIST_MAX, tellMore } from './more.js';
+import { LIST_MAX, warnTruncated } from './more.js';
 import type { Output } from './output.js';
 import { jsonElection, jsonLeader } from './records.js';
 import { type GlobalOptions, withSession, withStream } from './session.js';
@@ -62,7 +62,7 @@ function list(prefix: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { elections, more } = await client.listElections({ prefix, limit: LIST_MAX });
     await output.tables(elections.map(jsonElection), [holdersTable(elections)]);
-    if (more) tellMore(`${elections.length} elections: narrow them down by a longer PREFIX`);
+    if (more) warnTruncated(`${elections.length} elections; use a longer PREFIX to see others`);
   });
 }
 
@@ -103,7 +103,7 @@ function observe(
 function describeLeader(leader: LeaderRecord | undefined): string {
   if (leader === undefined) return 'vacant';
   const { candidate, token, ending } = leader;
-  if (ending) return `${candidate} has to stop: token ${token} is refused from now on`;
+  if (ending) return `${candidate} is stopping: token ${token} is refused from now on`;
   return `${candidate} leads with token ${token}`;
 }
 
@@ -119,20 +119,20 @@ function campaign(name: string, options: CampaignOptions, globals: GlobalOptions
     const { candidate, holder, lease, token } = leadership;
     try {
       const granted = { event: 'granted', candidate, holder, lease, token: token.toString() };
-      await tell(output, name, granted);
+      await report(output, name, granted);
       await aborted(leadership.signal);
     } finally {
-      // No work was done that would have to stop first: the successor need not wait.
+      // No work is running, so the grant can be released immediately.
       await leadership.resign();
     }
     if (!signal.aborted) {
       throw new ExitError(EXIT.refused, (leadership.signal.reason as Error).message);
     }
-    await tell(output, name, { event: 'resigned', token: token.toString() });
+    await report(output, name, { event: 'resigned', token: token.toString() });
   });
 }
 
-async function tell(
+async function report(
   output: Output,
   election: string,
   event: Readonly<Record<string, string>>,

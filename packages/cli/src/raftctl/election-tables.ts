@@ -2,7 +2,6 @@ import type { ElectionRecord, HolderRecord } from '@raftd/protocol';
 
 import type { Cell, Table } from './table.js';
 
-/** More than these nobody reads; the JSON has them all. */
 const SHOWN_WAITING = 20;
 
 export function holdersTable(elections: readonly ElectionRecord[]): Table {
@@ -12,7 +11,7 @@ export function holdersTable(elections: readonly ElectionRecord[]): Table {
   };
 }
 
-/** One for each of those who share it, the oldest first. */
+/** One row per holder, oldest first. */
 function holderRows({ election, holders, queue, paused }: ElectionRecord): Cell[][] {
   const ofAll = [queue.length, paused ? 'yes' : 'no'];
   if (holders.length === 0) return [[election, 'vacant', '-', '-', ...ofAll]];
@@ -26,7 +25,7 @@ function heldBy({ candidate, ending }: HolderRecord): string {
   return ending ? `${candidate} (ending)` : candidate;
 }
 
-/** Who is next: by the names that `election transfer --to` takes. */
+/** The queue, with the names that `election transfer --to` accepts. */
 export function queueTable({ queue }: ElectionRecord): Table {
   const rows: Cell[][] = queue.slice(0, SHOWN_WAITING).map((waiting) => {
     return [waiting.position, waiting.candidate, waiting.campaignId];

@@ -16,7 +16,7 @@ export class ExitError extends Error {
   }
 }
 
-/** The documented code of any failure. */
+/** Maps an error to its documented exit code. */
 export function exitCodeOf(error: unknown): number {
   if (error instanceof ExitError) return error.exitCode;
   if (error instanceof Interrupted) return codeOfSignal(error.signal);
@@ -26,7 +26,7 @@ export function exitCodeOf(error: unknown): number {
   if (error.class === 'indeterminate') return EXIT.outcomeUnknown;
   // `id` names a node whose disk is nearly full. Without it, the state quota was reached.
   if (error.code === 'QUOTA_EXCEEDED' && !('id' in error.details)) return EXIT.refused;
-  // It did not happen, and may succeed later: no room, no leader, too much at once.
+  // The request had no effect and may succeed later.
   if (error.retryable) return EXIT.unavailable;
   switch (error.code) {
     case 'LEASE_NOT_FOUND':

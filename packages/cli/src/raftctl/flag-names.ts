@@ -1,6 +1,6 @@
 import { RaftdError } from '@raftd/client';
 
-/** What the library and the cluster call an option, and what it is called on a command line. */
+/** The flag for each library option. */
 const FLAGS: Readonly<Record<string, string>> = {
   candidate: '--id',
   fromRevision: '--from',
@@ -16,7 +16,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   waitMs: '--wait',
 };
 
-/** The message of an error about an option, by the name that whoever reads it has written. */
+/** Replaces the library's option name in an error message with the flag. */
 export function withFlagName(error: Error): string {
   const field = error instanceof RaftdError ? error.details['field'] : undefined;
   if (typeof field !== 'string' || !error.message.startsWith(`${field} `)) return error.message;

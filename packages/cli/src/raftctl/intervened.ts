@@ -1,10 +1,10 @@
 import type { Intervened } from '@raftd/client';
 import type { ElectionHistory, ElectionRecord } from '@raftd/protocol';
 
-/** What an operator found before he ended or moved a grant; undefined: no such election. */
+/** The election's state before the command, or undefined if it did not exist. */
 export type Found = Pick<ElectionRecord, 'holders' | 'paused'> | undefined;
 
-/** What an operator must know before he acts on it. */
+/** Describes how the grant ended, including any wait or overlap. */
 export function describeEnd(found: Found, { waitMs, overlapMs }: Intervened): string {
   if (overlapMs > 0) {
     return `ended; overlap is possible: the last holder may act for up to ${overlapMs} ms more`;
@@ -14,19 +14,19 @@ export function describeEnd(found: Found, { waitMs, overlapMs }: Intervened): st
   return `refused from now on; ${next} at most ${waitMs} ms`;
 }
 
-/** Where nobody led there was nothing to end, and while it is paused nobody follows. */
+/** Describes a transfer, which may have found the election vacant or paused. */
 export function describeTransfer(found: Found, to: string, ended: Intervened): string {
-  const end = found?.holders.length === 0 ? 'nobody led' : describeEnd(found, ended);
+  const end = found?.holders.length === 0 ? 'there was no leader' : describeEnd(found, ended);
   const when = found?.paused === true ? ' once the election is resumed: it is paused' : '';
   return `${end}; ${to} is next${when}`;
 }
 
-/** An earlier pause stays, with its reason: if `current` has another one, this call came later. */
+/** A repeated pause keeps the first reason, so a different reason means it was already paused. */
 export function describePause(
   current: ElectionHistory['pause'],
   { waitMs, reason = '' }: Intervened & { readonly reason?: string | undefined },
 ): string {
-  const when = waitMs > 0 ? `in at most ${waitMs} ms nobody leads` : 'nobody leads';
+  const when = waitMs > 0 ? `the holder stops within ${waitMs} ms; no leader` : 'no leader';
   const rest = `${when} until it is resumed`;
   if (current === undefined || current.reason === reason) return `paused; ${rest}`;
   const why = current.reason === '' ? 'without a reason' : `with the reason '${current.reason}'`;

@@ -8,16 +8,16 @@ import { tokenArgument } from './kv-arguments.js';
 import { jsonHistory } from './records.js';
 import { type GlobalOptions, withSession } from './session.js';
 
-interface Said {
+interface ReasonOption {
   readonly reason: string;
 }
 
-interface EvictOptions extends Said {
+interface EvictOptions extends ReasonOption {
   readonly expectToken: bigint;
   readonly now: boolean;
 }
 
-interface TransferOptions extends Said {
+interface TransferOptions extends ReasonOption {
   readonly to: string;
   readonly expectToken?: bigint;
   readonly now: boolean;
@@ -26,7 +26,6 @@ interface TransferOptions extends Said {
 const REASON = ['--reason <TEXT>', 'text to record in the election history'] as const;
 const NOW = ['--now', 'do not wait for the holder to stop; two holders may overlap'] as const;
 
-/** What operators do to somebody else's leadership, and where they see why it changed. */
 export function addInterventionCommands(election: Command, globals: () => GlobalOptions): void {
   election
     .command('evict <NAME>')
@@ -47,12 +46,12 @@ export function addInterventionCommands(election: Command, globals: () => Global
     .command('pause <NAME>')
     .description('end the current grant and issue no more until `election resume`')
     .option(...REASON, '')
-    .action((name: string, options: Said) => pause(name, options, globals()));
+    .action((name: string, options: ReasonOption) => pause(name, options, globals()));
   election
     .command('resume <NAME>')
     .description('resume a paused election; exit code 3 if it is not paused')
     .option(...REASON, '')
-    .action((name: string, options: Said) => resume(name, options, globals()));
+    .action((name: string, options: ReasonOption) => resume(name, options, globals()));
   election
     .command('history <NAME>')
     .description('list leadership changes; exit code 3 if the election does not exist')
@@ -86,11 +85,11 @@ function transfer(name: string, options: TransferOptions, globals: GlobalOptions
   });
 }
 
-function pause(name: string, options: Said, globals: GlobalOptions): Promise<void> {
+function pause(name: string, options: ReasonOption, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
     const ended = await election.pause(options);
-    // It is paused: whatever the look at it comes to must not hide that.
+    // The pause succeeded, so a failed history lookup must not fail the command.
     const history = await election.history({ limit: 1 }).catch(() => undefined);
     const { waitMs } = ended;
     const described = describePause(history?.pause, { ...ended, reason: options.reason });
@@ -98,7 +97,7 @@ function pause(name: string, options: Said, globals: GlobalOptions): Promise<voi
   });
 }
 
-function resume(name: string, options: Said, globals: GlobalOptions): Promise<void> {
+function resume(name: string, options: ReasonOption, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
     const found = await election.show();

@@ -110,7 +110,7 @@ function remove(
   });
 }
 
-/** One entry deletes a bounded number of keys: as many entries as it takes. */
+/** Repeats the call, because each one deletes a limited number of keys. */
 async function removeAll(client: Client, prefix: string, options: WriteGuarded): Promise<number> {
   let deleted = 0;
   for (;;) {

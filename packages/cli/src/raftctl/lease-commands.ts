@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { LeaseRecord } from '@raftd/protocol';
 import type { Command } from 'commander';
 
-import { LIST_MAX, tellMore } from './more.js';
+import { LIST_MAX, warnTruncated } from './more.js';
 import { jsonLease } from './records.js';
 import { type GlobalOptions, withSession } from './session.js';
 import { ttlOption } from './lease-options.js';
@@ -79,7 +79,7 @@ function list(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { leases, more } = await client.listLeases({ limit: LIST_MAX });
     await output.rows(leases.map(jsonLease), HEADINGS, leases.map(rowOf));
-    if (more) tellMore(`${leases.length} leases; \`lease show ID\` finds each`);
+    if (more) warnTruncated(`${leases.length} leases; use \`lease show ID\` for others`);
   });
 }
 

@@ -5,7 +5,6 @@ import { durationWithin } from './option-values.js';
 
 const { leaseTtlMinMs, leaseTtlMaxMs } = DEFAULT_SETTINGS;
 
-/** `--ttl`, the same for all that have a lease; the description says whose. */
 export function ttlOption(description: string): Option {
   return new Option('--ttl <DURATION>', description).argParser(ttlMs).default(10_000, '10s');
 }

@@ -3,7 +3,7 @@ import { type Cell, GrowingTable } from './table.js';
 
 const BEGIN = '{"records":[';
 
-/** One JSON document, or one table, of which only a page at a time is in memory. */
+/** Streams a JSON document or a table, one page at a time. */
 export class LongList {
   readonly #sink: Sink;
   readonly #format: OutputFormat;
@@ -23,7 +23,7 @@ export class LongList {
     this.#before = ',';
   }
 
-  /** `rest`: what the JSON document says of the whole list. */
+  /** `rest` has the JSON fields that follow the list. */
   async end(rest: object): Promise<void> {
     if (this.#format === 'table') return;
     const begin = this.#before === BEGIN ? BEGIN : '';

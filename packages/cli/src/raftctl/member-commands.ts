@@ -25,7 +25,7 @@ export function addMemberCommands(program: Command, globals: () => GlobalOptions
     .action(async (id: string, address: string) => {
       const member = { id: nodeId(id), address: reachable(address) };
       await change(globals(), (client) => client.members.add(member));
-      sayHowToStart(member, globals());
+      printStartCommand(member, globals());
     });
   member
     .command('replace <OLD> <ID> <HOST:PORT>')
@@ -33,7 +33,7 @@ export function addMemberCommands(program: Command, globals: () => GlobalOptions
     .action(async (old: string, id: string, address: string) => {
       const member = { id: nodeId(id), address: reachable(address) };
       await change(globals(), (client) => client.members.replace(old, member));
-      sayHowToStart(member, globals());
+      printStartCommand(member, globals());
     });
   member
     .command('remove <ID>')
@@ -48,7 +48,7 @@ export function addMemberCommands(program: Command, globals: () => GlobalOptions
     .action((id: string) => change(globals(), (client) => client.members.promote(id)));
 }
 
-/** Every one of them answers with the members as they are then. */
+/** Runs a membership request and prints the resulting members. */
 function change(
   globals: GlobalOptions,
   ask: (client: Client) => Promise<MemberList>,
@@ -71,17 +71,17 @@ function jsonMember(member: ConfigurationMember): object {
   return { id, address, role, joined: hasJoined(member), replaces };
 }
 
-/** Announced by an operator, but never started. */
+/** False for a member that was added but has never started. */
 function hasJoined({ incarnation }: ConfigurationMember): boolean {
   return incarnation !== '';
 }
 
-function sayHowToStart({ id, address }: NewMember, { endpoints }: GlobalOptions): void {
+function printStartCommand({ id, address }: NewMember, { endpoints }: GlobalOptions): void {
   const command = `raftd --id ${id} --advertise ${address} --join ${endpoints}`;
-  process.stderr.write(`start it on its machine: ${command}\n`);
+  process.stderr.write(`start the new node with: ${command}\n`);
 }
 
-/** What `raftd --id` would refuse can never join. */
+/** Applies the rule of `raftd --id`. */
 function nodeId(id: string): string {
   if (NODE_ID_PATTERN.test(id)) return id;
   throw new ExitError(EXIT.usage, `'${id}' is not a node id: ${NODE_ID_RULE}`);

@@ -1,7 +1,7 @@
-/** Of leases and elections one answer has at most so many, and there is no next one. */
+/** The maximum number of leases or elections that one command lists. */
 export const LIST_MAX = 10_000;
 
-/** Who reads a list takes it for all there is. */
-export function tellMore(these: string): void {
-  process.stderr.write(`raftctl: there are more than these ${these}\n`);
+/** Warns that the list was truncated. */
+export function warnTruncated(these: string): void {
+  process.stderr.write(`raftctl: showing only the first ${these}\n`);
 }

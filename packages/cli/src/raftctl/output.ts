@@ -5,35 +5,30 @@ import { type Cell, type Table, table } from './table.js';
 
 export type OutputFormat = 'table' | 'json';
 
-/**
- * Data goes to stdout in one of two forms; everything else belongs on stderr. Each call resolves
- * once its text is written, and rejects where that failed.
- */
+/** Writes results to stdout as a table or JSON. Each call rejects if the write fails. */
 export interface Output {
-  /** One JSON document, or the line that a person reads. */
+  /** Prints one JSON document or one line of text. */
   value(json: unknown, line: string): Promise<void>;
   rows(
     json: unknown,
     headings: readonly string[],
     rows: readonly (readonly Cell[])[],
   ): Promise<void>;
-  /** One below the other. */
   tables(json: unknown, tables: readonly Table[]): Promise<void>;
-  /** As `value` for several lines; a file or pipe gets them as they are. */
+  /** Prints several lines. They are escaped only on a terminal. */
   text(json: unknown, text: string): Promise<void>;
-  /** A stored value: a file or pipe gets exactly its bytes, and no line end. */
+  /** Prints a stored value. A file or pipe gets the exact bytes, without a newline. */
   bytes(json: unknown, bytes: Uint8Array): Promise<void>;
-  /** What may be too long for the memory comes page by page. */
+  /** Prints a long list page by page. */
   list(headings: readonly string[]): LongList;
 }
 
-/** Where the output goes. */
 export interface Sink {
   readonly isTTY?: boolean;
   write(chunk: string | Uint8Array): Promise<void>;
 }
 
-/** The one way to stdout: what people read has no control characters but its own line ends. */
+/** All results go through this, so that control characters cannot reach a terminal. */
 export function outputTo(sink: Sink, format: OutputFormat): Output {
   const json = (document: unknown): Promise<void> => sink.write(`${JSON.stringify(document)}\n`);
   const list = (headings: readonly string[]): LongList => new LongList(sink, format, headings);

@@ -1,15 +1,12 @@
-/** What a terminal obeys instead of showing it, or what reorders the text around it. */
+/** Terminal control characters and bidirectional overrides. */
 const CONTROLS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/**
- * Names, ids and reasons are whatever some client chose: shown as `\u001b`, none of them moves the
- * cursor, recolours a line or begins one that looks like ours.
- */
+/** Escapes control characters as `\u001b`, because names and reasons come from other clients. */
 export function printable(text: string): string {
   return text.replace(CONTROLS, escaped);
 }
 
-/** As `printable` for a text of several lines, whose breaks and tabs stay. */
+/** Like `printable`, but keeps newlines and tabs. */
 export function printableLines(text: string): string {
   return text.replace(CONTROLS, (control) => (/[\n\t]/.test(control) ? control : escaped(control)));
 }

@@ -2,16 +2,16 @@ import { shownSize } from '../size.js';
 
 const WIDTH = 30;
 const EVERY_MS = 100;
-/** Erases what an earlier, longer text left there. */
+/** Erases the rest of the line. */
 const REST_OF_LINE = '\x1b[K';
 
-/** One line on a terminal's stderr that shows how far something is; nothing where nobody looks. */
+/** A progress line on stderr. It is shown only on a terminal. */
 export class Progress {
   readonly #doing: string;
   readonly #totalBytes: number | undefined;
   #drawnAtMs = 0;
 
-  /** `totalBytes` may be rough; undefined: nobody knows. */
+  /** `totalBytes` is an estimate, if known. */
   constructor(doing: string, totalBytes: number | undefined) {
     this.#doing = doing;
     this.#totalBytes = totalBytes;
@@ -24,13 +24,13 @@ export class Progress {
     process.stderr.write(`\r${this.#doing} ${shown}${REST_OF_LINE}`);
   }
 
-  /** Leaves the line empty for what comes next. */
+  /** Clears the line. */
   done(): void {
     if (process.stderr.isTTY) process.stderr.write(`\r${REST_OF_LINE}`);
   }
 }
 
-/** What was estimated too small stays just short of full. */
+/** Stops at 99% if the estimate was too low. */
 function bar(bytes: number, totalBytes: number | undefined): string {
   if (totalBytes === undefined || totalBytes === 0) return '';
   const share = Math.min(bytes / totalBytes, 0.99);

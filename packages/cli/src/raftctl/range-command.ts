@@ -5,7 +5,7 @@ import { shownBytes } from './bytes.js';
 import { wholeNumber } from './option-values.js';
 import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
 import type { LongList } from './long-list.js';
-import { tellMore } from './more.js';
+import { warnTruncated } from './more.js';
 import { jsonRecord } from './records.js';
 import { type GlobalOptions, withSession } from './session.js';
 import type { Cell } from './table.js';
@@ -54,7 +54,7 @@ function range(
     const list = output.list(['KEY', 'VALUE', 'VERSION', 'REVISION', 'LEASE']);
     const { revision, more } = await print(client, keys, list, { ...options, limit, readerLeft });
     await list.end({ revision, more });
-    if (more) tellMore(`${limit} keys: --limit leaves them out`);
+    if (more) warnTruncated(`${limit} keys because of --limit`);
   });
 }
 
@@ -65,14 +65,14 @@ interface PrintOptions extends ReadOptions {
   readonly readerLeft: AbortSignal;
 }
 
-/** All pages show one revision, and each is written before the next one is asked for. */
+/** Prints the pages of one revision, writing each before requesting the next. */
 async function print(
   client: Client,
   keys: KeyRange,
   list: LongList,
   { limit, readerLeft, ...options }: PrintOptions,
 ): Promise<{ readonly revision: number | null; readonly more: boolean }> {
-  // One key more than is wanted shows whether there is one.
+  // Request one extra key to find out whether there are more.
   const pages = client.range(keys, {
     consistency: consistencyOf(options),
     limit: Math.min(limit + 1, PAGE_LIMIT),

@@ -13,7 +13,7 @@ import { bytesOf } from '@raftd/protocol';
 
 import { type JsonBytes, jsonBytes } from './bytes.js';
 
-// The JSON of `-o json`: keys here are a contract with scripts.
+// The field names of `-o json` are part of the public API.
 
 export interface JsonRecord {
   readonly key: JsonBytes;
@@ -41,10 +41,10 @@ export interface JsonHolder {
   readonly candidate: string;
   readonly holder: string;
   readonly lease: string;
-  /** Decimal: a token is never a JSON number. */
+  /** A decimal string, as for all tokens in JSON. */
   readonly token: string;
   readonly grantedAt: string;
-  /** Refused from now on; its successor waits until the holder must have stopped. */
+  /** The token is already refused, and the successor is waiting for the holder to stop. */
   readonly ending: boolean;
 }
 
@@ -82,7 +82,7 @@ export function jsonElection(record: ElectionRecord): object {
   };
 }
 
-/** `permits` null: any number may share it. */
+/** `permits` is null if there is no limit. */
 export function jsonSettings({ permits, lockDelayMs, prefixes }: ElectionSettings): object {
   const bound = prefixes.map((prefix) => jsonBytes(bytesOf(prefix)));
   return { permits: permits === 0 ? null : permits, lockDelayMs, prefixes: bound };

@@ -7,14 +7,14 @@ import { Interrupted } from './exit.js';
 import { type Output, type OutputFormat, outputTo } from './output.js';
 import type { StandardOutput } from './standard-output.js';
 
-/** What every command is given: where to ask, how long, how to print. */
+/** The options that all commands share. */
 export interface GlobalOptions {
   readonly endpoints: string;
   /** False: `endpoints` is the default. */
   readonly endpointsGiven: boolean;
   readonly output: OutputFormat;
   readonly stdout: StandardOutput;
-  /** For one call, not for a stream or a wait in a queue. */
+  /** Applies to each call, but not to streams or queue waits. */
   readonly timeoutMs: number;
   /** Print early why connecting takes long. Default: only if stderr is a terminal. */
   readonly explainsWait?: boolean;

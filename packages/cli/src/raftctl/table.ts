@@ -7,7 +7,7 @@ export interface Table {
   readonly rows: readonly (readonly Cell[])[];
 }
 
-/** A longer cell moves the rest of its own line, not of all others: a value can have a million. */
+/** A wider cell does not widen its column. */
 const WIDTH_MAX = 80;
 
 /** Columns as wide as their widest cell, two spaces apart; numbers to the right. */
@@ -18,22 +18,22 @@ export function table(
   return new GrowingTable(headings).draw(rows);
 }
 
-/** Drawn piece by piece: columns stay as wide as they once were. */
+/** A table that is printed in batches. Columns can grow but never shrink. */
 export class GrowingTable {
   readonly #headings: readonly string[];
   readonly #widths: number[];
-  #isBegun = false;
+  #hasHeadings = false;
 
   constructor(headings: readonly string[]) {
     this.#headings = headings;
     this.#widths = headings.map(() => 0);
   }
 
-  /** These rows, the first time below the headings. Control characters are shown, not sent. */
+  /** Formats the rows, with the headings before the first batch. Escapes control characters. */
   async draw(rows: readonly (readonly Cell[])[]): Promise<string> {
     const texts = rows.map((row) => this.#headings.map((_, column) => shownCell(row[column])));
-    if (!this.#isBegun) texts.unshift([...this.#headings]);
-    this.#isBegun = true;
+    if (!this.#hasHeadings) texts.unshift([...this.#headings]);
+    this.#hasHeadings = true;
     const widthOf = await widthFunction(texts);
     for (const row of texts) {
       for (const [column, text] of row.entries()) {

@@ -61,7 +61,7 @@ function jsonEvent(event: WatchEvent | WatchProgress): object {
 }
 
 function describeEvent(event: WatchEvent | WatchProgress): string {
-  if (event.type === 'progress') return `${event.revision} everything up to here was shown`;
+  if (event.type === 'progress') return `${event.revision} progress: no further changes`;
   if (event.type === 'put') {
     const { key, value } = event.record;
     return `${event.revision} put ${shownBytes(key)} = ${shownBytes(value)}`;

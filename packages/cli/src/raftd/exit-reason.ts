@@ -26,14 +26,14 @@ export function exitReason(error: unknown): ExitReason {
   if (error instanceof InvalidOption) return reason(EXIT.usage, error.code, error);
   if (error instanceof StorageError) return reason(STORAGE_EXITS[error.code], error.code, error);
   if (error instanceof NodeFault) return faultReason(error);
-  // The cluster that it asked does not let it in.
+  // The cluster refused this node's request to join.
   if (error instanceof RaftdError) return reason(EXIT.wrongIdentity, error.code, error);
   if (error instanceof ListenFailure) return reason(LISTEN_EXITS[error.code], error.code, error);
   if (error instanceof Error) return reason(EXIT.internal, 'INTERNAL', error);
   return { exitCode: EXIT.internal, name: 'INTERNAL', message: String(error) };
 }
 
-/** One line, whatever the message holds. */
+/** Formats the reason as a single line. */
 export function describeExit({ name, message }: ExitReason): string {
   return `raftd: ${name}: ${message.replace(/\s*\n\s*/g, ' ')}\n`;
 }

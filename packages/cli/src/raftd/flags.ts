@@ -14,9 +14,9 @@ export interface Flags {
 
 /** Recovery actions. They are flags only, so that no file or variable repeats them by accident. */
 export interface Repair {
-  /** Comes back as a new member if its data directory is damaged, or of a member no more. */
+  /** Joins as a new member if the data is unusable or the node was removed. */
   readonly rejoin: boolean;
-  /** Makes the state of this node the beginning of a cluster of its own. */
+  /** Starts a one-node cluster from this node's state. */
   readonly forceNewCluster: boolean;
   /** With `forceNewCluster`: grants get tokens above this one. */
   readonly fenceAbove: bigint | undefined;
@@ -28,7 +28,7 @@ export const NO_REPAIR: Repair = {
   fenceAbove: undefined,
 };
 
-/** What a `--help` or `--version` asked for was printed; there is nothing to run. */
+/** Thrown after `--help` or `--version` has been printed. */
 export class HelpShown extends Error {}
 
 const HELP = `

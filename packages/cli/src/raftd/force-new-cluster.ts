@@ -5,18 +5,17 @@ import { commandCodec, snapshotCodec } from '@raftd/protocol';
 import { decodeConfiguration, type Term } from '@raftd/raft';
 import { applyEntry, type Logger } from '@raftd/server';
 import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
-import { beginAnew, seedNewCluster } from '../new-cluster.js';
-import { beginningOf } from '../notes.js';
+import { resetForNewCluster, seedNewCluster } from '../new-cluster.js';
+import { recoveryOf } from '../markers.js';
 import { UsageError } from '../usage-error.js';
-import { askBriefly } from './asking-in.js';
+import { requestOnce } from './cluster-requests.js';
 import { otherNodes, peerAddress, type RaftdSettings } from './settings.js';
 import { closeStorage, openStorage } from './storage.js';
 
 /**
- * `--force-new-cluster`: most nodes are lost for good, and this one goes on alone with what it has.
- * That is its snapshot and its whole log, committed or not: whatever the lost majority had
- * acknowledged may be at its end, and an entry that nobody had acknowledged is one whose outcome
- * its client does not know. The directory remembers which cluster began so: the flag does it once.
+ * Starts a one-node cluster from the snapshot and the whole log. Entries not known to be committed
+ * are included, because the lost majority may have acknowledged them. A marker keeps this from
+ * running twice.
  */
 export async function forceNewCluster(settings: RaftdSettings, log: Logger): Promise<void> {
   const { id, dataDirectory, repair } = settings;
@@ -33,7 +32,7 @@ export async function forceNewCluster(settings: RaftdSettings, log: Logger): Pro
   } finally {
     await closeStorage(storage.store);
   }
-  const tokenBase = beginAnew(machine, dataDirectory, repair.fenceAbove);
+  const tokenBase = resetForNewCluster(machine, dataDirectory, repair.fenceAbove);
   const identity = await seedNewCluster({
     directory: dataDirectory,
     member: { id, address: peerAddress(settings) },
@@ -44,7 +43,7 @@ export async function forceNewCluster(settings: RaftdSettings, log: Logger): Pro
     tokenBase,
   });
   const details = {
-    before: storage.loaded.cluster?.clusterId,
+    event: 'cluster_forced', before: storage.loaded.cluster?.clusterId,
     clusterId: identity.clusterId,
     entry: machine.appliedIndex,
     tokenBase: tokenBase.toString(),
@@ -53,40 +52,37 @@ export async function forceNewCluster(settings: RaftdSettings, log: Logger): Pro
 }
 
 function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log: Logger): boolean {
-  const begun = beginningOf(dataDirectory, cluster?.clusterId);
+  const begun = recoveryOf(dataDirectory, cluster?.clusterId);
   if (begun?.by !== 'force-new-cluster') return false;
   const path = join(dataDirectory, 'begun.json');
-  const fact = '--force-new-cluster: was done, and is not done again; leave the flag out.';
-  log.warn({ clusterId: begun.cluster }, `${fact} Should it be needed anew, remove ${path} first`);
+  const fact = '--force-new-cluster was already applied and is ignored; remove the flag.';
+  log.warn({ event: 'force_ignored', clusterId: begun.cluster }, `${fact} To apply it again, delete ${path}`);
   return true;
 }
 
-/**
- * A cluster that has a leader has lost nothing, and must not get a rival; nor must one that another
- * survivor has begun.
- */
+/** Refuses if the old cluster, or one recovered by another survivor, has a leader. */
 async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise<void> {
   const { cluster } = loaded;
   const endpoints = [otherNodes(settings), ...loggedAddresses(settings, loaded)].filter(Boolean);
   if (endpoints.length === 0) {
     if (cluster === undefined || cluster.members.length === 1) return;
     const message =
-      '--force-new-cluster: add --peers with all nodes of the lost cluster: they are asked ' +
-      'whether it is lost';
+      '--force-new-cluster: add --peers with all nodes of the lost cluster, so that raftd can ' +
+      'check that it has no leader';
     throw new UsageError('NOBODY_TO_ASK', message);
   }
-  const list = await askBriefly(endpoints.join(','), (client) => client.members.list());
+  const list = await requestOnce(endpoints.join(','), (client) => client.members.list());
   if (list === undefined) return;
   const isOwn = list.cluster === cluster?.clusterId;
   const message = isOwn
-    ? `${list.cluster} has a leader, so most of its nodes are there: start this one as always, ` +
-      'or with --rejoin if its data are damaged'
-    : `one of its former nodes is in cluster ${list.cluster} now, which has a leader: start this ` +
-      'one with --rejoin, and it joins that';
+    ? `${list.cluster} still has a leader and a majority: start this node normally, ` +
+      'or with --rejoin if its data is damaged'
+    : `a former peer now belongs to cluster ${list.cluster}, which has a leader: start this ` +
+      'node with --rejoin to join it';
   throw new UsageError('CLUSTER_ALIVE', `--force-new-cluster: ${message}`);
 }
 
-/** Where the other members are, as far as the log names them: not all stand in a command line. */
+/** The other members' addresses from the log, which may differ from `--peers`. */
 function loggedAddresses({ id }: RaftdSettings, { start, entries }: LoadedStore): string[] {
   const entry = entries.findLast(({ kind }) => kind === 'configuration');
   const configuration =
@@ -96,12 +92,12 @@ function loggedAddresses({ id }: RaftdSettings, { start, entries }: LoadedStore)
 }
 
 const WHAT_IS_LOST =
-  'this node goes on alone, as a new cluster. Lost is what others acknowledged after this entry; ' +
-  'kept are also writes at its end whose clients never had an answer. All leases, grants and ' +
-  'sessions are over; tokens go on above tokenBase. Never start the others on their old data ' +
-  'again but with --rejoin; what was here is put away beside it';
+  'started a new one-node cluster. Writes that never reached this node are lost, and ' +
+  'unacknowledged writes in its log are kept. All leases, grants and ' +
+  'sessions have ended, and new tokens start above tokenBase. Start the other nodes only ' +
+  'with --rejoin. The old data was moved to retired-N in the data directory';
 
-/** As its log says it to the end. */
+/** Restores the snapshot and applies the whole log. */
 async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinator> {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   const { start, entries } = loaded;
@@ -122,7 +118,7 @@ type Reader = NonNullable<Parameters<Parameters<LogStore['snapshots']['open']>[1
 async function* partsOf(store: LogStore, position: Position): AsyncGenerator<Uint8Array, void> {
   const reader = await new Promise<Reader>((resolve, reject) => {
     store.snapshots.open(position, (error, found) => {
-      if (found === undefined) reject(error ?? new Error('the snapshot is not there'));
+      if (found === undefined) reject(error ?? new Error('the snapshot is missing'));
       else resolve(found);
     });
   });

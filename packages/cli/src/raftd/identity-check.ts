@@ -1,14 +1,11 @@
 import { NodeFault } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
-import { beginningOf } from '../notes.js';
+import { recoveryOf } from '../markers.js';
 import type { RaftdSettings } from './settings.js';
 
 /**
- * Catches a directory of another cluster before it meets the nodes of `--peers`. That list is of
- * those who form a cluster: it says nothing of a directory whose node joined later or began alone,
- * nor once members have changed.
- *
- * @throws {NodeFault} the directory was made in a cluster of other nodes than `--peers`.
+ * Throws a `NodeFault` if the stored initial members differ from `--peers`. The check is skipped
+ * after a join, a recovery or a membership change.
  */
 export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): void {
   const { cluster, incarnation } = loaded;
@@ -18,7 +15,7 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   const stored = cluster.members.map((member) => member.id).sort(byCodeUnits);
   const listed = peers.map((peer) => peer.id).sort(byCodeUnits);
   if (stored.join() === listed.join()) return;
-  if (beginningOf(dataDirectory, cluster.clusterId) !== undefined) return;
+  if (recoveryOf(dataDirectory, cluster.clusterId) !== undefined) return;
   const message =
     `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId} of ` +
     `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or name the ` +

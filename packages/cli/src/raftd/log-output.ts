@@ -4,25 +4,23 @@ import type { RaftdSettings } from './settings.js';
 
 const STDERR = 2;
 
-/** What nobody has taken yet; some thousand lines. Later ones are dropped and counted. */
+/** The buffer limit. Further lines are dropped and counted. */
 const WAITING_BYTES_MAX = 1024 * 1024;
 
 const RETRY_MS = 100;
 
-/** For a reader that is slow, not gone, when the process ends. */
-const LAST_WORDS_MS = 1_000;
+/** How long to wait for a slow reader at exit. */
+const FLUSH_TIMEOUT_MS = 1_000;
 
 /**
- * Where a node's log goes. Each line is written before `write` returns, so that what a process says
- * last is not lost with it, but nothing ever waits for whoever reads it, and no failure ends the
- * process: what a full disk or a reader that stands still does not take is kept and tried again,
- * up to a bound.
+ * A log destination that writes synchronously, so that the last lines survive an exit, but never
+ * blocks or throws. Output that cannot be written is buffered up to a limit and retried.
  */
 export class LogOutput {
   readonly #stream: ReturnType<typeof destination>;
   #onLost: (lines: number) => void = () => undefined;
   #lost = 0;
-  /** Why the latest write did not take all there was. */
+  /** The error code of the last write, if it was incomplete. */
   #fault: string | undefined;
   #retry: NodeJS.Timeout | undefined;
 
@@ -32,10 +30,10 @@ export class LogOutput {
       fd,
       sync: true,
       maxLength: waitingBytesMax,
-      // It would sleep, and the node with it.
+      // The built-in retry would block the event loop.
       retryEAGAIN: () => false,
     });
-    // pino's own listener ends the log for ever with the first reader that leaves.
+    // pino's own listener disables logging permanently after an EPIPE.
     this.#stream.removeAllListeners('error');
     this.#stream.on('error', (error: NodeJS.ErrnoException) => {
       this.#fault = error.code ?? error.message;
@@ -46,9 +44,9 @@ export class LogOutput {
     });
   }
 
-  /** Called with the number of lines that were dropped, once lines are taken again. */
-  onLost(tell: (lines: number) => void): void {
-    this.#onLost = tell;
+  /** Registers a callback that gets the number of dropped lines once writes succeed again. */
+  onLost(report: (lines: number) => void): void {
+    this.#onLost = report;
   }
 
   write(text: string): void {
@@ -62,9 +60,9 @@ export class LogOutput {
     this.#onLost(lines);
   }
 
-  /** Before the process ends: gives a reader that is merely slow a moment, and no more. */
+  /** Waits briefly for buffered output to be written. Called before exit. */
   flush(): void {
-    const endMs = performance.now() + LAST_WORDS_MS;
+    const endMs = performance.now() + FLUSH_TIMEOUT_MS;
     while (this.#attempt('') === 'EAGAIN' && performance.now() < endMs) pause(10);
   }
 
@@ -73,7 +71,7 @@ export class LogOutput {
     this.write('');
   }
 
-  /** Writes what waits, then `text`. */
+  /** Writes the buffered output and then `text`. */
   #attempt(text: string): string | undefined {
     this.#fault = undefined;
     this.#stream.write(text);
@@ -81,26 +79,26 @@ export class LogOutput {
   }
 }
 
-/** JSON lines, each with the name of the node; one of them says how many are missing. */
+/** Creates a JSON logger that adds the node id and reports dropped lines. */
 export function makeLogger(
   { id, logLevel }: Pick<RaftdSettings, 'id' | 'logLevel'>,
   output: LogOutput,
 ): Logger {
   const log = pino({ level: logLevel, base: { node: id } }, output);
   output.onLost((lines) => {
-    log.warn({ lines }, 'lines of this log are lost: nobody read it, or its disk was full');
+    log.warn({ event: 'log_lines_dropped', lines }, 'dropped log lines because stderr was blocked or its disk was full');
   });
   return log;
 }
 
 /**
- * A descriptor of stderr on which no write blocks. A pipe or a terminal is opened anew, since
- * whoever shares the one that we were given may make it block again. Where that is impossible (a
- * socket, as from systemd, or a pipe of another user), Node.js sets the mode of the shared one.
+ * Returns a non-blocking descriptor for stderr. Pipes and terminals are reopened, because another
+ * process can make a shared descriptor blocking. If that fails, as for a systemd socket, accessing
+ * `process.stderr` sets the mode of the shared one.
  */
 export function openStderr(): number {
   const kind = fstatSync(STDERR);
-  // Opened anew, a file would be written from its beginning; and none has a reader to wait for.
+  // Reopening a file would reset its offset, and files do not block on a reader.
   if (kind.isFile()) return STDERR;
   try {
     const { O_WRONLY, O_NONBLOCK, O_NOCTTY } = constants;

@@ -18,13 +18,13 @@ import {
   type Listener,
   type PeerNetwork,
 } from '@raftd/transport';
-import { supersededBy, writeNote } from '../notes.js';
+import { supersededBy, writeMarker } from '../markers.js';
 import { type EnteredCluster, enterCluster } from './enter-cluster.js';
 import { ListenFailure } from './listen-failure.js';
 import { limitsFor, type NodeLimits, readResources } from './resources.js';
 import type { RaftdSettings } from './settings.js';
 import { closeStorage } from './storage.js';
-import { clusterHash, systemClock, systemRandom, systemTimers } from '../surroundings.js';
+import { clusterHash, systemClock, systemRandom, systemTimers } from '../system.js';
 
 /** At boot, the listen address or its DNS name may appear after raftd has started. */
 const LISTEN_RETRY_FOR_MS = 30_000;
@@ -33,7 +33,7 @@ const LISTEN_RETRY_EVERY_MS = 250;
 export interface NodeContext {
   readonly log: Logger;
   readonly version: string;
-  /** A fault no node survives: ends the process. */
+  /** Exits the process after an unrecoverable error. */
   readonly fatal: (error: Error) => void;
 }
 
@@ -41,16 +41,12 @@ interface LimitedContext extends NodeContext {
   readonly limits: NodeLimits;
 }
 
-/** A node that listens. */
 export interface RunningNode {
-  /** Settles what waits, closes connections and the data directory. */
+  /** Settles pending requests, then closes the connections and the data directory. */
   stop(): Promise<void>;
 }
 
-/**
- * The composition root: the only place where real storage, sockets, clocks and randomness meet
- * the replica. Resolves once the node listens; it may still wait for its peers then.
- */
+/** Starts the server on real storage, sockets and clocks. Resolves once it is listening. */
 export async function startNode(
   settings: RaftdSettings,
   context: NodeContext,
@@ -70,7 +66,7 @@ async function assemble(
   context: LimitedContext,
   entered: EnteredCluster,
 ): Promise<RunningNode> {
-  // Each needs the others; nothing is sent before all have started.
+  // The three components refer to each other. None sends anything before it is started.
   const server = makeServer(settings, context, entered, {
     send: (message) => network.send(message),
     report: (report) => network.report(report),
@@ -138,7 +134,7 @@ function makeServer(
       checksum: crc32,
       fatal: (error) => {
         try {
-          rememberUnfit(settings, loaded, error);
+          markInvalidData(settings, loaded, error);
         } finally {
           context.fatal(error);
         }
@@ -152,28 +148,28 @@ function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
   const limits = limitsFor(settings, resources);
   const { stateQuotaBytes = 0 } = limits.server;
   const { clientConnectionsMax } = limits.transport;
-  log.info({ ...resources, stateQuotaBytes, clientConnectionsMax }, 'resource limits');
+  log.info({ event: 'resource_limits', ...resources, stateQuotaBytes, clientConnectionsMax }, 'resource limits');
   if (stateQuotaBytes > Math.min(resources.heapBytes, resources.memoryBytes) / 2) {
-    log.warn({}, '--state-quota is above half of the heap or memory limit; memory may run out');
+    log.warn({ event: 'quota_too_high' }, '--state-quota is above half of the heap or memory limit; memory may run out');
   }
   if (clientConnectionsMax < DEFAULT_TRANSPORT_SETTINGS.clientConnectionsMax) {
     const message =
       `the limit of ${resources.openFiles} open files allows ${clientConnectionsMax} clients; ` +
       'raise LimitNOFILE or ulimit -n for more';
-    log.warn({}, message);
+    log.warn({ event: 'open_files_low' }, message);
   }
   return limits;
 }
 
-/** Faults of the data, not of the moment: the next start has to know of them. */
-function rememberUnfit(settings: RaftdSettings, { incarnation }: LoadedStore, error: Error): void {
-  if (!(error instanceof NodeFault) || !isOfTheData(error)) return;
+/** Records a permanent data fault, so that the next start refuses the data too. */
+function markInvalidData(settings: RaftdSettings, { incarnation }: LoadedStore, error: Error): void {
+  if (!(error instanceof NodeFault) || !isDataFault(error)) return;
   const { code, message } = error;
-  writeNote(settings.dataDirectory, 'unfit', { incarnation, code, message });
+  writeMarker(settings.dataDirectory, 'unfit', { incarnation, code, message });
 }
 
-/** A disk that did not read this time may read the next. */
-function isOfTheData({ code, cause }: NodeFault): boolean {
+/** An I/O error may be temporary, so it does not count. */
+function isDataFault({ code, cause }: NodeFault): boolean {
   if (code !== 'SNAPSHOT_UNUSABLE') return code === 'STATE_DIVERGED' || code === 'DATA_ROLLED_BACK';
   return !(cause instanceof StorageError) || cause.code === 'DATA_DAMAGED';
 }
@@ -220,13 +216,12 @@ async function listening(listener: Listener, log: Logger): Promise<void> {
       throw new ListenFailure(error);
     }
     if (attempt === 1) {
-      log.warn({}, `--listen: ${error.message}; retrying for ${LISTEN_RETRY_FOR_MS / 1_000} s`);
+      log.warn({ event: 'listen_retry' }, `--listen: ${error.message}; retrying for ${LISTEN_RETRY_FOR_MS / 1_000} s`);
     }
     await sleep(LISTEN_RETRY_EVERY_MS);
   }
 }
 
-/** One callback-style close as a promise. */
 function closed(close: (done: () => void) => void): Promise<void> {
   return new Promise((resolve) => close(resolve));
 }

@@ -9,7 +9,7 @@ import { loadSettings, startsSingleNodeCluster } from './load-settings.js';
 import type { RaftdSettings } from './settings.js';
 import type { SignalHandlers } from './signal-handlers.js';
 
-/** A stop that takes longer than this is a fault; below the ten seconds supervisors wait. */
+/** Below the 10 s after which container runtimes send SIGKILL. */
 const STOP_MAX_MS = 8_000;
 
 const output = new LogOutput(openStderr());
@@ -30,19 +30,19 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
   const log = makeLogger(settings, output);
   process.on('uncaughtException', (error) => endLogged(log, error));
   process.on('unhandledRejection', (error) => endLogged(log, error));
-  signals.onIgnored = (signal) => log.info({ signal }, 'signal ignored');
+  signals.onIgnored = (signal) => log.info({ event: 'signal_ignored', signal }, 'signal ignored');
   signals.onStop = (signal) => {
-    log.info({ signal }, 'stopping during start-up');
+    log.info({ event: 'stopping', signal }, 'stopping during start-up');
     exit(EXIT.ok);
   };
-  for (const warning of warnings) log.warn({}, warning);
+  for (const warning of warnings) log.warn({ event: 'setting_warning' }, warning);
   if (startsSingleNodeCluster(settings)) {
-    log.info({}, 'starting a new single node cluster; use --peers or --join for fault tolerance');
+    log.info({ event: 'single_node' }, 'starting a new single node cluster; use --peers or --join for fault tolerance');
   }
   const fatal = (error: Error): void => endLogged(log, error);
   const node = await startNode(settings, { log, version, fatal });
   signals.onStop = gracefulStop(node, log);
-  process.stdout.on('error', (error) => log.warn({ error }, 'cannot write to stdout'));
+  process.stdout.on('error', (error) => log.warn({ event: 'stdout_failed', error }, 'cannot write to stdout'));
   process.stdout.write(readyLine(settings));
 }
 
@@ -62,7 +62,7 @@ function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] 
     if (stopping && signal === 'SIGHUP') return;
     if (stopping) process.exit(EXIT.internal);
     stopping = true;
-    log.info({ signal }, 'stopping');
+    log.info({ event: 'stopping', signal }, 'stopping');
     setTimeout(() => process.exit(EXIT.internal), STOP_MAX_MS).unref();
     node.stop().then(
       () => exit(EXIT.ok),
@@ -73,7 +73,7 @@ function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] 
 
 function endLogged(log: Logger, error: unknown): never {
   const { exitCode } = exitReason(error);
-  if (exitCode === EXIT.internal) log.fatal({ err: error }, 'internal fault');
+  if (exitCode === EXIT.internal) log.fatal({ event: 'internal_error', err: error }, 'internal error');
   return end(error);
 }
 

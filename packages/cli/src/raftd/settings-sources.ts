@@ -1,4 +1,4 @@
-/** The names of settings: flags with `--`, environment as RAFTD_NAME, keys of the file as here. */
+/** Each setting is a `--flag`, a RAFTD_* variable and a config key. */
 export const KEYS = [
   'id',
   'peers',
@@ -17,7 +17,7 @@ export const KEYS = [
 
 export type Key = (typeof KEYS)[number];
 
-/** As written by the user, not looked at yet. */
+/** Settings as strings, before validation. */
 export type RawSettings = Readonly<Partial<Record<Key, string>>>;
 
 export interface SourcedValue {
@@ -37,7 +37,6 @@ export function variableOf(name: string): string {
   return `RAFTD_${name.toUpperCase().replaceAll('-', '_')}`;
 }
 
-/** Flags over environment over file. */
 export function collectSettings(
   flags: RawSettings,
   environment: Environment,

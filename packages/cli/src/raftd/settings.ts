@@ -31,7 +31,7 @@ export interface RaftdSettings {
   readonly join: string | undefined;
   readonly repair: Repair;
   readonly listen: HostPort;
-  /** What clients are told, HOST:PORT. */
+  /** The HOST:PORT that is given to clients. */
   readonly advertise: string;
   readonly dataDirectory: string;
   readonly clusterName: string;
@@ -68,7 +68,7 @@ const size = z
   })
   .transform((text) => parseSizeBytes(text) ?? 0);
 
-/** The log is closed at twice this size: the largest transaction must fit. */
+/** Writes are refused at twice this log size, so the largest transaction must fit. */
 const SNAPSHOT_LOG_MIN = 1024 * 1024;
 
 const hostPort = z
@@ -157,18 +157,18 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
   return settings;
 }
 
-/** Where the other nodes reach this one. */
+/** The address at which other nodes reach this one. */
 export function peerAddress({ id, peers, advertise }: RaftdSettings): string {
   return peers.find((peer) => peer.id === id)?.address ?? advertise;
 }
 
-/** Where this node's cluster can be asked; undefined: it is known to have no other node. */
+/** The endpoints of the other nodes, or undefined if none is configured. */
 export function otherNodes({ id, join, peers }: RaftdSettings): string | undefined {
   const others = peers.filter((peer) => peer.id !== id).map(({ address }) => address);
   return join ?? (others.length > 0 ? others.join(',') : undefined);
 }
 
-/** What works but is unwise; logged at start. */
+/** Warnings about settings that are valid but risky. */
 export function settingsWarnings(settings: RaftdSettings): readonly string[] {
   const warnings: string[] = [];
   const { heartbeatMs, electionTimeoutMs, peers } = settings;
@@ -184,7 +184,7 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
   return warnings;
 }
 
-/** The others dial a node that joins: it has to say where, and nobody else says it for it. */
+/** A joining node must state the address at which the others can reach it. */
 function checkJoin(peers: string | undefined, address: string | undefined): void {
   if (peers !== undefined) {
     const message = 'use either --join (to add a node) or --peers (to form a cluster), not both';
@@ -196,7 +196,7 @@ function checkJoin(peers: string | undefined, address: string | undefined): void
   throw new UsageError('ADDRESS_MISSING', message);
 }
 
-/** Clients are told it, and would look for the node on their own machines. */
+/** A wildcard address would send clients to their own machines. */
 function checkReachable(address: string | undefined): void {
   if (address === undefined || !isWildcard(address)) return;
   const message =

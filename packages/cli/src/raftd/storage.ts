@@ -1,6 +1,6 @@
 import type { ClusterIdentity } from '@raftd/raft';
 import { type LogStore, type OpenStorage, openLevelStorage } from '@raftd/storage';
-import { drawIncarnation } from '../surroundings.js';
+import { drawIncarnation } from '../system.js';
 import { writeBufferBytes } from './resources.js';
 import type { RaftdSettings } from './settings.js';
 

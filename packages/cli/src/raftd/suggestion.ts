@@ -1,13 +1,13 @@
-/** At most this many typing slips are taken for the same word. */
-const SLIPS_MAX = 3;
+/** The maximum edit distance for a suggestion. */
+const DISTANCE_MAX = 3;
 
 /** ` (did you mean X?)` for the nearest known word, or nothing. */
 export function suggestion(word: string, known: readonly string[]): string {
   let best: string | undefined;
-  let bestSlips = SLIPS_MAX + 1;
+  let bestDistance = DISTANCE_MAX + 1;
   for (const candidate of known) {
-    const slips = editDistance(word, candidate);
-    if (slips < bestSlips) [best, bestSlips] = [candidate, slips];
+    const distance = editDistance(word, candidate);
+    if (distance < bestDistance) [best, bestDistance] = [candidate, distance];
   }
   return best === undefined ? '' : ` (did you mean ${best}?)`;
 }

@@ -9,11 +9,11 @@ const later = { waitMs: 700, overlapMs: 0 };
 
 test.each([
   [{ holders, paused: false }, atOnce, 'ended; b is next'],
-  [{ holders: [], paused: false }, atOnce, 'nobody led; b is next'],
+  [{ holders: [], paused: false }, atOnce, 'there was no leader; b is next'],
   [
     { holders: [], paused: true },
     atOnce,
-    'nobody led; b is next once the election is resumed: it is paused',
+    'there was no leader; b is next once the election is resumed: it is paused',
   ],
   [
     { holders, paused: false },
@@ -30,10 +30,10 @@ test('who ends a grant of a paused election is promised no successor', () => {
 });
 
 test('who pauses what is paused hears since when, and which reason is kept', () => {
-  expect(describePause(undefined, atOnce)).toBe('paused; nobody leads until it is resumed');
+  expect(describePause(undefined, atOnce)).toBe('paused; no leader until it is resumed');
   const before = { reason: 'one', sinceMs: 0, sinceWallMs: 0 };
   expect(describePause(before, atOnce)).toBe(
     "paused already, since 1970-01-01T00:00:00.000Z with the reason 'one'; " +
-      'nobody leads until it is resumed',
+      'no leader until it is resumed',
   );
 });

@@ -73,8 +73,8 @@ describe('a snapshot file', () => {
     expect(await writeBackup(link, header, parts())).toMatchObject({ replaced: true });
     expect([await read(), lstatSync(link).isSymbolicLink()]).toEqual([PARTS, true]);
     for (const taken of ['/dev/null', scratch]) {
-      await expect(writeBackup(taken, header, parts())).rejects.toThrow(/is no regular file/);
-      await expect(BackupReader.open(taken)).rejects.toThrow(/is no regular file/);
+      await expect(writeBackup(taken, header, parts())).rejects.toThrow(/is not a regular file/);
+      await expect(BackupReader.open(taken)).rejects.toThrow(/is not a regular file/);
     }
     expect(lstatSync('/dev/null').isCharacterDevice()).toBe(true);
   });

@@ -18,7 +18,7 @@ import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
 import { checkIdentity } from '../../src/raftd/identity-check.js';
 import { type RunningNode, startNode } from '../../src/raftd/node.js';
 import type { RaftdSettings } from '../../src/raftd/settings.js';
-import { systemTimers } from '../../src/surroundings.js';
+import { systemTimers } from '../../src/system.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-node-'));
 afterAll(() => rmSync(scratch, { recursive: true }));

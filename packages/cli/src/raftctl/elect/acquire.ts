@@ -5,25 +5,23 @@ import { type Client, type Leadership, RaftdError } from '@raftd/client';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 
-/** Between two tries to reach a cluster, each of which waits for its answer, too. */
 const RETRY_MS = 1_000;
 
-/** What the cluster hears of `elect` and `lock`. */
 export interface AcquireOptions {
   readonly candidate: string;
   readonly ttl: number;
   readonly grace?: number | undefined;
   readonly wait?: number | undefined;
   readonly priority?: number | undefined;
-  /** Beside others that share. */
+  /** Take a shared lock. */
   readonly shared?: boolean | undefined;
-  /** So many at once, as a semaphore. */
+  /** Use a semaphore with this many permits. */
   readonly permits?: number | undefined;
 }
 
 /**
- * Campaigns until granted, told to stop, or `--wait` has passed. The signal ends with the wait:
- * once the grant is held, its lease is renewed for as long as the command takes to stop.
+ * Waits for a grant. `stop` cancels only the wait, so that a held lease is still renewed while the
+ * command shuts down.
  */
 export async function acquire(
   client: Client,
@@ -45,10 +43,7 @@ export async function acquire(
   }
 }
 
-/**
- * As `acquire`, for a command that has run before: the cluster was there, so that an outage is
- * waited out, for as long as `--wait` allows.
- */
+/** Like `acquire`, but for restarts: it retries through outages until `--wait` expires. */
 export async function acquireAgain(
   client: Client,
   name: string,
@@ -58,18 +53,18 @@ export async function acquireAgain(
   const { wait } = options;
   const untilMs = performance.now() + (wait ?? Number.POSITIVE_INFINITY);
   for (;;) {
-    // Not down to 0, which is to ask without any wait.
+    // Keep at least 1 ms, because 0 means "try once".
     const leftMs = wait && Math.max(1, Math.round(untilMs - performance.now()));
     try {
       return await acquire(client, name, { ...options, wait: leftMs }, stop);
     } catch (error) {
-      if (!mayPass(error) || performance.now() >= untilMs) throw error;
+      if (!isTransient(error) || performance.now() >= untilMs) throw error;
     }
     await sleep(RETRY_MS, undefined, { signal: stop });
   }
 }
 
-function mayPass(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   return error instanceof RaftdError && error.class !== 'invalid';
 }
 

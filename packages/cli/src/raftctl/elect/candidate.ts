@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 
-/** Unique for each process: a host name alone once gave two leaders (kubernetes#61151). */
+/** The default name is unique for each process, also on the same host. */
 export function candidateName(chosen: string | undefined): string {
   return chosen ?? `${hostname()}:${process.pid}:${randomBytes(4).toString('hex')}`;
 }

@@ -12,7 +12,6 @@ export interface HoldOptions extends Omit<AcquireOptions, 'candidate'> {
   readonly onLost: LostPolicy;
 }
 
-/** What `elect` and `lock` have in common. */
 export function addHoldOptions(command: Command): Command {
   return command
     .addOption(graceOption())

@@ -16,10 +16,7 @@ import { RestartDelay, startsAgain } from './restart.js';
 import { runWhileHeld } from './run-while-held.js';
 import { Watchdog } from './watchdog.js';
 
-/**
- * Runs a command while the grant of `name` is held: what `elect` and `lock` do. Gives the exit
- * code: the command's own, or why there is none.
- */
+/** Implements `elect` and `lock`: runs a command while holding `name`. Returns the exit code. */
 export function hold(
   name: string,
   command: readonly string[],
@@ -57,20 +54,19 @@ export async function supervise(
   }
 }
 
-/** Without the `--`, options that are meant for CMD would be taken for raftctl's, and be gone. */
+/** Without `--`, raftctl would consume options that are meant for CMD. */
 function assertSeparated(command: readonly string[]): void {
   const at = process.argv.indexOf('--');
   if (at !== -1 && process.argv.length - at - 1 === command.length) return;
   throw new ExitError(EXIT.usage, 'put -- before the command: NAME [OPTIONS] -- CMD…');
 }
 
-/** What a campaign ends with when the cluster is out of reach for longer than its lease. */
+/** The error codes of a campaign that cannot reach the cluster. */
 const OUT_OF_REACH: ReadonlySet<string> = new Set(['UNAVAILABLE', 'OUTCOME_UNKNOWN', 'LEASE_LOST']);
 
 /**
- * One grant, one run, one token: what a run that has ended may still have under way is refused once
- * the next one works, and while a command that fails pauses, those who wait have their turn.
- * Gives the exit code.
+ * Runs and restarts the command, and returns the exit code. Each run has its own grant, so that
+ * late writes of an earlier run are refused and other candidates can lead between runs.
  */
 async function untilLastRun(
   client: Client,
@@ -92,22 +88,22 @@ async function untilLastRun(
     if (stop.aborted) return end.lost ? codeOfSignal(stop.reason as NodeJS.Signals) : end.code;
     const isLast = !startsAgain(restart, end);
     if (isLast && !end.lost) return end.code;
-    const told = end.lost
+    const outcome = end.lost
       ? `${await describeLoss(client, leadership, stop)}; CMD was stopped`
       : `CMD exited with code ${end.code}`;
     if (isLast) {
-      tell(told);
+      report(outcome);
       return EXIT.grantLost;
     }
     const delayMs = delay.after(end, ranMs);
     const when = delayMs === 0 ? '' : ` in ${delayMs / 1_000} s`;
-    tell(`${told}; waiting in line again${when}`);
+    report(`${outcome}; queuing again${when}`);
     await sleep(delayMs, undefined, { signal: stop });
     await watchdog.start();
     leadership = await acquireAgain(client, name, asked, stop);
   }
 }
 
-function tell(text: string): void {
+function report(text: string): void {
   process.stderr.write(`raftctl: ${printable(text)}\n`);
 }

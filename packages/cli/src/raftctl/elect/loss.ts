@@ -2,11 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Client, Leadership } from '@raftd/client';
 
-/** For the whole look: CMD has ended by then, and nobody should wait for mere words. */
-const LOOK_MS = 1_000;
-const LOOK_EVERY_MS = 50;
+/** The lookup only improves a message, so it must not delay the exit for long. */
+const LOOKUP_TIMEOUT_MS = 1_000;
+const POLL_MS = 50;
 
-/** That the grant was lost, and why: of one that somebody ended, what the history says. */
+/** Describes why a grant was lost, using the election history for a revocation. */
 export async function describeLoss(
   client: Client,
   leadership: Leadership,
@@ -18,7 +18,7 @@ export async function describeLoss(
 
 async function causeOf(client: Client, leadership: Leadership, stop: AbortSignal): Promise<string> {
   if (leadership.loss?.reason !== 'revoked') return 'its lease was not renewed in time';
-  const signal = AbortSignal.any([stop, AbortSignal.timeout(LOOK_MS)]);
+  const signal = AbortSignal.any([stop, AbortSignal.timeout(LOOKUP_TIMEOUT_MS)]);
   try {
     return await causeInHistory(client, leadership, signal);
   } catch {
@@ -26,7 +26,7 @@ async function causeOf(client: Client, leadership: Leadership, stop: AbortSignal
   }
 }
 
-/** The hand-over is noted once the grant is released, which goes on in the background. */
+/** Polls, because the history entry appears only after the background release. */
 async function causeInHistory(
   client: Client,
   { election, token }: Leadership,
@@ -38,6 +38,6 @@ async function causeInHistory(
     if (end !== undefined) {
       return end.reason === '' ? end.cause : `${end.cause} with the reason '${end.reason}'`;
     }
-    await sleep(LOOK_EVERY_MS, undefined, { signal });
+    await sleep(POLL_MS, undefined, { signal });
   }
 }

@@ -1,6 +1,6 @@
 import type { CommandEnd } from './run-while-held.js';
 
-/** After which ends CMD is started anew; each covers what those before it do. */
+/** When to restart CMD. Each policy includes the cases of the previous ones. */
 export const RESTART_POLICIES = ['never', 'on-lost', 'on-failure', 'always'] as const;
 
 export type RestartPolicy = (typeof RESTART_POLICIES)[number];
@@ -23,10 +23,7 @@ export function startsAgain(policy: RestartPolicy, { code, lost }: CommandEnd): 
 const DELAY_MIN_MS = 1_000;
 const DELAY_MAX_MS = 60_000;
 
-/**
- * How long a command that ended by itself stays out of the line: doubled from run to run, until one
- * has gone on for longer than the longest delay. A lost grant is no fault of the command.
- */
+/** Exponential restart delay. A long run resets it, and a lost grant causes no delay. */
 export class RestartDelay {
   #nextMs = DELAY_MIN_MS;
 

@@ -10,16 +10,15 @@ import { ExitError } from '../exit.js';
 const STOP_GRACE_MS = 10_000;
 /** How late a healthy watchdog may be before raftctl ends the command itself. */
 const WATCHDOG_SLACK_MS = 50;
-/** With a grace the deadline moves with every answer of a node: told so often within one. */
-const TOLD_PER_GRACE = 8;
+/** Deadline updates per grace period. Ping replies move the deadline without an event. */
+const UPDATES_PER_GRACE = 8;
 
-/** How a command is ended whose grant is lost: with time for its last work, or at once. */
+/** After a lost grant, `term` sends SIGTERM first and `kill` sends SIGKILL immediately. */
 export type LostPolicy = 'term' | 'kill';
 
 export interface RunOptions {
   readonly watchdog: Watchdog;
   readonly stop: AbortSignal;
-  /** Of the lease, if it has one. */
   readonly graceMs: number | undefined;
   readonly onLost: LostPolicy;
   /** Further environment variables for the command. */
@@ -27,9 +26,9 @@ export interface RunOptions {
 }
 
 export interface CommandEnd {
-  /** As shells say it. */
+  /** The exit code, or 128 plus the signal number. */
   readonly code: number;
-  /** The grant was: the command ended because of that, or as it happened. */
+  /** Whether the grant had been lost when the command ended. */
   readonly lost: boolean;
 }
 
@@ -55,12 +54,12 @@ export async function runWhileHeld(
   await watchdog.start();
   const stopForwarding = forwardSignals(watchdog);
   const ended = watchdog.run({ command, args, environment }, deadline());
-  // The watchdog holds the last deadline it was told: if this process stands still, that stays.
-  const tell = (): void => {
+  // If this process freezes, the watchdog enforces the last deadline that it received.
+  const report = (): void => {
     if (leadership.held) watchdog.moveDeadline(deadline());
   };
-  const unwatch = leadership.onChange(tell);
-  const telling = graceMs === undefined ? undefined : setInterval(tell, graceMs / TOLD_PER_GRACE);
+  const unwatch = leadership.onChange(report);
+  const updates = graceMs === undefined ? undefined : setInterval(report, graceMs / UPDATES_PER_GRACE);
   let takeOver: NodeJS.Timeout | undefined;
   const onLost = (): void => {
     watchdog.end(killAfterMs);
@@ -79,7 +78,7 @@ export async function runWhileHeld(
   } finally {
     stopForwarding();
     unwatch();
-    clearInterval(telling);
+    clearInterval(updates);
     leadership.signal.removeEventListener('abort', onLost);
     stop.removeEventListener('abort', onStop);
     clearTimeout(takeOver);
@@ -96,7 +95,7 @@ function forwardSignals(watchdog: Watchdog): () => void {
   });
 }
 
-/** Clocks first: a stop between the readings then only shortens what the child is given. */
+/** Reads the clocks first, so that a pause in between can only make the deadline earlier. */
 function deadlineOf(leadership: Leadership, killAfterMs: number): ChildDeadline {
   const monotonicNowMs = monotonicMs();
   const wallNowMs = Date.now();

@@ -1,7 +1,7 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Undefined: there is such a program, where a shell would look for it. */
+/** Searches PATH, and returns why the command cannot run, or undefined if it can. */
 export function whyNotRunnable(command: string): string | undefined {
   if (command === '') return 'its name is empty';
   const directories = (process.env['PATH'] ?? '/usr/bin:/bin').split(':');
@@ -11,7 +11,7 @@ export function whyNotRunnable(command: string): string | undefined {
     try {
       accessSync(path, constants.X_OK);
       if (statSync(path).isFile()) return undefined;
-      reason = 'it is no file';
+      reason = 'it is not a file';
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EACCES') reason = 'it is not executable';
     }

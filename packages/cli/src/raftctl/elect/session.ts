@@ -1,29 +1,28 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 
-// A command leads a session of its own. Whatever it starts is in there with it, also what makes a
-// process group of its own: `timeout`, jobs of an interactive shell. Only /proc tells who that is;
-// without one (macOS) the command's own process group is all that can be seen and ended.
-// Neither a session's number nor a group's is given anew while one of its processes is there.
+// Signals all processes in a command's session, including other process groups such as those of
+// `timeout`. This needs /proc; on macOS only the command's own group is reached. The kernel does
+// not reuse a session or group id while it has members.
 
-/** Of each look at all processes: one that leaves group after group is not to hold up the rest. */
-const LOOKS_MAX = 100;
+/** Limits the scans, in case a process keeps creating new groups. */
+const SCANS_MAX = 100;
 
-/** To all that is there now. Gives the process groups that may not be signalled. */
+/** Signals all current members. Returns the groups for which permission was denied. */
 export function signalSession(session: number, signal: NodeJS.Signals): readonly number[] {
   const groups = new Set([session, ...runningGroups(session)]);
   return [...groups].filter((group) => !signalGroup(group, signal));
 }
 
 /**
- * SIGKILL, also to what is started meanwhile. Gives the process groups that may not be signalled.
- * What it reached may still take a while to die.
+ * Sends SIGKILL to all members, including new ones, without waiting for them to exit. Returns the
+ * groups for which permission was denied.
  */
 export function killSession(session: number): readonly number[] {
   const killed = new Set<number>();
   const refused: number[] = [];
-  // The command's own group needs no look at all processes, which takes 10 µs for each of them.
+  // Kill the command's own group first, because scanning /proc is slow.
   let groups: readonly number[] = [session];
-  for (let looks = 0; groups.length > 0 && looks < LOOKS_MAX; looks += 1) {
+  for (let scans = 0; groups.length > 0 && scans < SCANS_MAX; scans += 1) {
     refused.push(...groups.filter((group) => !signalGroup(group, 'SIGKILL')));
     for (const group of groups) killed.add(group);
     groups = runningGroups(session).filter((group) => !killed.has(group));
@@ -34,12 +33,12 @@ export function killSession(session: number): readonly number[] {
 /** False once none of its processes can do any more work. */
 export function isSessionAlive(session: number): boolean {
   const members = membersOf(session);
-  // One that /proc hides, as it may those of other users, can still be asked for.
+  // /proc may hide other users' processes, so probe the group with signal 0.
   if (members.length === 0) return isGroupThere(session);
   return members.some(({ isRunning }) => isRunning);
 }
 
-/** The session of a process that was started with these variables, where /proc tells. */
+/** Finds the session of a process by its environment variables. Needs /proc. */
 export function sessionStartedWith(
   environment: Readonly<Record<string, string>>,
 ): number | undefined {
@@ -49,13 +48,13 @@ export function sessionStartedWith(
       const variables = new Set(readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0'));
       if (wanted.every((variable) => variables.has(variable))) return statOf(pid)?.session;
     } catch {
-      // Gone, or another user's.
+      // The process has exited or belongs to another user.
     }
   }
   return undefined;
 }
 
-/** False where signalling is not permitted (the command became another user's). */
+/** Returns false if permission is denied. */
 function signalGroup(group: number, signal: NodeJS.Signals): boolean {
   try {
     process.kill(-group, signal);
@@ -72,7 +71,7 @@ function isGroupThere(group: number): boolean {
     process.kill(-group, 0);
     return true;
   } catch (error) {
-    // Not permitted means that somebody is there.
+    // EPERM means that the group exists.
     return (error as NodeJS.ErrnoException).code !== 'ESRCH';
   }
 }
@@ -100,26 +99,26 @@ function processIds(): readonly string[] {
 interface Stat {
   readonly group: number;
   readonly session: number;
-  /** No zombie: those can do no more work. */
+  /** False for a zombie. */
   readonly isRunning: boolean;
 }
 
-/** Which field behind the name is the number of threads. */
+/** The index of the thread count among the fields after the process name. */
 const THREADS = 17;
-/** Longer than any: a name of 64 bytes and fifty numbers. */
+/** Large enough for a 64-byte name and fifty numbers. */
 const statBytes = Buffer.alloc(2_048);
 
-/** Undefined: it is gone. */
+/** Returns undefined if the process has exited. */
 function statOf(pid: string): Stat | undefined {
   let file: number | undefined;
   try {
-    // One buffer for all: `readFileSync` takes several times as long, for each process of the host.
+    // Reusing one buffer is several times faster than `readFileSync`.
     file = openSync(`/proc/${pid}/stat`, 'r');
     const stat = statBytes.toString('latin1', 0, readSync(file, statBytes));
     // pid (name) state ppid pgrp session …: the name may hold blanks and parentheses.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ', THREADS + 1);
     const [state, , group, session] = fields;
-    // A zombie with more than one thread has lost its first only, and works on.
+    // If only the main thread has exited, the process shows as a zombie but is still running.
     const isRunning = state !== 'X' && (state !== 'Z' || Number(fields[THREADS]) > 1);
     return { group: Number(group), session: Number(session), isRunning };
   } catch {

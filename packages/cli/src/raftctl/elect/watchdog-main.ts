@@ -3,11 +3,10 @@ import { whyNotRunnable } from './runnable.js';
 import { lateBy, WatchedCommand } from './watched-command.js';
 import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './watchdog-protocol.js';
 
-// The watchdog: a process of its own between raftctl and the child. It knows nothing of the
-// cluster, only a deadline. raftctl moves the deadline while its lease is renewed; when raftctl
-// is frozen or killed nothing moves it, and the child ends before the lease can pass on.
+// The watchdog process runs the command and stops it at a deadline. raftctl extends the deadline
+// with each renewal, so if raftctl freezes or dies, the command stops before the lease expires.
 
-// All of its command line: `pkill -9 -f raftctl` is to leave somebody who ends the child.
+// Replaces the command line, so that `pkill -9 -f raftctl` does not match the watchdog.
 process.title = 'lease-watchdog';
 
 // raftctl handles signals. The watchdog must keep running for as long as the child does.
@@ -15,38 +14,38 @@ onSignals([...STOP_SIGNALS, ...USER_SIGNALS, 'SIGTSTP'], () => undefined);
 
 let child: WatchedCommand | undefined;
 
-function tell(message: FromWatchdog): void {
-  // raftctl may be gone and this not yet known: without a callback that would be thrown.
+function report(message: FromWatchdog): void {
+  // The callback suppresses the error if raftctl has just exited.
   if (process.connected) process.send?.(message, undefined, undefined, () => undefined);
 }
 
 function run(command: ChildCommand, deadline: ChildDeadline): void {
   if (lateBy(deadline) >= 0) {
-    // Both processes stood still since the grant: what was never started needs no ending.
-    tell({ type: 'ended', code: null, signal: null, overdue: true });
+    // The deadline has already passed, so do not start the command.
+    report({ type: 'ended', code: null, signal: null, overdue: true });
     return;
   }
   const missing = whyNotRunnable(command.command);
   if (missing !== undefined) {
-    tell({ type: 'failed', message: missing });
+    report({ type: 'failed', message: missing });
     return;
   }
   try {
     child = new WatchedCommand(command, deadline, {
       onFailed: (message) => over({ type: 'failed', message }),
-      onRefused: (processGroup) => tell({ type: 'refused', processGroup }),
+      onRefused: (processGroup) => report({ type: 'refused', processGroup }),
       onEnded: (end) => over({ type: 'ended', ...end }),
     });
   } catch (error) {
-    tell({ type: 'failed', message: (error as Error).message });
+    report({ type: 'failed', message: (error as Error).message });
     return;
   }
-  if (child.session !== undefined) tell({ type: 'started', session: child.session });
+  if (child.session !== undefined) report({ type: 'started', session: child.session });
 }
 
 function over(message: FromWatchdog): void {
   child = undefined;
-  tell(message);
+  report(message);
   if (!process.connected) process.exit();
 }
 
@@ -67,10 +66,10 @@ process.on('message', (message: ToWatchdog) => {
   }
 });
 
-// raftctl is gone: nobody renews, nobody reports. The child has until the deadline at most.
+// raftctl has exited, so the lease is no longer renewed.
 process.on('disconnect', () => {
   if (child === undefined) process.exit();
   child.endEarly();
 });
 
-tell({ type: 'ready' });
+report({ type: 'ready' });

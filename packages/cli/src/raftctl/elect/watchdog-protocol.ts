@@ -1,44 +1,44 @@
 export interface ChildCommand {
   readonly command: string;
   readonly args: readonly string[];
-  /** On top of the one that raftctl has. */
+  /** Added to raftctl's own environment. */
   readonly environment: Readonly<Record<string, string>>;
 }
 
 /**
- * When the child must be gone. Both clocks count, whichever comes first: the monotonic one may
- * stop in a suspend. CLOCK_MONOTONIC is one for all processes of a host.
+ * When to stop the child, by whichever clock gets there first. The monotonic clock is shared by all
+ * processes of a host, but may stop during a suspend.
  */
 export interface ChildDeadline {
-  /** The child is told to end from here on: the grant is no longer held. */
+  /** When to send SIGTERM. */
   readonly termAtMonotonicMs: number;
   readonly termAtWallMs: number;
-  /** From SIGTERM to SIGKILL, still before the lease can pass on; 0: no SIGTERM, but SIGKILL. */
+  /** The time from SIGTERM to SIGKILL. With 0, only SIGKILL is sent. */
   readonly killAfterMs: number;
 }
 
 export type ToWatchdog =
-  /** Only when none runs. */
+  /** Valid only while no command is running. */
   | { readonly type: 'run'; readonly command: ChildCommand; readonly deadline: ChildDeadline }
   | { readonly type: 'deadline'; readonly deadline: ChildDeadline }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
-  /** End the child now: `graceMs` as `killAfterMs`, or less where the deadline comes before. */
+  /** Stops the child now, with SIGKILL after `graceMs` or at the deadline. */
   | { readonly type: 'end'; readonly graceMs: number };
 
 export type FromWatchdog =
-  /** It is there, and takes commands, one after the other. */
+  /** The watchdog is ready to run commands. */
   | { readonly type: 'ready' }
-  /** Whom raftctl ends where the watchdog is killed. */
+  /** Reports the session, so that raftctl can kill it if the watchdog dies. */
   | { readonly type: 'started'; readonly session: number }
   | { readonly type: 'failed'; readonly message: string }
-  /** The group cannot be signalled any more: it has taken on other rights. */
+  /** Permission to signal this group was denied. */
   | { readonly type: 'refused'; readonly processGroup: number }
-  /** The whole session is gone. */
+  /** All processes of the session have exited. */
   | {
       readonly type: 'ended';
       readonly code: number | null;
       readonly signal: NodeJS.Signals | null;
-      /** True: the deadline passed before anybody told the watchdog to end the child. */
+      /** True if the watchdog stopped the child because the deadline passed. */
       readonly overdue: boolean;
     };
 

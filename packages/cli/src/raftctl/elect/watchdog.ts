@@ -11,7 +11,7 @@ import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './wa
 export interface ChildEnd {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
-  /** The watchdog ended the child because the deadline passed unheard of. */
+  /** True if the watchdog stopped the child because the deadline passed. */
   readonly overdue: boolean;
 }
 
@@ -22,17 +22,17 @@ interface Run {
   session?: number;
 }
 
-/** How often raftctl looks whether what it has killed is gone. */
+/** How often to check whether killed processes have exited. */
 const POLL_MS = 10;
 
-/** raftctl's end of the watchdog process, which serves one command after the other. */
+/** Controls the watchdog process, which runs one command at a time. */
 export class Watchdog {
   #process: ChildProcess | undefined;
   #run: Run | undefined;
 
   /**
-   * Resolves once the process is there; it stays for all that is to come. Started before the wait
-   * for a grant, it needs neither Node.js nor this code any more when an upgrade has replaced them.
+   * Starts the watchdog if it is not running. Call this before waiting for a grant, because an
+   * upgrade may replace Node.js or raftctl during the wait.
    */
   async start(): Promise<void> {
     if (this.#process !== undefined) return;
@@ -47,16 +47,16 @@ export class Watchdog {
 
   async #start(): Promise<void> {
     const script = fileURLToPath(new URL('./watchdog-main.js', import.meta.url));
-    // Node.js itself would print a stack trace.
+    // Check first, because Node.js would print a stack trace for a missing script.
     accessSync(script);
-    // A session of its own: a stop or interrupt typed at the terminal does not reach it.
+    // A separate session keeps Ctrl-C and Ctrl-Z from reaching the watchdog.
     const started = fork(script, [], { detached: true, stdio: 'inherit' });
     this.#process = started;
-    started.on('message', (message: FromWatchdog) => this.#hear(message));
+    started.on('message', (message: FromWatchdog) => this.#onMessage(message));
     await new Promise<void>((resolve, reject) => {
       started.once('message', () => resolve());
       started.on('error', reject);
-      // Not `exit`: a command that it was about to start has begun by the time of this one.
+      // Unlike `exit`, `close` comes only after a command that was being spawned has started.
       started.once('close', (code, signal) => {
         reject(new Error(`it exited with ${signal ?? code}`));
         if (this.#process === started) void this.#ended();
@@ -64,10 +64,7 @@ export class Watchdog {
     });
   }
 
-  /**
-   * Resolves when the command and all of its session are gone, also where the watchdog itself was
-   * killed (the session is killed then). Rejects when the command cannot be started.
-   */
+  /** Resolves when the command's whole session has exited. Rejects if it cannot be started. */
   run(command: ChildCommand, deadline: ChildDeadline): Promise<ChildEnd> {
     return new Promise((resolve, reject) => {
       this.#run = { environment: command.environment, resolve, reject };
@@ -88,23 +85,23 @@ export class Watchdog {
     this.#send({ type: 'end', graceMs });
   }
 
-  /** The watchdog itself stands still: ends the session, and it, from here. */
+  /** Kills the session and the watchdog, if the watchdog does not respond. */
   takeOver(): void {
     if (this.#run?.session !== undefined) killSession(this.#run.session);
     this.#process?.kill('SIGKILL');
   }
 
-  /** Nothing runs any more: there is nothing that it would have to end. */
+  /** Call this only when no command is running. */
   [Symbol.dispose](): void {
     this.#process?.kill('SIGKILL');
   }
 
   #send(message: ToWatchdog): void {
-    // A watchdog that is gone is noticed through its end.
+    // Ignore send errors; the `close` handler deals with a dead watchdog.
     if (this.#process?.connected === true) this.#process.send(message, () => undefined);
   }
 
-  #hear(message: FromWatchdog): void {
+  #onMessage(message: FromWatchdog): void {
     const run = this.#run;
     switch (message.type) {
       case 'ready':
@@ -121,26 +118,23 @@ export class Watchdog {
         run?.reject(new Error(message.message));
         break;
       case 'refused':
-        sayRefused(message.processGroup);
+        reportDenied(message.processGroup);
         break;
     }
   }
 
-  /**
-   * Ends what a watchdog that is gone has left. SIGKILL is sent in no time, but on a busy machine a
-   * process may take long to die of it: until then the grant is not to pass on.
-   */
+  /** Kills the session of a dead watchdog, and waits for it before the grant may be released. */
   async #ended(): Promise<void> {
     this.#process = undefined;
     const run = this.#run;
     this.#run = undefined;
     if (run === undefined) return;
-    // Killed by the very first step of its command it could not tell whom it had started.
+    // The watchdog may have died before it reported the session.
     const session = run.session ?? sessionStartedWith(run.environment);
     const refused = new Set<number>();
     while (session !== undefined && isSessionAlive(session)) {
       for (const group of killSession(session)) {
-        if (!refused.has(group)) sayRefused(group);
+        if (!refused.has(group)) reportDenied(group);
         refused.add(group);
       }
       await sleep(POLL_MS);
@@ -149,7 +143,7 @@ export class Watchdog {
   }
 }
 
-function sayRefused(processGroup: number): void {
+function reportDenied(processGroup: number): void {
   process.stderr.write(
     `raftctl: not permitted to end process group ${processGroup}: ` +
       'stop it manually, and make it check its token\n',

@@ -3,9 +3,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { isSessionAlive, killSession, signalSession } from './session.js';
 import { type ChildCommand, type ChildDeadline, monotonicMs } from './watchdog-protocol.js';
 
-/** How often it is looked at. */
 const POLL_MS = 10;
-/** After a look at all processes of a busy host, so many times what that took: it may be long. */
+/** Waits this multiple of a /proc scan's duration between scans, to limit CPU use. */
 const REST = 4;
 
 export interface WatchedEnd {
@@ -15,20 +14,19 @@ export interface WatchedEnd {
 }
 
 export interface CommandListener {
-  /** It could not be started: there is no session. */
   readonly onFailed: (message: string) => void;
   readonly onRefused: (processGroup: number) => void;
-  /** All of its session is gone. */
+  /** All processes of the session have exited. */
   readonly onEnded: (end: WatchedEnd) => void;
 }
 
-/** A command in a session of its own, which is ended as a whole, at the deadline at the latest. */
+/** Runs a command in its own session, and stops the whole session by the deadline. */
 export class WatchedCommand {
   readonly #child: ChildProcess;
   readonly #listener: CommandListener;
   readonly #refused = new Set<number>();
   #deadline: ChildDeadline;
-  /** It was told to end, or killed. */
+  /** Whether SIGTERM or SIGKILL has been sent. */
   #isEnding = false;
   #killAtMs = Number.POSITIVE_INFINITY;
   #overdue = false;
@@ -37,7 +35,7 @@ export class WatchedCommand {
   constructor(command: ChildCommand, deadline: ChildDeadline, listener: CommandListener) {
     this.#deadline = deadline;
     this.#listener = listener;
-    // No shell between: one drops the variables whose names it could not set itself.
+    // No shell is used, because shells drop variables whose names they cannot parse.
     this.#child = spawn(command.command, command.args, {
       stdio: 'inherit',
       env: { ...process.env, ...command.environment },
@@ -48,14 +46,13 @@ export class WatchedCommand {
     });
     this.#child.once('exit', (code, signal) => {
       this.#exit = { code, signal };
-      // What it left behind must not work on without the grant either. Where all were told to end,
-      // each has the time that was given: a shell dies at once, and its child finishes its work.
+      // Kill leftover processes. During a shutdown they keep their grace period, because a wrapper
+      // shell may exit before its child has finished.
       if (!this.#isEnding) this.end(0);
     });
     if (this.session !== undefined) this.#watch();
   }
 
-  /** Undefined where it could not be started. */
   get session(): number | undefined {
     return this.#child.pid;
   }
@@ -71,15 +68,12 @@ export class WatchedCommand {
     else this.#child.kill(signal);
   }
 
-  /** As when the deadline passes, but from now on. */
+  /** Stops the command as if the deadline had just passed. */
   endEarly(): void {
     this.end(this.#deadline.killAfterMs);
   }
 
-  /**
-   * SIGKILL after the grace, and never later than the deadline allows. SIGTERM comes before it,
-   * once; without a grace there is none: whatever the command does on it, nobody waits for that.
-   */
+  /** Sends SIGTERM once, and SIGKILL after `graceMs` or at the deadline. 0 skips SIGTERM. */
   end(graceMs: number): void {
     this.#killAtMs = Math.min(this.#killAtMs, monotonicMs() + graceMs);
     const { session } = this;
@@ -90,7 +84,7 @@ export class WatchedCommand {
       return;
     }
     this.#note(signalSession(session, 'SIGTERM'));
-    // What is stopped cannot hear SIGTERM.
+    // A stopped process handles SIGTERM only after SIGCONT.
     signalSession(session, 'SIGCONT');
   }
 
@@ -131,7 +125,7 @@ export class WatchedCommand {
   }
 }
 
-/** How long the deadline has passed, by the clock that is further. */
+/** The time since the deadline, by whichever clock is further ahead. */
 export function lateBy(due: ChildDeadline): number {
   return Math.max(monotonicMs() - due.termAtMonotonicMs, Date.now() - due.termAtWallMs);
 }

@@ -6,10 +6,8 @@ import { damaged, decodeHeader, HEADER_BYTES_MAX, type SnapshotHeader } from './
 
 const LEAD_BYTES = 8;
 
-/** A snapshot file, open at its first part. */
 export class BackupReader {
   readonly header: SnapshotHeader;
-  /** Of the whole file. */
   readonly bytes: number;
   readonly #file: string;
   readonly #handle: FileHandle;
@@ -31,7 +29,7 @@ export class BackupReader {
     const handle = await openFile(file);
     try {
       const stats = await handle.stat();
-      if (!stats.isFile()) throw new ExitError(EXIT.usage, `${file} is no regular file`);
+      if (!stats.isFile()) throw new ExitError(EXIT.usage, `${file} is not a regular file`);
       const { size: bytes } = stats;
       const first = Buffer.alloc(Math.min(bytes, HEADER_BYTES_MAX));
       await handle.read(first, 0, first.length, 0);
@@ -47,19 +45,19 @@ export class BackupReader {
     return this.#position;
   }
 
-  /** All parts in order. @throws {ExitError} at the first byte that is not as it was saved. */
+  /** Yields the parts in order. @throws {ExitError} at the first damaged part. */
   async *parts(): AsyncGenerator<Uint8Array, void> {
     for (let [part, checksum] = [0, 0]; ; part += 1) {
       const lead = await this.#read(LEAD_BYTES, part);
       const length = lead.readUInt32BE(0);
-      const said = lead.readUInt32BE(4);
+      const expected = lead.readUInt32BE(4);
       if (length === 0) {
-        if (said !== part || this.#position !== this.bytes) throw damaged(this.#file, 'its end');
+        if (expected !== part || this.#position !== this.bytes) throw damaged(this.#file, 'its end');
         return;
       }
       const bytes = await this.#read(length, part);
       checksum = crc32(bytes, checksum);
-      if (checksum !== said) throw damaged(this.#file, `part ${part}`);
+      if (checksum !== expected) throw damaged(this.#file, `part ${part}`);
       yield bytes;
     }
   }
@@ -68,7 +66,7 @@ export class BackupReader {
     return this.#handle.close();
   }
 
-  /** A length that was altered asks for more than there is. */
+  /** Checks the length before allocating, because it may be corrupted. */
   async #read(length: number, part: number): Promise<Buffer> {
     if (this.#position + length > this.bytes) throw damaged(this.#file, `part ${part}`);
     const bytes = Buffer.alloc(length);

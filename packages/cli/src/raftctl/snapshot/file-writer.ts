@@ -10,16 +10,13 @@ import { encodeHeader, type SnapshotHeader } from './file-header.js';
 export interface SavedFile {
   readonly parts: number;
   readonly bytes: number;
-  /** Of the whole state. */
+  /** The checksum of the whole state. */
   readonly checksum: number;
-  /** There was a file of that name, which is gone. */
+  /** Whether an existing file was replaced. */
   readonly replaced: boolean;
 }
 
-/**
- * Streams a snapshot beside `file`, and puts it there once it is whole and durable: what stood
- * there before stays until then, and nobody ever finds half of one.
- */
+/** Writes to a temporary file and renames it, so that a partial backup is never visible. */
 export async function writeBackup(
   name: string,
   header: SnapshotHeader,
@@ -44,7 +41,7 @@ export async function writeBackup(
   }
 }
 
-/** Where a link leads. What is there is replaced: a device or a pipe would be gone. */
+/** Resolves symbolic links, and refuses devices and pipes, which the rename would replace. */
 async function placeOf(name: string): Promise<{ file: string; isTaken: boolean }> {
   try {
     const found = await lstat(name).catch((error: NodeJS.ErrnoException) => {
@@ -57,12 +54,12 @@ async function placeOf(name: string): Promise<{ file: string; isTaken: boolean }
   } catch (error) {
     throw writeFailure(name, error);
   }
-  throw new ExitError(EXIT.usage, `cannot write ${name}: it is there and is no regular file`);
+  throw new ExitError(EXIT.usage, `cannot write ${name}: it is not a regular file`);
 }
 
 const DISK_CODES: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT', 'EIO', 'EFBIG']);
 
-/** An error of the file system says what to do about `file`; every other one speaks for itself. */
+/** Maps file system errors to exit codes, and returns other errors unchanged. */
 function writeFailure(file: string, error: unknown): unknown {
   if (!(error instanceof Error) || !('syscall' in error && 'code' in error)) return error;
   const exitCode = DISK_CODES.has(error.code) ? EXIT.diskFailed : EXIT.usage;
@@ -80,7 +77,7 @@ async function writeParts(
   for await (const part of parts) {
     checksum = crc32(part.bytes, checksum);
     if (checksum !== part.checksum) {
-      const fact = `part ${part.part} did not arrive as ${part.source.node} sent it`;
+      const fact = `part ${part.part} from ${part.source.node} has a wrong checksum`;
       throw new ExitError(EXIT.damaged, `${fact}: save it again`);
     }
     const lead = pair(part.bytes.length, checksum);

@@ -4,8 +4,8 @@ import type { Term } from '@raftd/raft';
 import { retireDirectory } from '@raftd/storage';
 import { EXIT } from '../../exit-codes.js';
 import { parseFenceAbove } from '../../fence-above.js';
-import { beginAnew, seedNewCluster } from '../../new-cluster.js';
-import { writeNote } from '../../notes.js';
+import { resetForNewCluster, seedNewCluster } from '../../new-cluster.js';
+import { writeMarker } from '../../markers.js';
 import { NO_REPAIR } from '../../raftd/flags.js';
 import { checkSettings } from '../../raftd/settings.js';
 import { collectSettings } from '../../raftd/settings-sources.js';
@@ -25,16 +25,15 @@ export interface RestoreOptions {
 
 interface Target {
   readonly self: MemberAddress;
-  /** The one that has the state; the others get it from there. */
+  /** The node that gets the state. The others copy it from there. */
   readonly first: MemberAddress;
   readonly directory: string;
   readonly fenceAbove: bigint | undefined;
 }
 
 /**
- * Makes the data directory of one node of a new cluster. The first of `--peers` begins it with the
- * state of the file, alone; the directories of the others are empty and say where to ask in. So no
- * two nodes have to agree on anything beforehand, and the same command line serves on all.
+ * Creates the data directory of one node. The first node of `--peers` starts a one-node cluster
+ * with the backup. The others start empty and join it, so the nodes need no coordination.
  */
 export async function restore(
   file: string,
@@ -60,7 +59,7 @@ async function restoreFirst(
   output: Output,
 ): Promise<void> {
   const machine = await readState(reader, file);
-  const tokenBase = beginAnew(machine, directory, fenceAbove);
+  const tokenBase = resetForNewCluster(machine, directory, fenceAbove);
   const progress = new Progress('writing', reader.bytes);
   let written = 0;
   const { clusterId: cluster } = await seedNewCluster({
@@ -76,14 +75,14 @@ async function restoreFirst(
     },
     onRetired: (path) => {
       progress.done();
-      tellRetired(directory, path);
+      reportArchived(directory, path);
     },
   }).finally(() => progress.done());
   const index = machine.appliedIndex;
   await output.value(
     { id: self.id, dataDir: directory, cluster, index, tokenBase: tokenBase.toString() },
-    `${directory}: cluster ${cluster} begins with the state at entry ${index}, which ` +
-      `${self.id} holds; tokens go on above ${tokenBase}`,
+    `${directory}: restored the state at entry ${index} as cluster ${cluster} on ` +
+      `${self.id}; new tokens start above ${tokenBase}`,
   );
 }
 
@@ -98,7 +97,7 @@ async function readState(reader: BackupReader, file: string): Promise<Coordinato
     }
     state.finish();
   } catch (error) {
-    // The file is as it was saved, but this version cannot read on.
+    // The file is intact, but this version cannot decode its content.
     if (error instanceof SnapshotError) {
       throw new ExitError(EXIT.refused, `${file}: ${error.message}`);
     }
@@ -114,11 +113,11 @@ async function prepareToJoin(
   { self, first, directory }: Target,
   output: Output,
 ): Promise<void> {
-  // The node that needs it may find the file damaged only when all others are empty already.
+  // Verify the backup before moving this node's data aside, although it does not use the state.
   await checkParts(reader);
   const retired = await retireDirectory(directory);
-  if (retired !== undefined) tellRetired(directory, retired);
-  writeNote(directory, 'join', { endpoints: first.address });
+  if (retired !== undefined) reportArchived(directory, retired);
+  writeMarker(directory, 'join', { endpoints: first.address });
   await output.value(
     { id: self.id, dataDir: directory, joins: first.id, retired: retired ?? null },
     `${directory}: empty; ${self.id} joins ${first.id} and gets the state from there`,
@@ -138,12 +137,12 @@ async function checkParts(reader: BackupReader): Promise<void> {
   }
 }
 
-/** Whoever named the wrong directory finds there what it held. */
-function tellRetired(directory: string, path: string): void {
-  process.stderr.write(`raftctl: ${directory} was in use before: its data are now in ${path}\n`);
+/** Reports where the old data went, in case the wrong directory was given. */
+function reportArchived(directory: string, path: string): void {
+  process.stderr.write(`raftctl: moved the existing data of ${directory} to ${path}\n`);
 }
 
-/** Flags over environment, with the defaults of `raftd`: it is to find what is made here. */
+/** Uses raftd's own settings logic, so that raftd finds the directory. */
 function targetOf({ id, peers, dataDir, fenceAbove }: RestoreOptions): Target {
   const given = [
     ['id', id],

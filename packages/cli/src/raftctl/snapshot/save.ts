@@ -7,7 +7,7 @@ import { assertNamed } from './file-name.js';
 import { type SavedFile, writeBackup } from './file-writer.js';
 import type { SnapshotHeader } from './file-header.js';
 
-/** A node that was lost in between takes its frozen state with it: another one begins anew. */
+/** The backup restarts if the serving node is lost. */
 const ATTEMPTS = 3;
 
 export function save(file: string, globals: GlobalOptions): Promise<void> {
@@ -16,7 +16,7 @@ export function save(file: string, globals: GlobalOptions): Promise<void> {
     const { header, saved } = await saveFrom(client, file);
     const { cluster, index, term } = header;
     const { parts, bytes, replaced } = saved;
-    if (replaced) process.stderr.write(`raftctl: ${file} was there before, and is replaced\n`);
+    if (replaced) process.stderr.write(`raftctl: ${file} already existed and was replaced\n`);
     const checksum = shownChecksum(saved.checksum);
     await output.value(
       { file, cluster, index, term, parts, bytes, checksum },
@@ -37,7 +37,7 @@ async function saveFrom(client: Client, file: string): Promise<Saved> {
     } catch (error) {
       const isGone = error instanceof RaftdError && error.code === 'SNAPSHOT_GONE';
       if (!isGone || attempt === ATTEMPTS) throw error;
-      process.stderr.write(`raftctl: ${error.message}; beginning anew\n`);
+      process.stderr.write(`raftctl: ${error.message}; starting again\n`);
     }
   }
 }
@@ -45,7 +45,7 @@ async function saveFrom(client: Client, file: string): Promise<Saved> {
 async function saveOnce(client: Client, file: string): Promise<Saved> {
   const parts = client.snapshot()[Symbol.asyncIterator]();
   const first = await parts.next();
-  if (first.done === true) throw new Error('a snapshot has a first part');
+  if (first.done === true) throw new Error('the snapshot has no parts');
   const { source } = first.value;
   const progress = new Progress('saving', source.sizeBytes);
   const header: SnapshotHeader = {

@@ -2,15 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, connect, RaftdError } from '@raftd/client';
 import type { Logger } from '@raftd/server';
 
-/** Between two attempts that failed at once, ms. */
 const PAUSE_MS = 1_000;
 
-/**
- * Asks the cluster until a leader answers. A cluster that has none now may get one at any moment:
- * whoever starts all machines at once wants no node to give up. Rejects where asking again is of
- * no use.
- */
-export async function askUntilAnswered<T>(
+/** Retries until a leader answers, so that nodes can start in any order. */
+export async function requestWithRetries<T>(
   endpoints: string,
   log: Logger,
   ask: (client: Client) => Promise<T>,
@@ -20,16 +15,16 @@ export async function askUntilAnswered<T>(
       await using client = await connect(endpoints);
       return await ask(client);
     } catch (error) {
-      if (!(error instanceof RaftdError) || !mayPass(error)) throw error;
+      if (!(error instanceof RaftdError) || !isTransient(error)) throw error;
       const { code, message } = error;
-      log.warn({ endpoints, code, reason: message }, 'no leader lets this node in yet; asking on');
+      log.warn({ event: 'join_retry', endpoints, code, reason: message }, 'could not join the cluster; retrying');
       await sleep(PAUSE_MS);
     }
   }
 }
 
-/** The same for whoever can go on without an answer. */
-export async function askBriefly<T>(
+/** Makes one attempt, and returns undefined if the cluster is unavailable. */
+export async function requestOnce<T>(
   endpoints: string,
   ask: (client: Client) => Promise<T>,
 ): Promise<T | undefined> {
@@ -37,12 +32,12 @@ export async function askBriefly<T>(
     await using client = await connect(endpoints, { timeoutMs: 5_000, callTimeoutMs: 5_000 });
     return await ask(client);
   } catch (error) {
-    if (error instanceof RaftdError && mayPass(error)) return undefined;
+    if (error instanceof RaftdError && isTransient(error)) return undefined;
     throw error;
   }
 }
 
-/** Refused for what need not stay so: members that are down, a former life that just ended. */
-function mayPass({ retryable, code, details }: RaftdError): boolean {
+/** Whether the error is temporary. `alive` means that the old incarnation was seen recently. */
+function isTransient({ retryable, code, details }: RaftdError): boolean {
   return retryable || code === 'QUORUM_AT_RISK' || details['alive'] === true;
 }

@@ -1,14 +1,14 @@
 import { createHash, randomBytes, randomInt } from 'node:crypto';
 import type { Clock, Timers } from '@raftd/server';
 
-// What the pure packages are handed: the only clocks, timers and randomness of a node.
+// The real clock of a node.
 
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
 };
 
-/** `defer` is the check phase of the event loop: after every socket that was ready was read. */
+/** `defer` runs in the event loop's check phase, after ready sockets have been read. */
 export const systemTimers: Timers = {
   after: (delayMs, callback) => {
     const timer = setTimeout(callback, delayMs);
@@ -21,7 +21,7 @@ export const systemTimers: Timers = {
 
 const DRAWS = 2 ** 47;
 
-/** [0, 1) from the operating system's generator: no two nodes share a stream (R-011). */
+/** A number in [0, 1) from the system's generator, so nodes never share a sequence (R-011). */
 export function systemRandom(): number {
   return randomInt(DRAWS) / DRAWS;
 }

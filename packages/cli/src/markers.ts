@@ -1,0 +1,106 @@
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import type { FaultCode } from '@raftd/server';
+import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
+
+/**
+ * Recovery markers in the data directory. Each `NAME.json` has one line of JSON and one with its
+ * CRC-32. A marker names its incarnation or cluster, so that an outdated one has no effect.
+ */
+export interface Markers {
+  /** This incarnation's data is invalid and must not be served. */
+  readonly unfit: {
+    readonly incarnation: string;
+    readonly code: FaultCode;
+    readonly message: string;
+  };
+  /** Clusters that this node created in a recovery, oldest first. */
+  readonly begun: { readonly beginnings: readonly Recovery[] };
+  /** An empty node joins these endpoints instead of forming a cluster. */
+  readonly join: { readonly endpoints: string };
+}
+
+export interface Recovery {
+  readonly cluster: string;
+  readonly by: 'force-new-cluster' | 'restore';
+  /** The token base as a decimal string. `atMs` is the wall-clock time of the recovery. */
+  readonly tokenBase: string;
+  readonly atMs: number;
+  /** The id of the cluster that this one replaces, if recorded. */
+  readonly supersedes?: string | undefined;
+}
+
+/** Several records are kept, because a recovery can be interrupted and repeated. */
+const RECOVERIES_KEPT = 8;
+
+/** The recovery that created this cluster on this node, if any. */
+export function recoveryOf(directory: string, cluster: string | undefined): Recovery | undefined {
+  const beginnings = readMarker(directory, 'begun')?.beginnings ?? [];
+  return beginnings.find((recovery) => recovery.cluster === cluster);
+}
+
+/** The chain of clusters that this one replaced, newest first. */
+export function supersededBy(
+  directory: string,
+  cluster: string | undefined,
+): readonly { readonly clusterId: string; readonly atMs: number }[] {
+  const { supersedes, atMs = 0 } = recoveryOf(directory, cluster) ?? {};
+  if (supersedes === undefined) return [];
+  return [{ clusterId: supersedes, atMs }, ...supersededBy(directory, supersedes)];
+}
+
+export function addRecovery(directory: string, recovery: Recovery): void {
+  const beginnings = [...knownRecoveries(directory), recovery].slice(-RECOVERIES_KEPT);
+  writeMarker(directory, 'begun', { beginnings });
+}
+
+/** Ignores a damaged marker, because a recovery must work on a damaged directory. */
+export function knownRecoveries(directory: string): readonly Recovery[] {
+  try {
+    return readMarker(directory, 'begun')?.beginnings ?? [];
+  } catch (error) {
+    if (error instanceof StorageError) return [];
+    throw error;
+  }
+}
+
+/** @throws {StorageError} DATA_DAMAGED if the checksum does not match. */
+export function readMarker<T extends keyof Markers>(directory: string, name: T): Markers[T] | undefined {
+  const path = pathOf(directory, name);
+  let lines: readonly string[];
+  try {
+    lines = readFileSync(path, 'utf8').split('\n');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+  const [text = '', checksum] = lines;
+  if (checksum === checksumOf(text)) return JSON.parse(text) as Markers[T];
+  const message = `the file ${path} is damaged; start this node with raftd --rejoin`;
+  throw new StorageError('DATA_DAMAGED', message);
+}
+
+/** Removes the markers of an earlier incarnation when a node joins. */
+export function clearMarkers(directory: string): void {
+  for (const name of ['unfit', 'begun'] as const) rmSync(pathOf(directory, name), { force: true });
+}
+
+/** Writes the marker atomically and durably. */
+export function writeMarker<T extends keyof Markers>(directory: string, name: T, note: Markers[T]): void {
+  makeDirectory(directory);
+  const path = pathOf(directory, name);
+  const unfinished = `${path}.unfinished`;
+  const text = JSON.stringify(note);
+  writeFileSync(unfinished, `${text}\n${checksumOf(text)}\n`, { flush: true });
+  renameSync(unfinished, path);
+  syncDirectory(directory);
+}
+
+function pathOf(directory: string, name: keyof Markers): string {
+  return join(directory, `${name}.json`);
+}
+
+function checksumOf(text: string): string {
+  return crc32(text).toString(16).padStart(8, '0');
+}
