@@ -1,5 +1,5 @@
 import { BaseFence, type FenceOptions } from './base-fence.js';
-import { FenceError } from './fence-error.js';
+import { FenceError, isRefusal } from './fence-error.js';
 import type { GrantSource } from './grant-source.js';
 
 export interface SqlFenceOptions extends FenceOptions {
@@ -40,6 +40,16 @@ export abstract class SqlFence extends BaseFence {
       throw error;
     });
     return this.#installed;
+  }
+
+  /**
+   * A leader that paused inside a write finds its connection closed. If it was replaced meanwhile,
+   * this throws FENCED instead of the driver's error, so that `election.run()` campaigns again.
+   */
+  protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
+    if (error instanceof FenceError || !('held' in source) || source.held !== false) throw error;
+    const refusal = await this.precheck(source).catch((reason: unknown) => reason);
+    throw isRefusal(refusal) ? refusal : error;
   }
 
   protected abstract createSchema(): Promise<void>;

@@ -115,9 +115,13 @@ export function testSqlContract(sql: SqlAdapter) {
 
   test('a leader that stays paused in its transaction is disconnected', async () => {
     const fence = await raised(A);
-    const resume = await pausedWrite(sql.fence({ idleTimeoutMs: 2_000 }), A, 'of A');
+    const resume = await pausedWrite(
+      sql.fence({ idleTimeoutMs: 2_000 }),
+      { ...A, held: false },
+      'of A',
+    );
     await fence.write(B, insert('of B'));
-    expect(await resume()).not.toBe('ok');
+    expect(await resume()).toBe('FENCED');
     expect(await log()).toEqual(['of B']);
   });
 

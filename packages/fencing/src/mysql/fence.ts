@@ -48,7 +48,7 @@ export class Fence extends SqlFence {
       });
       this.countAccepted(parsed, raised);
       return result;
-    });
+    }).catch((error: unknown) => this.rethrow(source, error));
   }
 
   /**

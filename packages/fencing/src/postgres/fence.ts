@@ -45,7 +45,7 @@ export class Fence extends SqlFence {
       await commit(client, parsed.grant);
       this.countAccepted(parsed, raised);
       return result;
-    });
+    }).catch((error: unknown) => this.rethrow(source, error));
   }
 
   /** Fences a transaction that the caller opened. A refusal aborts that transaction. */
