@@ -24,7 +24,7 @@ test('a backup restored twice, and a wiped cluster: tokens are above every one g
     const restoring = cluster.ids.map((id) => raftctl(cluster, ...restoreOf(cluster, id, file)));
     const putAway = {
       code: 0,
-      stderr: expect.stringMatching(/data are now in .*retired-/) as string,
+      stderr: expect.stringMatching(/existing data of .* to .*retired-/) as string,
     };
     expect(await Promise.all(restoring)).toMatchObject([putAway, putAway, putAway]);
     await cluster.start();

@@ -58,7 +58,7 @@ test('a survivor of three goes on alone, once, and the others come back to it', 
   // Left in a unit file, the flag does nothing more.
   await cluster.kill('n2');
   const again = await cluster.startNode('n2', ['--force-new-cluster']);
-  expect(again.stderr).toMatch(/was done, and is not done again/);
+  expect(again.stderr).toMatch(/"event":"force_ignored"/);
   const list = await client.members.list(ASKING);
   expect([list.cluster, list.members.length]).toEqual([begun, 3]);
   expect((await client.get('key', ASKING))?.valueText).toBe('more');

@@ -51,7 +51,7 @@ test('a damaged note about the directory is refused like other damage, and gone 
 
 test('killed at any step of its return, a node goes on with the next start', async () => {
   await damage('n2');
-  for (const step of ['asks to come back', 'is put away', 'joined a cluster']) {
+  for (const step of ['"rejoining"', '"data_archived"', '"cluster_joined"']) {
     await killAt('n2', step);
   }
   await cluster.startNode('n2', ['--rejoin']);

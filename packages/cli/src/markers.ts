@@ -66,7 +66,10 @@ export function knownRecoveries(directory: string): readonly Recovery[] {
 }
 
 /** @throws {StorageError} DATA_DAMAGED if the checksum does not match. */
-export function readMarker<T extends keyof Markers>(directory: string, name: T): Markers[T] | undefined {
+export function readMarker<T extends keyof Markers>(
+  directory: string,
+  name: T,
+): Markers[T] | undefined {
   const path = pathOf(directory, name);
   let lines: readonly string[];
   try {
@@ -87,7 +90,11 @@ export function clearMarkers(directory: string): void {
 }
 
 /** Writes the marker atomically and durably. */
-export function writeMarker<T extends keyof Markers>(directory: string, name: T, note: Markers[T]): void {
+export function writeMarker<T extends keyof Markers>(
+  directory: string,
+  name: T,
+  note: Markers[T],
+): void {
   makeDirectory(directory);
   const path = pathOf(directory, name);
   const unfinished = `${path}.unfinished`;

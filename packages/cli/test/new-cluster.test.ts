@@ -38,12 +38,16 @@ describe('the tokens of a state that begins anew', () => {
 
   it('are refused where the clock is behind them, with what to do', () => {
     const machine = machineBegunAt(Date.now() + YEAR_MS);
-    expect(() => resetForNewCluster(machine, EMPTY, undefined)).toThrow(/correct the clock.*--fence-above/);
+    expect(() => resetForNewCluster(machine, EMPTY, undefined)).toThrow(
+      /correct the clock.*--fence-above/,
+    );
   });
 
   it('are refused so near to their end that a cluster could run out of them', () => {
     const machine = machineBegunAt(Date.now() - YEAR_MS);
-    expect(() => resetForNewCluster(machine, EMPTY, (1n << 53n) - 1n)).toThrow(/below 9\d+, to leave room/);
+    expect(() => resetForNewCluster(machine, EMPTY, (1n << 53n) - 1n)).toThrow(
+      /below 9\d+, to leave room/,
+    );
   });
 
   it('go on above those of a cluster that began here with a higher base, and its grants', () => {

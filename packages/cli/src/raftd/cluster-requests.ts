@@ -17,7 +17,10 @@ export async function requestWithRetries<T>(
     } catch (error) {
       if (!(error instanceof RaftdError) || !isTransient(error)) throw error;
       const { code, message } = error;
-      log.warn({ event: 'join_retry', endpoints, code, reason: message }, 'could not join the cluster; retrying');
+      log.warn(
+        { event: 'join_retry', endpoints, code, reason: message },
+        'could not join the cluster; retrying',
+      );
       await sleep(PAUSE_MS);
     }
   }

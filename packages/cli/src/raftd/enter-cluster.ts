@@ -39,7 +39,10 @@ export async function enterCluster(settings: RaftdSettings, log: Logger): Promis
 }
 
 /** Throws a `NodeFault` if this incarnation's data was marked as diverged or rolled back. */
-function assertDataValid({ dataDirectory }: RaftdSettings, { incarnation, cluster }: LoadedStore): void {
+function assertDataValid(
+  { dataDirectory }: RaftdSettings,
+  { incarnation, cluster }: LoadedStore,
+): void {
   if (cluster === undefined) return;
   const unfit = readMarker(dataDirectory, 'unfit');
   if (unfit?.incarnation !== incarnation || unfit.code === 'SNAPSHOT_UNUSABLE') return;
@@ -52,7 +55,7 @@ function assertClock(): void {
   if (now <= LAST_BEGINNING_MS) return;
   const last = new Date(LAST_BEGINNING_MS).toISOString();
   const message =
-    `the clock of this machine says ${new Date(now).toISOString()}, and a cluster cannot be created ` +
+    `the system clock shows ${new Date(now).toISOString()}, and a cluster cannot be created ` +
     `after ${last}: correct the clock`;
   throw new UsageError('CLOCK_WRONG', message);
 }

@@ -40,7 +40,7 @@ Examples:
   $ raftd --id n4 --advertise 10.0.0.4:7400 --join 10.0.0.1:7400
   $ raftd --config /etc/raftd.yaml`;
 
-function makeCommand(version: string): Command {
+export function makeCommand(version: string): Command {
   return new Command('raftd')
     .description('run one node of a raftd cluster')
     .version(version)

@@ -43,7 +43,8 @@ export async function forceNewCluster(settings: RaftdSettings, log: Logger): Pro
     tokenBase,
   });
   const details = {
-    event: 'cluster_forced', before: storage.loaded.cluster?.clusterId,
+    event: 'cluster_forced',
+    before: storage.loaded.cluster?.clusterId,
     clusterId: identity.clusterId,
     entry: machine.appliedIndex,
     tokenBase: tokenBase.toString(),
@@ -56,7 +57,10 @@ function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log:
   if (begun?.by !== 'force-new-cluster') return false;
   const path = join(dataDirectory, 'begun.json');
   const fact = '--force-new-cluster was already applied and is ignored; remove the flag.';
-  log.warn({ event: 'force_ignored', clusterId: begun.cluster }, `${fact} To apply it again, delete ${path}`);
+  log.warn(
+    { event: 'force_ignored', clusterId: begun.cluster },
+    `${fact} To apply it again, delete ${path}`,
+  );
   return true;
 }
 

@@ -86,7 +86,10 @@ export function makeLogger(
 ): Logger {
   const log = pino({ level: logLevel, base: { node: id } }, output);
   output.onLost((lines) => {
-    log.warn({ event: 'log_lines_dropped', lines }, 'dropped log lines because stderr was blocked or its disk was full');
+    log.warn(
+      { event: 'log_lines_dropped', lines },
+      'dropped log lines because stderr was blocked or its disk was full',
+    );
   });
   return log;
 }

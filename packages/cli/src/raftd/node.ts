@@ -148,9 +148,15 @@ function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
   const limits = limitsFor(settings, resources);
   const { stateQuotaBytes = 0 } = limits.server;
   const { clientConnectionsMax } = limits.transport;
-  log.info({ event: 'resource_limits', ...resources, stateQuotaBytes, clientConnectionsMax }, 'resource limits');
+  log.info(
+    { event: 'resource_limits', ...resources, stateQuotaBytes, clientConnectionsMax },
+    'resource limits',
+  );
   if (stateQuotaBytes > Math.min(resources.heapBytes, resources.memoryBytes) / 2) {
-    log.warn({ event: 'quota_too_high' }, '--state-quota is above half of the heap or memory limit; memory may run out');
+    log.warn(
+      { event: 'quota_too_high' },
+      '--state-quota is above half of the heap or memory limit; memory may run out',
+    );
   }
   if (clientConnectionsMax < DEFAULT_TRANSPORT_SETTINGS.clientConnectionsMax) {
     const message =
@@ -162,7 +168,11 @@ function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
 }
 
 /** Records a permanent data fault, so that the next start refuses the data too. */
-function markInvalidData(settings: RaftdSettings, { incarnation }: LoadedStore, error: Error): void {
+function markInvalidData(
+  settings: RaftdSettings,
+  { incarnation }: LoadedStore,
+  error: Error,
+): void {
   if (!(error instanceof NodeFault) || !isDataFault(error)) return;
   const { code, message } = error;
   writeMarker(settings.dataDirectory, 'unfit', { incarnation, code, message });
@@ -216,7 +226,10 @@ async function listening(listener: Listener, log: Logger): Promise<void> {
       throw new ListenFailure(error);
     }
     if (attempt === 1) {
-      log.warn({ event: 'listen_retry' }, `--listen: ${error.message}; retrying for ${LISTEN_RETRY_FOR_MS / 1_000} s`);
+      log.warn(
+        { event: 'listen_retry' },
+        `--listen: ${error.message}; retrying for ${LISTEN_RETRY_FOR_MS / 1_000} s`,
+      );
     }
     await sleep(LISTEN_RETRY_EVERY_MS);
   }

@@ -57,7 +57,10 @@ async function whyUnusable(
   if (unfit?.incarnation === incarnation) return unfit.message;
   const list = await requestOnce(endpoints, (client) => client.members.list());
   if (list === undefined) {
-    log.warn({ event: 'rejoin_unverified' }, '--rejoin: could not verify membership; using the existing data');
+    log.warn(
+      { event: 'rejoin_unverified' },
+      '--rejoin: could not verify membership; using the existing data',
+    );
     return undefined;
   }
   if (list.cluster !== cluster.clusterId) {
@@ -67,9 +70,15 @@ async function whyUnusable(
   if (self?.incarnation !== incarnation) {
     // Wait until the removal is committed. If it were rolled back, a voter would lose its data.
     if (list.settled) return `${settings.id} was removed or replaced`;
-    log.warn({ event: 'rejoin_deferred' }, '--rejoin: a membership change is in progress; using the existing data');
+    log.warn(
+      { event: 'rejoin_deferred' },
+      '--rejoin: a membership change is in progress; using the existing data',
+    );
     return undefined;
   }
-  log.warn({ event: 'rejoin_not_needed' }, '--rejoin: found no fault in the data or the membership; using the existing data');
+  log.warn(
+    { event: 'rejoin_not_needed' },
+    '--rejoin: found no fault in the data or the membership; using the existing data',
+  );
   return undefined;
 }

@@ -37,12 +37,17 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
   };
   for (const warning of warnings) log.warn({ event: 'setting_warning' }, warning);
   if (startsSingleNodeCluster(settings)) {
-    log.info({ event: 'single_node' }, 'starting a new single node cluster; use --peers or --join for fault tolerance');
+    log.info(
+      { event: 'single_node' },
+      'starting a new single node cluster; use --peers or --join for fault tolerance',
+    );
   }
   const fatal = (error: Error): void => endLogged(log, error);
   const node = await startNode(settings, { log, version, fatal });
   signals.onStop = gracefulStop(node, log);
-  process.stdout.on('error', (error) => log.warn({ event: 'stdout_failed', error }, 'cannot write to stdout'));
+  process.stdout.on('error', (error) =>
+    log.warn({ event: 'stdout_failed', error }, 'cannot write to stdout'),
+  );
   process.stdout.write(readyLine(settings));
 }
 
@@ -73,7 +78,8 @@ function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] 
 
 function endLogged(log: Logger, error: unknown): never {
   const { exitCode } = exitReason(error);
-  if (exitCode === EXIT.internal) log.fatal({ event: 'internal_error', err: error }, 'internal error');
+  if (exitCode === EXIT.internal)
+    log.fatal({ event: 'internal_error', err: error }, 'internal error');
   return end(error);
 }
 

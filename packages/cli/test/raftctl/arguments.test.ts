@@ -42,6 +42,6 @@ test.each([
 });
 
 test('a backup is no stream', () => {
-  expect(() => assertNamed('-')).toThrow(/name one instead of -/);
+  expect(() => assertNamed('-')).toThrow(/file name instead of -/);
   expect(() => assertNamed('./-')).not.toThrow();
 });

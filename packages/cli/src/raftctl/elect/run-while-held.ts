@@ -59,7 +59,8 @@ export async function runWhileHeld(
     if (leadership.held) watchdog.moveDeadline(deadline());
   };
   const unwatch = leadership.onChange(report);
-  const updates = graceMs === undefined ? undefined : setInterval(report, graceMs / UPDATES_PER_GRACE);
+  const updates =
+    graceMs === undefined ? undefined : setInterval(report, graceMs / UPDATES_PER_GRACE);
   let takeOver: NodeJS.Timeout | undefined;
   const onLost = (): void => {
     watchdog.end(killAfterMs);

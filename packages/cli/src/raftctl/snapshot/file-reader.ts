@@ -52,7 +52,8 @@ export class BackupReader {
       const length = lead.readUInt32BE(0);
       const expected = lead.readUInt32BE(4);
       if (length === 0) {
-        if (expected !== part || this.#position !== this.bytes) throw damaged(this.#file, 'its end');
+        if (expected !== part || this.#position !== this.bytes)
+          throw damaged(this.#file, 'its end');
         return;
       }
       const bytes = await this.#read(length, part);
