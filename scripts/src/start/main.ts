@@ -69,14 +69,15 @@ process.stdout.write(`
 ${bold('raftd is up')}: ${nodes} nodes on ${cluster.endpoints}, ${await leader()} leads.
 Data in ${cluster.directory}${directory === undefined ? ' (temporary)' : ''}.
 
-Try, in another terminal:
+Try this in another terminal, in the same directory:
+  export PATH="$PWD/node_modules/.bin:$PATH"
   export RAFTD_ENDPOINTS=${cluster.endpoints}
-  npx raftctl status
-  npx raftctl put greeting hello
-  npx raftctl get greeting
-  npx raftctl elect billing -- sh -c 'echo "I lead with token $RAFTD_TOKEN"; sleep 60'
-  npx raftctl election show billing
-  kill -9 ${cluster.node('n1').pid}        # n1; the others go on
+  raftctl status
+  raftctl put greeting hello
+  raftctl get greeting
+  raftctl elect billing -- sh -c 'echo "I lead with token $RAFTD_TOKEN"; sleep 60'
+  raftctl election show billing
+  kill -9 ${cluster.node('n1').pid}        # kills n1; the cluster keeps working
 
 Ctrl-C stops the cluster.
 `);
