@@ -12,14 +12,14 @@ import { addRecovery, recoveryOf, readMarker, writeMarker } from '../src/markers
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-new-cluster-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** As its first leader left it, whose clock showed `wallTimeMs`. */
+/** A state machine whose first leader's clock showed `wallTimeMs`. */
 function machineBegunAt(wallTimeMs: number): Coordinator {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   for (const payload of machine.due(0, wallTimeMs)) machine.apply(1, 0, payload);
   return machine;
 }
 
-/** No cluster began here. */
+/** A directory without recovery markers. */
 const EMPTY = join(scratch, 'empty');
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 
@@ -122,7 +122,7 @@ describe('notes', () => {
     const path = join(directory, 'begun.json');
     writeMarker(directory, 'begun', { beginnings: [] });
     const whole = readFileSync(path);
-    // All but the line's end after the checksum.
+    // Damage each byte except the final newline.
     for (let at = 0; at < whole.length - 1; at += 1) {
       const flipped = Buffer.from(whole);
       flipped[at] = (flipped[at] ?? 0) ^ (1 << (at % 8));

@@ -37,6 +37,6 @@ test('as the naive model: a grant passes unless one admitted before stands above
     }),
     { numRuns: 500 },
   );
-  // A run in which nothing was refused has shown nothing.
+  // Every outcome must occur, or the test proves nothing.
   for (const count of Object.values(seen)) expect(count).toBeGreaterThan(100);
 });

@@ -7,7 +7,7 @@ const TOKEN = 7n;
 const evicted = { from: { token: TOKEN }, cause: 'evicted', reason: 'deploy 17' };
 const earlier = { from: { token: 6n }, cause: 'resigned', reason: '' };
 
-/** Each look at the history finds the next of `looks`; after the last the cluster is gone. */
+/** Each history query returns the next item of `looks`, and fails after the last. */
 function told(reason: LossReason, ...looks: readonly object[][]): Promise<string> {
   const left = [...looks];
   const history = (): Promise<object> => {

@@ -17,7 +17,7 @@ interface Started {
   readonly said: string;
 }
 
-/** In a session of its own; resolves once it has said something. */
+/** Starts the script in its own session, and waits for its first output. */
 async function start(script: string, environment = {}): Promise<Started> {
   const child = spawn('bash', ['-c', script], {
     detached: true,
@@ -40,7 +40,7 @@ describe.runIf(process.platform === 'linux')('a session', () => {
     const { child, pid } = await start('set -m; while :; do sleep 600 & echo $!; done');
     const ended = once(child, 'close');
     await endAll(pid);
-    // Each of them would hold the pipe open.
+    // The pipe closes only when all processes have exited.
     await ended;
   });
 
@@ -53,7 +53,7 @@ describe.runIf(process.platform === 'linux')('a session', () => {
   });
 
   test('of nothing but a zombie is gone', async () => {
-    // Whoever would have to wait for it becomes a program that does not.
+    // The parent execs sleep, which never reaps its child.
     const parent = await start('setsid sleep 600 & echo $!; exec sleep 600');
     while (!readFileSync(`/proc/${parent.pid}/cmdline`, 'utf8').startsWith('sleep')) {
       await sleep(10);

@@ -6,7 +6,7 @@ import type { NodeId } from '@raftd/raft';
 import { expect, onTestFinished, test } from 'vitest';
 import { LogOutput, makeLogger } from '../../src/raftd/log-output.js';
 
-/** A pipe that does not block, and whose reader reads when the test does. */
+/** A non-blocking pipe that is read only when the test asks. */
 class Pipe {
   readonly fd: number;
 
@@ -27,7 +27,7 @@ class Pipe {
     }).toThrow('EAGAIN');
   }
 
-  /** All that is there. */
+  /** Reads all available data. */
   read(): string {
     const bytes = Buffer.alloc(1024 * 1024);
     try {

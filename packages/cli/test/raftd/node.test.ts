@@ -78,7 +78,7 @@ test('a lease that nobody renews ends by itself: its key goes, its grant passes 
   const client = await TestClient.dial(settings.advertise);
   const [first, second] = ['lease-1', 'lease-2'] as never[];
   await client.command({ type: 'lease-grant', lease: first as never, ttlMs: 2_000 });
-  // Only now the node leads: before, a watch "from now on" is refused.
+  // A watch without a start revision is refused until the node is the leader.
   const ended = client.watchElection('billing', (event) => event.type === 'ended');
   await client.command({ type: 'lease-grant', lease: second as never, ttlMs: 60_000 });
   const asked = { election: 'billing', metadata: new Uint8Array(), shared: false, priority: 0 };
@@ -127,7 +127,7 @@ test('the data directory of a cluster of other nodes is refused', () => {
   expect(() => checkIdentity(settings, { ...loaded, cluster: undefined })).not.toThrow();
 });
 
-/** Straight on the transport: one request at a time, by its reply. */
+/** A minimal client that uses the transport directly. */
 class TestClient {
   readonly welcome: Welcome;
   readonly #connection: ClientDial;
@@ -155,7 +155,7 @@ class TestClient {
     }
   }
 
-  /** Undefined: the node was not ready for clients yet, as it forms its cluster after listening. */
+  /** Returns undefined if the node has not formed its cluster yet. */
   static #dialOnce(address: string): Promise<TestClient | undefined> {
     const waiting = new Map<number, (body: ReplyBody) => void>();
     const watchers = new Set<(frame: EventsFrame) => void>();
@@ -193,7 +193,7 @@ class TestClient {
     for (;;) {
       const payload = commandCodec.encode(logged);
       const body = await this.#send({ type: 'command', requestId: this.#next(), payload, logged });
-      // Just started: nobody leads for a moment.
+      // A node that has just started has no leader yet.
       if (body.type === 'error' && body.error.code === 'UNAVAILABLE') continue;
       return body;
     }
@@ -222,7 +222,7 @@ class TestClient {
     }
   }
 
-  /** The first changes of the election that hold such an event. */
+  /** Resolves with the first revision that has a matching event. */
   watchElection(
     election: string,
     holds: (event: EventsFrame['changes'][number]['events'][number]) => boolean,
