@@ -1,12 +1,12 @@
 // Without a planted bug, every directed scenario passes. `planted` runs them with their bugs.
 
 import { expect, test } from 'vitest';
-import { DIRECTED_SCHEDULES } from '../src/directed/schedules.js';
-import { DIRECTED_STORMS } from '../src/directed/storms.js';
-import { converge } from '../src/schedule/converge.js';
-import { drawBreakage } from '../src/schedule/draw-breakage.js';
-import { runSchedule } from '../src/schedule/run.js';
-import { runStorm } from '../src/storm/index.js';
+import { DIRECTED_SCHEDULES } from '../src/harnesses/directed/schedules.js';
+import { DIRECTED_STORMS } from '../src/harnesses/directed/storms.js';
+import { converge } from '../src/harnesses/schedule/converge.js';
+import { drawBreakage } from '../src/harnesses/schedule/draw-breakage.js';
+import { runSchedule } from '../src/harnesses/schedule/run.js';
+import { runStorm } from '../src/harnesses/storm/index.js';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

@@ -29,14 +29,14 @@ const FORBIDDEN_GLOBALS: Readonly<Record<string, string>> = {
 };
 
 /** Parts of sim that are programs around the world, not in it. */
-const PROGRAMS = ['sim/src/cli/', 'sim/src/planted/'];
+const PROGRAMS = ['sim/src/cli/', 'sim/src/mutants/'];
 /** Where promises of the client library are waited for. */
 const PROMISING = [
-  'sim/src/replay/',
-  'sim/src/workload/',
-  'sim/src/storm/drain.ts',
-  'sim/src/storm/liveness.ts',
-  'sim/src/storm/run.ts',
+  'sim/src/harnesses/replay/',
+  'sim/src/harnesses/workload/',
+  'sim/src/harnesses/storm/drain.ts',
+  'sim/src/harnesses/storm/liveness.ts',
+  'sim/src/harnesses/storm/run.ts',
 ];
 const PROCESS_MEMBERS = ['env', 'argv', 'exit', 'hrtime', 'nextTick', 'cpuUsage', 'memoryUsage'];
 /** ECMAScript leaves the last digits of these to the engine. */
@@ -118,7 +118,7 @@ function judgeSimulated(file: SourceFile, node: ts.Node): string | undefined {
 
 /** Between two events of a storm the promises of the client library come to rest: one turn. */
 function isTurn(file: SourceFile, node: ts.Node): boolean {
-  if (file.path !== 'sim/src/storm/drain.ts') return false;
+  if (file.path !== 'sim/src/harnesses/storm/drain.ts') return false;
   return (
     isGlobal(node, 'setImmediate') || (isGlobal(node, 'process') && isMember(node, 'nextTick'))
   );

@@ -96,23 +96,29 @@ const UNREPEATABLE = [
 ];
 
 test.each(UNREPEATABLE)('a simulated world does without: %s', (text) => {
-  expect(messages(checkSimulated, { ...SIM, 'sim/src/storm/a.ts': text })).toHaveLength(1);
+  expect(messages(checkSimulated, { ...SIM, 'sim/src/harnesses/storm/a.ts': text })).toHaveLength(
+    1,
+  );
   expect(messages(checkSimulated, { ...SIM, 'sim/src/cli/a.ts': text })).toEqual([]);
   expect(messages(checkSimulated, { ...SIM, 'sim/test/a.test.ts': text })).toEqual([]);
 });
 
 test('only who drives the client library waits for promises, and one place for a turn', () => {
   const text = 'export async function a() {}';
-  expect(messages(checkSimulated, { ...SIM, 'sim/src/workload/a.ts': text })).toEqual([]);
+  expect(messages(checkSimulated, { ...SIM, 'sim/src/harnesses/workload/a.ts': text })).toEqual([]);
   expect(messages(checkSimulated, { ...SIM, 'sim/src/history/a.ts': text })).toHaveLength(1);
   const turn = 'setImmediate(() => 1);';
-  expect(messages(checkSimulated, { ...SIM, 'sim/src/storm/drain.ts': turn })).toEqual([]);
-  expect(messages(checkSimulated, { ...SIM, 'sim/src/workload/a.ts': turn })).toHaveLength(1);
+  expect(messages(checkSimulated, { ...SIM, 'sim/src/harnesses/storm/drain.ts': turn })).toEqual(
+    [],
+  );
+  expect(
+    messages(checkSimulated, { ...SIM, 'sim/src/harnesses/workload/a.ts': turn }),
+  ).toHaveLength(1);
 });
 
 test('a simulated process may go by that name', () => {
   const text = 'function a(process: { kill(): void }) { process.kill(); }';
-  expect(messages(checkSimulated, { ...SIM, 'sim/src/storm/a.ts': text })).toEqual([]);
+  expect(messages(checkSimulated, { ...SIM, 'sim/src/harnesses/storm/a.ts': text })).toEqual([]);
 });
 
 test.each(['const a = Math.log(2);', 'const a = Math.pow(2, 3);', '[].sort();', '[].toSorted();'])(

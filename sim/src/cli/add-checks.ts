@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { ScopeName } from '../explore/index.js';
-import { SCOPE_NAMES } from '../explore/index.js';
-import type { BugClass } from '../planted/bug.js';
-import { SEED_BUDGET } from '../planted/bug.js';
+import type { ScopeName } from '../harnesses/explore/index.js';
+import { SCOPE_NAMES } from '../harnesses/explore/index.js';
+import type { BugClass } from '../mutants/bug.js';
+import { SEED_BUDGET } from '../mutants/bug.js';
 import { oneOf } from './arguments.js';
 import { runCalm } from './calm-command.js';
 import { runCheckHistory } from './check-history-command.js';
@@ -17,8 +17,8 @@ import {
   seedOption,
   SEEDS_MAX,
 } from './flags.js';
-import type { Surroundings } from './surroundings.js';
-import { firstSeed } from './surroundings.js';
+import type { Surroundings } from './dependencies.js';
+import { firstSeed } from './dependencies.js';
 
 const CLASSES: readonly BugClass[] = ['a', 'b', 'c'];
 const DETERMINISM_SEEDS = 200;

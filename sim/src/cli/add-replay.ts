@@ -2,8 +2,8 @@ import type { Command } from 'commander';
 import { bugOption, countOption } from './flags.js';
 import type { ReplayRequest } from './replay-command.js';
 import { runReplay } from './replay-command.js';
-import type { Surroundings } from './surroundings.js';
-import { plantedBug } from './surroundings.js';
+import type { Surroundings } from './dependencies.js';
+import { plantedBug } from './dependencies.js';
 import { runWithBug, withoutBug } from './with-bug.js';
 
 const EVENTS_DEFAULT = 3_000;

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { PlanOptions } from '../replay/engine.js';
-import type { FaultKind } from '../storm/fault-kind.js';
-import { FAULT_KINDS } from '../storm/fault-kind.js';
+import type { PlanOptions } from '../harnesses/replay/engine.js';
+import type { FaultKind } from '../harnesses/storm/fault-kind.js';
+import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
 
 import {
   bugOption,
@@ -15,8 +15,8 @@ import {
 } from './flags.js';
 import type { StormRequest } from './storm-command.js';
 import { runStorms } from './storm-command.js';
-import type { Surroundings } from './surroundings.js';
-import { firstSeed, plantedBug } from './surroundings.js';
+import type { Surroundings } from './dependencies.js';
+import { firstSeed, plantedBug } from './dependencies.js';
 import { UsageError } from './usage-error.js';
 import { runWithBug, withoutBug } from './with-bug.js';
 

@@ -1,5 +1,5 @@
-import { planCalm } from '../storm/index.js';
-import type { StormEngine } from '../replay/engine.js';
+import { planCalm } from '../harnesses/storm/index.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
 import { showSeed } from './arguments.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
 import type { RunSeed } from './run-seed.js';

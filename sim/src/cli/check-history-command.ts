@@ -1,5 +1,5 @@
-import type { Verdict } from '../linearizability/index.js';
-import { checkHistoryText } from '../linearizability/index.js';
+import type { Verdict } from '../checkers/linearizability/index.js';
+import { checkHistoryText } from '../checkers/linearizability/index.js';
 import { EXIT } from './exit-codes.js';
 import { readText } from './files.js';
 import type { Terminal } from './terminal.js';

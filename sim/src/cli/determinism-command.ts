@@ -1,6 +1,6 @@
-import { checkDeterminism } from '../replay/determinism.js';
-import type { Determinism } from '../replay/determinism.js';
-import type { StormEngine } from '../replay/engine.js';
+import { checkDeterminism } from '../harnesses/replay/determinism.js';
+import type { Determinism } from '../harnesses/replay/determinism.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
 import { seedAt, showSeed } from './arguments.js';
 import { EXIT } from './exit-codes.js';
 import type { RunSeed } from './run-seed.js';

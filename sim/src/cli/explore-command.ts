@@ -1,6 +1,6 @@
-import type { Exploration, FoundViolation, ScopeName } from '../explore/index.js';
-import { goldenOf, unlikeGolden } from '../explore/index.js';
-import { runCrew } from './crew.js';
+import type { Exploration, FoundViolation, ScopeName } from '../harnesses/explore/index.js';
+import { goldenOf, unlikeGolden } from '../harnesses/explore/index.js';
+import { runCrew } from './worker-pool.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
 import type { Explored, ExploreJob } from './explore-job.js';
 import { table } from './table.js';

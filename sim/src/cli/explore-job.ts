@@ -1,5 +1,5 @@
-import type { Exploration, ScopeName } from '../explore/index.js';
-import { exploreScope } from '../explore/index.js';
+import type { Exploration, ScopeName } from '../harnesses/explore/index.js';
+import { exploreScope } from '../harnesses/explore/index.js';
 
 export interface ExploreJob {
   readonly scope: ScopeName;

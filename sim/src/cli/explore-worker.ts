@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import type { CrewJob, CrewResult } from './crew.js';
+import type { CrewJob, CrewResult } from './worker-pool.js';
 import type { Explored, ExploreJob } from './explore-job.js';
 import { exploreJob } from './explore-job.js';
 

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { Option } from 'commander';
-import { FAULT_KINDS } from '../storm/fault-kind.js';
-import type { FaultKind } from '../storm/fault-kind.js';
+import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
+import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 import { decimal, oneOf, parseSeed, wholeNumber } from './arguments.js';
 import type { Range } from './arguments.js';
 

@@ -1,5 +1,5 @@
 import type { StormTotals } from './storm-totals.js';
-import { YARDSTICK_MS } from './yardstick.js';
+import { YARDSTICK_MS } from './calibration.js';
 
 /**
  * A threshold that a run must meet, so that a simulator that does too little cannot pass.

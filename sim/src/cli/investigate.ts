@@ -1,17 +1,17 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { StormEngine } from '../replay/engine.js';
-import { showPlanFile } from '../replay/plan-file.js';
-import { retellPlan } from '../replay/retell.js';
-import type { Shrunk } from '../replay/shrink.js';
-import { shrinkPlan } from '../replay/shrink.js';
-import { tryPlan } from '../replay/trial.js';
-import type { StormFailure } from '../storm/failure.js';
-import type { StormPlan } from '../storm/plan.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
+import { showPlanFile } from '../harnesses/replay/plan-file.js';
+import { retellPlan } from '../harnesses/replay/retell.js';
+import type { Shrunk } from '../harnesses/replay/shrink.js';
+import { shrinkPlan } from '../harnesses/replay/shrink.js';
+import { tryPlan } from '../harnesses/replay/trial.js';
+import type { StormFailure } from '../harnesses/storm/failure.js';
+import type { StormPlan } from '../harnesses/storm/plan.js';
 import { showSeed } from './arguments.js';
 import { writeText } from './files.js';
-import type { Investigated } from './failure-page.js';
+import type { Investigated } from './failure-report.js';
 import type { Terminal } from './terminal.js';
 
 const EVENTS_SHOWN = 30;

@@ -1,4 +1,4 @@
-import type { PlanOptions } from '../replay/engine.js';
+import type { PlanOptions } from '../harnesses/replay/engine.js';
 
 /** The arguments of `storm` that draw the same plan from the same seed. */
 export function planFlags(plan: PlanOptions): readonly string[] {

@@ -5,7 +5,7 @@ import type {
   PlantedBug,
   PlantedOptions,
   PlantedReport,
-} from '../planted/index.js';
+} from '../mutants/index.js';
 import {
   CATALOGUE,
   checkersOf,
@@ -19,9 +19,9 @@ import {
   markdownTable,
   runPlanted,
   runShrinking,
-} from '../planted/index.js';
+} from '../mutants/index.js';
 import { EXIT } from './exit-codes.js';
-import { describeCatch, describeMiss } from './planted-story.js';
+import { describeCatch, describeMiss } from './planted-report.js';
 import { table } from './table.js';
 import type { Terminal } from './terminal.js';
 import { UsageError } from './usage-error.js';

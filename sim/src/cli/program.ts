@@ -5,7 +5,7 @@ import { addReplay } from './add-replay.js';
 import { addStorm } from './add-storm.js';
 import { EXIT } from './exit-codes.js';
 import { EXAMPLES } from './help.js';
-import type { Surroundings } from './surroundings.js';
+import type { Surroundings } from './dependencies.js';
 import { UsageError } from './usage-error.js';
 
 export function simProgram(surroundings: Surroundings): Command {

@@ -1,13 +1,18 @@
 import { dirname } from 'node:path';
-import type { StormEngine } from '../replay/engine.js';
-import type { PlanFile } from '../replay/plan-file.js';
-import { parsePlanFile } from '../replay/plan-file.js';
-import { retellPlan } from '../replay/retell.js';
-import type { Retold } from '../replay/retell.js';
-import { PlanInvalid } from '../replay/shapes.js';
-import type { StormPlan } from '../storm/plan.js';
-import { drawPlan } from '../replay/draw-plan.js';
-import { countOf, describeFaults, describeLiveness, describeSize } from '../story/describe-plan.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
+import type { PlanFile } from '../harnesses/replay/plan-file.js';
+import { parsePlanFile } from '../harnesses/replay/plan-file.js';
+import { retellPlan } from '../harnesses/replay/retell.js';
+import type { Retold } from '../harnesses/replay/retell.js';
+import { PlanInvalid } from '../harnesses/replay/shapes.js';
+import type { StormPlan } from '../harnesses/storm/plan.js';
+import { drawPlan } from '../harnesses/replay/draw-plan.js';
+import {
+  countOf,
+  describeFaults,
+  describeLiveness,
+  describeSize,
+} from '../report/describe-plan.js';
 import { looksLikeSeed, parseSeed, showSeed } from './arguments.js';
 import { EXIT, exitClassOf, exitCodeOf } from './exit-codes.js';
 import { prepareDirectory, readText, writeText } from './files.js';

@@ -1,6 +1,6 @@
-import type { PlanOptions, StormEngine } from '../replay/engine.js';
-import type { StormFailure } from '../storm/failure.js';
-import type { StormResult } from '../storm/result.js';
+import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
+import type { StormFailure } from '../harnesses/storm/failure.js';
+import type { StormResult } from '../harnesses/storm/result.js';
 
 /** How all seeds of a run are planned. */
 export interface StormOrders {

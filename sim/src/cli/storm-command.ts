@@ -1,8 +1,8 @@
-import type { PlanOptions, StormEngine } from '../replay/engine.js';
+import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
 import { showSeed, seedAt } from './arguments.js';
-import { runCrew } from './crew.js';
+import { runCrew } from './worker-pool.js';
 import { exitCodeOf, EXIT } from './exit-codes.js';
-import { describeFailure } from './failure-page.js';
+import { describeFailure } from './failure-report.js';
 import { prepareDirectory } from './files.js';
 import { planFlags } from './plan-flags.js';
 import { investigate } from './investigate.js';

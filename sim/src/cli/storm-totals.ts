@@ -1,7 +1,7 @@
-import { FAULT_KINDS } from '../storm/fault-kind.js';
-import type { FaultKind } from '../storm/fault-kind.js';
-import type { StormFailure } from '../storm/failure.js';
-import { SOMETIMES } from '../storm/sometimes/sometimes.js';
+import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
+import type { FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { StormFailure } from '../harnesses/storm/failure.js';
+import { SOMETIMES } from '../harnesses/storm/sometimes/sometimes.js';
 import type { SeedReport } from './seed-report.js';
 
 export interface FailedSeed {

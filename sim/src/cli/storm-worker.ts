@@ -1,9 +1,9 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { STORM_ENGINE } from '../replay/storm-engine.js';
-import type { CrewJob, CrewResult } from './crew.js';
+import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
+import type { CrewJob, CrewResult } from './worker-pool.js';
 import type { SeedReport, StormOrders } from './seed-report.js';
 import { runSeed } from './seed-report.js';
-import { measureYardstick } from './yardstick.js';
+import { measureYardstick } from './calibration.js';
 
 // One thread of the crew: runs the seeds it is sent, one at a time.
 

@@ -1,8 +1,8 @@
-import { FAULT_KINDS } from '../storm/fault-kind.js';
+import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
 import { showSeed } from './arguments.js';
 import type { GateVerdict } from './gates.js';
 import { describeGate, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from './gates.js';
-import type { Paint } from './paint.js';
+import type { Paint } from './colors.js';
 import type { StormTotals } from './storm-totals.js';
 import { bar, showNumber, table } from './table.js';
 

@@ -1,5 +1,5 @@
-import type { Paint } from './paint.js';
-import { paintFor, PLAIN } from './paint.js';
+import type { Paint } from './colors.js';
+import { paintFor, PLAIN } from './colors.js';
 
 /** Where commands print: results on stdout, progress on stderr. */
 export interface Terminal {

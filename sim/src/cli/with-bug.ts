@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Patch } from '../planted/patch.js';
-import { PATCH_VARIABLE } from '../planted/patch-variable.js';
-import { BUG_VARIABLE } from './surroundings.js';
+import type { Patch } from '../mutants/patch.js';
+import { PATCH_VARIABLE } from '../mutants/patch-variable.js';
+import { BUG_VARIABLE } from './dependencies.js';
 import { UsageError } from './usage-error.js';
 
-const REGISTER = new URL('../planted/register.js', import.meta.url);
+const REGISTER = new URL('../mutants/register.js', import.meta.url);
 const MAIN = new URL('./main.js', import.meta.url);
 
 /**
@@ -17,8 +17,8 @@ const MAIN = new URL('./main.js', import.meta.url);
  */
 export async function runWithBug(id: string, args: readonly string[]): Promise<number> {
   // They bring the compiler with them, which other commands need not wait for.
-  const { CATALOGUE } = await import('../planted/index.js');
-  const { isUnplantable, patchOf } = await import('../planted/patch.js');
+  const { CATALOGUE } = await import('../mutants/index.js');
+  const { isUnplantable, patchOf } = await import('../mutants/patch.js');
   const bug = CATALOGUE.find((candidate) => candidate.id === id);
   if (bug === undefined) {
     const ids = CATALOGUE.map((known) => known.id).join(' ');

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { simProgram } from '../../src/cli/program.js';
 import { currentCommit } from '../../src/cli/run-seed.js';
 import { KeptTerminal } from '../../src/cli/terminal.js';
-import { showPlanFile } from '../../src/replay/plan-file.js';
+import { showPlanFile } from '../../src/harnesses/replay/plan-file.js';
 import { CoreEngine } from '../support/core-engine.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'raftd-sim-test-'));

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { describeFailure } from '../../src/cli/failure-page.js';
+import { describeFailure } from '../../src/cli/failure-report.js';
 import { GATES, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from '../../src/cli/gates.js';
-import { PLAIN } from '../../src/cli/paint.js';
+import { PLAIN } from '../../src/cli/colors.js';
 import type { SeedReport } from '../../src/cli/seed-report.js';
 import { lostSeed } from '../../src/cli/seed-report.js';
 import { stormDocument } from '../../src/cli/storm-document.js';
 import type { StormTotals } from '../../src/cli/storm-totals.js';
 import { StormTally } from '../../src/cli/storm-totals.js';
 import { complaints, describeTotals } from '../../src/cli/summary.js';
-import { layYardstick, measureYardstick, YARDSTICK_MS } from '../../src/cli/yardstick.js';
-import { FAULT_KINDS } from '../../src/storm/fault-kind.js';
-import { SOMETIMES } from '../../src/storm/sometimes/sometimes.js';
+import { layYardstick, measureYardstick, YARDSTICK_MS } from '../../src/cli/calibration.js';
+import { FAULT_KINDS } from '../../src/harnesses/storm/fault-kind.js';
+import { SOMETIMES } from '../../src/harnesses/storm/sometimes/sometimes.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 
 const engine = new CoreEngine();

@@ -1,7 +1,7 @@
 import type { NodeId } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import { ClusterRules } from '../../src/explore/cluster/cluster-rules.js';
-import { codeOf, type NodeFacts } from '../../src/explore/cluster/facts.js';
+import { ClusterRules } from '../../src/harnesses/explore/cluster/cluster-rules.js';
+import { codeOf, type NodeFacts } from '../../src/harnesses/explore/cluster/facts.js';
 import { entry } from '../support/cluster-by-hand.js';
 
 describe('S7 between nodes', () => {

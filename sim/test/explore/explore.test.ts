@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { FingerprintTable } from '../../src/explore/fingerprint-table.js';
-import type { Scope } from '../../src/explore/index.js';
-import { explore, oneOf, StateWriter } from '../../src/explore/index.js';
+import { FingerprintTable } from '../../src/harnesses/explore/fingerprint-table.js';
+import type { Scope } from '../../src/harnesses/explore/index.js';
+import { explore, oneOf, StateWriter } from '../../src/harnesses/explore/index.js';
 
 interface Place {
   readonly x: number;

@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { ClusterScope } from '../../src/explore/cluster/cluster-scope.js';
-import type { ClusterState } from '../../src/explore/cluster/cluster-state.js';
-import { factsOf } from '../../src/explore/cluster/facts.js';
-import type { KnownNode } from '../../src/explore/cluster/node-space.js';
-import { keyOf, LEFT_OUT, TIMERS } from '../../src/explore/cluster/state-key.js';
-import type { ClusterBounds } from '../../src/explore/index.js';
-import { preVoteBounds, replicationBounds, StateWriter } from '../../src/explore/index.js';
+import { ClusterScope } from '../../src/harnesses/explore/cluster/cluster-scope.js';
+import type { ClusterState } from '../../src/harnesses/explore/cluster/cluster-state.js';
+import { factsOf } from '../../src/harnesses/explore/cluster/facts.js';
+import type { KnownNode } from '../../src/harnesses/explore/cluster/node-space.js';
+import { keyOf, LEFT_OUT, TIMERS } from '../../src/harnesses/explore/cluster/state-key.js';
+import type { ClusterBounds } from '../../src/harnesses/explore/index.js';
+import {
+  preVoteBounds,
+  replicationBounds,
+  StateWriter,
+} from '../../src/harnesses/explore/index.js';
 
 /** Criterion B9: two states that a rule can tell apart are never taken for one. */
 

@@ -4,7 +4,7 @@ import type {
   Exploration,
   Golden,
   PlantedDriverFault,
-} from '../../src/explore/index.js';
+} from '../../src/harnesses/explore/index.js';
 import {
   electionBounds,
   explore,
@@ -14,7 +14,7 @@ import {
   replicationBounds,
   snapshotBounds,
   unlikeGolden,
-} from '../../src/explore/index.js';
+} from '../../src/harnesses/explore/index.js';
 
 function search(
   worlds: readonly ClusterBounds[],

@@ -10,7 +10,7 @@ import {
   utf8ByteString,
 } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import type { Answer, Call, SeenStep } from '../../src/storm/events.js';
+import type { Answer, Call, SeenStep } from '../../src/harnesses/storm/events.js';
 import {
   expectBroken,
   expireCommand,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@raftd/raft';
 import { expect, it } from 'vitest';
-import { isSameContent } from '../../src/history/same-content.js';
+import { isSameContent } from '../../src/checkers/history/same-content.js';
 import { expectBroken, HandRun, keyRecord, putCommand } from './support/hand-run.js';
 
 const N2 = 'n2' as NodeId;

@@ -6,7 +6,7 @@ import type {
   Revision,
 } from '@raftd/protocol';
 import { it } from 'vitest';
-import type { GuardSeen } from '../../src/storm/events.js';
+import type { GuardSeen } from '../../src/harnesses/storm/events.js';
 import {
   campaignCommand,
   ended,

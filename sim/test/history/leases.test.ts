@@ -1,7 +1,7 @@
 import type { LeaseId, LiveGrant } from '@raftd/protocol';
 import type { LogIndex, NodeId } from '@raftd/raft';
 import { it } from 'vitest';
-import type { Stepped } from '../../src/world/events.js';
+import type { Stepped } from '../../src/kernel/events.js';
 import {
   ended,
   expectBroken,

@@ -1,6 +1,6 @@
 import type { ByteString } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import type { SeenRecord, WatchSeen } from '../../src/storm/events.js';
+import type { SeenRecord, WatchSeen } from '../../src/harnesses/storm/events.js';
 import { expectBroken, expireCommand, HandRun, revokeCommand } from './support/hand-run.js';
 
 function seen(key: string, value: string, revision: number, version: number): SeenRecord {

@@ -1,6 +1,9 @@
 import { utf8ByteString } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import { type DeletedKeys, UnclaimedDeletes } from '../../src/history/unclaimed-deletes.js';
+import {
+  type DeletedKeys,
+  UnclaimedDeletes,
+} from '../../src/checkers/history/unclaimed-deletes.js';
 
 type Entry = Parameters<UnclaimedDeletes['follow']>[0];
 

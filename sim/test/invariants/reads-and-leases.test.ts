@@ -1,8 +1,8 @@
 import { DEFAULT_LIMITS, type LogIndex, type NodeId } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import { Checkers } from '../../src/invariants/checkers.js';
-import { InvariantBroken } from '../../src/invariants/invariant.js';
-import type { ReadKind } from '../../src/world/events.js';
+import { Checkers } from '../../src/checkers/invariants/checkers.js';
+import { InvariantBroken } from '../../src/checkers/invariants/invariant.js';
+import type { ReadKind } from '../../src/kernel/events.js';
 import {
   emptyHistory,
   leaseExclusive,

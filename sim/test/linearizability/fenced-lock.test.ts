@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { LockInput, LockOutput } from '../../src/linearizability/index.js';
-import { checkLinearizable, fencedLockModel } from '../../src/linearizability/index.js';
+import type { LockInput, LockOutput } from '../../src/checkers/linearizability/index.js';
+import { checkLinearizable, fencedLockModel } from '../../src/checkers/linearizability/index.js';
 import type { Line } from './support/by-hand.js';
 import { byHand } from './support/by-hand.js';
 

@@ -1,12 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { KvInput, KvOutput, Model, Operation } from '../../src/linearizability/index.js';
+import type {
+  KvInput,
+  KvOutput,
+  Model,
+  Operation,
+} from '../../src/checkers/linearizability/index.js';
 import {
   checkLinearizable,
   fencedLockModel,
   keyValueModel,
   registerModel,
-} from '../../src/linearizability/index.js';
-import { RandomStream } from '../../src/world/random.js';
+} from '../../src/checkers/linearizability/index.js';
+import { RandomStream } from '../../src/kernel/random.js';
 import { isLinearizable } from './support/brute-force.js';
 import type { KvTwinShape } from './support/kv-twin.js';
 import { kvTwin } from './support/kv-twin.js';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { RandomStream } from '../../src/world/random.js';
+import { RandomStream } from '../../src/kernel/random.js';
 import type {
   KvAction,
   KvCompare,
   KvInput,
   KvOutput,
   KvRecordShown,
-} from '../../src/linearizability/index.js';
-import { checkLinearizable, keyValueModel } from '../../src/linearizability/index.js';
+} from '../../src/checkers/linearizability/index.js';
+import { checkLinearizable, keyValueModel } from '../../src/checkers/linearizability/index.js';
 import type { Line } from './support/by-hand.js';
 import { byHand } from './support/by-hand.js';
 import { kvTwin } from './support/kv-twin.js';

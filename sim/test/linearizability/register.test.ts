@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { RegisterInput, RegisterOutput, Value } from '../../src/linearizability/index.js';
+import type {
+  RegisterInput,
+  RegisterOutput,
+  Value,
+} from '../../src/checkers/linearizability/index.js';
 import {
   checkLinearizable,
   DEFAULT_CHECK_LIMITS,
   registerModel,
-} from '../../src/linearizability/index.js';
+} from '../../src/checkers/linearizability/index.js';
 import type { Line } from './support/by-hand.js';
 import { byHand } from './support/by-hand.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkDeterminism } from '../../src/replay/determinism.js';
-import type { RunOptions, StormEngine } from '../../src/replay/engine.js';
-import { STORM_ENGINE } from '../../src/replay/storm-engine.js';
-import type { StormPlan } from '../../src/storm/plan.js';
+import { checkDeterminism } from '../../src/harnesses/replay/determinism.js';
+import type { RunOptions, StormEngine } from '../../src/harnesses/replay/engine.js';
+import { STORM_ENGINE } from '../../src/harnesses/replay/storm-engine.js';
+import type { StormPlan } from '../../src/harnesses/storm/plan.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 
 const cores = new CoreEngine();

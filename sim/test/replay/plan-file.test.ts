@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { parsePlanFile, showPlanFile } from '../../src/replay/plan-file.js';
-import type { StormCommand } from '../../src/storm/command.js';
-import { planStorm } from '../../src/storm/index.js';
-import type { ClientOperation } from '../../src/workload/operation.js';
+import { parsePlanFile, showPlanFile } from '../../src/harnesses/replay/plan-file.js';
+import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import { planStorm } from '../../src/harnesses/storm/index.js';
+import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
 import { planOf } from '../support/core-engine.js';
 
 const OPERATION: ClientOperation = {

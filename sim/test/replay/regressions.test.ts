@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { parsePlanFile } from '../../src/replay/plan-file.js';
-import { STORM_ENGINE } from '../../src/replay/storm-engine.js';
+import { parsePlanFile } from '../../src/harnesses/replay/plan-file.js';
+import { STORM_ENGINE } from '../../src/harnesses/replay/storm-engine.js';
 
 const FOLDER = new URL('../regressions/storms/', import.meta.url);
 const PROGRAM = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));

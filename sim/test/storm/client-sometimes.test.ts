@@ -8,12 +8,12 @@ import {
 } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import type { StormProbe } from '../../src/storm/cluster.js';
-import type { StormCommand } from '../../src/storm/command.js';
-import type { StormProfile } from '../../src/storm/profile.js';
-import { runStorm } from '../../src/storm/run.js';
-import { ClientSometimes } from '../../src/storm/sometimes/client-sometimes.js';
-import { SometimesTally } from '../../src/storm/sometimes/sometimes.js';
+import type { StormProbe } from '../../src/harnesses/storm/cluster.js';
+import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormProfile } from '../../src/harnesses/storm/profile.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
+import { ClientSometimes } from '../../src/harnesses/storm/sometimes/client-sometimes.js';
+import { SometimesTally } from '../../src/harnesses/storm/sometimes/sometimes.js';
 import { putCommand } from '../history/support/hand-run.js';
 import { HandCluster } from '../support/cluster-by-hand.js';
 import { handMadePlan } from './hand-made-plan.js';

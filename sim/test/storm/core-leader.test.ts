@@ -1,6 +1,10 @@
 import type { LogIndex, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import { type CoreMember, leaderOfCore, progressOf } from '../../src/storm/core-leader.js';
+import {
+  type CoreMember,
+  leaderOfCore,
+  progressOf,
+} from '../../src/harnesses/storm/core-leader.js';
 
 interface Given {
   readonly role?: 'leader' | 'follower';

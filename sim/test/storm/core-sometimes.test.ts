@@ -1,8 +1,8 @@
 import type { LogIndex, Message, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import type { Invariant } from '../../src/invariants/invariant.js';
-import { CoreSometimes } from '../../src/storm/sometimes/core-sometimes.js';
-import { type Sometimes, SometimesTally } from '../../src/storm/sometimes/sometimes.js';
+import type { Invariant } from '../../src/checkers/invariants/invariant.js';
+import { CoreSometimes } from '../../src/harnesses/storm/sometimes/core-sometimes.js';
+import { type Sometimes, SometimesTally } from '../../src/harnesses/storm/sometimes/sometimes.js';
 import { type HandNode, HandCluster, leading, log } from '../support/cluster-by-hand.js';
 
 /** Three nodes, told of vote requests by hand. */

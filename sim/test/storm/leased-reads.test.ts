@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planStorm } from '../../src/storm/planner/plan-storm.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
 
 it('plans reads of every key that is put on a lease, from then until after its end', () => {
   let puts = 0;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { StormCommand } from '../../src/storm/command.js';
-import { runStorm } from '../../src/storm/run.js';
+import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
 import { handMadePlan } from './hand-made-plan.js';
 
 type Timed = readonly [atMs: number, command: StormCommand];

@@ -1,8 +1,8 @@
 import { Raft } from '@raftd/raft';
 import type { ServerOptions } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
-import type { ChangeOptions } from '../../src/storm/node/node-surroundings.js';
-import { runStorm } from '../../src/storm/run.js';
+import type { ChangeOptions } from '../../src/harnesses/storm/node/node-dependencies.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
 import { Collector, handMadePlan } from './hand-made-plan.js';
 
 type Members = ServerOptions['members'];

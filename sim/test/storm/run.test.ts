@@ -1,8 +1,8 @@
 import { Raft } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import type { StormEvent } from '../../src/storm/events.js';
-import type { StormPlan } from '../../src/storm/plan.js';
-import { runStorm, type StormOptions } from '../../src/storm/run.js';
+import type { StormEvent } from '../../src/harnesses/storm/events.js';
+import type { StormPlan } from '../../src/harnesses/storm/plan.js';
+import { runStorm, type StormOptions } from '../../src/harnesses/storm/run.js';
 import { Collector, handMadePlan } from './hand-made-plan.js';
 
 async function watch(

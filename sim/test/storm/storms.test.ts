@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { planStorm } from '../../src/storm/planner/plan-storm.js';
-import { runStorm } from '../../src/storm/run.js';
-import { SOMETIMES, type Sometimes } from '../../src/storm/sometimes/sometimes.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
+import { SOMETIMES, type Sometimes } from '../../src/harnesses/storm/sometimes/sometimes.js';
 
 /**
  * A sample of what `npm run sim -- storm` runs by the thousand, here so that the branches which

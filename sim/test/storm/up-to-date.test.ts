@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { StormCommand } from '../../src/storm/command.js';
-import type { StormEvent } from '../../src/storm/events.js';
+import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormEvent } from '../../src/harnesses/storm/events.js';
 import { READY_MS, type Seen, operate, playScript } from '../workload/scripted-storm.js';
 
 const PUT = { type: 'put', key: 1 } as const;

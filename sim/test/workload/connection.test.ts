@@ -2,12 +2,12 @@ import type { DialHandlers, Wire } from '@raftd/client';
 import { type ClientRequest, type ErrorBody, type Reply } from '@raftd/protocol';
 import type { ClientConnection } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
-import type { NodeListener } from '../../src/storm/listeners.js';
-import { planStorm } from '../../src/storm/planner/plan-storm.js';
-import { Cable } from '../../src/workload/cable.js';
-import { Agenda } from '../../src/world/agenda.js';
-import { ProcessClock } from '../../src/world/process-clock.js';
-import { SimProcess } from '../../src/world/process.js';
+import type { NodeListener } from '../../src/harnesses/storm/listeners.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
+import { Cable } from '../../src/harnesses/workload/cable.js';
+import { Agenda } from '../../src/kernel/event-queue.js';
+import { ProcessClock } from '../../src/kernel/process-clock.js';
+import { SimProcess } from '../../src/kernel/process.js';
 
 const ADDRESS = 'n1:7400';
 

@@ -1,8 +1,13 @@
-import { planStorm, runStorm, type StormEvent, type StormResult } from '../../src/storm/index.js';
-import type { StormCommand } from '../../src/storm/command.js';
-import type { StormPlan } from '../../src/storm/plan.js';
-import type { StormProfile } from '../../src/storm/profile.js';
-import type { ClientOperation } from '../../src/workload/operation.js';
+import {
+  planStorm,
+  runStorm,
+  type StormEvent,
+  type StormResult,
+} from '../../src/harnesses/storm/index.js';
+import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormPlan } from '../../src/harnesses/storm/plan.js';
+import type { StormProfile } from '../../src/harnesses/storm/profile.js';
+import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
 
 /** A moment of true time, ms, and what is done then. */
 export type Scripted = readonly [atMs: number, command: StormCommand];

@@ -9,7 +9,7 @@ import {
   type SessionId,
 } from '@raftd/coordinator';
 import { snapshotCodec } from '@raftd/protocol';
-import type { LeaseMachine } from '../../../src/explore/lease/lease-config.js';
+import type { LeaseMachine } from '../../../src/harnesses/explore/lease/lease-config.js';
 
 const LATER_MS = 1_000_000;
 const NEVER_LOGGED = 500;

@@ -1,10 +1,13 @@
 import type { CommandCodec, FencingToken } from '@raftd/coordinator';
 import { describe, expect, it } from 'vitest';
-import { explore } from '../../../src/explore/explore.js';
-import type { LeaseConfig, LeaseMachine } from '../../../src/explore/lease/lease-config.js';
-import { leaseScope } from '../../../src/explore/lease/lease-scope.js';
-import type { LeaseState } from '../../../src/explore/lease/lease-state.js';
-import { StateWriter } from '../../../src/explore/state-writer.js';
+import { explore } from '../../../src/harnesses/explore/explore.js';
+import type {
+  LeaseConfig,
+  LeaseMachine,
+} from '../../../src/harnesses/explore/lease/lease-config.js';
+import { leaseScope } from '../../../src/harnesses/explore/lease/lease-scope.js';
+import type { LeaseState } from '../../../src/harnesses/explore/lease/lease-state.js';
+import { StateWriter } from '../../../src/harnesses/explore/state-writer.js';
 import {
   DenyingMachine,
   lying,

@@ -19,12 +19,17 @@ import {
 } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { expect } from 'vitest';
-import { historyCheckers, HistoryObserver } from '../../../src/history/index.js';
-import { InvariantBroken } from '../../../src/invariants/invariant.js';
-import type { Answer, Call, MachineApplied, StormEvent } from '../../../src/storm/events.js';
-import { leasesGone } from '../../../src/storm/node/observed-machine.js';
-import type { StormProfile } from '../../../src/storm/profile.js';
-import { calmProfile } from '../../../src/directed/calm-profile.js';
+import { historyCheckers, HistoryObserver } from '../../../src/checkers/history/index.js';
+import { InvariantBroken } from '../../../src/checkers/invariants/invariant.js';
+import type {
+  Answer,
+  Call,
+  MachineApplied,
+  StormEvent,
+} from '../../../src/harnesses/storm/events.js';
+import { leasesGone } from '../../../src/harnesses/storm/node/observed-machine.js';
+import type { StormProfile } from '../../../src/harnesses/storm/profile.js';
+import { calmProfile } from '../../../src/harnesses/directed/calm-profile.js';
 
 /** Nothing here takes any time. */
 export const PROFILE: StormProfile = calmProfile({

@@ -1,4 +1,4 @@
-import type { RandomStream } from '../../../src/world/random.js';
+import type { RandomStream } from '../../../src/kernel/random.js';
 import type {
   KvAction,
   KvActionOutput,
@@ -7,7 +7,7 @@ import type {
   KvOperator,
   KvOutput,
   Value,
-} from '../../../src/linearizability/index.js';
+} from '../../../src/checkers/linearizability/index.js';
 import type { Twin } from './twin.js';
 import { pick } from './twin.js';
 

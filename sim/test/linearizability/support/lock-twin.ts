@@ -1,4 +1,8 @@
-import type { Acquire, LockInput, LockOutput } from '../../../src/linearizability/index.js';
+import type {
+  Acquire,
+  LockInput,
+  LockOutput,
+} from '../../../src/checkers/linearizability/index.js';
 import type { Twin } from './twin.js';
 import { pick } from './twin.js';
 

@@ -1,5 +1,5 @@
-import type { Operation } from '../../../src/linearizability/index.js';
-import type { RandomStream } from '../../../src/world/random.js';
+import type { Operation } from '../../../src/checkers/linearizability/index.js';
+import type { RandomStream } from '../../../src/kernel/random.js';
 import type { Twin } from './twin.js';
 import { pick } from './twin.js';
 

@@ -1,4 +1,8 @@
-import type { RegisterInput, RegisterOutput, Value } from '../../../src/linearizability/index.js';
+import type {
+  RegisterInput,
+  RegisterOutput,
+  Value,
+} from '../../../src/checkers/linearizability/index.js';
 import type { Twin } from './twin.js';
 import { pick } from './twin.js';
 

@@ -1,5 +1,5 @@
-import type { Operation } from '../../../src/linearizability/index.js';
-import type { RandomStream } from '../../../src/world/random.js';
+import type { Operation } from '../../../src/checkers/linearizability/index.js';
+import type { RandomStream } from '../../../src/kernel/random.js';
 
 /**
  * The obviously right twin of a model: one object in one concrete state, which runs operations to

@@ -1,0 +1,111 @@
+import type { SeenElection } from '../../harnesses/storm/events.js';
+import type { CanonicalEntry } from './canonical-log.js';
+import { type ElectionState, type ElectionTable, leaderOf } from './election-table.js';
+
+/** An election from an entry on, until its next change. */
+interface Past {
+  readonly index: number;
+  /** Leader, holders, queue and pause as one text. */
+  readonly shape: string;
+}
+
+/** Not there, or nobody leads and nobody waits: the log does not tell which. */
+const VACANT = '';
+
+/** What every election was, after every entry. */
+export class ElectionsPast {
+  readonly #past = new Map<string, Past[]>();
+
+  follow(entry: CanonicalEntry, elections: ElectionTable): void {
+    const { index } = entry;
+    for (const name of touchedBy(entry)) {
+      const past = this.#past.get(name) ?? [];
+      this.#past.set(name, past);
+      const election = elections.get(name);
+      const shape = election === undefined ? VACANT : shapeOfState(election);
+      if (past.at(-1)?.shape === shape) continue;
+      // Several events of one entry: only what it led to counts.
+      if (past.at(-1)?.index === index) past.pop();
+      past.push({ index, shape });
+    }
+  }
+
+  /** `one`: only it was asked for; otherwise all, of which the first are shown. */
+  stood(
+    { elections, more }: { readonly elections: readonly SeenElection[]; readonly more: boolean },
+    one: string | undefined,
+    fromIndex: number,
+  ): boolean {
+    const shapes = new Map(elections.map((shown) => [shown.election, shapeOf(shown)]));
+    const names = one === undefined ? [...this.#past.keys(), ...shapes.keys()] : [one];
+    const last = more ? elections.at(-1)?.election : undefined;
+    return this.#moments(names, fromIndex).some((index) =>
+      names.every((name) => {
+        const isBehind = last !== undefined && name > last;
+        return isBehind || (shapes.get(name) ?? VACANT) === this.#shapeAt(name, index);
+      }),
+    );
+  }
+
+  /** The first, and every entry behind it that changed one of them. */
+  #moments(names: readonly string[], fromIndex: number): readonly number[] {
+    const moments = [fromIndex];
+    for (const name of names) {
+      for (const { index } of this.#past.get(name) ?? []) {
+        if (index > fromIndex) moments.push(index);
+      }
+    }
+    return moments;
+  }
+
+  #shapeAt(name: string, at: number): string {
+    const past = this.#past.get(name) ?? [];
+    return past.findLast(({ index }) => index <= at)?.shape ?? VACANT;
+  }
+}
+
+function touchedBy({ logged, changes }: CanonicalEntry): ReadonlySet<string> {
+  const names = new Set<string>();
+  const command = logged?.command;
+  if (command !== undefined && UNTOLD.has(command.type) && 'election' in command) {
+    names.add(command.election);
+  }
+  for (const event of changes?.events ?? []) {
+    if (event.type === 'put' || event.type === 'delete') continue;
+    names.add('leader' in event ? event.leader.election : event.election);
+  }
+  return names;
+}
+
+/** What an operator may change that no event tells: a pause, or the order of the queue. */
+const UNTOLD: ReadonlySet<string> = new Set([
+  'election-pause',
+  'election-resume',
+  'election-transfer',
+]);
+
+function shapeOfState(election: ElectionState): string {
+  const { grants, queue, isPaused: paused } = election;
+  const grant = leaderOf(election);
+  const leader =
+    grant === undefined
+      ? undefined
+      : {
+          ...grant,
+          holder: grant.campaignId,
+          ending: grant.isEnding,
+          grantedAtMs: grant.grantedAtClusterMs,
+        };
+  const holders = Array.from(grants.values(), ({ token, isEnding: ending }) => ({ token, ending }));
+  return shapeOf({ leader, holders, queue: [...queue.keys()], paused });
+}
+
+function shapeOf({ leader, holders, queue, paused }: Omit<SeenElection, 'election'>): string {
+  const pause = paused ? 'paused ' : '';
+  const held = holders.map(({ token, ending }) => `${token}${ending ? ' ending' : ''}`).join(', ');
+  if (held === '' && queue.length === 0) return `${pause}${VACANT}`;
+  const shape = `${pause}${held || 'nobody'} < ${queue.join(' ')}`;
+  if (leader === undefined) return shape;
+  const { holder, lease, candidate, metadata, grantedAtMs } = leader;
+  return `${shape} ${holder} ${lease} ${grantedAtMs} ${JSON.stringify([candidate, metadata])}`;
+}

@@ -1,0 +1,79 @@
+import type { NodeId } from '@raftd/raft';
+import type { ClusterProbe } from '../../kernel/cluster-probe.js';
+import type { CoreView, ProgressView } from '../../kernel/core-view.js';
+import type { Invariant } from './invariant.js';
+import { InvariantBroken } from './invariant.js';
+
+export interface Bounds {
+  readonly inflightMessagesMax: number;
+  readonly inflightBytesMax: number;
+  /** One message may exceed the window, so that a large entry can move at all. */
+  readonly appendBytesMax: number;
+  readonly pendingReadsMax: number;
+  readonly logTailBytesMax: number;
+  /** ρ, for the arithmetic of leases (S24); that of production where absent. */
+  readonly clockRateBound?: number;
+}
+
+/** Kinds of message that may wait for a write: one of each to each peer is enough. */
+const HELD_KINDS = 9;
+
+/** Of the largest log, how much a leader keeps at most for peers that fetch a snapshot. */
+const FETCHED_TAIL = 0.5;
+
+/**
+ * S32: windows and queues stay within their limits, and what is acknowledged is in flight no more:
+ * a window that keeps it stands closed long before it is full. Of what a snapshot holds, no more
+ * than the tail stays in the log, or half of the largest log where it was cut by a leader whose
+ * peer was fetching; and of former members only those that a later one may give way to.
+ */
+export function bounded(bounds: Bounds): Invariant {
+  /** Snapshots whose node kept more of its log for a peer: it does so until its next. */
+  const keptForPeers = new Set<string>();
+
+  const checkTail = (node: NodeId, view: CoreView, cluster: ClusterProbe): void => {
+    const { snapshot, tailBytes, logBytesMax } = view;
+    if (snapshot === undefined || tailBytes <= bounds.logTailBytesMax) return;
+    const name = `${node} ${snapshot.index}`;
+    if (keptForPeers.has(name)) return;
+    const isWanted = cluster.nodes.some(({ id }) => view.progressOf(id)?.isFetching === true);
+    const wantedBytesMax = isWanted ? logBytesMax * FETCHED_TAIL : 0;
+    const bytesMax = Math.max(bounds.logTailBytesMax, wantedBytesMax);
+    assertWithin(node, 'keeps bytes of its tail', tailBytes, bytesMax);
+    keptForPeers.add(name);
+  };
+
+  return {
+    id: 'S32',
+    onStepped: ({ node, after, view }, cluster) => {
+      const { nodes } = cluster;
+      assertWithin(node, 'holds back messages', view.heldMessages, HELD_KINDS * nodes.length);
+      assertWithin(node, 'has reads waiting', view.pendingReads, bounds.pendingReadsMax);
+      checkTail(node, view, cluster);
+      const { log } = cluster.node(node);
+      const later = log.configurationsFrom(view.snapshot?.index ?? 0).length - 1;
+      assertWithin(node, 'keeps former configurations', view.formerConfigurations, later);
+      if (after.role !== 'leader') return;
+      for (const peer of nodes) {
+        const progress = view.progressOf(peer.id);
+        if (progress === undefined) continue;
+        const { inflightMessages, inflightBytes } = progress;
+        assertWithin(node, 'has messages in flight', inflightMessages, bounds.inflightMessagesMax);
+        const bytesMax = bounds.inflightBytesMax + bounds.appendBytesMax;
+        assertWithin(node, 'has bytes in flight', inflightBytes, bytesMax);
+        assertUnacknowledged(node, peer.id, progress);
+      }
+    },
+  };
+}
+
+function assertWithin(node: NodeId, what: string, count: number, max: number): void {
+  if (count > max) throw new InvariantBroken('S32', `${node} ${what}: ${count}, at most ${max}`);
+}
+
+function assertUnacknowledged(node: NodeId, peer: NodeId, progress: ProgressView): void {
+  const { oldestInflight, match } = progress;
+  if (oldestInflight === undefined || oldestInflight > match) return;
+  const kept = `an append up to ${oldestInflight} in flight to ${peer}`;
+  throw new InvariantBroken('S32', `${node} has ${kept}, which acknowledged ${match}`);
+}

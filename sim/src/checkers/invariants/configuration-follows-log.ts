@@ -1,0 +1,69 @@
+import type { Configuration } from '@raftd/raft';
+import type { ClusterProbe } from '../../kernel/cluster-probe.js';
+import type { ConfigurationAt } from '../../kernel/committed-log.js';
+import type { Stepped } from '../../kernel/events.js';
+import { halvesOf, isJoint } from '../../kernel/quorums.js';
+import type { Invariant } from './invariant.js';
+import { InvariantBroken } from './invariant.js';
+
+/**
+ * S20: in force is the last configuration in the log, committed or not, or else that of the
+ * snapshot; it goes with its entry. A leader brings one at a time, none before it has committed an
+ * entry of its own term, and after a joint one only its end (§4.1, §4.3).
+ */
+export function configurationFollowsLog(): Invariant {
+  return {
+    id: 'S20',
+    onStepped: (event, cluster) => {
+      const { node, view, log } = event;
+      const { configuration } = cluster.node(node).log;
+      if (view.configurationIndex !== configuration.index) {
+        const fact = `takes its members from ${view.configurationIndex}`;
+        throw broken(event, `${fact}, its log names them at ${configuration.index}`);
+      }
+      const isCut = log.truncatedFrom !== undefined || log.isReplaced;
+      const isNews = isCut || log.appendedFrom <= configuration.index;
+      if (!isNews && event.before !== undefined) return;
+      if (describe(view.configuration) !== describe(configuration.configuration)) {
+        const members = describe(view.configuration);
+        throw broken(event, `knows ${members}, its log ${describe(configuration.configuration)}`);
+      }
+      if (event.before !== undefined) assertInTurn(event, configuration, cluster);
+    },
+  };
+}
+
+/** Looks at what a leader appended itself, at the moment it did. */
+function assertInTurn(event: Stepped, added: ConfigurationAt, cluster: ClusterProbe): void {
+  const { before, after } = event;
+  const isOwn = before?.role === 'leader' && before.term === after.term;
+  if (!isOwn || added.index < event.log.appendedFrom) return;
+  const { log } = cluster.node(event.node);
+  // What it settles when a `Ready` is taken rests on the commit index of that moment.
+  const { commitIndex } = after;
+  const [former = added] = log.configurationsFrom(added.index - 1);
+  if (former.index > commitIndex) {
+    throw broken(event, `brings a change at ${added.index}, that of ${former.index} is under way`);
+  }
+  if (log.termAt(commitIndex) !== after.term) {
+    throw broken(event, `brings a change before it has committed in its term ${after.term}`);
+  }
+  if (isJoint(former.configuration) && !isEndOf(former.configuration, added.configuration)) {
+    throw broken(event, `leaves the joint change of ${former.index} for another one`);
+  }
+}
+
+function isEndOf(joint: Configuration, end: Configuration): boolean {
+  const [, incoming = []] = halvesOf(joint);
+  const [voters = []] = halvesOf(end);
+  const isSame = incoming.length === voters.length && incoming.every((id) => voters.includes(id));
+  return isSame && !isJoint(end);
+}
+
+function describe({ members }: Configuration): string {
+  return members.map(({ id, incarnation, role }) => `${id} (${incarnation} ${role})`).join(', ');
+}
+
+function broken({ node }: Stepped, fact: string): InvariantBroken {
+  return new InvariantBroken('S20', `${node} ${fact}`);
+}

@@ -1,0 +1,140 @@
+import type { HeartbeatResponse, NodeId } from '@raftd/raft';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import type { ClusterProbe } from '../../kernel/cluster-probe.js';
+import type { ConfigurationAt } from '../../kernel/committed-log.js';
+import type { Cause, Stepped } from '../../kernel/events.js';
+import { halvesOf } from '../../kernel/quorums.js';
+import type { Invariant } from './invariant.js';
+import { becameLeader, InvariantBroken } from './invariant.js';
+import { RoundsSent } from './rounds-sent.js';
+
+/** Slack for rounding on the way between true time and a node's clock. */
+const ROUNDING_MS = 0.01;
+
+/** After these a core still has the time of the input before. */
+const TIMELESS: ReadonlySet<Cause['type']> = new Set(['compact', 'restored', 'ready']);
+
+/** Of one leadership; times are on the leader's clock. */
+interface Cover {
+  /** By voter: before this its promise cannot have ended, however the clocks run. */
+  readonly promisedUntilMs: Map<NodeId, number>;
+  /** Those that a candidate may go by. */
+  configurations: readonly ConfigurationAt[];
+  /** Before this nobody else can have been elected. */
+  untilMs: number;
+}
+
+/**
+ * S24, its cause: a leader counts on its lease for no longer than promises cover it at the worst of
+ * the clock bound, whoever happens to be elected meanwhile (§6.4.1). A promise is made after its
+ * round left; it lasts p on a voter's clock, p / (1 + ρ) in true time if that is fast, of which a
+ * slow leader's clock shows p · (1 − ρ) / (1 + ρ). All of it is on the leader's own clock, so
+ * clocks that leave the bound raise no false alarm. While the members change, a candidate may go by
+ * those before the change or after it, and has to lack a quorum by either.
+ */
+export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invariant {
+  const worst = (1 - clockRateBound) / (1 + clockRateBound);
+  const rounds = new RoundsSent();
+  const byLeader = new Map<NodeId, Cover>();
+
+  return {
+    id: 'S24',
+    onSent: ({ message }, cluster) => {
+      if (message.type !== 'heartbeat' || message.promiseMs === 0) return;
+      rounds.note(message, cluster.node(message.from).elapsedMs);
+    },
+    onStepped: (event, cluster) => {
+      const { node, after, cause, view } = event;
+      if (after.role !== 'leader') {
+        byLeader.delete(node);
+        return;
+      }
+      const cover = coverOf(byLeader, event, cluster);
+      if (cause.type === 'message' && cause.message.type === 'heartbeat-response') {
+        const { message } = cause;
+        const sentMs = message.term === after.term ? rounds.answered(message) : undefined;
+        if (sentMs !== undefined) {
+          extend(cover, node, message, sentMs + message.promiseMs * worst);
+        }
+      }
+      // Counted from the last input that brought the time: this one may have none.
+      const leaseLeftMs = TIMELESS.has(cause.type) ? undefined : view.leaseLeftMs;
+      assertCovered(event, cover, leaseLeftMs, cluster);
+    },
+    onReadAnswered: ({ node, kind, outcome }, cluster) => {
+      if (kind !== 'lease' || outcome.type !== 'served') return;
+      const { elapsedMs } = cluster.node(node);
+      const untilMs = byLeader.get(node)?.untilMs ?? Number.NEGATIVE_INFINITY;
+      if (elapsedMs <= untilMs + ROUNDING_MS) return;
+      throw broken(node, 'serves a read by its lease', elapsedMs - untilMs);
+    },
+  };
+}
+
+function coverOf(byLeader: Map<NodeId, Cover>, event: Stepped, cluster: ClusterProbe): Cover {
+  const { node, after } = event;
+  const { log } = cluster.node(node);
+  let cover = becameLeader(event) ? undefined : byLeader.get(node);
+  const isKnown =
+    cover?.configurations.length === 1 && cover.configurations[0] === log.configuration;
+  if (cover !== undefined && isKnown) return cover;
+  cover ??= { promisedUntilMs: new Map(), configurations: [], untilMs: 0 };
+  cover.configurations = log.configurationsBeside(after.commitIndex);
+  cover.untilMs = coveredUntilMs(node, cover);
+  byLeader.set(node, cover);
+  return cover;
+}
+
+function extend(
+  cover: Cover,
+  leader: NodeId,
+  { from, promiseMs }: HeartbeatResponse,
+  untilMs: number,
+): void {
+  const known = cover.promisedUntilMs.get(from) ?? Number.NEGATIVE_INFINITY;
+  if (promiseMs === 0 || untilMs <= known) return;
+  cover.promisedUntilMs.set(from, untilMs);
+  cover.untilMs = coveredUntilMs(leader, cover);
+}
+
+/** Until then no candidate finds a quorum, whichever configuration it goes by. */
+function coveredUntilMs(leader: NodeId, { promisedUntilMs, configurations }: Cover): number {
+  const untilMsOf = (id: NodeId): number =>
+    id === leader
+      ? Number.POSITIVE_INFINITY
+      : (promisedUntilMs.get(id) ?? Number.NEGATIVE_INFINITY);
+  const blockedUntilMs = configurations.map(({ configuration }) => {
+    // It needs both halves, where there are two: one that is blocked will do.
+    const halves = halvesOf(configuration).map((half) => {
+      const latestFirst = half.map(untilMsOf).sort((a, b) => b - a);
+      return latestFirst[Math.ceil(half.length / 2) - 1] ?? Number.NEGATIVE_INFINITY;
+    });
+    return Math.max(...halves);
+  });
+  return Math.min(...blockedUntilMs);
+}
+
+function assertCovered(
+  { node }: Stepped,
+  { untilMs }: Cover,
+  leaseLeftMs: number | undefined,
+  cluster: ClusterProbe,
+): void {
+  const probe = cluster.node(node);
+  const { elapsedMs } = probe;
+  const limitMs = untilMs + ROUNDING_MS;
+  if (leaseLeftMs !== undefined && leaseLeftMs > 0 && elapsedMs + leaseLeftMs > limitMs) {
+    throw broken(node, 'counts on its lease', elapsedMs + leaseLeftMs - untilMs);
+  }
+  // Whatever end it has in mind: it may not look at it.
+  if (elapsedMs > limitMs && probe.leaseHeld()) {
+    throw broken(node, 'holds its lease', elapsedMs - untilMs);
+  }
+}
+
+function broken(node: NodeId, what: string, beyondMs: number): InvariantBroken {
+  const beyond = Number.isFinite(beyondMs)
+    ? `${beyondMs} ms beyond the promises that it has`
+    : 'without the promises of a quorum';
+  return new InvariantBroken('S24', `${node} ${what} ${beyond}, at the worst of the clock bound`);
+}

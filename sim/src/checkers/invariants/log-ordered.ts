@@ -1,0 +1,88 @@
+import type { Entry, LogIndex, NodeId } from '@raftd/raft';
+import type { CoreView } from '../../kernel/core-view.js';
+import type { Invariant } from './invariant.js';
+import { InvariantBroken } from './invariant.js';
+
+/**
+ * S6: what is gone is in the snapshot; applied ≤ commit ≤ last; indexes follow one another from the
+ * beginning of the log on; terms and cluster times never decrease along it; the last term is not
+ * above the current one. What is written follows what was written before, without a gap (R-018).
+ */
+export function logOrdered(): Invariant {
+  /** Where the log on disk ends once all is done that this life has begun. */
+  const ends = new Map<NodeId, number>();
+  return {
+    id: 'S6',
+    onCrashed: ({ node }) => {
+      ends.delete(node);
+    },
+    onStepped: ({ node, after, view, log }) => {
+      if (after.appliedIndex > after.commitIndex) {
+        throw new InvariantBroken(
+          'S6',
+          `${node} has applied ${after.appliedIndex} and committed ${after.commitIndex}`,
+        );
+      }
+      const { base, snapshot } = view;
+      if (base.index > (snapshot?.index ?? 0)) {
+        const held = snapshot?.index ?? 0;
+        throw new InvariantBroken(
+          'S6',
+          `${node} lacks ${base.index}, its snapshot ends at ${held}`,
+        );
+      }
+      const from = Math.max(log.appendedFrom, base.index + 1);
+      let previous: Before | undefined = beforeIn(view, (from - 1) as LogIndex);
+      for (let index = from; index <= after.lastIndex; index += 1) {
+        const entry = view.entryAt(index as LogIndex);
+        if (entry?.index !== index) {
+          throw new InvariantBroken('S6', `${node} has ${entry?.index ?? 'nothing'} at ${index}`);
+        }
+        assertFollows(node, previous, entry);
+        previous = entry;
+      }
+      if ((previous?.term ?? 0) > after.term) {
+        throw new InvariantBroken(
+          'S6',
+          `the last entry of ${node} has term ${previous?.term ?? 0}, the node ${after.term}`,
+        );
+      }
+    },
+    onWriteStarted: ({ node, write }, cluster) => {
+      const before = ends.get(node) ?? cluster.node(node).disk.lastIndex;
+      const kept = Math.min(before, (write.truncateFrom ?? Number.POSITIVE_INFINITY) - 1);
+      const last = Math.max(kept, write.start?.base.index ?? 0);
+      const [first] = write.entries;
+      if (first !== undefined && first.index !== last + 1) {
+        throw new InvariantBroken('S6', `${node} writes ${first.index} where ${last} is the last`);
+      }
+      const end = last + write.entries.length;
+      ends.set(node, end);
+      if (end === write.lastIndex) return;
+      const claim = `says that its log ends at ${write.lastIndex}`;
+      throw new InvariantBroken('S6', `${node} ${claim}, what it writes ends at ${end}`);
+    },
+  };
+}
+
+/** What the next entry follows: of an entry that is gone only the term is left. */
+type Before = Pick<Entry, 'term'> & Partial<Pick<Entry, 'clusterTimeMs'>>;
+
+function beforeIn(view: CoreView, index: LogIndex): Before | undefined {
+  const { base, snapshot } = view;
+  if (index !== base.index) return view.entryAt(index);
+  return index === snapshot?.index ? snapshot : base;
+}
+
+function assertFollows(node: string, previous: Before | undefined, entry: Entry): void {
+  if (previous === undefined) return;
+  if (entry.term < previous.term) {
+    throw new InvariantBroken(
+      'S6',
+      `terms of ${node} fall from ${previous.term} to ${entry.term} at ${entry.index}`,
+    );
+  }
+  if (entry.clusterTimeMs < (previous.clusterTimeMs ?? 0)) {
+    throw new InvariantBroken('S6', `cluster time of ${node} falls at ${entry.index}`);
+  }
+}

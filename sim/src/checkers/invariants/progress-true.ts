@@ -1,0 +1,92 @@
+import type { NodeId } from '@raftd/raft';
+import type { ClusterProbe } from '../../kernel/cluster-probe.js';
+import type { ProgressView } from '../../kernel/core-view.js';
+import type { Stepped } from '../../kernel/events.js';
+import { durableTermAt } from './durable-entry.js';
+import type { CreateInvariant, History } from './invariant.js';
+import { becameLeader, InvariantBroken } from './invariant.js';
+
+/** What a leader was seen to know of its peers. */
+interface Known {
+  /** Of the members that it knew then. */
+  configurationIndex: number;
+  /** By peer: who has the name. */
+  readonly incarnations: Map<NodeId, string>;
+  readonly matches: Map<NodeId, number>;
+}
+
+/**
+ * S18: 0 ≤ match < next ≤ last + 1; match only grows within a leadership and is never more than
+ * the peer has durably in common with the leader; in-flight counts are never negative. Who is
+ * removed, or loses its disk, and comes back is somebody new, of whom nothing is known (R-026).
+ */
+export const progressTrue: CreateInvariant = (history) => {
+  const byLeader = new Map<NodeId, Known>();
+  return {
+    id: 'S18',
+    onStepped: (event, cluster) => {
+      if (event.after.role !== 'leader') return;
+      let known = becameLeader(event) ? undefined : byLeader.get(event.node);
+      known ??= { configurationIndex: -1, incarnations: new Map(), matches: new Map() };
+      byLeader.set(event.node, known);
+      forgetStrangers(known, event, cluster);
+      for (const peer of cluster.nodes) {
+        const progress = event.view.progressOf(peer.id);
+        if (progress === undefined) continue;
+        assertInRange(event, peer.id, progress);
+        const earlier = known.matches.get(peer.id) ?? 0;
+        if (progress.match === earlier) continue;
+        if (progress.match < earlier) {
+          throw broken(event, peer.id, `fell from ${earlier} to ${progress.match}`);
+        }
+        const incarnation = known.incarnations.get(peer.id) ?? '';
+        assertDurable(event, cluster, { id: peer.id, incarnation, progress, history });
+        known.matches.set(peer.id, progress.match);
+      }
+    },
+  };
+};
+
+/** Only a change of the members makes somebody else of a peer. */
+function forgetStrangers(known: Known, { node }: Stepped, cluster: ClusterProbe): void {
+  const { index, configuration } = cluster.node(node).log.configuration;
+  if (known.configurationIndex === index) return;
+  known.configurationIndex = index;
+  const former = new Map(known.incarnations);
+  known.incarnations.clear();
+  for (const { id, incarnation } of configuration.members) {
+    known.incarnations.set(id, incarnation);
+    if (former.get(id) !== incarnation) known.matches.delete(id);
+  }
+}
+
+function assertInRange(event: Stepped, peer: NodeId, progress: ProgressView): void {
+  const { match, next, inflightBytes, inflightMessages } = progress;
+  if (match < 0 || match >= next || next > event.after.lastIndex + 1) {
+    throw broken(event, peer, `is ${match}, next ${next}, last ${event.after.lastIndex}`);
+  }
+  if (inflightBytes < 0 || inflightMessages < 0) throw broken(event, peer, 'in flight below 0');
+  if (inflightMessages === 0 && inflightBytes !== 0) {
+    throw broken(event, peer, `${inflightBytes} bytes in flight in no message`);
+  }
+}
+
+interface Peer {
+  readonly id: NodeId;
+  readonly incarnation: string;
+  readonly progress: ProgressView;
+  readonly history: History;
+}
+
+function assertDurable(event: Stepped, cluster: ClusterProbe, peer: Peer): void {
+  const { match } = peer.progress;
+  const disk = cluster.node(peer.id).diskOf(peer.incarnation);
+  const durable = durableTermAt(disk, match, peer.history);
+  const own = cluster.node(event.node).log.termAt(match);
+  if (durable !== undefined && durable === own) return;
+  throw broken(event, peer.id, `is ${match}/${own ?? 0}, the disk has term ${durable ?? 0} there`);
+}
+
+function broken(event: Stepped, peer: NodeId, fact: string): InvariantBroken {
+  return new InvariantBroken('S18', `match of ${peer} at leader ${event.node} ${fact}`);
+}

@@ -1,0 +1,122 @@
+import type { Heartbeat, LogIndex, NodeId, Term } from '@raftd/raft';
+import type { Stepped } from '../../kernel/events.js';
+import type { Invariant } from './invariant.js';
+import { InvariantBroken } from './invariant.js';
+
+type Round = Pick<Heartbeat, 'term' | 'round'>;
+
+/** Slack for rounding on the way between true time and a node's clock. */
+const ROUNDING_MS = 0.01;
+
+interface Promised {
+  readonly term: Term;
+  readonly untilMs: number;
+}
+
+/** What a voter owes and knows; it outlives restarts, and ends with the disk. */
+interface Voter {
+  /** By leader and round: when the heartbeat that asked was first handled. */
+  readonly askedAt: Map<string, number>;
+  /** By leader; the time is on the voter's own clock, restarts or not. */
+  readonly promises: Map<NodeId, Promised>;
+  /** By leader: the latest term in which it was heard as one. */
+  readonly heard: Map<NodeId, Term>;
+}
+
+/**
+ * S25: a voter that told a leader "I withhold my vote for so long" gives it to nobody else
+ * before that has passed on its own clock, be there restarts in between (§6.4.1). Two exceptions.
+ * Whoever it has since heard as leader of a later term, itself included: that one was elected, so
+ * the lease that the promise protects has ended (S24) and the vote protects nothing any more. And
+ * whom a leader has called to campaign, in the very next term and with the very log of the call: it
+ * gave up its lease until something later is committed (R-051, R-052).
+ */
+export function promiseKept(): Invariant {
+  const voters = new Map<NodeId, Voter>();
+  /** Who was called, for which term and with which log. */
+  const called = new Set<string>();
+
+  function voterOf(id: NodeId): Voter {
+    const known = voters.get(id);
+    if (known !== undefined) return known;
+    const voter: Voter = { askedAt: new Map(), promises: new Map(), heard: new Map() };
+    voters.set(id, voter);
+    return voter;
+  }
+
+  function isCalled({ node, cause, after }: Stepped): boolean {
+    if (cause.type !== 'message') return false;
+    const { message } = cause;
+    if (message.type === 'timeout-now') return called.has(callOf(node, after.term, after));
+    const { type, from, term } = message;
+    return type === 'vote-request' && message.transfer && called.has(callOf(from, term, message));
+  }
+
+  return {
+    id: 'S25',
+    onEmptied: ({ node }) => {
+      voters.delete(node);
+    },
+    onStepped: (event, cluster) => {
+      const { node, before, after, cause } = event;
+      const { elapsedMs } = cluster.node(node);
+      const voter = voterOf(node);
+      if (cause.type === 'message') {
+        const { message } = cause;
+        if (message.type === 'heartbeat' && message.promiseMs > 0) {
+          const key = roundKey(message.from, message);
+          if (!voter.askedAt.has(key)) voter.askedAt.set(key, elapsedMs);
+        }
+        const speaksAsLeader = message.type === 'heartbeat' || message.type === 'append-request';
+        if (speaksAsLeader && message.term === after.term) {
+          voter.heard.set(message.from, message.term);
+        }
+      }
+      if (after.role === 'leader') voter.heard.set(node, after.term);
+      const voted = after.votedFor;
+      if (voted === undefined || before === undefined) return;
+      if (before.votedFor === voted && before.term === after.term) return;
+      if (isCalled(event)) return;
+      assertFree(event, voted, voter, elapsedMs);
+    },
+    onSent: ({ message }) => {
+      if (message.type === 'timeout-now') {
+        called.add(callOf(message.to, message.term + 1, message));
+      }
+      if (message.type !== 'heartbeat-response' || message.promiseMs === 0) return;
+      const { from, to, term, promiseMs } = message;
+      const { askedAt, promises } = voterOf(from);
+      const handledAt = askedAt.get(roundKey(to, message));
+      if (handledAt === undefined) {
+        throw new InvariantBroken('S25', `${from} answers round ${message.round}, never asked`);
+      }
+      const untilMs = Math.max(promises.get(to)?.untilMs ?? 0, handledAt + promiseMs);
+      promises.set(to, { term, untilMs });
+    },
+  };
+}
+
+/** No promise to somebody else binds the voter any more. */
+function assertFree(
+  { node, after }: Stepped,
+  voted: NodeId,
+  { heard, promises }: Voter,
+  elapsedMs: number,
+): void {
+  const votedForLeaderOf = heard.get(voted) ?? 0;
+  for (const [leader, { term, untilMs }] of promises) {
+    if (leader === voted || untilMs <= elapsedMs + ROUNDING_MS) continue;
+    if (votedForLeaderOf > term) continue;
+    const promise = `promised to ${leader} for ${untilMs - elapsedMs} ms more`;
+    const sentence = `${node} voted for ${voted} in term ${after.term}, ${promise}`;
+    throw new InvariantBroken('S25', sentence);
+  }
+}
+
+function callOf(id: NodeId, term: number, { lastIndex }: { readonly lastIndex: LogIndex }): string {
+  return `${id}/${term}/${lastIndex}`;
+}
+
+function roundKey(leader: NodeId, { term, round }: Round): string {
+  return `${leader}/${term}/${round}`;
+}

@@ -1,0 +1,89 @@
+import type { NodeId } from '@raftd/raft';
+import type { ClusterProbe } from '../../kernel/cluster-probe.js';
+import type { CoreView } from '../../kernel/core-view.js';
+import type { Stepped } from '../../kernel/events.js';
+import { halvesOf, isQuorumOf } from '../../kernel/quorums.js';
+import type { Invariant } from './invariant.js';
+import { becameLeader, InvariantBroken } from './invariant.js';
+import { RoundsSent } from './rounds-sent.js';
+
+/** Of one leadership. Times are counts of steps of all cores. */
+interface Reads {
+  lastReadId: number;
+  /** By read: when it was registered. */
+  readonly registeredAt: Map<number, number>;
+  /** By voter: when the latest round that it answered had left. */
+  readonly answeredFrom: Map<NodeId, number>;
+}
+
+/**
+ * S23, its cause: a core confirms a read once a quorum has answered rounds of this term that left
+ * after the read was registered. An answer to an earlier one says who led before it (R-056). A
+ * quorum is one of the members in force, of both halves while they are joint; learners and whoever
+ * is gone count for nothing (R-058).
+ */
+export function readConfirmed(): Invariant {
+  const rounds = new RoundsSent();
+  const byLeader = new Map<NodeId, Reads>();
+  let steps = 0;
+  return {
+    id: 'S23',
+    onSent: ({ message }) => {
+      if (message.type === 'heartbeat') rounds.note(message, steps);
+    },
+    onStepped: (event, cluster) => {
+      steps += 1;
+      const { node, after, cause, view } = event;
+      if (after.role !== 'leader') {
+        byLeader.delete(node);
+        return;
+      }
+      const reads = readsOf(byLeader, event);
+      if (cause.type === 'read' && view.lastReadId !== reads.lastReadId) {
+        reads.lastReadId = view.lastReadId;
+        reads.registeredAt.set(view.lastReadId, steps);
+      }
+      if (cause.type === 'message' && cause.message.type === 'heartbeat-response') {
+        const { message } = cause;
+        const from = message.term === after.term ? rounds.answered(message) : undefined;
+        const known = reads.answeredFrom.get(message.from) ?? Number.NEGATIVE_INFINITY;
+        if (from !== undefined && from > known) reads.answeredFrom.set(message.from, from);
+      }
+      if (view.confirmedReads.length > 0) assertConfirmed(event, reads, cluster);
+    },
+  };
+}
+
+function readsOf(byLeader: Map<NodeId, Reads>, event: Stepped): Reads {
+  const known = becameLeader(event) ? undefined : byLeader.get(event.node);
+  if (known !== undefined) return known;
+  const { lastReadId }: CoreView = event.view;
+  const reads: Reads = { lastReadId, registeredAt: new Map(), answeredFrom: new Map() };
+  byLeader.set(event.node, reads);
+  return reads;
+}
+
+function assertConfirmed(
+  { node, after, view }: Stepped,
+  reads: Reads,
+  cluster: ClusterProbe,
+): void {
+  const { configuration } = cluster.node(node).log.configuration;
+  for (const { readId } of view.confirmedReads) {
+    const registeredAt = reads.registeredAt.get(readId);
+    // Judged before: it only waits to be handed over.
+    if (registeredAt === undefined) continue;
+    reads.registeredAt.delete(readId);
+    const hasAnswered = (voter: NodeId): boolean =>
+      voter === node || (reads.answeredFrom.get(voter) ?? Number.NEGATIVE_INFINITY) >= registeredAt;
+    if (isQuorumOf(configuration, hasAnswered)) continue;
+    const all = [...new Set(halvesOf(configuration).flat())];
+    const count = all.filter(hasAnswered).length;
+    const voters = `${count} of ${all.length} voters, itself included`;
+    throw new InvariantBroken(
+      'S23',
+      `${node} confirmed read ${readId} in term ${after.term}, but only ${voters}, answered a ` +
+        `round that left after it was asked`,
+    );
+  }
+}

@@ -1,0 +1,79 @@
+import type { Configuration, LogIndex, NodeId, Snapshot } from '@raftd/raft';
+import { encodeConfiguration } from '@raftd/raft';
+import type { ClusterProbe } from '../../kernel/cluster-probe.js';
+import type { Invariant } from './invariant.js';
+import { InvariantBroken } from './invariant.js';
+
+/**
+ * S22: a snapshot is of a committed entry, has the members as of that entry and never any that came
+ * later, and its state is what applying the log up to there makes (R-027, R-031). So all snapshots
+ * of one index are alike, wherever they are taken, offered, written or installed.
+ */
+export function snapshotTrue(): Invariant {
+  const known = new Map<LogIndex, string>();
+
+  function assertKnown(node: NodeId, what: string, snapshot: Snapshot): void {
+    if (known.get(snapshot.index) === textOf(snapshot)) return;
+    const place = `${snapshot.index}/${snapshot.term}`;
+    throw broken(node, `${what} a snapshot of ${place} that nobody took`);
+  }
+
+  return {
+    id: 'S22',
+    onSnapshotTaken: ({ node, snapshot, state }, cluster) => {
+      const sentence = untrue(node, snapshot, cluster);
+      if (sentence !== undefined) throw broken(node, sentence);
+      if (state !== cluster.node(node).log.chainAt(snapshot.index)) {
+        throw broken(node, `has another state in its snapshot than its log makes`);
+      }
+      const text = textOf(snapshot);
+      const earlier = known.get(snapshot.index);
+      if (earlier !== undefined && earlier !== text) {
+        throw broken(node, `took another snapshot of ${snapshot.index} than was taken before`);
+      }
+      known.set(snapshot.index, text);
+    },
+    onSent: ({ message }) => {
+      if (message.type === 'snapshot-offer') assertKnown(message.from, 'offers', message.snapshot);
+    },
+    onWriteStarted: ({ node, write }) => {
+      if (write.start !== undefined) assertKnown(node, 'begins with', write.start.snapshot);
+    },
+    onRestored: ({ node, snapshot }) => {
+      assertKnown(node, 'is restored from', snapshot);
+    },
+  };
+}
+
+function untrue(node: NodeId, snapshot: Snapshot, cluster: ClusterProbe): string | undefined {
+  const { index, term, configuration, configurationIndex } = snapshot;
+  const { log, view } = cluster.node(node);
+  if (index > (view?.appliedIndex ?? 0)) return `took a snapshot of ${index}, not applied`;
+  if (log.termAt(index) !== term) return `took ${index} for one of term ${term}`;
+  const [inForce] = log.configurationsFrom(index);
+  if (inForce === undefined || inForce.index !== configurationIndex) {
+    const real = inForce?.index ?? 0;
+    return `has the members of ${configurationIndex} in its snapshot of ${index}, not of ${real}`;
+  }
+  if (bytesOf(configuration) === bytesOf(inForce.configuration)) return undefined;
+  return `has other members in its snapshot of ${index} than its log`;
+}
+
+function textOf(snapshot: Snapshot): string {
+  const { index, term, clusterTimeMs, configuration, configurationIndex } = snapshot;
+  const place = `${index}/${term} at ${clusterTimeMs}`;
+  return `${place}, members of ${configurationIndex}: ${bytesOf(configuration)}`;
+}
+
+/** A configuration never changes, and stands in many snapshots. */
+const KNOWN = new WeakMap<Configuration, string>();
+
+function bytesOf(configuration: Configuration): string {
+  const known = KNOWN.get(configuration) ?? encodeConfiguration(configuration).join();
+  KNOWN.set(configuration, known);
+  return known;
+}
+
+function broken(node: NodeId, fact: string): InvariantBroken {
+  return new InvariantBroken('S22', `${node} ${fact}`);
+}

@@ -1,0 +1,85 @@
+import type { StormCommand } from '../storm/command.js';
+import type { StormPlan } from '../storm/plan.js';
+import type { StormProfile } from '../storm/profile.js';
+import type { ClientOperation } from '../workload/operation.js';
+import { RandomStream } from '../../kernel/random.js';
+import { calmProfile } from './calm-profile.js';
+
+export type DirectedStorm = 'resent-lease-grant' | 'short-event-window' | 'isolated-relay';
+
+/** Situations of servers and clients that random storms almost never reach. */
+export const DIRECTED_STORMS: Readonly<Record<DirectedStorm, (seed: number) => StormPlan>> = {
+  'resent-lease-grant': resentLeaseGrant,
+  'short-event-window': shortEventWindow,
+  'isolated-relay': isolatedRelay,
+};
+
+type Step = readonly [atMs: number, command: StormCommand];
+
+/** Holds the election without doing any work, and does not stop when in doubt. */
+const LEAD = {
+  type: 'lead',
+  election: 0,
+  ttlMs: 8_000,
+  holdMs: 12_000,
+  workEveryMs: 12_000,
+  careless: true,
+  waitMs: undefined,
+  end: 'resign',
+} as const;
+
+/**
+ * A lease is granted, but the reply is lost. The client resends the request much later, wins an
+ * election, and is disconnected before it renews. It must stop before its rival is elected.
+ */
+function resentLeaseGrant(seed: number): StormPlan {
+  const random = new RandomStream(seed, 'directed');
+  const lostAtMs = 3_000 + random.between(4, 20);
+  return planOf(seed, { stormMs: 15_000, writeMs: [20, 25] }, [
+    [2_000, operate(0, { type: 'put', key: 0 })],
+    [3_000, operate(0, LEAD)],
+    [lostAtMs, { type: 'freeze-client', client: 0 }],
+    [lostAtMs, { type: 'reset-client', client: 0 }],
+    [5_500, { type: 'thaw-client', client: 0, timersFirst: false }],
+    [random.between(5_700, 6_500), { type: 'cut-client', client: 0, node: 'all' }],
+    [6_500, operate(1, LEAD)],
+  ]);
+}
+
+/** Watches start near the oldest change that a node keeps, while bursts of writes discard it. */
+function shortEventWindow(seed: number): StormPlan {
+  const random = new RandomStream(seed, 'directed');
+  const steps: Step[] = [];
+  for (let atMs = 2_000; atMs < 3_000; atMs += 10) {
+    const watch = operate(0, { type: 'watch', from: 0, to: 3, forMs: 100 });
+    const put = operate(0, { type: 'put', key: 1 });
+    for (const command of [put, put, watch, watch])
+      steps.push([atMs + random.between(0, 10), command]);
+  }
+  return planOf(seed, { stormMs: 3_500, windowEventsMax: 16, turnMs: [2, 8] }, steps);
+}
+
+/**
+ * A client holds a grant with a grace through a follower, which then loses its link to the leader.
+ * If only the leader sees the connection close, the client must still stop within the grace.
+ */
+function isolatedRelay(seed: number): StormPlan {
+  const random = new RandomStream(seed, 'directed');
+  return planOf(seed, { stormMs: 10_000, balancedCount: 1 }, [
+    [2_000, operate(0, { type: 'put', key: 0 })],
+    [5_000, operate(0, { ...LEAD, graceMs: 200 })],
+    [6_000, operate(1, LEAD)],
+    [random.between(7_000, 8_000), { type: 'isolate', node: 'follower' }],
+  ]);
+}
+
+function operate(client: number, operation: ClientOperation): StormCommand {
+  return { type: 'operate', client, operation };
+}
+
+function planOf(seed: number, profile: Partial<StormProfile>, steps: readonly Step[]): StormPlan {
+  const commands = steps.map(([atMs, command]) => ({ atMs, command }));
+  commands.sort((a, b) => a.atMs - b.atMs);
+  const liveness = { core: [0, 1, 2], broken: [] };
+  return { version: 1, seed, profile: calmProfile(profile), commands, liveness };
+}

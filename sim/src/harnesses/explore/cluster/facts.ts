@@ -1,0 +1,173 @@
+import type { Entry, LogIndex, NodeId, RaftState } from '@raftd/raft';
+import { decodeConfiguration } from '@raftd/raft';
+import { halvesOf } from '../../../kernel/quorums.js';
+import type { DurableDisk } from './disk.js';
+import type { ExploredNode } from './node.js';
+
+/** An entry as one number: its term, and what it carries. Equal numbers mean equal entries. */
+export type EntryCode = number;
+
+const CODES_A_TERM = 1 << 16;
+const NO_OP = 0;
+/** The entry that a snapshot ends with: its term is all that is known of it. */
+const ANYTHING = CODES_A_TERM - 1;
+/** Configurations are coded by who votes, old half and new half, a bit a position. */
+const CONFIGURATION = 1 << 15;
+const POSITIONS = 7;
+
+/** An entry before the end of a snapshot: it was committed, whatever it was. */
+export const GONE: EntryCode = -1;
+
+/** Positions as bits. */
+export type NodeSet = number;
+
+/** Who votes: two sets in a joint configuration. */
+export type VoterSets = readonly NodeSet[];
+
+export function codeOf(entry: Entry, ids: readonly NodeId[]): EntryCode {
+  return entry.term * CODES_A_TERM + contentOf(entry, ids);
+}
+
+function contentOf({ kind, payload }: Entry, ids: readonly NodeId[]): number {
+  if (kind === 'no-op') return NO_OP;
+  if (kind === 'command') return 1 + (payload[0] ?? 0);
+  const known = CONFIGURATIONS.get(payload);
+  if (known !== undefined) return known;
+  const [old = 0, incoming = 0] = setsOf(halvesOf(decodeConfiguration(payload)), ids);
+  const content = CONFIGURATION + incoming * (1 << POSITIONS) + old;
+  CONFIGURATIONS.set(payload, content);
+  return content;
+}
+
+/** By payload, which is never changed. */
+const CONFIGURATIONS = new WeakMap<Uint8Array, number>();
+
+/** Whether it says who the members are. */
+export function isConfiguration(code: EntryCode): boolean {
+  const content = code % CODES_A_TERM;
+  return content >= CONFIGURATION && content !== ANYTHING;
+}
+
+/** What it looks like to the node at a position, whatever positions the others have. */
+export function shapeOf(code: EntryCode, position: number): number {
+  if (!isConfiguration(code)) return code;
+  const content = (code % CODES_A_TERM) - CONFIGURATION;
+  const sets = [content & ((1 << POSITIONS) - 1), content >> POSITIONS];
+  const shapes = sets.map((set) => 2 * sizeOf(set) + ((set >> position) & 1));
+  return termOf(code) * CODES_A_TERM + CONFIGURATION + (shapes[0] ?? 0) * 64 + (shapes[1] ?? 0);
+}
+
+export function setsOf(halves: readonly (readonly NodeId[])[], ids: readonly NodeId[]): VoterSets {
+  return halves.map((half) => half.reduce((set, id) => set | (1 << ids.indexOf(id)), 0));
+}
+
+export function termOf(code: EntryCode): number {
+  return Math.floor(code / CODES_A_TERM);
+}
+
+/** The same entry in a cluster whose nodes have other positions. */
+export function renamedCode(code: EntryCode, positions: readonly number[]): EntryCode {
+  if (!isConfiguration(code)) return code;
+  const content = code % CODES_A_TERM;
+  const renamed = (set: NodeSet): NodeSet =>
+    positions.reduce((sum, to, from) => sum | (((set >> from) & 1) << to), 0);
+  const old = content & ((1 << POSITIONS) - 1);
+  const incoming = (content - CONFIGURATION) >> POSITIONS;
+  return code - content + CONFIGURATION + renamed(incoming) * (1 << POSITIONS) + renamed(old);
+}
+
+/** `3/2`: index and term, as everywhere. */
+export function describeCode(index: number, code: EntryCode | undefined): string {
+  return code === undefined ? `nothing at ${index}` : `${index}/${termOf(code)}`;
+}
+
+/** What the rules read of one node, taken once for each node state. */
+export interface NodeFacts {
+  readonly term: number;
+  readonly votedFor: string | undefined;
+  readonly role: RaftState['role']['type'];
+  /** The leader it follows and heard within an election timeout. */
+  readonly hears: string | undefined;
+  readonly commitIndex: number;
+  readonly appliedIndex: number;
+  readonly log: readonly EntryCode[];
+  /** By the configuration in force. */
+  readonly voters: VoterSets;
+  readonly diskTerm: number;
+  readonly diskVote: string | undefined;
+  readonly diskLog: readonly EntryCode[];
+  /** As leader, by position; undefined for itself, for who is no member, and in other roles. */
+  readonly matches: readonly (number | undefined)[];
+}
+
+export function factsOf({ core, disk }: ExploredNode, ids: readonly NodeId[]): NodeFacts {
+  const { hardState, role, commitIndex, appliedIndex, log, membership } = core.state;
+  const progress = role.type === 'leader' ? role.progress : [];
+  return {
+    term: hardState.term,
+    votedFor: hardState.votedFor,
+    role: role.type,
+    hears: heardBy(core.state),
+    commitIndex,
+    appliedIndex,
+    log: codesOf(log.base, log.entries, ids),
+    voters: setsOf(membership.halves, ids),
+    diskTerm: disk.hardState.term,
+    diskVote: disk.hardState.votedFor,
+    diskLog: diskCodesOf(disk, ids),
+    matches: ids.map((id) => progress.find((one) => one.id === id)?.match),
+  };
+}
+
+function diskCodesOf({ start, entries }: DurableDisk, ids: readonly NodeId[]): EntryCode[] {
+  return codesOf(start?.base ?? { index: 0 as LogIndex, term: 0 }, entries, ids);
+}
+
+function codesOf(
+  base: { readonly index: LogIndex; readonly term: number },
+  entries: readonly Entry[],
+  ids: readonly NodeId[],
+): EntryCode[] {
+  const codes = entries.map((entry) => codeOf(entry, ids));
+  if (base.index === 0) return codes;
+  const gone = Array.from({ length: base.index - 1 }, () => GONE);
+  return [...gone, base.term * CODES_A_TERM + ANYTHING, ...codes];
+}
+
+/** Whether two codes may stand for one entry. */
+export function isAlike(a: EntryCode | undefined, b: EntryCode | undefined): boolean {
+  if (a === b || a === undefined || b === undefined) return a === b;
+  if (a === GONE || b === GONE) return true;
+  const isEnd = a % CODES_A_TERM === ANYTHING || b % CODES_A_TERM === ANYTHING;
+  return isEnd && termOf(a) === termOf(b);
+}
+
+/** Whether two logs are equal up to an index. */
+export function agreeUpTo(
+  a: readonly EntryCode[],
+  b: readonly EntryCode[],
+  index: number,
+): boolean {
+  if (index > a.length || index > b.length) return false;
+  for (let at = 0; at < index; at += 1) {
+    if (a[at] !== b[at] && !isAlike(a[at], b[at])) return false;
+  }
+  return true;
+}
+
+/** More than half of each set. */
+export function isQuorumOf(voters: VoterSets, nodes: NodeSet): boolean {
+  return voters.every((set) => 2 * sizeOf(set & nodes) > sizeOf(set));
+}
+
+export function sizeOf(set: NodeSet): number {
+  let size = 0;
+  for (let left = set; left !== 0; left &= left - 1) size += 1;
+  return size;
+}
+
+function heardBy({ role, nowMs, options }: Readonly<RaftState>): string | undefined {
+  if (role.type !== 'follower' || role.leader === undefined) return undefined;
+  const { id, contactMs } = role.leader;
+  return nowMs - contactMs < options.electionTimeoutMs ? id : undefined;
+}

@@ -1,0 +1,41 @@
+import type {
+  ByteString,
+  CampaignId,
+  ClientCommand,
+  FencingToken,
+  LeaseId,
+} from '@raftd/coordinator';
+import type { Dice } from '../storm/planner/rng.js';
+
+/** What the command may name: what there is, what was, and what never was. */
+export interface Named {
+  readonly election: string;
+  readonly token: FencingToken;
+  readonly lease: LeaseId;
+  readonly campaignId: CampaignId;
+  readonly key: ByteString;
+}
+
+const REASONS = ['', 'because', 'x'.repeat(60)] as const;
+
+/** Leadership ended, moved, stopped, shared out and taken back by whoever feels like it. */
+export function strangeOperatorCommand(dice: Dice, named: Named): ClientCommand {
+  const { election, token, lease, campaignId, key } = named;
+  const reason = dice.pick(REASONS);
+  const now = dice.percent(30);
+  const to = dice.pick([campaignId, 'x', 'nobody']);
+  const expectToken = dice.percent(50) ? token : undefined;
+  const permits = dice.percent(30) ? undefined : dice.pick([0, 1, 2, -1]);
+  const lockDelayMs = dice.percent(30) ? undefined : dice.pick([0, 50, 1e12]);
+  return dice.pick<ClientCommand>([
+    { type: 'election-evict', election, expectToken: token, now, reason },
+    { type: 'election-transfer', election, to, expectToken, now, reason },
+    { type: 'election-pause', election, reason },
+    { type: 'election-resume', election, reason },
+    { type: 'election-resume', election, reason },
+    { type: 'election-configure', election, permits, lockDelayMs },
+    { type: 'election-bind', election, prefix: key, bound: dice.percent(40) },
+    { type: 'reclaim', election, token, lease, campaignId },
+    { type: 'reclaim', election, token, lease, campaignId },
+  ]);
+}

@@ -1,0 +1,172 @@
+import type { RaftNode } from '../../kernel/node.js';
+import { isJoint } from '../../kernel/quorums.js';
+import type { World } from '../../kernel/world.js';
+
+/** How a node outside the core stays broken, for ever. */
+export type Breakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
+
+export interface Convergence {
+  /** By position; those without whom the members would have no quorum are mended all the same. */
+  readonly broken: ReadonlyMap<number, Breakage>;
+  /** Election timeouts (at their longest) within which the core must have a leader. */
+  readonly timeoutsMax: number;
+}
+
+export interface Converged {
+  /** Election timeouts (at their longest) from the healing to a leader that has committed. */
+  readonly timeoutsToLeader: number;
+}
+
+/** Election timeouts for which nothing may happen, once all is well. */
+const CALM_TIMEOUTS = 10;
+
+/** A cluster that ought to make progress and does not. Not a safety failure: a stall. */
+export class Stalled extends Error {
+  constructor(sentence: string) {
+    super(`stalled: ${sentence}`);
+    this.name = 'Stalled';
+  }
+}
+
+/**
+ * Liveness mode: the core is healed and left alone, every other failure is permanent, and then
+ * progress is demanded in bounded time. Healing everything would hide what the rest can do to
+ * the core (a node that hears nothing and campaigns for ever).
+ * @throws {Stalled}
+ */
+export function converge(world: World, { broken, timeoutsMax }: Convergence): Converged {
+  const core = coreBeside(world, broken);
+  heal(world, core, broken);
+
+  const healedMs = world.trueMs;
+  const timeoutMs = 2 * world.profile.electionTimeoutMs;
+  const limitMs = timeoutsMax * timeoutMs;
+  advanceUntil(world, limitMs, () => leaderOf(core) !== undefined);
+  if (leaderOf(core) === undefined) {
+    throw new Stalled(`no leader in ${timeoutsMax} election timeouts: ${describe(core)}`);
+  }
+  const timeoutsToLeader = (world.trueMs - healedMs) / timeoutMs;
+
+  // Who lags catches up though nobody asks for anything, and a joint change ends by itself.
+  demandLevel(world, core, limitMs);
+  demandProgress(world, core, limitMs);
+  const leader = leaderOf(core);
+  if (leader !== undefined) world.transfer(leader, undefined);
+  demandProgress(world, core, limitMs);
+  expectCalm(world, core, CALM_TIMEOUTS * timeoutMs);
+  return { timeoutsToLeader };
+}
+
+/** Those that are mended: of all machines, or they are too few to be a quorum of the members. */
+function coreBeside(world: World, broken: Convergence['broken']): readonly RaftNode[] {
+  const lost: RaftNode[] = [];
+  for (const position of broken.keys()) {
+    const node = world.nth(position);
+    if (world.canDoWithout([...lost, node])) lost.push(node);
+  }
+  return world.nodes.filter((node) => !lost.includes(node));
+}
+
+function heal(world: World, core: readonly RaftNode[], broken: Convergence['broken']): void {
+  world.heal();
+  world.becomeCalm();
+  for (const [position, node] of world.nodes.entries()) {
+    node.thaw({ timersFirst: true });
+    world.restart(node);
+    const breakage = broken.get(position);
+    if (breakage !== undefined && !core.includes(node)) breakNode(world, node, breakage);
+  }
+}
+
+function breakNode(world: World, node: RaftNode, breakage: Breakage): void {
+  if (breakage === 'down') world.crash(node, 0);
+  if (breakage === 'frozen') node.freeze();
+  for (const other of world.nodes) {
+    if (other === node) continue;
+    if (breakage === 'isolated' || breakage === 'mute') world.cut(node, other, 'drop');
+    if (breakage === 'isolated' || breakage === 'deaf') world.cut(other, node, 'drop');
+  }
+}
+
+/** Lets time pass in heartbeats until `reached`, at most `limitMs`. */
+function advanceUntil(world: World, limitMs: number, reached: () => boolean): void {
+  const endMs = world.trueMs + limitMs;
+  while (world.trueMs < endMs && !reached()) world.advance(world.profile.heartbeatMs);
+}
+
+/** The core's leader, once it has committed something of its own term. */
+function leaderOf(core: readonly RaftNode[]): RaftNode | undefined {
+  return core.find((node) => {
+    const { view } = node;
+    return view?.role === 'leader' && node.log.termAt(view.commitIndex) === view.term;
+  });
+}
+
+/** Those of the core that are members by what this leader knows, itself included. */
+function membersOf(leader: RaftNode, core: readonly RaftNode[]): readonly RaftNode[] {
+  const { members } = leader.log.configuration.configuration;
+  return core.filter(({ id, incarnation }) =>
+    members.some((member) => member.id === id && member.incarnation === incarnation),
+  );
+}
+
+/** Something is proposed, again where it was lost, and all of the core come to have it. */
+function demandProgress(world: World, core: readonly RaftNode[], limitMs: number): void {
+  const before = commitOf(core);
+  const endMs = world.trueMs + limitMs;
+  while (commitOf(core) <= before && world.trueMs < endMs) {
+    const leader = leaderOf(core);
+    if (leader !== undefined) world.propose(leader, 16);
+    world.advance(world.profile.electionTimeoutMs);
+  }
+  if (commitOf(core) <= before) throw new Stalled(`nothing commits any more: ${describe(core)}`);
+  demandLevel(world, core, limitMs);
+}
+
+function commitOf(core: readonly RaftNode[]): number {
+  return Math.max(...core.map(({ view }) => view?.commitIndex ?? 0));
+}
+
+function demandLevel(world: World, core: readonly RaftNode[], limitMs: number): void {
+  advanceUntil(world, limitMs, () => isLevel(core));
+  if (!isLevel(core)) throw new Stalled(`logs stay different: ${describe(core)}`);
+}
+
+/** All members of the core have all there is, durable and applied, and no change is under way. */
+function isLevel(core: readonly RaftNode[]): boolean {
+  const leader = leaderOf(core);
+  if (leader?.view === undefined) return false;
+  const { lastIndex, commitIndex } = leader.view;
+  const { configuration } = leader.log.configuration;
+  if (commitIndex !== lastIndex || isJoint(configuration)) return false;
+  const chain = leader.log.chainAt(lastIndex);
+  return membersOf(leader, core).every(({ view, log, disk }) => {
+    const isSame = view?.lastIndex === lastIndex && log.chainAt(lastIndex) === chain;
+    const isSettled = view?.commitIndex === lastIndex && view.appliedIndex === lastIndex;
+    return isSame && isSettled && disk.lastIndex === lastIndex;
+  });
+}
+
+/** L2: nothing happens to a cluster that nothing happens to; S32: its queues run empty. */
+function expectCalm(world: World, core: readonly RaftNode[], ms: number): void {
+  const leader = leaderOf(core);
+  if (leader === undefined) throw new Stalled(`the leader is gone: ${describe(core)}`);
+  const members = membersOf(leader, core);
+  const terms = members.map(({ view }) => view?.term);
+  world.advance(ms);
+  for (const [at, { id, view }] of members.entries()) {
+    if (view?.term !== terms[at]) throw new Stalled(`${id} changed its term without a cause`);
+    if (view === undefined || view.pendingReads > 0 || view.heldMessages > 0) {
+      throw new Stalled(`${id} has reads or messages waiting for nothing`);
+    }
+  }
+}
+
+function describe(core: readonly RaftNode[]): string {
+  const parts = core.map(({ id, view }) => {
+    const role = view?.role ?? 'down';
+    const indexes = `${view?.appliedIndex ?? 0}/${view?.commitIndex ?? 0}/${view?.lastIndex ?? 0}`;
+    return `${id} ${role} term ${view?.term ?? 0} ${indexes}`;
+  });
+  return parts.join('; ');
+}

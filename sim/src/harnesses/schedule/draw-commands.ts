@@ -1,0 +1,272 @@
+import { Dice } from '../storm/planner/rng.js';
+import type { Command, Target, WantedMember } from './command.js';
+
+/** Kinds of things that a run may have; each has some of them, so that none masks the others. */
+export const THEMES = [
+  'crashes',
+  'freezes',
+  'cuts',
+  'order',
+  'members',
+  'joint-changes',
+  'lost-disks',
+  'snapshots',
+  'transfers',
+  'reads',
+] as const;
+
+export type Theme = (typeof THEMES)[number];
+
+/** More than machines: positions are counted round. */
+const POSITIONS = 7;
+
+/** Draws what happens next: one command, or a story of several that chance rarely tells. */
+export class CommandDice {
+  readonly #dice: Dice;
+  readonly #drawn: readonly (readonly [weight: number, draw: () => readonly Command[]])[];
+
+  constructor(seed: number, themes: ReadonlySet<Theme>) {
+    this.#dice = new Dice(seed, 'commands');
+    const drawn: [number, () => readonly Command[]][] = [
+      [20, () => [this.#wait(1, 60)]],
+      [8, () => [this.#wait(100, 900)]],
+      [14, () => [this.#propose(this.#target())]],
+      [5, () => [{ type: 'complete-write', node: this.#target() }]],
+      [3, () => [{ type: 'recover', ms: this.#dice.whole(300, 1_200) }]],
+    ];
+    for (const theme of themes) drawn.push(...this.#ofTheme(theme));
+    this.#drawn = drawn;
+  }
+
+  next(): readonly Command[] {
+    return this.#dice.weighted(this.#drawn)();
+  }
+
+  #ofTheme(theme: Theme): readonly [number, () => readonly Command[]][] {
+    const dice = this.#dice;
+    switch (theme) {
+      case 'crashes':
+        return [
+          [4, () => [{ type: 'crash', node: this.#target(), landed: dice.percent(50) }]],
+          [7, () => [{ type: 'restart', node: this.#position() }]],
+        ];
+      case 'freezes':
+        return [
+          [2, () => [{ type: 'freeze', node: this.#target() }]],
+          [3, () => [{ type: 'thaw', timersFirst: dice.percent(50) }]],
+        ];
+      case 'cuts':
+        return [
+          [3, () => [this.#isolate(this.#target())]],
+          [2, () => [{ type: 'split', mask: dice.whole(1, 127), mode: 'drop' }]],
+          [5, () => [{ type: 'heal' }]],
+        ];
+      case 'order':
+        return [
+          [8, () => [{ type: 'deliver', nth: dice.whole(0, 11) }]],
+          [3, () => [{ type: 'drop', nth: dice.whole(0, 11) }]],
+          [4, () => [{ type: 'replay', nth: dice.whole(0, 63), delayMs: dice.whole(0, 50) }]],
+        ];
+      case 'members':
+        return [
+          [8, () => [this.#change('leader', 1)]],
+          [2, () => this.#rivalChanges()],
+          [2, () => this.#returnOfOne()],
+        ];
+      case 'joint-changes':
+        return [
+          [6, () => [this.#change('leader', dice.whole(2, 4))]],
+          [2, () => this.#jointLeftBehind()],
+        ];
+      case 'lost-disks':
+        return [[4, () => [{ type: 'empty', node: this.#target() }]]];
+      case 'snapshots':
+        return [
+          [12, () => [{ type: 'snapshot', node: this.#target() }]],
+          [3, () => this.#leftBehind()],
+          [2, () => this.#overwritten()],
+          [2, () => this.#overtaken()],
+        ];
+      case 'transfers':
+        return [
+          [4, () => [{ type: 'transfer', from: 'leader', to: this.#successor() }]],
+          [1, () => [{ type: 'step-down', node: 'leader' }]],
+          [3, () => this.#busyHandover()],
+          [2, () => this.#lateCall()],
+        ];
+      case 'reads':
+        return [[10, () => [{ type: 'read', to: this.#reader(), kind: this.#readKind() }]]];
+    }
+  }
+
+  // ---- stories ----
+
+  /** A follower misses what its leader then has in a snapshot only. */
+  #leftBehind(): readonly Command[] {
+    return [
+      this.#isolate(this.#position()),
+      ...this.#busy('leader', 3),
+      { type: 'snapshot', node: 'leader' },
+      this.#wait(20, 200),
+      { type: 'heal' },
+      this.#wait(1, 400),
+    ];
+  }
+
+  /** The same with an old leader, whose log goes on with entries that nobody else has. */
+  #overwritten(): readonly Command[] {
+    return [
+      this.#propose('leader'),
+      this.#isolate('leader'),
+      this.#propose('leader'),
+      this.#wait(400, 1_200),
+      ...this.#busy('leader', 3),
+      { type: 'snapshot', node: 'leader' },
+      this.#wait(20, 200),
+      { type: 'heal' },
+      this.#wait(1, 400),
+    ];
+  }
+
+  /** A snapshot is on its way while another leader, who has the entries, sends those. */
+  #overtaken(): readonly Command[] {
+    return [
+      this.#isolate(this.#position()),
+      ...this.#busy('leader', 2),
+      { type: 'snapshot', node: 'leader' },
+      this.#wait(20, 400),
+      { type: 'heal' },
+      this.#wait(1, 100),
+      { type: 'crash', node: 'leader', landed: true },
+      this.#wait(300, 500),
+      ...this.#busy('leader', 3),
+    ];
+  }
+
+  /** Two leaders change the members, each from what it knows (Ongaro, raft-dev 2015). */
+  #rivalChanges(): readonly Command[] {
+    return [
+      this.#isolate('leader'),
+      this.#change('leader', 1),
+      this.#wait(300, 900),
+      this.#change('leader', 1),
+      this.#wait(1, 100),
+      { type: 'heal' },
+      this.#wait(1, 600),
+    ];
+  }
+
+  /** Somebody goes, loses its disk and comes back, while its answers may still be on their way. */
+  #returnOfOne(): readonly Command[] {
+    const node = this.#position();
+    return [
+      ...this.#busy('leader', 2),
+      { type: 'change', to: 'leader', members: [{ node, role: 'gone' }] },
+      this.#wait(1, 40),
+      { type: 'empty', node },
+      { type: 'restart', node },
+      { type: 'change', to: 'leader', members: [{ node, role: 'voter' }] },
+      this.#wait(1, 100),
+    ];
+  }
+
+  /** A leader is gone before its joint change is over. */
+  #jointLeftBehind(): readonly Command[] {
+    return [
+      this.#change('leader', 3),
+      this.#wait(1, 12),
+      this.#dice.percent(50)
+        ? { type: 'crash', node: 'leader', landed: true }
+        : this.#isolate('leader'),
+      this.#wait(300, 1_200),
+    ];
+  }
+
+  /** Clients go on while a leader hands over. */
+  #busyHandover(): readonly Command[] {
+    return [
+      this.#propose('leader'),
+      { type: 'transfer', from: 'leader', to: this.#successor() },
+      this.#propose('leader'),
+      { type: 'read', to: 'leader', kind: this.#readKind() },
+      this.#wait(1, 12),
+      { type: 'read', to: 'old-leader', kind: 'lease' },
+      this.#propose('leader'),
+      this.#wait(1, 12),
+    ];
+  }
+
+  /** Nobody heard the call to campaign; long after the leader went on, somebody does. */
+  #lateCall(): readonly Command[] {
+    const to = this.#position();
+    const again = (): Command => ({ type: 'replay', nth: this.#dice.whole(0, 63), delayMs: 0 });
+    return [
+      { type: 'recover', ms: 400 },
+      { type: 'isolate', node: to, mode: 'drop' },
+      { type: 'transfer', from: 'leader', to },
+      this.#wait(330, 360),
+      { type: 'heal' },
+      ...this.#busy('leader', 2),
+      ...Array.from({ length: 8 }, again),
+      this.#wait(1, 60),
+    ];
+  }
+
+  #busy(to: Target, times: number): readonly Command[] {
+    return Array.from({ length: times }, () => [this.#propose(to), this.#wait(1, 40)]).flat();
+  }
+
+  // ---- single commands ----
+
+  #wait(lowMs: number, highMs: number): Command {
+    return { type: 'advance', ms: this.#dice.whole(lowMs, highMs) };
+  }
+
+  #propose(to: Target): Command {
+    const bytes = this.#dice.pick([4, 40, 300]);
+    return { type: 'propose', to, count: this.#dice.whole(1, 5), bytes };
+  }
+
+  #isolate(node: Target): Command {
+    return { type: 'isolate', node, mode: this.#dice.pick(['drop', 'hold']) };
+  }
+
+  /** Of several, each is somebody else. */
+  #change(to: Target, count: number): Command {
+    const nodes = this.#dice.shuffled(POSITIONS).slice(0, count);
+    const members = nodes.map((node): WantedMember => {
+      const role = this.#dice.weighted([
+        [5, 'voter'],
+        [count === 1 ? 2 : 1, 'learner'],
+        [4, 'gone'],
+      ] as const);
+      const isLeader = count === 1 && role === 'gone' && this.#dice.percent(20);
+      return { node: isLeader ? 'leader' : node, role };
+    });
+    return { type: 'change', to, members };
+  }
+
+  #position(): number {
+    return this.#dice.whole(0, POSITIONS - 1);
+  }
+
+  #target(): Target {
+    return this.#dice.weighted<() => Target>([
+      [3, () => 'leader'],
+      [1, () => 'follower'],
+      [2, () => this.#position()],
+    ])();
+  }
+
+  #reader(): Target {
+    return this.#dice.percent(30) ? 'old-leader' : this.#target();
+  }
+
+  #readKind(): 'quorum' | 'lease' {
+    return this.#dice.pick(['quorum', 'lease']);
+  }
+
+  #successor(): Target | 'anybody' {
+    return this.#dice.percent(30) ? 'anybody' : this.#position();
+  }
+}

@@ -1,0 +1,63 @@
+import { Dice } from '../storm/planner/rng.js';
+import type { WorldProfile } from '../../kernel/profile.js';
+import type { Command } from './command.js';
+import { CommandDice, type Theme, THEMES } from './draw-commands.js';
+import type { Schedule } from './schedule.js';
+
+/** Commands of a schedule; a story at the end may make it a few more. */
+const COMMANDS = 220;
+
+/** The chance of each theme to be in a run, per cent. */
+const THEME_PERCENT = 55;
+
+/**
+ * A schedule from a seed alone, in which members change, logs are compacted and leaders hand over:
+ * the same one for whoever runs that seed, be it a test or a hunt for a planted bug.
+ */
+export function drawSchedule(seed: number): Schedule {
+  const dice = new Dice(seed, 'themes');
+  const themes = new Set<Theme>(THEMES.filter(() => dice.percent(THEME_PERCENT)));
+  const next = new CommandDice(seed, themes);
+  const commands: Command[] = [{ type: 'advance', ms: 700 }];
+  while (commands.length < COMMANDS) commands.push(...next.next());
+  return { profile: drawProfile(seed), commands };
+}
+
+function drawProfile(seed: number): WorldProfile {
+  const dice = new Dice(seed, 'world');
+  const nodeCount = dice.pick([3, 3, 3, 4, 5, 2, 1]);
+  return {
+    seed,
+    nodeCount,
+    spareCount: dice.whole(1, 2),
+    heartbeatMs: 50,
+    electionTimeoutMs: 300,
+    leaseReads: dice.percent(50),
+    latencyMs: dice.pick([
+      [1, 3],
+      [0, 1],
+      [0, 20],
+      [5, 60],
+    ] as const),
+    slowPercent: dice.pick([0, 0, 10]),
+    slowMs: dice.pick([200, 1_500]),
+    inOrder: dice.percent(50),
+    lossPercent: dice.pick([0, 0, 3, 10]),
+    duplicatePercent: dice.pick([0, 5, 25]),
+    writeMs: dice.pick([
+      [0, 1],
+      [1, 10],
+      [5, 60],
+    ] as const),
+    clockRateBound: dice.pick([0.01, 0.09]),
+    clockSkews: Array.from({ length: 7 }, () => dice.pick([0, 0, -1, 1])),
+    appendBytesMax: dice.pick([262_144, 80, 250]),
+    inflightMessagesMax: dice.pick([256, 1, 3]),
+    snapshotMs: dice.pick([
+      [0, 2],
+      [5, 50],
+      [50, 400],
+    ] as const),
+    logTailBytesMax: dice.pick([1, 150, 1_000]),
+  };
+}

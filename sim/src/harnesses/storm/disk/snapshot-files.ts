@@ -1,0 +1,192 @@
+import type { LogPosition, Snapshot } from '@raftd/raft';
+import type { SnapshotReader, SnapshotStore, SnapshotWriter } from '@raftd/server';
+import type { DiskFault } from './disk-fault.js';
+import { emptyFile, type SnapshotFile, type SnapshotShelf, withPart } from './snapshot-store.js';
+
+type Done = (error: Error | undefined) => void;
+
+/** How the machine does what one process asks of its files. */
+export interface FileWork {
+  /**
+   * `land` when it is done, if nothing fails; `done` in the process, later, and never in another
+   * life of it. `synced`: it waits for the disk, not only for the operating system.
+   */
+  run(
+    work: { readonly synced: boolean; readonly land: () => void },
+    done: (error: DiskFault | undefined) => void,
+  ): void;
+  /** One of its own is whole and durable. */
+  onMade(snapshot: Snapshot, file: SnapshotFile): void;
+}
+
+/** The snapshots of one process: the contract of `SnapshotStore` over the machine's shelf. */
+export class SnapshotFiles implements SnapshotStore {
+  readonly #shelf: SnapshotShelf;
+  readonly #work: FileWork;
+  #own: Writer | undefined;
+  #received: Writer | undefined;
+
+  constructor(shelf: SnapshotShelf, work: FileWork) {
+    this.#shelf = shelf;
+    this.#work = work;
+  }
+
+  create(snapshot: Snapshot): SnapshotWriter {
+    this.#own?.abort();
+    const writer = new Writer(emptyFile(snapshot), this.#work, {
+      onPart: () => undefined,
+      onFinished: (file) => {
+        this.#shelf.finish(file);
+        this.#work.onMade(snapshot, file);
+      },
+      onDropped: () => undefined,
+    });
+    this.#own = writer;
+    return writer;
+  }
+
+  resume(
+    snapshot: Snapshot,
+    done: (error: Error | undefined, writer: SnapshotWriter | undefined) => void,
+  ): void {
+    this.#received?.leave();
+    this.#received = undefined;
+    const open = (): void => {
+      const left = this.#shelf.received(snapshot) ?? emptyFile(snapshot);
+      this.#shelf.receive(left);
+      this.#received = new Writer(left, this.#work, {
+        onPart: (file) => this.#shelf.receive(file),
+        onFinished: (file) => this.#shelf.finish(file),
+        onDropped: () => this.#shelf.receive(undefined),
+      });
+    };
+    this.#work.run({ synced: false, land: open }, (error) => {
+      done(error, error === undefined ? this.#received : undefined);
+    });
+  }
+
+  open(
+    position: LogPosition,
+    done: (error: Error | undefined, reader: SnapshotReader | undefined) => void,
+  ): void {
+    const file = this.#shelf.find(position);
+    this.#work.run({ synced: false, land: () => undefined }, () => {
+      done(undefined, file && new Reader(file, this.#work));
+    });
+  }
+}
+
+interface Place {
+  onPart(file: SnapshotFile): void;
+  onFinished(file: SnapshotFile): void;
+  onDropped(): void;
+}
+
+class Writer implements SnapshotWriter {
+  readonly #work: FileWork;
+  readonly #place: Place;
+  #file: SnapshotFile;
+  #isBusy = false;
+  #isOver = false;
+
+  constructor(file: SnapshotFile, work: FileWork, place: Place) {
+    this.#file = file;
+    this.#work = work;
+    this.#place = place;
+  }
+
+  get parts(): number {
+    return this.#file.parts.length;
+  }
+
+  get checksum(): number {
+    return this.#file.checksum;
+  }
+
+  write(part: Uint8Array, done: Done): void {
+    this.#call({ synced: false, done }, () => {
+      this.#file = withPart(this.#file, part);
+      this.#place.onPart(this.#file);
+    });
+  }
+
+  finish(done: Done): void {
+    this.#call({ synced: true, done }, () => {
+      this.#isOver = true;
+      this.#place.onFinished(this.#file);
+    });
+  }
+
+  abort(): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#place.onDropped();
+  }
+
+  /** Another goes on with what is there. */
+  leave(): void {
+    this.#isOver = true;
+  }
+
+  /** After a failure nobody knows what the disk holds of it: it goes (R-073). */
+  #call(
+    { synced, done }: { readonly synced: boolean; readonly done: Done },
+    act: () => void,
+  ): void {
+    if (this.#isOver) throw new Error('a snapshot writer that is finished, aborted or replaced');
+    if (this.#isBusy) throw new Error('one call of a snapshot writer in flight at a time');
+    this.#isBusy = true;
+    const land = (): void => {
+      if (!this.#isOver) act();
+    };
+    this.#work.run({ synced, land }, (error) => {
+      this.#isBusy = false;
+      if (error !== undefined) this.abort();
+      done(error);
+    });
+  }
+}
+
+class Reader implements SnapshotReader {
+  readonly #file: SnapshotFile;
+  readonly #work: FileWork;
+  #next = 0;
+  #isBusy = false;
+  #isClosed = false;
+
+  constructor(file: SnapshotFile, work: FileWork) {
+    this.#file = file;
+    this.#work = work;
+  }
+
+  get parts(): number {
+    return this.#file.parts.length;
+  }
+
+  get checksum(): number {
+    return this.#file.checksum;
+  }
+
+  skipTo(part: number): void {
+    if (part < this.#next) throw new Error(`part ${part} was passed already`);
+    this.#next = part;
+  }
+
+  next(done: (error: Error | undefined, part: Uint8Array | undefined) => void): void {
+    if (this.#isClosed) throw new Error('a read of a snapshot after close');
+    if (this.#isBusy) throw new Error('one call of a snapshot reader in flight at a time');
+    this.#isBusy = true;
+    const at = this.#next;
+    this.#next += 1;
+    this.#work.run({ synced: false, land: () => undefined }, () => {
+      this.#isBusy = false;
+      const isDamaged = at === this.#file.damagedPart;
+      if (isDamaged) done(new Error(`part ${at} of the snapshot is damaged`), undefined);
+      else done(undefined, this.#file.parts[at]);
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+}

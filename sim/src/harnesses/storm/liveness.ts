@@ -1,0 +1,225 @@
+import type { Configuration } from '@raftd/raft';
+import { isJoint } from '../../kernel/quorums.js';
+import type { ClientCrew } from './client-pool.js';
+import type { StormCluster } from './cluster.js';
+import { type CoreMember, leaderOfCore, progressOf } from './core-leader.js';
+import { chooseCore, votersOf } from './healthy-core.js';
+import { isMember, possibleConfigurations } from './members.js';
+import { addressOf } from './node/node-dependencies.js';
+import type { StormNode } from './node/storm-node.js';
+import { aroundOf, cutLinks } from './perform-network.js';
+import type { LastingBreakage, LivenessPlan } from './plan.js';
+import type { StormProfile } from './profile.js';
+
+/** A healthy core has this many election time-outs to elect: their base, T of [T, 2T). */
+const ELECTIONS_MAX = 10;
+/** All calls have deadlines and all work has an end: this long after the heal nothing is open. */
+const SETTLE_MS = 180_000;
+/** Once nobody writes, the nodes of the core are equal again within this. */
+const CONVERGE_MS = 10_000;
+/** Then all that is in the log has reached every open watch. Clients ask a silent node first. */
+const SHOWN_MS = 60_000;
+/** How often the state of things is looked at; events in between cost nothing. */
+const LOOK_EVERY_MS = 20;
+
+/** Lets the storm go on to a moment of true time; false: it failed meanwhile. */
+export type Advance = (toMs: number) => Promise<boolean>;
+
+export interface LivenessRun {
+  readonly cluster: StormCluster;
+  readonly crew: ClientCrew;
+  readonly profile: StormProfile;
+  readonly plan: LivenessPlan;
+  readonly advance: Advance;
+  readonly leaderChanges: () => number;
+  /** Some open watch lacks something that was in the log when the core had converged. */
+  readonly isUnshown: () => boolean;
+  /** The core has a leader, so many election time-outs after it was healed. */
+  readonly elected: (elections: number) => void;
+  readonly fail: (checker: string, sentence: string) => void;
+}
+
+/**
+ * What must happen once a majority is healthy, whatever the rest does: a leader, an end to every
+ * call and to every change of members, equal replicas, and then calm.
+ */
+export async function demandLiveness(run: LivenessRun): Promise<void> {
+  const { cluster, profile } = run;
+  if (!(await form(run)) || !(await endAdministration(run))) return;
+  const core = chooseCore(cluster, run.plan);
+  if (core === undefined) {
+    run.fail('liveness', 'too many members have lost their disks');
+    return;
+  }
+  healCore(run, core);
+  const healedMs = cluster.trueMs;
+  const electionMs = profile.electionTimeoutMs;
+  const members = (): readonly CoreMember[] => votersOf(cluster, core).map(coreMember);
+  const before = progressOf(members());
+  const leads = (): boolean => leaderOfCore(members(), before) !== undefined;
+  const unled = 'no leader that the whole core follows commits';
+  if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
+  run.elected((cluster.trueMs - healedMs) / electionMs);
+  const settled = (): boolean => run.crew.isIdle;
+  const open = (): string => `calls are still open: ${run.crew.pending().join(', ')}`;
+  if (!(await waitFor(run, SETTLE_MS, settled, open))) return;
+  const isSettled = (): boolean => hasSettled(cluster, core);
+  const unsettled = (): string => `the members are still ${describe(cluster.configuration)}`;
+  if (!(await waitFor(run, CONVERGE_MS, isSettled, unsettled))) return;
+  const isEqual = (): boolean => isConverged(votersOf(cluster, core));
+  if (!(await waitFor(run, CONVERGE_MS, isEqual, 'the core does not converge'))) return;
+  demandEqualStates(run, votersOf(cluster, core));
+  if (!(await demandShown(run))) return;
+  const changes = run.leaderChanges();
+  if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
+  if (run.leaderChanges() === changes) return;
+  run.fail('liveness', 'the core changed its leader though nothing was wrong with it');
+}
+
+/**
+ * A cluster that has not formed needs every node once. A storm that began
+ * before it formed first gives it the time to.
+ */
+async function form(run: LivenessRun): Promise<boolean> {
+  const { cluster } = run;
+  if (cluster.hasFormed) return true;
+  cluster.network.links.heal();
+  cluster.observe({ type: 'rewired', cuts: [] });
+  for (const node of cluster.nodes) repair(node);
+  const hasFormed = (): boolean => cluster.hasFormed;
+  return waitFor(run, CONVERGE_MS, hasFormed, 'the cluster does not form', 'links were mended');
+}
+
+/** A request that comes late could remove who is healthy, while the others still seem to be. */
+async function endAdministration(run: LivenessRun): Promise<boolean> {
+  const { administrators } = run.cluster;
+  run.cluster.crashMidChange(undefined);
+  administrators.close();
+  const isQuiet = (): boolean => administrators.isQuiet;
+  return waitFor(run, CONVERGE_MS, isQuiet, 'operators still ask', 'the storm was over');
+}
+
+function healCore({ cluster, crew, plan }: LivenessRun, core: readonly StormNode[]): void {
+  cluster.observe({ type: 'phase', phase: 'liveness', core: core.map(({ id }) => id) });
+  for (const node of cluster.nodes) {
+    // A member that is short of room holds up the writes of all.
+    node.disk.free();
+    if (core.includes(node)) continue;
+    const broken = plan.broken.find(({ node: position }) => position === node.position);
+    // Who should be healthy and is no member any more must not disturb.
+    if (broken !== undefined) breakForGood(cluster, node, broken.how);
+  }
+  const { links } = cluster.network;
+  for (const from of core) for (const to of core) links.mend(from.position, to.position);
+  cluster.observe({ type: 'rewired', cuts: [] });
+  cluster.network.becomeCalm(core.map(({ position }) => position));
+  cluster.administrators.becomeCalm();
+  for (const node of core) repair(node);
+  crew.heal(core.map(({ id }) => addressOf(id)));
+}
+
+function repair(node: StormNode): void {
+  node.disk.heal();
+  node.thaw({ timersFirst: false });
+  node.start();
+}
+
+function breakForGood(cluster: StormCluster, node: StormNode, how: LastingBreakage): void {
+  switch (how) {
+    case 'down':
+      node.crash('nothing');
+      return;
+    case 'frozen':
+      node.freeze();
+      return;
+    case 'isolated':
+      cutLinks(cluster, aroundOf(cluster, node, 'both'));
+      return;
+    case 'mute':
+      cutLinks(cluster, aroundOf(cluster, node, 'out'));
+      return;
+    case 'deaf':
+      cutLinks(cluster, aroundOf(cluster, node, 'in'));
+      return;
+  }
+}
+
+function coreMember({ id, view, log }: StormNode): CoreMember {
+  return { id, view, commitTerm: view && log.termAt(view.commitIndex) };
+}
+
+/** No change is half done, and whoever came in votes (R-038, R-050). */
+function hasSettled(cluster: StormCluster, core: readonly StormNode[]): boolean {
+  const { configuration } = cluster;
+  if (isJoint(configuration) || possibleConfigurations(cluster).length > 1) return false;
+  const voters = votersOf(cluster, core);
+  return core.every((node) => voters.includes(node) || isGone(configuration, node));
+}
+
+function isGone(configuration: Configuration, node: StormNode): boolean {
+  return !node.isJoining && !isMember(configuration, node);
+}
+
+function describe({ members }: Configuration): string {
+  return members.map(({ id, incarnation, role }) => `${incarnation || id} (${role})`).join(', ');
+}
+
+/** All of the core have applied the whole of one log. */
+function isConverged([first, ...others]: readonly StormNode[]): boolean {
+  if (first?.view === undefined) return false;
+  const { lastIndex, term } = first.view;
+  const isAt = ({ view, log }: StormNode): boolean =>
+    view?.term === term &&
+    view.lastIndex === lastIndex &&
+    view.appliedIndex === lastIndex &&
+    log.chainAt(lastIndex) === first.log.chainAt(lastIndex);
+  return isAt(first) && others.every(isAt);
+}
+
+/** Equal logs must have made equal states (L5): whatever apply read beside the log shows here. */
+function demandEqualStates({ fail }: LivenessRun, core: readonly StormNode[]): void {
+  const hashes = core.map(({ id, machine }) => {
+    machine?.checkInvariants();
+    return { id, hash: machine?.stateHash() };
+  });
+  const [first, ...others] = hashes;
+  for (const { id, hash } of others) {
+    if (hash === first?.hash) continue;
+    fail('L5', `${id} has another state than ${first?.id ?? ''} after the same log`);
+  }
+}
+
+/** What is in the log reaches everybody who watches it, whatever node he watches it from. */
+async function demandShown(run: LivenessRun): Promise<boolean> {
+  const { cluster, crew } = run;
+  cluster.observe({ type: 'phase', phase: 'converged' });
+  const endMs = cluster.trueMs + SHOWN_MS;
+  while (run.isUnshown() && cluster.trueMs < endMs) {
+    if (!(await run.advance(Math.min(endMs, cluster.trueMs + LOOK_EVERY_MS)))) return false;
+  }
+  // Whoever has not been shown it by now is found by the checker that knows what is missing.
+  cluster.observe({ type: 'phase', phase: 'all-shown' });
+  crew.endWatches();
+  const open = (): string => `watches do not end: ${crew.pending().join(', ')}`;
+  return waitFor(run, SETTLE_MS, () => crew.isIdle, open);
+}
+
+async function waitFor(
+  run: LivenessRun,
+  limitMs: number,
+  isReached: () => boolean,
+  complaint: string | (() => string),
+  since = 'the core was healed',
+): Promise<boolean> {
+  const endMs = run.cluster.trueMs + limitMs;
+  while (!isReached()) {
+    const nowMs = run.cluster.trueMs;
+    if (nowMs >= endMs) {
+      const sentence = typeof complaint === 'string' ? complaint : complaint();
+      run.fail('liveness', `${sentence}, ${limitMs} ms after ${since}`);
+      return false;
+    }
+    if (!(await run.advance(Math.min(endMs, nowMs + LOOK_EVERY_MS)))) return false;
+  }
+  return true;
+}

@@ -1,0 +1,53 @@
+import type { Configuration, ConfigurationMember, NodeId } from '@raftd/raft';
+import { isJoint, isQuorumOf } from '../../kernel/quorums.js';
+import type { StormCluster } from './cluster.js';
+import type { StormNode } from './node/storm-node.js';
+
+/**
+ * Every configuration that may be in force from now on: the last one that was committed, and those
+ * after it in the log of anybody who could lead.
+ */
+export function possibleConfigurations(cluster: StormCluster): readonly Configuration[] {
+  const found = new Map<number, Configuration>();
+  for (const { log } of cluster.nodes) {
+    if (!log.hasAllCommitted) continue;
+    for (const { index, configuration } of log.configurationsFrom(cluster.committed.lastIndex)) {
+      found.set(index, configuration);
+    }
+  }
+  return found.size > 0 ? [...found.values()] : [cluster.founding];
+}
+
+/** The machine still has the disk with which it became this member, and that is whole. */
+export function isIntact(cluster: StormCluster, { id, incarnation }: ConfigurationMember): boolean {
+  const node = cluster.find(id);
+  return node !== undefined && node.incarnation === incarnation && !node.isLost;
+}
+
+export function isMember(
+  configuration: Configuration,
+  { id, incarnation }: Pick<StormNode, 'id' | 'incarnation'>,
+): boolean {
+  return configuration.members.some((one) => one.id === id && one.incarnation === incarnation);
+}
+
+/** Those whose disks are lost: an operator sees to them before anything else. */
+export function lostVoters(cluster: StormCluster): readonly NodeId[] {
+  const lost = possibleConfigurations(cluster).flatMap(({ members }) =>
+    members.filter((one) => one.role !== 'learner' && !isIntact(cluster, one)),
+  );
+  return [...new Set(lost.map(({ id }) => id))];
+}
+
+/**
+ * Its disk may be lost for good: nothing is under way that could still change who has to agree, and
+ * the others can do without it. Who loses a quorum loses the cluster, which proves nothing.
+ */
+export function isExpendable(cluster: StormCluster, lost: StormNode): boolean {
+  if (!cluster.administrators.isQuiet) return false;
+  const [inForce, ...others] = possibleConfigurations(cluster);
+  if (inForce === undefined || others.length > 0 || isJoint(inForce)) return false;
+  if (inForce.members.some((one) => one.role === 'learner' && isIntact(cluster, one))) return false;
+  const intact = inForce.members.filter((one) => one.id !== lost.id && isIntact(cluster, one));
+  return isQuorumOf(inForce, (id) => intact.some((member) => member.id === id));
+}

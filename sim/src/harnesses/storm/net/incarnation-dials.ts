@@ -1,0 +1,127 @@
+import type { MemberAddress, PeerReport } from '@raftd/protocol';
+import type { Message, NodeId } from '@raftd/raft';
+import type { SnapshotFetchOptions } from '@raftd/server';
+import { RandomStream } from '../../../kernel/random.js';
+import type { SnapshotFetched } from '../events.js';
+import { Dial } from './dial.js';
+import type { PeerEnd, PeerSide } from './peer-end.js';
+import type { PeerDials, PeerNetworkOptions } from './peer-network.js';
+import { SnapshotLine } from './snapshot-connection.js';
+import type { Wire } from './wire.js';
+
+export interface LifeSurroundings extends PeerNetworkOptions {
+  /** Both ways between this machine and that address; undefined: there is no such machine. */
+  readonly wiresTo: (address: string) => { readonly there: Wire; readonly back: Wire } | undefined;
+  /** No chance disturbs anything any more. */
+  readonly isCalm: () => boolean;
+}
+
+/** As production's, where none is drawn. */
+const WINDOW_BYTES = 1024 * 1024;
+
+interface Peer {
+  readonly address: string;
+  readonly dial: Dial;
+}
+
+/** The way of one life of a node to all others, which come and go as its server says. */
+export class LifeDials implements PeerDials {
+  readonly #from: PeerEnd;
+  readonly #side: PeerSide;
+  readonly #around: LifeSurroundings;
+  readonly #redials: RandomStream;
+  readonly #parts: RandomStream;
+  readonly #peers = new Map<NodeId, Peer>();
+  #isStarted = false;
+
+  constructor(from: PeerEnd, side: PeerSide, around: LifeSurroundings) {
+    this.#from = from;
+    this.#side = side;
+    this.#around = around;
+    const life = `${from.id}/${from.process.life}`;
+    this.#redials = new RandomStream(around.seed, `dial/${life}`);
+    this.#parts = new RandomStream(around.seed, `parts/${life}`);
+  }
+
+  start(): void {
+    this.#isStarted = true;
+    for (const { dial } of this.#peers.values()) dial.dial();
+  }
+
+  setPeers(members: readonly MemberAddress[]): void {
+    const others = members.filter(({ id }) => id !== this.#from.id);
+    for (const [id, { address, dial }] of this.#peers) {
+      if (others.some((other) => other.id === id && other.address === address)) continue;
+      this.#peers.delete(id);
+      dial.close();
+    }
+    for (const { id, address } of others) if (!this.#peers.has(id)) this.#connect(id, address);
+    this.#side.doors.review();
+  }
+
+  send(message: Message): void {
+    this.#peers.get(message.to)?.dial.send(message);
+  }
+
+  report(report: PeerReport): void {
+    for (const { dial } of this.#peers.values()) dial.report(report);
+  }
+
+  fetchSnapshot(fetch: SnapshotFetchOptions): { cancel(): void } {
+    const { agenda, profile, isCalm, onFault } = this.#around;
+    const wires = this.#around.wiresTo(fetch.from.address);
+    if (wires === undefined) throw new Error(`${fetch.from.address} is no node's address`);
+    const { lossPercent, encoded, snapshots } = profile;
+    const tell = (outcome: SnapshotFetched['outcome']): void => {
+      const { from, position, fromPart } = fetch;
+      const fetched = { node: this.#from.id, from: from.id, index: position.index, fromPart };
+      this.#around.observe({ type: 'snapshot-fetched', ...fetched, outcome });
+    };
+    tell('begun');
+    const isAltering = profile.faults.includes('altered-part') && !isCalm();
+    const line = new SnapshotLine({
+      from: this.#from,
+      handlers: this.#side.handlers,
+      ...wires,
+      encoded,
+      agenda,
+      fetch: {
+        ...fetch,
+        onEnd: (result) => {
+          tell(result.type);
+          fetch.onEnd(result);
+        },
+      },
+      windowBytes: snapshots?.windowBytes ?? WINDOW_BYTES,
+      weather: {
+        draws: this.#parts,
+        breakPercent: isCalm() ? 0 : lossPercent,
+        alterPercent: isAltering ? ALTERED_PERCENT : 0,
+        onFault,
+      },
+    });
+    return {
+      cancel: () => {
+        line.cancel();
+      },
+    };
+  }
+
+  #connect(id: NodeId, address: string): void {
+    const wires = this.#around.wiresTo(address);
+    if (wires === undefined) return;
+    const { encoded } = this.#around.profile;
+    const { handlers } = this.#side;
+    const dial = new Dial({
+      from: this.#from,
+      handlers,
+      ...wires,
+      draws: this.#redials,
+      encoded,
+    });
+    this.#peers.set(id, { address, dial });
+    if (this.#isStarted) dial.dial();
+  }
+}
+
+const ALTERED_PERCENT = 10;

@@ -1,0 +1,143 @@
+import { type ErrorBody, errorBody, type PeerHello } from '@raftd/protocol';
+import type { PeerHandlers } from '@raftd/server';
+import type { Door } from './inbound-handlers.js';
+import { helloAcross } from './peer-codec.js';
+import type { PeerEnd } from './peer-end.js';
+import type { Wire } from './wire.js';
+
+/** A dial that nobody answers is given up: the kernel's second attempt would come about then. */
+const HANDSHAKE_MS = 1_000;
+
+export interface PeerConnectionOptions {
+  readonly from: PeerEnd;
+  readonly handlers: PeerHandlers;
+  readonly there: Wire;
+  readonly back: Wire;
+  readonly encoded: boolean;
+  readonly lane: PeerHello['lane'];
+  /** Both sides let each other in. */
+  readonly onOpen: (door: Door) => void;
+  /** It did not come to that, or it is over: once, last. */
+  readonly onClosed: (error: ErrorBody) => void;
+}
+
+/** One connection that a node dials to another, from the first packet to its end. */
+export class PeerConnection {
+  readonly #options: PeerConnectionOptions;
+  readonly #life: number;
+  readonly #cancelTimeout: () => void;
+  #door: Door | undefined;
+  #isOpen = false;
+  #isOver = false;
+
+  /** Runs inside the dialling process. */
+  constructor(options: PeerConnectionOptions) {
+    this.#options = options;
+    const { from, handlers, there, lane } = options;
+    this.#life = from.process.life;
+    this.#cancelTimeout = from.process.after(HANDSHAKE_MS, () => {
+      if (!this.#isOpen) this.#end(errorBody('UNAVAILABLE', 'nobody answers'));
+    });
+    const hello = this.#cross(handlers.hello(there.to.id, lane));
+    there.carry(() => {
+      this.#reach(hello);
+    });
+  }
+
+  /** Lets go of it; nobody is told on this side. */
+  hangUp(): void {
+    this.#isOver = true;
+    this.#cancelTimeout();
+    const door = this.#door;
+    if (door === undefined) return;
+    this.#options.there.carry(() => {
+      door.isOpen = false;
+    });
+  }
+
+  /** The other side knows nothing of this connection, or not any more. */
+  readonly reset = (): void => {
+    this.#answer(() => {
+      this.#end(errorBody('UNAVAILABLE', 'the connection was reset'));
+    });
+  };
+
+  /** At the other side: a door that is closed, or a process that answers when it comes to it. */
+  #reach(hello: PeerHello): void {
+    const { process, peerSide } = this.#options.there.to;
+    const { life } = process;
+    if (peerSide === undefined) {
+      this.reset();
+      return;
+    }
+    process.deliver(() => {
+      const { handlers, doors } = peerSide;
+      const refusal = handlers.onHello(hello);
+      // A node that must end at what it heard says nothing more.
+      if (!process.isUp || process.life !== life) return;
+      if (refusal !== undefined) {
+        this.#answer(() => {
+          this.#refused(refusal);
+        });
+        return;
+      }
+      const door: Door = { hello, life, isOpen: true, onClosed: (error) => this.#closed(error) };
+      this.#door = door;
+      doors.admit(door);
+      const reply = this.#cross(handlers.hello(hello.from.id, hello.lane));
+      this.#answer(() => {
+        this.#onHello(reply, door);
+      });
+    });
+  }
+
+  #onHello(reply: PeerHello, door: Door): void {
+    const refusal = this.#options.handlers.onHello(reply);
+    if (refusal !== undefined) {
+      this.hangUp();
+      this.#options.onClosed(refusal);
+      return;
+    }
+    this.#isOpen = true;
+    this.#cancelTimeout();
+    this.#options.onOpen(door);
+  }
+
+  #refused(error: ErrorBody): void {
+    const { handlers, there } = this.#options;
+    handlers.onRefused(there.to.id, error);
+    this.#end(error);
+  }
+
+  /** Called within the other process. */
+  #closed(error: ErrorBody | undefined): void {
+    if (error === undefined) this.reset();
+    else {
+      this.#answer(() => {
+        this.#end(error);
+      });
+    }
+  }
+
+  #answer(handle: () => void): void {
+    const { back, from } = this.#options;
+    back.carry(() => {
+      const { process } = from;
+      if (process.life !== this.#life) return;
+      process.deliver(() => {
+        if (!this.#isOver) handle();
+      });
+    });
+  }
+
+  #end(error: ErrorBody): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#cancelTimeout();
+    this.#options.onClosed(error);
+  }
+
+  #cross(hello: PeerHello): PeerHello {
+    return this.#options.encoded ? helloAcross(hello) : hello;
+  }
+}

@@ -1,0 +1,86 @@
+import type { PeerTransport } from '@raftd/server';
+import type { Agenda } from '../../../kernel/event-queue.js';
+import { RandomStream } from '../../../kernel/random.js';
+import type { StormEvent } from '../events.js';
+import type { FaultKind } from '../fault-kind.js';
+import type { Listeners } from '../listeners.js';
+import type { StormPlan } from '../plan.js';
+import type { StormProfile } from '../profile.js';
+import { addressOf } from '../node/node-dependencies.js';
+import { LifeDials } from './incarnation-dials.js';
+import { climateOf, LinkWeather } from './link-conditions.js';
+import { Links } from './links.js';
+import type { PeerEnd, PeerSide } from './peer-end.js';
+import { RelayNetwork } from './relay-network.js';
+import { Wire } from './wire.js';
+
+export interface PeerNetworkOptions {
+  readonly agenda: Agenda;
+  readonly plan: StormPlan;
+  readonly listeners: Listeners;
+  readonly seed: number;
+  readonly profile: StormProfile;
+  readonly observe: (event: StormEvent) => void;
+  readonly onFault: (kind: FaultKind) => void;
+}
+
+/** The way of one life of a node to all others. */
+export interface PeerDials extends PeerTransport {
+  start(): void;
+}
+
+/** The network between the nodes: a wire for each direction, and what is cut. */
+export class PeerNetwork {
+  readonly links: Links;
+  readonly relays: RelayNetwork;
+  readonly #options: PeerNetworkOptions;
+  readonly #ends: readonly PeerEnd[];
+  /** By sender, then by receiver. */
+  readonly #wires: readonly (readonly Wire[])[];
+  #isCalm = false;
+
+  constructor(options: PeerNetworkOptions, ends: readonly PeerEnd[]) {
+    this.#options = options;
+    this.#ends = ends;
+    this.links = new Links(ends.length);
+    this.relays = new RelayNetwork({ ...options, links: this.links, nodes: ends });
+    this.#wires = ends.map((from) => ends.map((to) => this.#makeWire(from, to)));
+  }
+
+  /** Another life of `from`, with this side of it; nothing is dialled before `start`. */
+  connect(from: PeerEnd, side: PeerSide): PeerDials {
+    return new LifeDials(from, side, {
+      ...this.#options,
+      wiresTo: (address) => {
+        const to = this.#ends.find(({ id }) => addressOf(id) === address);
+        return to && { there: this.#wire(from, to), back: this.#wire(to, from) };
+      },
+      isCalm: () => this.#isCalm,
+    });
+  }
+
+  /** Between these nodes no chance disturbs anything any more. */
+  becomeCalm(positions: readonly number[]): void {
+    this.#isCalm = true;
+    this.relays.becomeCalm();
+    for (const from of positions) {
+      for (const to of positions) this.#wires[from]?.[to]?.becomeCalm();
+    }
+  }
+
+  #wire(from: PeerEnd, to: PeerEnd): Wire {
+    const wire = this.#wires[from.position]?.[to.position];
+    if (wire === undefined) throw new Error(`no wire from ${from.id} to ${to.id}`);
+    return wire;
+  }
+
+  #makeWire(from: PeerEnd, to: PeerEnd): Wire {
+    const { agenda, seed, profile, observe, onFault } = this.#options;
+    const draws = new RandomStream(seed, `link/${from.id}/${to.id}`);
+    const weather = new LinkWeather(climateOf(profile), draws, onFault);
+    const around = { agenda, links: this.links, encoded: profile.encoded, observe };
+    return new Wire(from, to, around, weather, () => {
+      onFault('reorder');
+    });
+  }
+}

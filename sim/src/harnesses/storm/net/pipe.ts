@@ -1,0 +1,64 @@
+import type { Agenda } from '../../../kernel/event-queue.js';
+import type { Wire } from './wire.js';
+
+/** While a link is cut TCP sends again, about so often, ms. */
+const RESENT_MS = 250;
+
+/** Without an answer for so long a connection is given up, ms. */
+const SILENCE_MS = 10_000;
+
+/**
+ * One direction of a connection as TCP is: everything arrives once and in order, or the connection
+ * is over.
+ */
+export class Pipe {
+  readonly #wire: Wire;
+  readonly #agenda: Agenda;
+  readonly #onBroken: () => void;
+  #underWay: (() => void)[] = [];
+  #latestMs = 0;
+  #silentSinceMs: number | undefined;
+  #isBroken = false;
+
+  constructor(wire: Wire, agenda: Agenda, onBroken: () => void) {
+    this.#wire = wire;
+    this.#agenda = agenda;
+    this.#onBroken = onBroken;
+  }
+
+  send(arrive: () => void): void {
+    if (this.#isBroken) return;
+    const { nowMs } = this.#agenda;
+    this.#latestMs = Math.max(this.#latestMs, nowMs + this.#wire.latencyMs());
+    this.#underWay.push(arrive);
+    if (this.#underWay.length === 1) this.#arriveAt(this.#latestMs);
+  }
+
+  /** Nothing of what is under way arrives any more. */
+  break(): void {
+    this.#isBroken = true;
+    this.#underWay = [];
+  }
+
+  #arriveAt(atMs: number): void {
+    this.#agenda.at(atMs, () => {
+      if (this.#isBroken) return;
+      if (this.#wire.isCut) this.#waitForMending();
+      else this.#arrive();
+    });
+  }
+
+  #arrive(): void {
+    this.#silentSinceMs = undefined;
+    const arrived = this.#underWay.shift();
+    if (this.#underWay.length > 0) this.#arriveAt(Math.max(this.#agenda.nowMs, this.#latestMs));
+    arrived?.();
+  }
+
+  #waitForMending(): void {
+    const { nowMs } = this.#agenda;
+    this.#silentSinceMs ??= nowMs;
+    if (nowMs - this.#silentSinceMs < SILENCE_MS) this.#arriveAt(nowMs + RESENT_MS);
+    else this.#onBroken();
+  }
+}

@@ -1,0 +1,195 @@
+import { type ErrorBody, errorBody } from '@raftd/protocol';
+import type { SnapshotFetchOptions, SnapshotResult } from '@raftd/server';
+import type { Agenda } from '../../../kernel/event-queue.js';
+import type { RandomStream } from '../../../kernel/random.js';
+import type { FaultKind } from '../fault-kind.js';
+import type { Door } from './inbound-handlers.js';
+import { PeerConnection, type PeerConnectionOptions } from './peer-connection.js';
+import type { PeerSide } from './peer-end.js';
+import { Pipe } from './pipe.js';
+import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
+
+/** What befalls the parts under way. */
+export interface PartsWeather {
+  readonly draws: RandomStream;
+  /** Chance of each part to be the last that its connection carries. */
+  readonly breakPercent: number;
+  /** Chance of each part to arrive with another byte in it: the checksum of TCP is a weak one. */
+  readonly alterPercent: number;
+  readonly onFault: (kind: FaultKind) => void;
+}
+
+export interface SnapshotLineOptions
+  extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
+  readonly agenda: Agenda;
+  readonly fetch: SnapshotFetchOptions;
+  /** The owner sends no more than so many bytes ahead of what was taken. */
+  readonly windowBytes: number;
+  readonly weather: PartsWeather;
+}
+
+const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
+
+/** By missed pings, ms: whoever lost power says nothing. */
+const UNNOTICED_MS = 2_500;
+
+/** One attempt to fetch a snapshot, on a connection of its own: the fetcher's end. */
+export class SnapshotLine implements PartsWay {
+  readonly #options: SnapshotLineOptions;
+  readonly #life: number;
+  readonly #connection: PeerConnection;
+  readonly #toOwner: Pipe;
+  readonly #toFetcher: Pipe;
+  #owner: SnapshotOwner | undefined;
+  #taken: number;
+  /** What the owner says of the whole of it, last. */
+  #whole: { readonly parts: number; readonly checksum: number } | undefined;
+  #isOver = false;
+
+  constructor(options: SnapshotLineOptions) {
+    this.#options = options;
+    const { from, there, back, agenda, fetch } = options;
+    this.#life = from.process.life;
+    this.#taken = fetch.fromPart;
+    this.#toOwner = new Pipe(there, agenda, this.#break);
+    this.#toFetcher = new Pipe(back, agenda, this.#break);
+    this.#connection = new PeerConnection({
+      ...options,
+      lane: 'snapshot',
+      onOpen: (door) => {
+        this.#ask(door);
+      },
+      onClosed: (error) => {
+        this.#finish({ type: 'failed', error });
+      },
+    });
+  }
+
+  cancel(): void {
+    this.#isOver = true;
+    this.#hangUp();
+  }
+
+  // ---- from the owner ----
+
+  carryPart(part: number, bytes: Uint8Array): void {
+    const { agenda, weather } = this.#options;
+    const { draws, breakPercent, alterPercent, onFault } = weather;
+    const isLast = draws.percent(breakPercent);
+    const isAltered = draws.percent(alterPercent) && bytes.length > 0;
+    const at = Math.floor(draws.next() * bytes.length);
+    if (isLast) {
+      onFault('drop');
+      agenda.at(agenda.nowMs, this.#break);
+      return;
+    }
+    if (isAltered) onFault('altered-part');
+    const arriving = isAltered ? altered(bytes, at) : bytes;
+    this.#deliver(() => {
+      this.#options.fetch.onPart(part, arriving, this.#onTaken);
+    });
+  }
+
+  carryEnd(parts: number, checksum: number): void {
+    this.#deliver(() => {
+      this.#whole = { parts, checksum };
+      this.#hangUp();
+      this.#finishIfTaken();
+    });
+  }
+
+  carryFailure(error: ErrorBody): void {
+    this.#deliver(() => {
+      this.#hangUp();
+      this.#finish({ type: 'failed', error });
+    });
+  }
+
+  // ---- the fetcher ----
+
+  #ask(door: Door): void {
+    const { from, there, fetch, windowBytes } = this.#options;
+    const { position, fromPart } = fetch;
+    this.#toOwner.send(() => {
+      const { process, peerSide } = there.to;
+      if (peerSide === undefined || process.life !== door.life) {
+        this.#break();
+        return;
+      }
+      this.#loseWith(peerSide);
+      process.deliver(() => {
+        const owner = new SnapshotOwner(process, windowBytes, this);
+        this.#owner = owner;
+        const request = { type: 'snapshot-request', position, fromPart } as const;
+        peerSide.handlers.onSnapshotRequest(from.id, request, owner);
+      });
+    });
+  }
+
+  #loseWith(owner: PeerSide): void {
+    const { agenda, weather } = this.#options;
+    const unnoticedMs = weather.draws.between(0, UNNOTICED_MS);
+    owner.onDown(() => {
+      agenda.at(agenda.nowMs + unnoticedMs, this.#break);
+    });
+  }
+
+  readonly #onTaken = (): void => {
+    this.#taken += 1;
+    this.#toOwner.send(() => this.#owner?.onTaken());
+    this.#finishIfTaken();
+  };
+
+  /** What has arrived whole needs no connection any more, only to be taken. */
+  #finishIfTaken(): void {
+    const whole = this.#whole;
+    if (whole === undefined || this.#taken < whole.parts) return;
+    this.#finish({ type: 'complete', ...whole });
+  }
+
+  #finish(result: SnapshotResult): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#options.fetch.onEnd(result);
+  }
+
+  #hangUp(): void {
+    this.#toOwner.send(() => this.#owner?.onHungUp());
+    this.#connection.hangUp();
+  }
+
+  #deliver(input: () => void): void {
+    this.#toFetcher.send(() => {
+      if (this.#isThere) this.#inside(input);
+      else this.#owner?.onHungUp();
+    });
+  }
+
+  /** Both sides hear that the connection is gone; what was on its way is lost. */
+  readonly #break = (): void => {
+    this.#toOwner.break();
+    this.#toFetcher.break();
+    this.#owner?.onHungUp();
+    if (!this.#isThere || this.#whole !== undefined) return;
+    this.#inside(() => {
+      this.#finish({ type: 'failed', error: RESET });
+    });
+  };
+
+  get #isThere(): boolean {
+    const { process } = this.#options.from;
+    return process.isUp && process.life === this.#life;
+  }
+
+  #inside(input: () => void): void {
+    this.#options.from.process.deliver(() => {
+      if (!this.#isOver) input();
+    });
+  }
+}
+
+function altered(bytes: Uint8Array, at: number): Uint8Array {
+  const copy = bytes.slice();
+  copy[at] = (copy[at] ?? 0) ^ 1;
+  return copy;
+}

@@ -1,0 +1,83 @@
+import type { ErrorBody } from '@raftd/protocol';
+import type { SnapshotStream } from '@raftd/server';
+import type { SimProcess } from '../../../kernel/process.js';
+
+/** The way from the owner of a snapshot to whoever fetches it. */
+export interface PartsWay {
+  carryPart(part: number, bytes: Uint8Array): void;
+  carryEnd(parts: number, checksum: number): void;
+  carryFailure(error: ErrorBody): void;
+}
+
+/** The owner's end: a part a turn, and no more than a window ahead of what was taken. */
+export class SnapshotOwner implements SnapshotStream {
+  readonly #process: SimProcess;
+  readonly #life: number;
+  readonly #windowBytes: number;
+  readonly #way: PartsWay;
+  /** Sent, and not taken yet: the bytes of each, oldest first. */
+  readonly #underWay: number[] = [];
+  #next: (() => void) | undefined;
+  #isClosed = false;
+  #onClosed: (() => void) | undefined;
+
+  constructor(process: SimProcess, windowBytes: number, way: PartsWay) {
+    this.#process = process;
+    this.#life = process.life;
+    this.#windowBytes = windowBytes;
+    this.#way = way;
+  }
+
+  send(part: number, bytes: Uint8Array, next: () => void): void {
+    if (this.#isClosed) return;
+    this.#underWay.push(bytes.length);
+    this.#next = next;
+    this.#way.carryPart(part, bytes);
+    this.#askForNext();
+  }
+
+  end(parts: number, checksum: number): void {
+    if (!this.#isClosed) this.#way.carryEnd(parts, checksum);
+  }
+
+  fail(error: ErrorBody): void {
+    if (!this.#isClosed) this.#way.carryFailure(error);
+  }
+
+  onClosed(callback: () => void): void {
+    if (this.#isClosed) callback();
+    else this.#onClosed = callback;
+  }
+
+  /** One more part is written at the other side. */
+  onTaken(): void {
+    this.#inside(() => {
+      this.#underWay.shift();
+      this.#askForNext();
+    });
+  }
+
+  /** The connection is gone. */
+  onHungUp(): void {
+    this.#inside(() => {
+      if (this.#isClosed) return;
+      this.#isClosed = true;
+      this.#next = undefined;
+      this.#onClosed?.();
+    });
+  }
+
+  #askForNext(): void {
+    const next = this.#next;
+    const bytes = this.#underWay.reduce((sum, size) => sum + size, 0);
+    if (next === undefined || bytes >= this.#windowBytes) return;
+    this.#next = undefined;
+    this.#process.defer(() => {
+      if (!this.#isClosed) next();
+    });
+  }
+
+  #inside(input: () => void): void {
+    if (this.#process.life === this.#life) this.#process.deliver(input);
+  }
+}

@@ -1,0 +1,71 @@
+import type { CommandCodec } from '@raftd/protocol';
+import type { Configuration, LoadedState, LogIndex, NodeId, Raft, RaftOptions } from '@raftd/raft';
+import type { ServerOptions } from '@raftd/server';
+import type { Agenda } from '../../../kernel/event-queue.js';
+import type { CommittedLog } from '../../../kernel/committed-log.js';
+import type { DriverFault } from '../../../kernel/driver-fault.js';
+import type { Administrators } from '../administration.js';
+import type { StormEvent } from '../events.js';
+import type { FaultKind } from '../fault-kind.js';
+import type { PeerNetwork } from '../net/peer-network.js';
+import type { StormProfile } from '../profile.js';
+import type { StormNode } from './storm-node.js';
+
+/** The core that a node runs; for cores broken on purpose. */
+export type CreateCore = (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
+
+/**
+ * I13: who finds that acknowledged data is damaged does not vote or acknowledge any more. I16:
+ * nobody ends as removed before its removal is committed. I17: what a log begins with can be
+ * restored, unless the disk has damaged it.
+ */
+export type NodeRule = 'I13' | 'I16' | 'I17';
+
+/** The options of one life of a node, from 1, as somebody changed them. */
+export type ChangeOptions = (options: ServerOptions, life: number) => ServerOptions;
+
+/** What the storm lends to each of its nodes. */
+export interface NodeSurroundings {
+  readonly agenda: Agenda;
+  readonly seed: number;
+  readonly profile: StormProfile;
+  /** Those that form the cluster, by position. */
+  readonly founding: Configuration;
+  readonly driverFaults: ReadonlySet<DriverFault>;
+  readonly createCore: CreateCore;
+  readonly nodeOptions: ChangeOptions | undefined;
+  readonly codec: CommandCodec;
+  /** One for all nodes: what their logs no longer hold. */
+  readonly committed: CommittedLog;
+  readonly network: () => PeerNetwork;
+  readonly administrators: () => Administrators;
+  /** The last configuration that was committed anywhere has it, with the disk that it has. */
+  isMember(node: Pick<StormNode, 'id' | 'incarnation'>): boolean;
+  /** The highest commit index that any node ever reached. */
+  highestCommit(): LogIndex;
+  observe(event: StormEvent): void;
+  onFault(kind: FaultKind): void;
+  /** Something happened that no fault of the world explains. */
+  onDefect(sentence: string): void;
+  /** A rule about single nodes does not hold. */
+  onBroken(rule: NodeRule, sentence: string): void;
+}
+
+/** Where clients find a node. */
+export function addressOf(id: NodeId): string {
+  return `${id}:7400`;
+}
+
+/** Of a machine's disk, from 1: whoever has another one is another member. */
+export function incarnationOf(id: NodeId, disk: number): string {
+  return `${id}-${disk}`;
+}
+
+export function foundingConfiguration(ids: readonly NodeId[]): Configuration {
+  return {
+    members: ids.map((id) => {
+      const incarnation = incarnationOf(id, 1);
+      return { id, incarnation, address: addressOf(id), role: 'voter', replaces: undefined };
+    }),
+  };
+}

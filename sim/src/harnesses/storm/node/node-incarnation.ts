@@ -1,0 +1,301 @@
+import { Coordinator, DEFAULT_SETTINGS, FEATURE_LEVEL } from '@raftd/coordinator';
+import { type MemberAddress, snapshotCodec } from '@raftd/protocol';
+import type { LogIndex, LogWrite, NodeId, Raft } from '@raftd/raft';
+import {
+  type ClientConnection,
+  type ClientHandlers,
+  createServer,
+  DEFAULT_SERVER_LIMITS,
+  type Ports,
+  type Server,
+  type ServerOptions,
+  type Storage,
+} from '@raftd/server';
+import { type ChainHash, UNKNOWN_CHAIN } from '../../../kernel/committed-log.js';
+import type { CoreView } from '../../../kernel/core-view.js';
+import { CoreWatch } from '../../../kernel/core-watch.js';
+import type { DiskWrite } from '../../../kernel/disk.js';
+import type { LogMirror } from '../../../kernel/log-mirror.js';
+import type { SimProcess } from '../../../kernel/process.js';
+import { RandomStream } from '../../../kernel/random.js';
+import { checksum } from '../checksum.js';
+import type { DiskFault } from '../disk/disk-fault.js';
+import { SnapshotFiles } from '../disk/snapshot-files.js';
+import type { DiskContent } from '../disk/recover.js';
+import type { StormDisk } from '../disk/storm-disk.js';
+import type { NodeListener } from '../listeners.js';
+import { Doors } from '../net/inbound-handlers.js';
+import type { PeerEnd, PeerSide } from '../net/peer-end.js';
+import type { PeerDials } from '../net/peer-network.js';
+import { serverLimitsOf } from '../profile.js';
+import { clusterHash } from './cluster-hash.js';
+import { addressOf, type NodeSurroundings } from './node-dependencies.js';
+import { observeCore } from './observe-core.js';
+import { ObservedMachine } from './observed-machine.js';
+import { SILENT } from './silent-log.js';
+import { indexIn } from './sliced-state.js';
+
+/** The machine that a life runs on. */
+export interface LifeHost extends PeerEnd {
+  readonly disk: StormDisk;
+  /** Kept over all lives. */
+  readonly log: LogMirror;
+  /** The server says that it must end. Called from within it. */
+  onFatal(error: Error): void;
+}
+
+/** One process of the real server, from its start to its end: the composition root of a storm. */
+export class NodeLife implements NodeListener {
+  readonly node: NodeId;
+  readonly process: SimProcess;
+  readonly observed: ObservedMachine;
+  readonly #host: LifeHost;
+  readonly #around: NodeSurroundings;
+  readonly #server: Server;
+  readonly #peerSide: PeerSide;
+  readonly #dials: PeerDials;
+  readonly #turns: RandomStream;
+  readonly #onDown: Set<() => void> = new Set();
+  #view: CoreView | undefined;
+  #leaseHeld: () => boolean = () => false;
+
+  constructor(
+    host: LifeHost,
+    content: DiskContent,
+    members: readonly MemberAddress[],
+    around: NodeSurroundings,
+  ) {
+    this.node = host.id;
+    this.process = host.process;
+    this.#host = host;
+    this.#around = around;
+    const { observe, seed, profile, codec } = around;
+    const settings = { ...DEFAULT_SETTINGS, ...profile.tight?.settings };
+    const machine = new Coordinator({ codec, snapshotCodec, settings });
+    this.observed = new ObservedMachine(machine, {
+      node: host.id,
+      partBytesMax: profile.snapshots?.partBytesMax ?? Number.POSITIVE_INFINITY,
+      view: () => this.#view,
+      observe,
+    });
+    this.#turns = new RandomStream(seed, `turn/${host.id}/${host.process.life}`);
+    const options = optionsOf(host, content, members, around);
+    const changed = around.nodeOptions?.(options, host.process.life) ?? options;
+    this.#server = createServer(changed, this.#ports());
+    const handlers = this.#server.peerHandlers;
+    this.#peerSide = {
+      handlers,
+      doors: new Doors(handlers),
+      onDown: (callback) => this.onDown(callback),
+    };
+    this.#dials = around.network().connect(host, this.#peerSide);
+    this.#dials.setPeers(options.members);
+  }
+
+  get peerSide(): PeerSide {
+    return this.#peerSide;
+  }
+
+  /** Undefined until the node belongs to a cluster. */
+  get view(): CoreView | undefined {
+    return this.#view;
+  }
+
+  leaseHeld(): boolean {
+    return this.#leaseHeld();
+  }
+
+  /** The first turn of the process. */
+  start(): void {
+    this.#server.start();
+    this.#dials.start();
+  }
+
+  /** `done` once it has nothing more to do. */
+  stop(done: () => void): void {
+    this.#server.stop(done);
+  }
+
+  /** The process is gone: the kernel tells whoever was connected. */
+  end(): void {
+    for (const callback of this.#onDown) callback();
+    this.#onDown.clear();
+    this.#around.network().relays.processEnded(this.#host);
+  }
+
+  accept(connection: ClientConnection): ClientHandlers {
+    return this.#server.acceptClient(connection);
+  }
+
+  onDown(callback: () => void): () => void {
+    this.#onDown.add(callback);
+    return () => void this.#onDown.delete(callback);
+  }
+
+  #ports(): Ports {
+    const { process } = this;
+    const { clock } = process;
+    const { turnMs } = this.#around.profile;
+    const random = new RandomStream(this.#around.seed, this.#randomName());
+    return {
+      clock: { monotonicMs: () => clock.monotonicMs(), wallMs: () => clock.wallMs() },
+      timers: {
+        after: (delayMs, callback) => process.after(delayMs, callback),
+        defer: (callback) => {
+          process.defer(callback, this.#turns.between(turnMs[0], turnMs[1]));
+        },
+      },
+      random: () => random.next(),
+      storage: this.#storage(),
+      peers: {
+        send: (message) => {
+          this.#around.observe({ type: 'sent', message });
+          this.#dials.send(message);
+        },
+        report: (report) => {
+          this.#dials.report(report);
+        },
+        setPeers: (members) => {
+          this.#dials.setPeers(members);
+        },
+        fetchSnapshot: (options) => this.#dials.fetchSnapshot(options),
+        dialClient: this.#around.network().relays.dialerOf(this.#host),
+      },
+      machine: this.observed,
+      log: SILENT,
+      checksum,
+      fatal: (error) => {
+        this.#host.onFatal(error);
+      },
+      createRaft: (options, loaded, nowMs) => {
+        const { createCore, nodeOptions } = this.#around;
+        // An operator may have named others than those that formed the cluster.
+        if (nodeOptions !== undefined) this.#host.log.foundedBy(loaded.configuration);
+        return this.#watched(createCore(options, loaded, nowMs));
+      },
+    };
+  }
+
+  /** BUGGIFY: every node draws the same time-outs. */
+  #randomName(): string {
+    const { life } = this.process;
+    return this.#around.profile.equalTimeouts ? `node/all/${life}` : `node/${this.node}/${life}`;
+  }
+
+  #watched(core: Raft): Raft {
+    const { observe } = this.#around;
+    const { clock } = this.process;
+    const leaseReadIndex = core.leaseReadIndex.bind(core);
+    const watch = new CoreWatch(this.node, core, this.#host.log, observe);
+    this.#leaseHeld = () => leaseReadIndex(clock.monotonicMs()) !== undefined;
+    this.#view = watch.view;
+    observeCore(core, watch, {
+      node: this.node,
+      highestCommit: () => this.#around.highestCommit(),
+      observe,
+      machineState: () => this.#stateAt(this.observed.machine.appliedIndex),
+    });
+    return core;
+  }
+
+  /** Whatever a machine is after an entry, the log up to there has made it. */
+  #stateAt(index: number): ChainHash {
+    return this.#host.log.chainAt(index as LogIndex) ?? UNKNOWN_CHAIN;
+  }
+
+  #storage(): Storage {
+    const { node } = this;
+    const { observe } = this.#around;
+    return {
+      append: (write, done) => {
+        observe({ type: 'write-started', node, write });
+        this.#write({ type: 'log', write }, write, done);
+      },
+      saveIdentity: (identity, done) => {
+        this.#write({ type: 'identity', identity }, undefined, done);
+      },
+      snapshots: this.#snapshots(),
+      freeBytes: (done) => {
+        this.process.defer(() => {
+          done(this.#host.disk.freeBytes);
+        });
+      },
+    };
+  }
+
+  #snapshots(): SnapshotFiles {
+    const { disk } = this.#host;
+    return new SnapshotFiles(disk.shelf, {
+      run: (work, done) => {
+        const tell = this.#teller();
+        disk.runFile(work, (error) => {
+          tell(() => done(error));
+        });
+      },
+      onMade: (snapshot, file) => {
+        const { node } = this;
+        const state = this.#stateAt(indexIn(file.parts));
+        this.#around.observe({ type: 'snapshot-taken', node, snapshot, state });
+        const { index, checksum } = file;
+        this.#around.observe({ type: 'state-seen', node, index, checksum });
+      },
+    });
+  }
+
+  /** Brings what the disk says into this process, if it still lives then. */
+  #teller(): (input: () => void) => void {
+    const { process } = this;
+    const { life } = process;
+    return (input) => {
+      if (process.life !== life) return;
+      // Of a frozen process's inputs the kernel may drop some, but never this one.
+      if (process.isFrozen) process.defer(input);
+      else process.deliver(input);
+    };
+  }
+
+  #write(
+    content: DiskWrite,
+    write: LogWrite | undefined,
+    done: (error: DiskFault | undefined) => void,
+  ): void {
+    const tell = this.#teller();
+    this.#host.disk.write(content, (error) => {
+      if (error === undefined && write !== undefined) {
+        this.#around.observe({ type: 'write-done', node: this.node, write });
+      }
+      tell(() => done(error));
+    });
+  }
+}
+
+function optionsOf(
+  { id, disk }: LifeHost,
+  content: DiskContent,
+  members: readonly MemberAddress[],
+  { profile }: NodeSurroundings,
+): ServerOptions {
+  const { hardState, entries, incarnation, cluster } = content;
+  const { windowEventsMax, pipelinedRequestsMax, snapshots } = profile;
+  return {
+    id,
+    clusterName: 'storm',
+    address: addressOf(id),
+    members,
+    incarnation,
+    identity: cluster,
+    loaded: { hardState, start: disk.logStart, entries },
+    reads: profile.reads,
+    heartbeatMs: profile.heartbeatMs,
+    electionTimeoutMs: profile.electionTimeoutMs,
+    featureLevel: FEATURE_LEVEL,
+    version: 'storm',
+    hash: clusterHash,
+    limits: {
+      ...DEFAULT_SERVER_LIMITS,
+      windowEventsMax,
+      pipelinedRequestsMax,
+      ...serverLimitsOf(snapshots),
+    },
+  };
+}

@@ -1,0 +1,169 @@
+import type { Applied, Coordinator } from '@raftd/coordinator';
+import {
+  type CarriedLease,
+  type ClientCommand,
+  type CommandResult,
+  decodeCommand,
+  type LeaseId,
+  type Query,
+  type QueryResult,
+  type Refusal,
+} from '@raftd/protocol';
+import type { Entry, LogIndex, NodeId } from '@raftd/raft';
+import type { StateMachine, StateRestore, StateSnapshot } from '@raftd/server';
+import type { CoreView } from '../../../kernel/core-view.js';
+import { checksum } from '../checksum.js';
+import type { StormEvent } from '../events.js';
+import { SlicedRestore, SlicedSnapshot } from './sliced-state.js';
+
+/** The whole state is looked at only so often: it costs more than applying one entry. */
+const CHECK_EVERY = 64;
+
+export interface MachineSurroundings {
+  readonly node: NodeId;
+  /** How its snapshots are cut. */
+  readonly partBytesMax: number;
+  /** Of the core beside it: what the log says of an entry. */
+  readonly view: () => CoreView | undefined;
+  readonly observe: (event: StormEvent) => void;
+}
+
+/** The real machine; whoever watches sees each entry as the server hands it over. */
+export class ObservedMachine implements StateMachine {
+  readonly machine: Coordinator;
+  readonly #around: MachineSurroundings;
+
+  constructor(machine: Coordinator, around: MachineSurroundings) {
+    this.machine = machine;
+    this.#around = around;
+  }
+
+  apply(index: number, clusterTimeMs: number, payload: Uint8Array): Applied {
+    const { node, observe } = this.#around;
+    observe({ type: 'applied', node, entry: this.#entryOf(index, clusterTimeMs, payload) });
+    const applied = this.machine.apply(index, clusterTimeMs, payload);
+    const { result, changes } = applied;
+    if (index % CHECK_EVERY === 0) this.machine.checkInvariants();
+    observe({
+      type: 'machine-applied',
+      node,
+      index: index,
+      clusterTimeMs,
+      payload,
+      result,
+      changes,
+      leasesGone: leasesGone(this.machine, payload, result),
+    });
+    return applied;
+  }
+
+  query(query: Query): QueryResult {
+    return this.machine.query(query);
+  }
+
+  due(clusterTimeMs: number, wallTimeMs: number): readonly Uint8Array[] {
+    return this.machine.due(clusterTimeMs, wallTimeMs);
+  }
+
+  raiseFeatureLevel(level: number): Uint8Array | undefined {
+    return this.machine.raiseFeatureLevel(level);
+  }
+
+  unavailable(command: ClientCommand): Refusal | undefined {
+    return this.machine.unavailable(command);
+  }
+
+  checkState(): Uint8Array | undefined {
+    return this.machine.checkState();
+  }
+
+  snapshot(): StateSnapshot {
+    return new SlicedSnapshot(this.machine.snapshot(), this.#around.partBytesMax);
+  }
+
+  beginRestore(): StateRestore {
+    const restore = new SlicedRestore(this.machine.beginRestore());
+    return {
+      add: (slice) => {
+        restore.add(slice);
+      },
+      finish: () => {
+        restore.finish();
+        this.#tellState();
+      },
+    };
+  }
+
+  /** As a snapshot taken right now would say it. */
+  #tellState(): void {
+    this.machine.checkInvariants();
+    const { node, observe } = this.#around;
+    const state = this.snapshot();
+    let sum = 0;
+    for (let part = state.next(); part !== undefined; part = state.next()) {
+      sum = checksum(part, sum);
+    }
+    observe({ type: 'state-seen', node, index: state.index, checksum: sum });
+  }
+
+  /** What the server handed over, not what it should have. */
+  #entryOf(index: number, clusterTimeMs: number, payload: Uint8Array): Entry {
+    const { node, view } = this.#around;
+    const logged = view()?.entryAt(index as LogIndex);
+    if (logged === undefined) throw new Error(`${node} applies ${index}, which is not in its log`);
+    const isAsLogged =
+      logged.index === index &&
+      logged.clusterTimeMs === clusterTimeMs &&
+      logged.payload === payload;
+    return isAsLogged ? logged : { ...logged, index: index as LogIndex, clusterTimeMs, payload };
+  }
+
+  connectionsLost(leases: readonly CarriedLease[]): Uint8Array {
+    return this.machine.connectionsLost(leases);
+  }
+
+  needsTime(): boolean {
+    return this.machine.needsTime();
+  }
+
+  get sizeBytes(): number {
+    return this.machine.sizeBytes;
+  }
+
+  get revision(): number {
+    return this.machine.revision;
+  }
+
+  get clusterTimeMs(): number {
+    return this.machine.clusterTimeMs;
+  }
+
+  get featureLevel(): number {
+    return this.machine.featureLevel;
+  }
+
+  get initialized(): boolean {
+    return this.machine.initialized;
+  }
+}
+
+const NONE: readonly LeaseId[] = [];
+
+/** The end of a lease that nobody used changes nothing that a watch could show. */
+export function leasesGone(
+  machine: Pick<Coordinator, 'query'>,
+  payload: Uint8Array,
+  result: CommandResult,
+): readonly LeaseId[] {
+  if (result.type !== 'done' || payload.length === 0) return NONE;
+  const decoded = decodeCommand(payload);
+  if (!decoded.ok || decoded.value.command.type !== 'expire-leases') return NONE;
+  return decoded.value.command.leases
+    .map(({ lease }) => lease)
+    .filter((lease) => !isThere(machine, lease));
+}
+
+function isThere(machine: Pick<Coordinator, 'query'>, lease: LeaseId): boolean {
+  const shown = machine.query({ type: 'lease-show', lease });
+  return shown.type === 'lease-show' && shown.lease !== undefined;
+}

@@ -1,0 +1,356 @@
+import type { Coordinator } from '@raftd/coordinator';
+import type { MemberAddress } from '@raftd/protocol';
+import type { NodeId } from '@raftd/raft';
+import { NodeFault } from '@raftd/server';
+import type { DiskProbe, NodeProbe } from '../../../kernel/cluster-probe.js';
+import type { CoreView } from '../../../kernel/core-view.js';
+import { LogMirror } from '../../../kernel/log-mirror.js';
+import { ProcessClock } from '../../../kernel/process-clock.js';
+import { SimProcess } from '../../../kernel/process.js';
+import { RandomStream } from '../../../kernel/random.js';
+import type { Landed } from '../command.js';
+import type { DiskContent } from '../disk/recover.js';
+import { StormDisk } from '../disk/storm-disk.js';
+import type { NodeListener } from '../listeners.js';
+import type { PeerSide } from '../net/peer-end.js';
+import { type LifeHost, NodeLife } from './node-incarnation.js';
+import { addressOf, type NodeSurroundings } from './node-dependencies.js';
+import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
+
+/** Largest offset between two machines' monotonic clocks: they count from their own boots. */
+const BOOT_OFFSET_MS = 100_000;
+/** How far two machines' wall clocks are apart at first. */
+const WALL_OFFSET_MS = 500;
+
+/** Why a node cannot go on as who it is. */
+type Doom = 'none' | 'damaged' | 'foreign' | 'removed';
+
+/** By the fault that it ended with: `raftd` notes these, and starts there no more. */
+const DOOMS: ReadonlyMap<string, Doom> = new Map([
+  ['WRONG_IDENTITY', 'foreign'],
+  ['SNAPSHOT_UNUSABLE', 'damaged'],
+  ['REMOVED', 'removed'],
+]);
+
+/** How its process is started: with `--peers`, or to ask in. */
+type Entry =
+  | { readonly type: 'peers' }
+  | { readonly type: 'join'; readonly rejoin: boolean }
+  /** A machine that nobody has started yet. */
+  | { readonly type: 'spare' };
+
+/** One machine of the cluster: its disk and clock outlive the processes that run on it. */
+export class StormNode implements NodeProbe, LifeHost {
+  readonly id: NodeId;
+  readonly position: number;
+  readonly process: SimProcess;
+  readonly disk: StormDisk;
+  /** Its clocks run fast or slow. */
+  readonly isSkewed: boolean;
+  readonly #around: NodeSurroundings;
+  readonly #draws: RandomStream;
+  /** By incarnation: what was on disks that are gone. */
+  readonly #formerDisks = new Map<string, DiskProbe>();
+  #log: LogMirror;
+  #entry: Entry;
+  /** What the command line says: of a node that joins, where itself is. */
+  #members: readonly MemberAddress[];
+  #life: NodeLife | undefined;
+  #joining: { vanish(): void } | undefined;
+  #isStopping = false;
+  /** Whoever started it while it was still ending gets it back after that. */
+  #isAwaited = false;
+  #wasPoweredOff = false;
+  /** Whose disk was emptied since it last ran. */
+  #wiped: string | undefined;
+  #doom: Doom = 'none';
+  #frozenAtMs = 0;
+
+  constructor(id: NodeId, position: number, around: NodeSurroundings) {
+    const { seed, agenda, profile, driverFaults } = around;
+    this.id = id;
+    this.position = position;
+    this.#around = around;
+    this.#log = new LogMirror(around.founding, around.committed);
+    this.#members = around.founding.members;
+    const isFounding = position < profile.nodeCount;
+    this.#entry = isFounding ? { type: 'peers' } : { type: 'spare' };
+    this.#draws = new RandomStream(seed, `machine/${id}`);
+    const skew = profile.nodeSkews[position] ?? 0;
+    this.isSkewed = skew !== 0;
+    const clock = new ProcessClock(agenda.clock, {
+      // The core is told the same bound: at skew 1 the clock is off by all of it.
+      rate: 1 + CLOCK_RATE_BOUND * skew,
+      bootOffsetMs: this.#bootOffsetMs(),
+      wallOffsetMs: this.#draws.between(-WALL_OFFSET_MS, WALL_OFFSET_MS),
+    });
+    this.process = new SimProcess(id, agenda, clock);
+    this.disk = new StormDisk({
+      id,
+      agenda,
+      draws: new RandomStream(seed, `disk/${id}`),
+      fileDraws: new RandomStream(seed, `files/${id}`),
+      writeMs: profile.writeMs,
+      faults: driverFaults,
+      onFault: around.onFault,
+    });
+  }
+
+  // ---- what others may know ----
+
+  get peerSide(): PeerSide | undefined {
+    return this.#life?.peerSide;
+  }
+
+  get log(): LogMirror {
+    return this.#log;
+  }
+
+  get incarnation(): string {
+    return this.disk.incarnation;
+  }
+
+  /** An emptied disk is probed as it was, until somebody writes to the new one. */
+  diskOf(incarnation: string): DiskProbe {
+    return this.#formerDisks.get(incarnation) ?? this.disk;
+  }
+
+  get view(): CoreView | undefined {
+    return this.#life?.view;
+  }
+
+  get listener(): NodeListener | undefined {
+    return this.#life;
+  }
+
+  get machine(): Coordinator | undefined {
+    return this.#life?.observed.machine;
+  }
+
+  get elapsedMs(): number {
+    return this.process.clock.elapsedMs;
+  }
+
+  get isUp(): boolean {
+    return this.process.isUp;
+  }
+
+  /** It refused to start, or was refused, and nothing can change that. */
+  get isDoomed(): boolean {
+    return this.#doom !== 'none';
+  }
+
+  /** Of what it acknowledged something is gone, or would be after a restart. */
+  get isLost(): boolean {
+    const { isDamaged, hasDamagedSnapshot } = this.disk;
+    return this.#wiped !== undefined || this.isDoomed || isDamaged || hasDamagedSnapshot;
+  }
+
+  /** Nobody has started it yet. */
+  get isSpare(): boolean {
+    return this.#entry.type === 'spare';
+  }
+
+  /** It is on its way in, and no member yet as far as it knows. */
+  get isJoining(): boolean {
+    return this.#entry.type === 'join' && !this.disk.hasIdentity;
+  }
+
+  leaseHeld(): boolean {
+    return this.#life?.leaseHeld() ?? false;
+  }
+
+  // ---- what is done to it; each tells whether it did anything ----
+
+  start(): boolean {
+    this.#isAwaited = this.#isStopping;
+    if (this.isUp || this.isDoomed || this.isSpare) return false;
+    // Its command line says to join, and with nothing on its disk it does.
+    if (this.#wiped !== undefined && this.#entry.type === 'join') this.#beginNewLife();
+    if (this.disk.isFull) {
+      // LevelDB makes files when it opens.
+      const message = 'ENOSPC: the data directory cannot be opened';
+      this.#around.onFault('disk-full');
+      this.#around.observe({ type: 'node-ended', node: this.id, code: 'DISK_FULL', message });
+      return false;
+    }
+    const { isDamaged, hasTornTail } = this.disk;
+    const recovered = this.disk.open();
+    if (recovered.type === 'refused') {
+      this.#doom = 'damaged';
+      this.#around.observe({ type: 'node-refused', node: this.id, code: recovered.code });
+      if (!isDamaged) this.#around.onDefect(`${this.id} refused: ${recovered.fact}`);
+      return false;
+    }
+    if (isDamaged) this.#around.onBroken('I13', `${this.id} started on a damaged disk`);
+    if (hasTornTail) this.#around.observe({ type: 'tail-cut', node: this.id });
+    if (this.#wasPoweredOff) this.process.clock.reboot(this.#bootOffsetMs());
+    this.#wasPoweredOff = false;
+    if (this.process.life > 0) this.#around.observe({ type: 'restarted', node: this.id });
+    const { content } = recovered;
+    this.process.start(() => {
+      if (this.#entry.type === 'join' && content.cluster === undefined) {
+        this.#askIn(content, this.#entry);
+      } else this.#run(content);
+    });
+    return true;
+  }
+
+  /**
+   * With an empty disk, as somebody new: `raftd --join`, or `--rejoin` where it was a member
+   * before.
+   */
+  join(): void {
+    this.crash('nothing');
+    const isNew = this.isSpare;
+    this.#entry = { type: 'join', rejoin: !isNew };
+    this.#members = [{ id: this.id, address: addressOf(this.id) }];
+    if (!isNew) this.#beginNewLife();
+    this.start();
+  }
+
+  #beginNewLife(): void {
+    this.#formerDisks.set(this.#wiped ?? this.incarnation, this.disk.replace());
+    this.#log = new LogMirror(this.#around.founding, this.#around.committed);
+    this.#wiped = undefined;
+    this.#doom = 'none';
+    const { id: node, incarnation } = this;
+    this.#around.observe({ type: 'emptied', node, incarnation });
+  }
+
+  /** SIGTERM: it ends once it has handed over and settled what waits. */
+  stop(): boolean {
+    const life = this.#life;
+    if (life === undefined || this.#isStopping || this.process.isFrozen) return false;
+    this.#isStopping = true;
+    this.process.deliver(() => {
+      life.stop(() => {
+        if (this.#life !== life) return;
+        const message = 'it was told to';
+        this.#around.observe({ type: 'node-ended', node: this.id, code: 'STOPPED', message });
+        const isAwaited = this.#isAwaited;
+        this.#end('nothing');
+        if (isAwaited) this.start();
+      });
+    });
+    return true;
+  }
+
+  /** Power cut. */
+  crash(landed: Landed): boolean {
+    if (!this.isUp) return false;
+    this.#wasPoweredOff = true;
+    this.#end(landed);
+    return true;
+  }
+
+  freeze(): boolean {
+    if (!this.isUp || this.process.isFrozen) return false;
+    this.#frozenAtMs = this.#around.agenda.nowMs;
+    this.process.freeze();
+    this.#around.observe({ type: 'frozen', node: this.id });
+    return true;
+  }
+
+  thaw(options: { readonly timersFirst: boolean }): boolean {
+    if (!this.process.isFrozen) return false;
+    const frozenMs = this.#around.agenda.nowMs - this.#frozenAtMs;
+    this.#around.observe({ type: 'thawed', node: this.id, frozenMs });
+    this.process.thaw(options);
+    return true;
+  }
+
+  corrupt(fraction: number): boolean {
+    this.crash('nothing');
+    return !this.isDoomed && this.disk.corrupt(fraction);
+  }
+
+  corruptSnapshot({ part, crash }: { readonly part: number; readonly crash: boolean }): boolean {
+    if (this.isDoomed || !this.disk.corruptSnapshot(part)) return false;
+    if (crash) this.crash('nothing');
+    return true;
+  }
+
+  wipe(): void {
+    this.crash('nothing');
+    this.#wiped ??= this.incarnation;
+    this.disk.wipe();
+  }
+
+  /** Called from within the server, which does nothing more afterwards. */
+  onFatal(error: Error): void {
+    const code = error instanceof NodeFault ? error.code : 'INTERNAL';
+    this.#around.observe({ type: 'node-ended', node: this.id, code, message: error.message });
+    this.#demandReason(code, `${this.id} ended with ${code}: ${error.message}`);
+    this.#doom = DOOMS.get(code) ?? this.#doom;
+    this.#end('nothing');
+  }
+
+  /** What was done to this machine, or to the members, must explain it. */
+  #demandReason(code: string, sentence: string): void {
+    const { isMember, nodeOptions, onBroken, onDefect } = this.#around;
+    switch (code) {
+      case 'STORAGE_FAILED':
+        return;
+      case 'REMOVED':
+        if (isMember(this)) onBroken('I16', sentence);
+        return;
+      case 'SNAPSHOT_UNUSABLE':
+        if (!this.disk.hasDamagedSnapshot) onBroken('I17', sentence);
+        return;
+      case 'WRONG_IDENTITY':
+        if (this.#wiped === undefined && nodeOptions === undefined) onDefect(sentence);
+        return;
+      default:
+        onDefect(sentence);
+    }
+  }
+
+  #run(content: DiskContent): void {
+    this.#life = new NodeLife(this, content, this.#members, this.#around);
+    this.#life.start();
+  }
+
+  #askIn(content: DiskContent, { rejoin }: Extract<Entry, { readonly type: 'join' }>): void {
+    const { id, incarnation } = this;
+    const change = { type: 'join', id, address: addressOf(id), incarnation, rejoin } as const;
+    const request = { type: 'member-change', change } as const;
+    this.#joining = this.#around.administrators().askFrom(this, request, (answer) => {
+      this.#joining = undefined;
+      if (answer.type !== 'members') throw new Error(`${id} was answered ${answer.type}`);
+      const { cluster } = answer;
+      const { life } = this.process;
+      this.disk.write({ type: 'identity', identity: cluster }, (error) => {
+        if (this.process.life !== life || !this.isUp) return;
+        if (error !== undefined)
+          this.onFatal(new NodeFault('STORAGE_FAILED', error.message, error));
+        else this.process.defer(() => this.#run({ ...content, cluster }));
+      });
+    });
+  }
+
+  #end(landed: Landed): void {
+    const life = this.#life;
+    this.#life = undefined;
+    this.#isStopping = false;
+    this.#joining?.vanish();
+    this.#joining = undefined;
+    this.process.kill();
+    const loss = this.disk.cut(landed);
+    if (loss.landed?.type === 'log') {
+      const { write } = loss.landed;
+      this.#around.observe({ type: 'write-done', node: this.id, write });
+    }
+    this.#around.observe({
+      type: 'crashed',
+      node: this.id,
+      lostWrites: loss.lostWrites,
+      landedWrites: loss.landed === undefined ? 0 : 1,
+    });
+    life?.end();
+  }
+
+  #bootOffsetMs(): number {
+    return Math.floor(this.#draws.between(0, BOOT_OFFSET_MS));
+  }
+}

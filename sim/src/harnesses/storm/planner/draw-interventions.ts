@@ -1,0 +1,91 @@
+import type { ClientOperation } from '../../workload/operation.js';
+import type { TimedCommand } from '../command.js';
+import type { StormProfile } from '../profile.js';
+import { Dice, type Weighted } from './rng.js';
+import { SEMAPHORE, SHARED_LOCK } from './draw-locks.js';
+
+type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
+
+/** Mean time between two, ms. */
+const GAP_MS = 7_000;
+
+const KINDS: readonly Weighted<Intervene['by']>[] = [
+  [3, 'evict'],
+  [3, 'transfer'],
+  [2, 'pause'],
+  [2, 'lock-delay'],
+  [1, 'permits'],
+];
+
+/** Of those who end a grant, how many do not want to wait. */
+const NOW_PERCENT = 30;
+
+/** Of lock delays, how many are to be none. */
+const NO_DELAY_PERCENT = 40;
+
+const PAUSE_MS: readonly [low: number, high: number] = [50, 6_000];
+const LOCK_DELAY_MS: readonly [low: number, high: number] = [100, 3_000];
+
+/** In how many storms there is a lock delay from the beginning, and what that means, ms. */
+const SETTLED_PERCENT = 35;
+const SETTLED_MS = 2_000;
+
+/** How far back an operator has heard of whoever wants an election, ms. */
+const HEARD_MS = 4_000;
+
+/**
+ * Operators end grants, pause elections and change how they work, whatever else goes on: mostly
+ * where there is something going on, as `operations` tell.
+ */
+export function drawInterventions(
+  seed: number,
+  profile: StormProfile,
+  operations: readonly TimedCommand[],
+): readonly TimedCommand[] {
+  const dice = new Dice(seed, 'interventions');
+  const commands: TimedCommand[] = [];
+  const add = (atMs: number, operation: Intervene): void => {
+    const client = dice.whole(0, profile.clientCount - 1);
+    commands.push({ atMs, command: { type: 'operate', client, operation } });
+  };
+  // A setting matters for whatever comes after it.
+  if (dice.percent(SETTLED_PERCENT)) {
+    const forMs = Math.round(dice.skewed(...LOCK_DELAY_MS));
+    const election = dice.pick(ANY);
+    const operation = { type: 'intervene', election, by: 'lock-delay', forMs } as const;
+    add(dice.between(0, SETTLED_MS), { ...operation, now: false, permits: 0 });
+  }
+  let atMs = dice.between(0, 2 * GAP_MS);
+  while (atMs < profile.stormMs) {
+    const elections = operations.flatMap((timed) => wantedIn(timed, atMs) ?? []);
+    const election = dice.pick(elections.length > 0 ? elections : ANY);
+    add(atMs, drawOne(dice, election));
+    atMs += dice.between(0, 2 * GAP_MS);
+  }
+  return commands;
+}
+
+const ANY: readonly number[] = [0, 1, 2, SHARED_LOCK, SEMAPHORE];
+
+/** The election that somebody asked for shortly before. */
+function wantedIn({ atMs, command }: TimedCommand, nowMs: number): number | undefined {
+  if (atMs > nowMs || atMs < nowMs - HEARD_MS || command.type !== 'operate') return undefined;
+  const { operation } = command;
+  return 'workEveryMs' in operation ? operation.election : undefined;
+}
+
+function drawOne(dice: Dice, wanted: number): Intervene {
+  const by = dice.weighted(KINDS);
+  // The users of the semaphore count on theirs.
+  const election = by === 'permits' ? SHARED_LOCK : wanted;
+  const pauseMs = Math.round(dice.skewed(...PAUSE_MS));
+  const delayMs = dice.percent(NO_DELAY_PERCENT) ? 0 : Math.round(dice.skewed(...LOCK_DELAY_MS));
+  return {
+    type: 'intervene',
+    election,
+    by,
+    now: dice.percent(NOW_PERCENT),
+    forMs: by === 'pause' ? pauseMs : delayMs,
+    permits: dice.whole(0, 3),
+  };
+}

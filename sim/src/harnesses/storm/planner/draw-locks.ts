@@ -1,0 +1,47 @@
+import type { ClientOperation } from '../../workload/operation.js';
+import type { TimedCommand } from '../command.js';
+import type { StormProfile } from '../profile.js';
+import { Dice } from './rng.js';
+
+/** Behind the elections that have one leader at a time. */
+export const SHARED_LOCK = 3;
+export const SEMAPHORE = 4;
+
+/** Of the semaphore: all who use it agree. */
+const PERMITS = 2;
+
+/** Mean time between two crowds, ms. */
+const GAP_MS = 14_000;
+const CROWD: readonly [least: number, most: number] = [3, 5];
+/** Of those who come to the shared lock, how many want it alone. */
+const ALONE_PERCENT = 30;
+
+/** Now and then several clients want a lock that can be shared, or one of few permits. */
+export function drawLocks(seed: number, profile: StormProfile): readonly TimedCommand[] {
+  const dice = new Dice(seed, 'locks');
+  const commands: TimedCommand[] = [];
+  for (let atMs = dice.between(0, GAP_MS); ; atMs += dice.between(0, 2 * GAP_MS)) {
+    const isSemaphore = dice.percent(50);
+    for (let left = dice.whole(...CROWD); left > 0; left -= 1) {
+      if (atMs >= profile.stormMs) return commands;
+      const client = dice.whole(0, profile.clientCount - 1);
+      const operation = drawAcquire(dice, isSemaphore);
+      commands.push({ atMs, command: { type: 'operate', client, operation } });
+      atMs += dice.skewed(10, 2_000);
+    }
+  }
+}
+
+function drawAcquire(dice: Dice, isSemaphore: boolean): ClientOperation {
+  const isAlone = dice.percent(ALONE_PERCENT) && !isSemaphore;
+  return {
+    type: 'acquire',
+    election: isSemaphore ? SEMAPHORE : SHARED_LOCK,
+    ...(!isAlone && { permits: isSemaphore ? PERMITS : 0 }),
+    ttlMs: Math.round(dice.skewed(500, 8_000)),
+    holdMs: Math.round(dice.skewed(500, 8_000)),
+    workEveryMs: Math.round(dice.skewed(500, 3_000)),
+    waitMs: dice.percent(20) ? Math.round(dice.skewed(20, 6_000)) : undefined,
+    end: dice.percent(75) ? 'release' : 'abandon',
+  };
+}

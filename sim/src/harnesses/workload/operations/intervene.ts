@@ -1,0 +1,64 @@
+import type { Election } from '@raftd/client';
+import { electionName } from '../names.js';
+import type { ClientOperation } from '../operation.js';
+import type { Worker } from '../worker.js';
+import { lookAtElection } from './query.js';
+
+type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
+type Resume = Extract<ClientOperation, { readonly type: 'resume-election' }>;
+
+/** Between what an operator sees and what he does. */
+const THINKING_MS: readonly [low: number, high: number] = [0, 2_000];
+
+/** What operators do to an election, whoever holds it. */
+export async function intervene(worker: Worker, operation: Intervene): Promise<void> {
+  const { diary, client } = worker;
+  const election = client.election(electionName(operation.election));
+  switch (operation.by) {
+    case 'pause':
+      await diary.other('pause', () => election.pause({ reason: 'an incident' }));
+      await worker.rest(operation.forMs);
+      return resume(worker, election);
+    case 'lock-delay':
+      await diary.other('configure', () => election.configure({ lockDelayMs: operation.forMs }));
+      return;
+    case 'permits':
+      await diary.other('configure', () => election.configure({ permits: operation.permits }));
+      return;
+    case 'evict':
+    case 'transfer':
+      return end(worker, election, operation);
+  }
+}
+
+/** Also where a pause is over whose operator is no more. */
+export function resumeElection(worker: Worker, operation: Resume): Promise<void> {
+  return resume(worker, worker.client.election(electionName(operation.election)));
+}
+
+/** Until it is done: nobody leads before. */
+async function resume(worker: Worker, election: Election): Promise<void> {
+  for (;;) {
+    const resumed = await worker.diary.other('resume', () => election.resume());
+    if (resumed.ok) return;
+    await worker.rest(worker.dice.between(50, 500));
+  }
+}
+
+/** Exactly the grant that was seen; its place goes to the next in line, or to the last. */
+async function end(worker: Worker, election: Election, operation: Intervene): Promise<void> {
+  const shown = await lookAtElection(worker, operation.election, { stale: false });
+  const record = shown.ok ? shown.value : undefined;
+  const expectToken = record?.holders[0]?.token;
+  if (record === undefined || expectToken === undefined) return;
+  // While he makes up his mind, somebody else may have it.
+  if (worker.dice.percent(50)) await worker.rest(worker.dice.between(...THINKING_MS));
+  const how = { expectToken, now: operation.now, reason: 'an operator wants it so' };
+  if (operation.by === 'evict') {
+    await worker.diary.other('evict', () => election.evict(how));
+    return;
+  }
+  const to = record.queue.at(-1)?.campaignId;
+  if (to === undefined) return;
+  await worker.diary.other('transfer', () => election.transfer({ ...how, to }));
+}

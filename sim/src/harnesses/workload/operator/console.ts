@@ -1,0 +1,167 @@
+import type {
+  AdminAnswer,
+  Administrators,
+  AdminRequest,
+  AskingMachine,
+} from '../../storm/administration.js';
+import type { StormEvent } from '../../storm/events.js';
+import type { Listeners } from '../../storm/listeners.js';
+import type { StormPlan } from '../../storm/plan.js';
+import type { Agenda } from '../../../kernel/event-queue.js';
+import { ProcessClock } from '../../../kernel/process-clock.js';
+import { SimProcess } from '../../../kernel/process.js';
+import { RandomStream } from '../../../kernel/random.js';
+import { Cable } from '../cable.js';
+import { Question } from './question.js';
+
+export interface ConsoleSurroundings extends Listeners {
+  readonly plan: StormPlan;
+  readonly agenda: Agenda;
+  /** Of every machine that may be a node. */
+  readonly addresses: readonly string[];
+  observe(event: StormEvent): void;
+}
+
+/** An operator looks at the clock and gives up, ms. */
+const PATIENCE_MS: readonly [low: number, high: number] = [2_000, 10_000];
+
+/** Chance that a connection breaks while a question waits, where connections break at all. */
+const RESET_PERCENT = 30;
+const RESET_AFTER_MS = 300;
+
+/** After a reset nothing of what was under way can arrive later than this, ms. */
+const LINGERING_MS = 3_000;
+
+/** The way from one machine to all nodes. */
+interface Desk {
+  readonly cables: ReadonlyMap<string, Cable>;
+  readonly draws: RandomStream;
+}
+
+/** The operators' console, and the ways on which machines ask to be let in. */
+export class Console implements Administrators {
+  readonly #around: ConsoleSurroundings;
+  readonly #process: SimProcess;
+  readonly #desks = new Map<string, Desk>();
+  readonly #open = new Set<Question>();
+  #quietFromMs = 0;
+  #isClosed = false;
+  #isCalm = false;
+
+  constructor(around: ConsoleSurroundings) {
+    this.#around = around;
+    const clock = new ProcessClock(around.agenda.clock, {
+      rate: 1,
+      bootOffsetMs: 0,
+      wallOffsetMs: 0,
+    });
+    this.#process = new SimProcess('operators', around.agenda, clock);
+    this.#process.start(() => undefined);
+  }
+
+  get isQuiet(): boolean {
+    return this.#open.size === 0 && this.#around.agenda.nowMs >= this.#quietFromMs;
+  }
+
+  ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void {
+    if (this.#isClosed) return;
+    const process = this.#process;
+    const desk = this.#deskOf(process.name);
+    const question = new Question({
+      ...this.#waysOf({ id: process.name, process }, desk),
+      request,
+      timeoutMs: desk.draws.between(...PATIENCE_MS),
+      onAnswer: (answer) => {
+        this.#open.delete(question);
+        if (answer.type === 'error') this.#letNothingLinger(desk);
+        onAnswer(answer);
+      },
+    });
+    this.#open.add(question);
+    this.#disturb(desk);
+  }
+
+  askFrom(
+    machine: AskingMachine,
+    request: AdminRequest,
+    onAnswer: (answer: AdminAnswer) => void,
+  ): { vanish(): void } {
+    const desk = this.#deskOf(machine.id);
+    const ways = this.#waysOf(machine, desk);
+    const question = new Question({ ...ways, request, timeoutMs: undefined, onAnswer });
+    return {
+      vanish: () => {
+        question.abandon();
+        for (const cable of desk.cables.values()) cable.clientVanished();
+      },
+    };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const question of this.#open) question.abandon();
+    if (this.#open.size > 0) this.#letNothingLinger(this.#deskOf(this.#process.name));
+    this.#open.clear();
+  }
+
+  becomeCalm(): void {
+    this.#isCalm = true;
+    for (const { cables } of this.#desks.values()) {
+      for (const cable of cables.values()) cable.becomeCalm();
+    }
+  }
+
+  #letNothingLinger({ cables }: Desk): void {
+    for (const cable of cables.values()) cable.reset();
+    this.#quietFromMs = this.#around.agenda.nowMs + LINGERING_MS;
+  }
+
+  #disturb({ cables, draws }: Desk): void {
+    const { agenda, plan, observe } = this.#around;
+    const isReset = draws.percent(RESET_PERCENT);
+    const afterMs = draws.between(0, RESET_AFTER_MS);
+    if (!isReset || !plan.profile.faults.includes('client-cut')) return;
+    agenda.at(agenda.nowMs + afterMs, () => {
+      const broken = [...cables.values()].filter((cable) => cable.reset());
+      if (broken.length > 0) observe({ type: 'fault-injected', kind: 'client-cut' });
+    });
+  }
+
+  #waysOf(
+    { process }: AskingMachine,
+    { cables, draws }: Desk,
+  ): Pick<ConstructorParameters<typeof Question>[0], 'process' | 'addresses' | 'dial' | 'draws'> {
+    const reader = {
+      get isFrozen(): boolean {
+        return process.isFrozen;
+      },
+      deliver: (input: () => void) => {
+        process.deliver(input);
+      },
+    };
+    return {
+      process,
+      addresses: this.#around.addresses,
+      draws,
+      dial: (options) => {
+        const cable = cables.get(options.address);
+        if (cable === undefined) throw new Error(`${options.address} is no node's address`);
+        return cable.dial(options, reader);
+      },
+    };
+  }
+
+  #deskOf(client: string): Desk {
+    const known = this.#desks.get(client);
+    if (known !== undefined) return known;
+    const { plan, agenda, addresses } = this.#around;
+    const carriage = { encoded: plan.profile.encoded };
+    const cableTo = (address: string): Cable =>
+      new Cable({ client, address, plan, agenda, listeners: this.#around, carriage });
+    const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
+    const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
+    this.#desks.set(client, desk);
+    if (this.#isCalm) for (const cable of cables.values()) cable.becomeCalm();
+    return desk;
+  }
+}

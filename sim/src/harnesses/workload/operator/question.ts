@@ -1,0 +1,120 @@
+import type { Dial, Wire } from '@raftd/client';
+import { ERRORS, type ErrorBody, errorBody, type Reply } from '@raftd/protocol';
+import type { AdminAnswer, AdminRequest } from '../../storm/administration.js';
+import type { RandomStream } from '../../../kernel/random.js';
+import type { SimProcess } from '../../../kernel/process.js';
+
+export interface QuestionOptions {
+  readonly process: SimProcess;
+  readonly addresses: readonly string[];
+  readonly dial: Dial;
+  readonly draws: RandomStream;
+  readonly request: AdminRequest;
+  /** Then it is given up, ms; undefined: never, and a refusal is no answer either. */
+  readonly timeoutMs: number | undefined;
+  /** Once, last. An error with which it was given up: nobody knows whether it happened. */
+  readonly onAnswer: (answer: AdminAnswer) => void;
+}
+
+const PAUSE_MS: readonly [low: number, high: number] = [50, 500];
+const SILENT_MS = 3_000;
+const REQUEST_ID = 1;
+
+/** One question for whoever leads: over real connections, and anew wherever one ends. */
+export class Question {
+  readonly #options: QuestionOptions;
+  #position: number;
+  #wire: Wire | undefined;
+  /** Counts connections: what an earlier one says is of no interest. */
+  #attempt = 0;
+  #isOver = false;
+
+  /** Runs inside the asking process. */
+  constructor(options: QuestionOptions) {
+    this.#options = options;
+    const { process, addresses, draws, timeoutMs } = options;
+    this.#position = Math.floor(draws.next() * addresses.length);
+    if (timeoutMs !== undefined) {
+      process.after(timeoutMs, () => {
+        this.#finish({ type: 'error', error: errorBody('TIMEOUT', 'nobody answered in time') });
+      });
+    }
+    this.#ask(undefined);
+  }
+
+  /** It is of no interest any more. */
+  abandon(): void {
+    this.#isOver = true;
+    this.#wire?.close();
+  }
+
+  #ask(hinted: string | undefined): void {
+    if (this.#isOver) return;
+    this.#attempt += 1;
+    const attempt = this.#attempt;
+    const isCurrent = (): boolean => !this.#isOver && this.#attempt === attempt;
+    const { process, request, dial } = this.#options;
+    const wire = dial({
+      address: hinted ?? this.#next(),
+      hello: { type: 'client-hello', clusterId: undefined },
+      handlers: {
+        onWelcome: () => {
+          wire.send([{ ...request, requestId: REQUEST_ID }]);
+        },
+        onReplies: ([reply]) => {
+          if (reply !== undefined && isCurrent()) this.#onReply(reply);
+        },
+        onEvents: () => undefined,
+        onWatchEnded: () => undefined,
+        onClose: () => {
+          if (isCurrent()) this.#askLater();
+        },
+      },
+    });
+    this.#wire = wire;
+    // A change may take longer: whoever asks once more hears of the same one.
+    process.after(SILENT_MS, () => {
+      if (isCurrent()) this.#askLater();
+    });
+  }
+
+  #onReply({ body }: Reply): void {
+    if (body.type !== 'error') return this.#finish(body);
+    const { code, details } = body.error;
+    const { address } = details;
+    if (code === 'NOT_LEADER' && typeof address === 'string') this.#askNow(address);
+    else if (this.#isWorthAsking(body.error)) this.#askLater();
+    else this.#finish(body);
+  }
+
+  #isWorthAsking({ code }: ErrorBody): boolean {
+    if (code === 'NOT_LEADER' || code === 'UNAVAILABLE' || code === 'OUTCOME_UNKNOWN') return true;
+    return this.#options.timeoutMs === undefined && ERRORS[code].class !== 'invalid';
+  }
+
+  #askNow(address: string): void {
+    this.#wire?.close();
+    this.#ask(address);
+  }
+
+  #askLater(): void {
+    this.#attempt += 1;
+    this.#wire?.close();
+    const { process, draws } = this.#options;
+    process.after(draws.between(...PAUSE_MS), () => {
+      this.#ask(undefined);
+    });
+  }
+
+  #next(): string {
+    const { addresses } = this.#options;
+    this.#position += 1;
+    return addresses[this.#position % addresses.length] ?? '';
+  }
+
+  #finish(answer: AdminAnswer): void {
+    if (this.#isOver) return;
+    this.abandon();
+    this.#options.onAnswer(answer);
+  }
+}

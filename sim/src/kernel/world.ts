@@ -1,0 +1,388 @@
+import type {
+  Configuration,
+  LoadedState,
+  LogIndex,
+  Message,
+  NodeId,
+  Raft,
+  RaftOptions,
+  SnapshotFetch,
+} from '@raftd/raft';
+import { NO_INDEX } from '@raftd/raft';
+import { NodeClock, TrueClock } from './clock.js';
+import type { ClusterProbe } from './cluster-probe.js';
+import { CommittedLog } from './committed-log.js';
+import { SimulatedDisk, type SnapshotFile } from './disk.js';
+import type { DriverFault } from './driver-fault.js';
+import type { LostReason, ReadKind, WorldEvent, WorldObserver } from './events.js';
+import { freezeMessage } from './freeze-message.js';
+import { isAdmitted, type Letter, letterOf } from './envelope.js';
+import { LogMirror } from './log-mirror.js';
+import { changed, type MemberChange, memberOf } from './members.js';
+import type { CutMode, Packet } from './network.js';
+import { Network } from './network.js';
+import { type NodeIdentity, RaftNode } from './node.js';
+import type { WorldProfile } from './profile.js';
+import { isQuorumOf } from './quorums.js';
+import { createRaft, raftOptionsOf } from './raft-view.js';
+import type { TimedSource } from './timeline.js';
+import { runUntil } from './timeline.js';
+import { Weather } from './network-conditions.js';
+
+export interface WorldOptions {
+  readonly profile: WorldProfile;
+  readonly faults?: readonly DriverFault[];
+  /** Another core in place of the real one: for cores broken on purpose. */
+  readonly createCore?: (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
+  /** Alters a message on its way: for liars on purpose. */
+  readonly tamper?: (message: Message) => Message;
+}
+
+/** Largest offset between two nodes' monotonic clocks: they count from their own boots. */
+const BOOT_OFFSET_MS = 100_000;
+
+/**
+ * A whole cluster in one thread under one seed: the real core on every node, and time, network
+ * and disks that belong to the world. Every method is one thing that can happen; everything
+ * else follows from the seed.
+ */
+export class World implements ClusterProbe {
+  readonly profile: WorldProfile;
+  /** Those that form the cluster, and then the spare ones. */
+  readonly nodes: readonly RaftNode[];
+  readonly network: Network<Letter> = new Network();
+  readonly #clock = new TrueClock();
+  readonly #weather: Weather;
+  readonly #options: WorldOptions;
+  readonly #faults: ReadonlySet<DriverFault>;
+  readonly #clocks: NodeClock[] = [];
+  readonly #observers: WorldObserver[] = [];
+  readonly #sources: readonly TimedSource[];
+  readonly #founding: Configuration;
+  readonly #committed = new CommittedLog();
+  #highestCommit: LogIndex = NO_INDEX;
+  #proposals = 0;
+
+  constructor(options: WorldOptions) {
+    const { profile } = options;
+    this.profile = profile;
+    this.#options = options;
+    this.#faults = new Set(options.faults ?? []);
+    this.#weather = new Weather(profile);
+    const count = profile.nodeCount + profile.spareCount;
+    const ids = Array.from({ length: count }, (_, at) => `n${at + 1}` as NodeId);
+    const founders = ids.slice(0, profile.nodeCount);
+    const members = founders.map((id) => memberOf({ id, incarnation: incarnationOf(id, 1) }));
+    this.#founding = { members };
+    this.nodes = ids.map((id, at) => this.#createNode(id, at));
+    this.#sources = [
+      {
+        nextDueMs: () => this.network.nextDueMs,
+        runDue: () => {
+          const packet = this.network.takeDue(this.trueMs);
+          if (packet !== undefined) this.#arrive(packet);
+        },
+      },
+      ...this.nodes.map((node) => ({
+        nextDueMs: () => node.disk.nextDueMs,
+        runDue: () => void node.disk.completeNext(),
+      })),
+      ...this.nodes.map((node) => ({
+        nextDueMs: () => node.fileDueMs,
+        runDue: () => {
+          node.finishFile();
+        },
+      })),
+      ...this.nodes.map((node) => ({
+        nextDueMs: () => node.wakeDueMs,
+        runDue: () => {
+          node.wake();
+        },
+      })),
+    ];
+  }
+
+  get trueMs(): number {
+    return this.#clock.nowMs;
+  }
+
+  /** The highest commit index that any node ever reached: what a new read must not miss. */
+  get highestCommit(): LogIndex {
+    return this.#highestCommit;
+  }
+
+  node(id: NodeId): RaftNode {
+    const found = this.#find(id);
+    if (found === undefined) throw new Error(`no node ${id}`);
+    return found;
+  }
+
+  /** The n-th node, counted round. */
+  nth(position: number): RaftNode {
+    const found = this.nodes[position % this.nodes.length];
+    if (found === undefined) throw new Error('a world without nodes');
+    return found;
+  }
+
+  /** The running leader of the highest term, if any node believes that it leads. */
+  leader(): RaftNode | undefined {
+    let best: RaftNode | undefined;
+    for (const node of this.nodes) {
+      if (node.view?.role !== 'leader') continue;
+      if (best === undefined || node.view.term > (best.view?.term ?? 0)) best = node;
+    }
+    return best;
+  }
+
+  attach(observer: WorldObserver): void {
+    this.#observers.push(observer);
+  }
+
+  /** Boots those that form the cluster. */
+  start(): void {
+    for (const node of this.nodes.slice(0, this.profile.nodeCount)) node.boot();
+  }
+
+  advance(ms: number): void {
+    runUntil(this.#clock, this.#sources, this.trueMs + ms);
+  }
+
+  /** Delivers the n-th message under way now, before all others. */
+  deliver(nth: number): void {
+    const packet = this.network.take(nth);
+    if (packet !== undefined) this.#arrive(packet);
+  }
+
+  drop(nth: number): void {
+    const packet = this.network.take(nth);
+    if (packet !== undefined) this.#observeLost(packet.body.message, 'command');
+  }
+
+  duplicate(nth: number, delayMs: number): void {
+    this.network.duplicate(nth, this.trueMs + delayMs);
+  }
+
+  replay(nth: number, delayMs: number): void {
+    this.network.replay(nth, this.trueMs + delayMs);
+  }
+
+  /** Offers one command of `bytes` bytes, different from all others, to a node. */
+  propose(node: RaftNode, bytes: number): void {
+    this.#proposals += 1;
+    const payload = new Uint8Array(Math.max(4, bytes));
+    new DataView(payload.buffer).setUint32(0, this.#proposals);
+    node.give({ type: 'propose', payload });
+  }
+
+  read(node: RaftNode, kind: ReadKind): void {
+    node.give({ type: 'read', kind, floorIndex: this.#highestCommit });
+  }
+
+  /**
+   * Asks a node, as leader, to change the members from those that it knows; not where too many of
+   * them would be machines that lost their disks, as they are a quorum never again (R-048). Nobody
+   * waits for one that is frozen: by the time it wakes that may have changed.
+   */
+  change(node: RaftNode, changes: readonly Omit<MemberChange, 'incarnation'>[]): void {
+    const configuration = node.view?.configuration;
+    if (configuration === undefined || node.isFrozen) return;
+    const known = changes.map(({ id, role }) => {
+      return { id, role, incarnation: this.node(id).incarnation };
+    });
+    const target = changed(configuration, known);
+    if (target === undefined || !this.#isAlive(target, [])) return;
+    node.give({ type: 'change', target });
+  }
+
+  /** Asks a node, as leader, to hand over: to that one, or to whom it likes. */
+  transfer(node: RaftNode, to: NodeId | undefined): void {
+    node.give({ type: 'transfer', to });
+  }
+
+  stepDown(node: RaftNode): void {
+    node.give({ type: 'step-down' });
+  }
+
+  snapshot(node: RaftNode): void {
+    node.takeSnapshot();
+  }
+
+  /**
+   * The machine gets an empty disk and forgets who it was. Not done where the others could not go
+   * on without it: that is the end of a cluster, and proves nothing.
+   */
+  empty(node: RaftNode): void {
+    if (!this.canDoWithout([node])) return;
+    node.empty(this.#identityOf(node.id, node.disks + 1));
+  }
+
+  /** Whether a quorum is left without these, of all members that may come to be in force. */
+  canDoWithout(lost: readonly RaftNode[]): boolean {
+    return this.nodes.every(({ log }) => {
+      if (!log.hasAllCommitted) return true;
+      const later = log.configurationsFrom(this.#committed.lastIndex);
+      return later.every(({ configuration }) => this.#isAlive(configuration, lost));
+    });
+  }
+
+  completeWrite(node: RaftNode): void {
+    node.disk.completeNext();
+  }
+
+  crash(node: RaftNode, landed: number): void {
+    node.crash(landed);
+  }
+
+  restart(node: RaftNode): void {
+    if (node.isUp) return;
+    const at = this.nodes.indexOf(node);
+    this.#clocks[at]?.reboot(this.#bootOffsetMs(node.id));
+    this.#observe({ type: 'restarted', node: node.id });
+    node.boot();
+  }
+
+  cut(from: RaftNode, to: RaftNode, mode: CutMode): void {
+    this.network.cut(from.id, to.id, mode);
+    this.#observe({ type: 'rewired', cuts: [`${from.id}>${to.id} ${mode}`] });
+  }
+
+  /** Both directions between one side and the other. */
+  partition(isOnThisSide: (node: RaftNode) => boolean, mode: CutMode): void {
+    const cuts: string[] = [];
+    for (const from of this.nodes) {
+      for (const to of this.nodes) {
+        if (isOnThisSide(from) === isOnThisSide(to)) continue;
+        this.network.cut(from.id, to.id, mode);
+        cuts.push(`${from.id}>${to.id}`);
+      }
+    }
+    this.#observe({ type: 'rewired', cuts });
+  }
+
+  heal(): void {
+    this.network.heal(this.trueMs);
+    this.#observe({ type: 'rewired', cuts: [] });
+  }
+
+  /** Ends chance: no more losses, copies or slow messages. Cuts and crashes stay. */
+  becomeCalm(): void {
+    this.#weather.becomeCalm();
+  }
+
+  /** Whether those that still have the disks they became members with are a quorum. */
+  #isAlive(configuration: Configuration, lost: readonly RaftNode[]): boolean {
+    const left = configuration.members.filter(({ id, incarnation }) => {
+      return this.node(id).incarnation === incarnation && !lost.some((node) => node.id === id);
+    });
+    return isQuorumOf(configuration, (id) => left.some((member) => member.id === id));
+  }
+
+  #find(id: NodeId): RaftNode | undefined {
+    return this.nodes.find((node) => node.id === id);
+  }
+
+  /** `disks`: how many the machine has had. */
+  #identityOf(id: NodeId, disks: number): NodeIdentity {
+    const log = new LogMirror(this.#founding, this.#committed);
+    return { incarnation: incarnationOf(id, disks), log };
+  }
+
+  #createNode(id: NodeId, at: number): RaftNode {
+    const { clockRateBound, clockSkews } = this.profile;
+    const rate = 1 + clockRateBound * (clockSkews[at] ?? 0);
+    const clock = new NodeClock(this.#clock, rate, 0);
+    clock.reboot(this.#bootOffsetMs(id));
+    this.#clocks.push(clock);
+    return new RaftNode(id, this.#identityOf(id, 1), {
+      founding: this.#founding,
+      clock,
+      disk: new SimulatedDisk({ lies: this.#faults.has('lying-disk') }),
+      faults: this.#faults,
+      trueMs: () => this.trueMs,
+      writeDueMs: () => this.trueMs + this.#weather.writeMs(id),
+      snapshotDueMs: () => this.trueMs + this.#weather.snapshotMs(id),
+      isFetchedTwice: () => this.#weather.isFetchedTwice(id),
+      fetch: (wanted) => this.#fetch(id, wanted),
+      send: (message) => {
+        this.#send(id, message);
+      },
+      observe: (event) => {
+        this.#observe(event);
+      },
+      createCore: (loaded, life) => this.#createCore(id, loaded, life, clock.nowMs),
+    });
+  }
+
+  #createCore(id: NodeId, loaded: LoadedState, life: number, nowMs: number): Raft {
+    const draws = this.#weather.stream(`core/${id}/${life}`);
+    const create = this.#options.createCore ?? createRaft;
+    return create(
+      raftOptionsOf(this.profile, this.node(id), () => draws.next()),
+      loaded,
+      nowMs,
+    );
+  }
+
+  #bootOffsetMs(id: NodeId): number {
+    return Math.floor(this.#weather.stream(`boot/${id}`).between(0, BOOT_OFFSET_MS));
+  }
+
+  /** What a node gets that asks another one for a snapshot: all of it, or nothing. */
+  #fetch(id: NodeId, { from, snapshot }: SnapshotFetch): SnapshotFile | undefined {
+    const isCut = [this.network.cutOf(from, id), this.network.cutOf(id, from)].some(Boolean);
+    const sender = this.#find(from);
+    if (isCut || sender === undefined || !sender.isUp || sender.isFrozen) return undefined;
+    return sender.disk.fileOf(snapshot);
+  }
+
+  #send(id: NodeId, message: Message): void {
+    const sender = this.node(id);
+    const body = freezeMessage(this.#options.tamper?.(message) ?? message);
+    const fate = this.#weather.fateOf(body.from, body.to, this.trueMs);
+    if (fate.lost) {
+      this.#observeLost(body, 'chance');
+      return;
+    }
+    const letter = letterOf(body, sender, this.#find(body.to));
+    this.network.send(body.from, body.to, letter, fate.arrivesMs);
+    if (fate.copyArrivesMs === undefined) return;
+    this.network.send(body.from, body.to, letter, fate.copyArrivesMs, 'duplicate');
+  }
+
+  #arrive(packet: Packet<Letter>): void {
+    const cut = this.network.cutOf(packet.from, packet.to);
+    if (cut === 'hold') {
+      this.network.hold(packet);
+      return;
+    }
+    const { message } = packet.body;
+    const reason = this.#lossAt(this.node(message.to), packet.body, cut);
+    if (reason !== undefined) {
+      this.#observeLost(message, reason);
+      return;
+    }
+    this.#observe({ type: 'delivered', message, copy: packet.copy });
+    this.node(message.to).give({ type: 'message', message });
+  }
+
+  #lossAt(node: RaftNode, letter: Letter, cut: CutMode | undefined): LostReason | undefined {
+    if (cut === 'drop') return 'cut';
+    if (!node.isUp) return 'node-down';
+    return isAdmitted(letter, node) ? undefined : 'not-admitted';
+  }
+
+  #observeLost(message: Message, reason: LostReason): void {
+    this.#observe({ type: 'lost', message, reason });
+  }
+
+  #observe(event: WorldEvent): void {
+    if (event.type === 'stepped' && event.after.commitIndex > this.#highestCommit) {
+      this.#highestCommit = event.after.commitIndex;
+    }
+    for (const observer of this.#observers) observer.observe(event);
+  }
+}
+
+function incarnationOf(id: NodeId, life: number): string {
+  return `${id}.${life}`;
+}

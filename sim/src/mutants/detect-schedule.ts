@@ -1,0 +1,107 @@
+import { InvariantViolation } from '@raftd/raft';
+import { DIRECTED_SCHEDULES } from '../harnesses/directed/schedules.js';
+import { InvariantBroken } from '../checkers/invariants/invariant.js';
+import { converge, Stalled } from '../harnesses/schedule/converge.js';
+import { drawBreakage } from '../harnesses/schedule/draw-breakage.js';
+import { drawSchedule } from '../harnesses/schedule/draw-schedule.js';
+import { retell, runSchedule } from '../harnesses/schedule/run.js';
+import type { Schedule } from '../harnesses/schedule/schedule.js';
+import type { HuntOrders, HuntResult, OtherCatch, SeedRange } from './orders.js';
+import { isCatch } from './orders.js';
+
+/** Who noticed, and what he said. */
+interface Noticed {
+  readonly checker: string;
+  readonly sentence: string;
+}
+
+/** Election timeouts within which a core must have a leader; see liveness.property.test.ts. */
+const TIMEOUTS_MAX = 40;
+
+/** Lines of the story that show how it came to it. */
+const STORY_LINES = 30;
+
+/** Beside the run that failed. */
+const MORE_TIMES = 2;
+
+/**
+ * Schedules of bare cores, seed after seed: members that change, snapshots and transfers, with no
+ * server that would turn a strange request away.
+ */
+export function huntBySchedule(
+  orders: HuntOrders,
+  range: SeedRange,
+  onSeed: () => void,
+): HuntResult {
+  const startedAt = process.cpuUsage();
+  const others: Record<string, OtherCatch> = {};
+  let found: (Noticed & { readonly seed: number }) | undefined;
+  let tried = 0;
+  while (found === undefined && tried < range.count) {
+    const seed = range.first + tried;
+    const noticed = noticedIn(seed, orders);
+    tried += 1;
+    onSeed();
+    if (noticed === undefined) continue;
+    const { checker, sentence } = noticed;
+    if (isCatch(orders.caughtBy, checker)) found = { ...noticed, seed };
+    else {
+      const known = others[checker] ?? { seed, sentence, times: 0 };
+      others[checker] = { ...known, times: known.times + 1 };
+    }
+  }
+  const used = process.cpuUsage(startedAt);
+  return {
+    hunt: 'schedule',
+    found: found !== undefined,
+    tried,
+    first: range.first,
+    seed: found?.seed,
+    checker: found?.checker,
+    sentence: found?.sentence,
+    cpuSeconds: (used.user + used.system) / 1e6,
+    others,
+    ...(found === undefined ? {} : lookCloser(found, orders)),
+  };
+}
+
+function lookCloser(
+  { seed, sentence }: Noticed & { readonly seed: number },
+  orders: HuntOrders,
+): Pick<HuntResult, 'isRepeatable' | 'trace'> {
+  let isRepeatable = true;
+  for (let time = 0; time < MORE_TIMES; time += 1) {
+    isRepeatable &&= noticedIn(seed, orders)?.sentence === sentence;
+  }
+  const { lines } = retell(scheduleOf(seed, orders));
+  return { isRepeatable, trace: [`seed ${seed}, its end:`, ...lines.slice(-STORY_LINES)] };
+}
+
+/** Progress is demanded only of a bug that stops it: it takes as long as all the rest. */
+function noticedIn(seed: number, orders: HuntOrders): Noticed | undefined {
+  const { caughtBy, except } = orders;
+  const schedule = scheduleOf(seed, orders);
+  try {
+    const world = runSchedule(schedule, except === undefined ? {} : { except });
+    if (isCatch(caughtBy, LIVENESS)) {
+      converge(world, { broken: drawBreakage(schedule), timeoutsMax: TIMEOUTS_MAX });
+    }
+    return undefined;
+  } catch (thrown) {
+    const sentence = thrown instanceof Error ? thrown.message : String(thrown);
+    return { checker: checkerOf(thrown), sentence };
+  }
+}
+
+function scheduleOf(seed: number, { directed }: HuntOrders): Schedule {
+  const name = directed?.schedule;
+  return name === undefined ? drawSchedule(seed) : DIRECTED_SCHEDULES[name](seed);
+}
+
+const LIVENESS = 'liveness';
+
+function checkerOf(thrown: unknown): string {
+  if (thrown instanceof InvariantBroken) return thrown.invariant;
+  if (thrown instanceof Stalled) return LIVENESS;
+  return thrown instanceof InvariantViolation ? 'assertion' : 'crash';
+}
