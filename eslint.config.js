@@ -1,12 +1,46 @@
+import { builtinModules } from 'node:module';
+import stylistic from '@stylistic/eslint-plugin';
+import vitest from '@vitest/eslint-plugin';
 import tseslint from 'typescript-eslint';
 
-// Rules that need types. What text or syntax alone shows is in scripts/src/tidy; the types of
-// exports are asked for by the compiler (isolatedDeclarations).
+const INJECT = 'Pass it in as a dependency, so that a seed reproduces the run.';
+const globals = (names) => ['error', ...names.map((name) => ({ name, message: INJECT }))];
+const IMPURE = [
+  'Date',
+  'performance',
+  'setTimeout',
+  'setInterval',
+  'queueMicrotask',
+  'crypto',
+  'console',
+  'globalThis',
+];
+const INEXACT = 'exp expm1 log log1p log2 log10 pow sin cos tan asin acos atan atan2'.split(' ');
+const UNPREFIXED = builtinModules
+  .filter((name) => !name.startsWith('node:'))
+  .map((name) => ({ name, message: `Import node:${name}.` }));
+
+const SYNTAX = [
+  { selector: 'TSEnumDeclaration', message: 'Use a union of string literals.' },
+  { selector: 'TSModuleDeclaration', message: 'Use a module.' },
+  { selector: 'ExportAllDeclaration, ExportDefaultDeclaration', message: 'Export by name.' },
+];
+const DEFAULT_SORT = {
+  selector: 'CallExpression[arguments.length=0][callee.property.name=/^(sort|toSorted)$/]',
+  message: 'Pass a comparator.',
+};
+const PROMISES = {
+  selector: ':function[async=true], AwaitExpression, Identifier[name="Promise"]',
+  message: 'Use callbacks, so that nothing runs between a check and the use of its result.',
+};
+/** The formatter keeps the first line of a test in one piece. */
+const TEST_TITLE = /^\s*((test|it|describe)(\.\w+)?\(|\)\()?['"`].*, (async )?\(.*\{$/;
+
 export default tseslint.config(
   { ignores: ['**/dist/**', '**/node_modules/**', '**/*.js', '**/*.mjs', 'coverage/**'] },
   {
     files: ['**/*.ts'],
-    plugins: { '@typescript-eslint': tseslint.plugin },
+    plugins: { '@typescript-eslint': tseslint.plugin, '@stylistic': stylistic, vitest },
     languageOptions: {
       parser: tseslint.parser,
       parserOptions: { project: ['./tsconfig.lint.json'], tsconfigRootDir: import.meta.dirname },
@@ -29,6 +63,59 @@ export default tseslint.config(
       'no-duplicate-imports': ['error', { allowSeparateTypeImports: true }],
       'prefer-const': 'error',
       eqeqeq: 'error',
+      '@typescript-eslint/no-import-type-side-effects': 'error',
+      '@stylistic/max-len': ['error', { code: 100, ignorePattern: TEST_TITLE.source }],
+      'max-lines': ['error', 600],
+      'no-restricted-imports': ['error', ...UNPREFIXED],
+      'no-restricted-syntax': ['error', ...SYNTAX],
+      'vitest/no-focused-tests': 'error',
+      'vitest/no-disabled-tests': 'error',
+      'vitest/warn-todo': 'error',
     },
+  },
+  { files: ['*.config.ts'], rules: { 'no-restricted-syntax': 'off' } },
+  { files: ['**/src/**/*.ts'], rules: { 'max-lines-per-function': ['error', 70] } },
+  {
+    files: ['{packages,sim,test}/**/*.ts'],
+    ignores: ['packages/cli/**'],
+    rules: { 'no-console': ['error', { allow: ['info', 'warn', 'error'] }] },
+  },
+  {
+    files: ['packages/*/src/**/*.ts'],
+    ignores: ['packages/cli/**', 'packages/client/src/own-process.ts'],
+    rules: {
+      'no-restricted-globals': globals(['process']),
+      'no-restricted-imports': ['error', ...UNPREFIXED, 'node:process'],
+    },
+  },
+  // Code that runs in a simulation must be deterministic.
+  {
+    files: ['packages/{raft,coordinator,protocol,server}/src/**/*.ts', 'sim/src/**/*.ts'],
+    ignores: ['sim/src/{cli,mutants}/**'],
+    rules: {
+      'no-restricted-globals': globals([...IMPURE, 'process', 'setImmediate']),
+      'no-restricted-syntax': ['error', ...SYNTAX, DEFAULT_SORT, PROMISES],
+      'no-restricted-properties': [
+        'error',
+        { object: 'Math', property: 'random', message: INJECT },
+        ...INEXACT.map((property) => ({
+          object: 'Math',
+          property,
+          message: 'Its rounding depends on the JavaScript engine.',
+        })),
+      ],
+    },
+  },
+  // These files drive the client library, which uses promises.
+  {
+    files: [
+      'sim/src/harnesses/{replay,workload}/**/*.ts',
+      'sim/src/harnesses/storm/{drain,liveness,run}.ts',
+    ],
+    rules: { 'no-restricted-syntax': ['error', ...SYNTAX, DEFAULT_SORT] },
+  },
+  {
+    files: ['sim/src/harnesses/storm/drain.ts'],
+    rules: { 'no-restricted-globals': globals(IMPURE) },
   },
 );

@@ -1,4 +1,4 @@
-// npm run check: types, lint, format, tidy, package. All steps run even if one fails, two at a
+// npm run check: static checks of the whole project. All steps run even if one fails, two at a
 // time, and report in order. `npm run check -- tidy` runs only the named steps.
 
 import { spawn } from 'node:child_process';
@@ -20,6 +20,8 @@ interface Outcome {
 
 const TSC = 'node_modules/typescript/lib/tsc.js';
 const ATTW = 'node_modules/@arethetypeswrong/cli/dist/index.js';
+const DEPCRUISE = 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs';
+const KNIP = 'node_modules/knip/bin/knip.js';
 
 const STEPS: readonly Step[] = [
   {
@@ -30,7 +32,7 @@ const STEPS: readonly Step[] = [
   {
     name: 'lint',
     commands: [['node_modules/eslint/bin/eslint.js', '--max-warnings', '0', '.']],
-    hint: 'rules that need types; see eslint.config.js',
+    hint: 'see eslint.config.js',
   },
   {
     name: 'format',
@@ -41,6 +43,17 @@ const STEPS: readonly Step[] = [
     name: 'tidy',
     commands: [['scripts/dist/tidy/main.js']],
     hint: 'project rules; see scripts/README.md',
+  },
+  {
+    name: 'imports',
+    commands: [[DEPCRUISE, 'packages', 'sim', 'bench', 'test', 'scripts']],
+    hint: 'layers and cycles; see .dependency-cruiser.js',
+  },
+  {
+    name: 'unused',
+    // The second run finds package sources that only tests use.
+    commands: [[KNIP], [KNIP, '--production', '--workspace', 'packages/*']],
+    hint: 'unused files and undeclared dependencies; see knip.json',
   },
   {
     name: 'package',

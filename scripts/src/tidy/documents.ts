@@ -1,8 +1,9 @@
+import { posix } from 'node:path';
 import ts from 'typescript';
 import type { Finding, SourceFile, TidyFile, Tree } from './tree.js';
 import { nodesOf } from './tree.js';
 
-/** One `#` title a page; the parts of a page are `##`. */
+/** Each page has exactly one `#` title. */
 export function checkTitles(tree: Tree): readonly Finding[] {
   return tree.files
     .filter((file) => file.path.endsWith('.md'))
@@ -16,7 +17,7 @@ export function checkTitles(tree: Tree): readonly Finding[] {
 
 const SOURCE_NAME = /`((?:packages\/)?([a-z]+)\/src\/[a-z/-]+\.ts)`/g;
 
-/** A page that names a source file names one that is there: below the root or `packages/`. */
+/** Every source file that a page names exists, relative to the root or `packages/`. */
 export function checkSourceNames(tree: Tree): readonly Finding[] {
   const paths = new Set(tree.files.map((file) => file.path));
   const pages = tree.files.filter((file) => file.path.endsWith('.md'));
@@ -24,7 +25,7 @@ export function checkSourceNames(tree: Tree): readonly Finding[] {
     page.lines.flatMap((line, index) =>
       [...line.matchAll(SOURCE_NAME)].flatMap(([, name = '']) => {
         if (paths.has(name) || paths.has(`packages/${name}`)) return [];
-        return [{ path: page.path, line: index + 1, message: `there is no ${name}: name what is` }];
+        return [{ path: page.path, line: index + 1, message: `${name} does not exist` }];
       }),
     ),
   );
@@ -43,18 +44,18 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
   return [{ path: ERROR_PAGE, line: 1, message }];
 }
 
-const SCENARIO_PAGE = 'test/README.md';
-const SCENARIO = /\b[RK]-\d{3}\b/g;
+const LINK = /\]\((?![a-z]+:)([^\s)#]*)(?:#([^\s)]+))?\)/g;
 
-/** Every fault id cited in a source has a table row in test/README.md or in docs/. */
-export function checkScenarios(tree: Tree): readonly Finding[] {
-  const page = textWithDocs(tree, [SCENARIO_PAGE]);
-  return tree.sources.flatMap((file) =>
-    file.lines.flatMap((line, index) =>
-      [...line.matchAll(SCENARIO)].flatMap(([id]) => {
-        if (page.includes(`| ${id} |`)) return [];
-        const message = `${id} is not in ${SCENARIO_PAGE}: say there what went wrong where`;
-        return [{ path: file.path, line: index + 1, message }];
+/** Every relative link points to a tracked file or folder, and its fragment to a heading. */
+export function checkLinks(tree: Tree): readonly Finding[] {
+  const pages = tree.files.filter(({ path }) => path.endsWith('.md'));
+  return pages.flatMap((page) =>
+    proseOf(page).flatMap((line, index) =>
+      [...line.replace(/`[^`]*`/g, '').matchAll(LINK)].flatMap(([link, target, fragment]) => {
+        const wanted = target ? posix.join(page.path, '..', target, '/') : `${page.path}/`;
+        const file = tree.files.find(({ path }) => `${path}/`.startsWith(wanted));
+        if (file && (fragment === undefined || anchorsOf(file).includes(fragment))) return [];
+        return [{ path: page.path, line: index + 1, message: `broken link ${link.slice(1)}` }];
       }),
     ),
   );
@@ -84,17 +85,30 @@ function textWithDocs(tree: Tree, pages: readonly string[]): string {
     .join('\n');
 }
 
-function titleLines(file: TidyFile): readonly number[] {
-  const titles: number[] = [];
+/** The lines of a page, with those in code blocks left empty. */
+function proseOf(file: TidyFile): readonly string[] {
   let fenced = false;
-  for (const [index, line] of file.lines.entries()) {
-    if (line.startsWith('```')) fenced = !fenced;
-    else if (!fenced && line.startsWith('# ')) titles.push(index + 1);
-  }
-  return titles;
+  return file.lines.map((line) => {
+    if (line.trimStart().startsWith('```')) fenced = !fenced;
+    return fenced ? '' : line;
+  });
 }
 
-/** The table of the protocol, and the refusals of the state machine that it is typed over. */
+function titleLines(file: TidyFile): readonly number[] {
+  return proseOf(file).flatMap((line, index) => (line.startsWith('# ') ? [index + 1] : []));
+}
+
+function anchorsOf(file: TidyFile): readonly string[] {
+  return proseOf(file)
+    .filter((line) => line.startsWith('#'))
+    .map((line) =>
+      line
+        .toLowerCase()
+        .replace(/^#+ |[^\w -]/g, '')
+        .replaceAll(' ', '-'),
+    );
+}
+
 function isErrorSource(file: SourceFile): boolean {
   return /^packages\/protocol\/src\/.*error.*\.ts$/.test(file.path) && file.inSource;
 }

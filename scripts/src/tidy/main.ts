@@ -1,4 +1,4 @@
-// The tidy check: the rules of the house over every file that git tracks.
+// Runs the project rules on every file that git tracks.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

@@ -2,7 +2,7 @@ import type { Finding, Manifest, Tree, Workspace } from './tree.js';
 
 const EXACT = /^(\d+\.\d+\.\d+(-[\w.]+)?|workspace:\*)$/;
 
-/** What a build uses is written down exactly; only what a user brings (peers) is a range. */
+/** Versions are exact. Only peer dependencies may be ranges. */
 export function checkVersions(tree: Tree): readonly Finding[] {
   return [tree.root, ...tree.workspaces].flatMap(({ directory, manifest }) =>
     dependenciesOf(manifest).flatMap(([name, version]) => {
@@ -14,14 +14,13 @@ export function checkVersions(tree: Tree): readonly Finding[] {
   );
 }
 
-/** One page a package: duty, door, what it must not know, invariants. */
 export function checkReadmes(tree: Tree): readonly Finding[] {
   return tree.workspaces
     .filter((workspace) => !hasReadme(tree, workspace))
     .map((workspace) => ({
       path: `${workspace.directory}/README.md`,
       line: 1,
-      message: 'missing: say duty, door, what it must not know, invariants',
+      message: 'every workspace needs a README',
     }));
 }
 

@@ -8,7 +8,7 @@ export interface Finding {
   readonly message: string;
 }
 
-/** One rule of the house over all tracked files. */
+/** A check of all tracked files. */
 export type Rule = (tree: Tree) => readonly Finding[];
 
 export interface TidyFile {
@@ -23,19 +23,14 @@ export interface SourceFile extends TidyFile {
   readonly ast: ts.SourceFile;
   /** Where it belongs; root files (configurations) belong to no workspace. */
   readonly workspace: Workspace | undefined;
-  /** True below the workspace's `src`: what the package is made of. */
+  /** True below the workspace's `src`. */
   readonly inSource: boolean;
 }
 
 export interface Manifest {
   readonly name?: string;
-  readonly private?: boolean;
-  readonly bin?: Readonly<Record<string, string>>;
-  readonly scripts?: Readonly<Record<string, string>>;
-  readonly exports?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
-  readonly peerDependencies?: Readonly<Record<string, string>>;
 }
 
 export interface Workspace {
@@ -82,11 +77,6 @@ export function* nodesOf(node: ts.Node): Generator<ts.Node, void> {
     children.push(child);
   });
   for (const child of children) yield* nodesOf(child);
-}
-
-export function findingAt(file: SourceFile, node: ts.Node, message: string): Finding {
-  const { line } = file.ast.getLineAndCharacterOfPosition(node.getStart(file.ast));
-  return { path: file.path, line: line + 1, message };
 }
 
 function workspaceOf(directory: string, text: string): Workspace {

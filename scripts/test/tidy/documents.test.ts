@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import {
   checkErrorCodes,
   checkOptions,
-  checkScenarios,
+  checkLinks,
   checkSourceNames,
   checkTitles,
 } from '../../src/tidy/documents.js';
+import { checkFaultTests, checkIds } from '../../src/tidy/ids.js';
 import { checkReadmes, checkVersions } from '../../src/tidy/manifests.js';
 import { messages } from './messages.js';
 
@@ -26,7 +27,7 @@ test('a source file that a page names is there', () => {
     'scripts/src/a.ts': '',
   };
   expect(messages(checkSourceNames, files)).toEqual([
-    'README.md:1 there is no raft/src/gone.ts: name what is',
+    'README.md:1 raft/src/gone.ts does not exist',
   ]);
 });
 
@@ -56,13 +57,38 @@ test('every option of the commands stands on a page', () => {
   expect(messages(checkOptions, { ...files, 'docs/raftd.md': '`--id`' })).toEqual([]);
 });
 
-test('a fault that a comment cites stands in the table of the tests', () => {
+test('cited ids must be defined', () => {
   const files = {
-    'packages/raft/src/a.ts': '// One at a time (R-038), and never twice (K-007).',
-    'test/README.md': '| R-038 | two at once | one |',
+    'a.ts': '// R-038, K-007, S1, S10',
+    'docs/internals/known-faults.md': '- R-001, R-038: unlike K-007',
+    'docs/internals/invariants.md': '- S10: one leader',
   };
-  expect(messages(checkScenarios, files)).toEqual([
-    'packages/raft/src/a.ts:1 K-007 is not in test/README.md: say there what went wrong where',
+  expect(messages(checkIds, files)).toEqual([
+    'a.ts:1 define K-007 in docs/internals/known-faults.md',
+    'a.ts:1 define S1 in docs/internals/invariants.md',
+  ]);
+});
+
+test('the test file of a known fault must exist and cite it', () => {
+  const page = 'docs/internals/known-faults.md';
+  const files = {
+    'packages/a.ts': '// R-001',
+    [page]: '## `a.ts`\n- R-001, R-002: x\n## `b.ts`\n- R-003: x\n## Not applicable\n- R-004: x',
+  };
+  expect(messages(checkFaultTests, files)).toEqual([
+    `${page}:2 no test of R-002 in a.ts`,
+    `${page}:4 no test of R-003 in b.ts`,
+  ]);
+});
+
+test('relative links must resolve', () => {
+  const files = {
+    'a.md': '## Use `x`\n[a](docs/) [a](#use-x) [a](https://example.com) `a[0](x)`',
+    'docs/b.md': '[a](../a.md#use-x) [a](a.md) [a](../a.md#gone)',
+  };
+  expect(messages(checkLinks, files)).toEqual([
+    'docs/b.md:1 broken link (a.md)',
+    'docs/b.md:1 broken link (../a.md#gone)',
   ]);
 });
 
@@ -70,7 +96,7 @@ test('every workspace has its page', () => {
   const pages = ['packages/raft', 'packages/protocol', 'packages/server', 'scripts'];
   const files = Object.fromEntries(pages.map((page) => [`${page}/README.md`, '# A\n']));
   expect(messages(checkReadmes, files)).toEqual([
-    'packages/cli/README.md:1 missing: say duty, door, what it must not know, invariants',
+    'packages/cli/README.md:1 every workspace needs a README',
   ]);
 });
 

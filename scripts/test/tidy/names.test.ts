@@ -10,7 +10,7 @@ test.each([
   'docs/helper.md',
 ])('no drawer: %s', (path) => {
   expect(messages(checkNames, { [path]: '' })).toEqual([
-    `${path}:1 a drawer: name the file after the idea in it`,
+    `${path}:1 generic name: name the file after its purpose`,
   ]);
 });
 

@@ -1,0 +1,94 @@
+// Import rules. Type-only imports count, also in cycles.
+
+/**
+ * The packages that the sources of each package may import: `values` freely, `types` with
+ * `import type` only. If `libraries` is set, no other library is allowed.
+ */
+const LAYERS = {
+  raft: { libraries: [] },
+  coordinator: { libraries: ['sorted-btree'] },
+  protocol: { types: ['raft', 'coordinator'], libraries: ['msgpackr'] },
+  storage: { types: ['raft'] },
+  transport: { values: ['protocol'] },
+  server: { values: ['raft', 'protocol'], libraries: [] },
+  client: { values: ['protocol', 'transport'] },
+  fencing: {},
+  testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
+  cli: {
+    values: [
+      'raft',
+      'coordinator',
+      'protocol',
+      'storage',
+      'transport',
+      'server',
+      'client',
+      'fencing',
+    ],
+  },
+};
+
+const WORKSPACE = '^(packages/[^/]+|sim|bench|test|scripts)/';
+const anyOf = (names) => `(${names.join('|')})`;
+const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
+
+function layerRules([name, { values = [], types = [], libraries }]) {
+  const from = { path: `^packages/${name}/src/` };
+  const allowed = `^packages/${anyOf([name, ...values, ...types])}/`;
+  return [
+    forbid('package-not-allowed', from, { path: WORKSPACE, pathNot: allowed }),
+    forbid('only-types-allowed', from, {
+      path: `^packages/${anyOf(types)}/`,
+      dependencyTypesNot: ['type-only', 'type-import'],
+    }),
+    libraries &&
+      forbid('library-not-allowed', from, {
+        path: 'node_modules/',
+        pathNot: `node_modules/${anyOf(libraries)}/`,
+      }),
+  ].filter(Boolean);
+}
+
+export default {
+  forbidden: [
+    forbid('import-cycle', {}, { circular: true }),
+    forbid('unresolved-or-not-exported', { path: '\\.ts$' }, { couldNotResolve: true }),
+    forbid(
+      'relative-import-of-another-package',
+      { path: WORKSPACE },
+      { dependencyTypes: ['local'], pathNot: '^$1/' },
+    ),
+    forbid(
+      'source-imports-test-or-build',
+      { path: `${WORKSPACE}src/` },
+      { dependencyTypes: ['local'], pathNot: '^$1/src/' },
+    ),
+    forbid(
+      'library-not-installed-for-users',
+      { path: '^packages/[^/]+/src/' },
+      {
+        path: 'node_modules/',
+        dependencyTypesNot: ['npm', 'npm-peer', 'type-only', 'type-import'],
+      },
+    ),
+    forbid(
+      'node-module-in-pure-code',
+      {
+        path: '^(packages/(raft|coordinator|protocol)|sim)/src/',
+        pathNot: '^sim/src/(cli|mutants)/',
+      },
+      { dependencyTypes: ['core'] },
+    ),
+    ...Object.entries(LAYERS).flatMap(layerRules),
+  ],
+  options: {
+    doNotFollow: { path: 'node_modules|/dist/' },
+    parser: 'tsc',
+    tsPreCompilationDeps: true,
+    skipAnalysisNotInRules: true,
+    enhancedResolveOptions: {
+      exportsFields: ['exports'],
+      conditionNames: ['@raftd/source', 'import', 'node', 'default'],
+    },
+  },
+};
