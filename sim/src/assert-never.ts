@@ -1,4 +1,4 @@
-/** The end of a switch over a union: a case that the types do not know. */
+/** Marks the end of an exhaustive switch. */
 export function assertNever(value: never): never {
   throw new Error(`unexpected ${JSON.stringify(value)}`);
 }

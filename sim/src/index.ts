@@ -13,7 +13,7 @@ export { configurationFollowsLog } from './checkers/invariants/configuration-fol
 export { durableBeforeSent } from './checkers/invariants/durable-before-sent.js';
 export { electionQuorum } from './checkers/invariants/election-quorum.js';
 export { electionSafety } from './checkers/invariants/election-safety.js';
-export { handoverQuiet } from './checkers/invariants/transfer-quiet.js';
+export { transferQuiet } from './checkers/invariants/transfer-quiet.js';
 export { leaderAppendOnly } from './checkers/invariants/leader-append-only.js';
 export { leaderCompleteness } from './checkers/invariants/leader-completeness.js';
 export { leaderStartsClean } from './checkers/invariants/leader-starts-clean.js';
@@ -25,7 +25,7 @@ export { logOrdered } from './checkers/invariants/log-ordered.js';
 export { preVoteHarmless } from './checkers/invariants/pre-vote-harmless.js';
 export { progressTrue } from './checkers/invariants/progress-true.js';
 export { promiseKept } from './checkers/invariants/promise-kept.js';
-export { quorumsMeet } from './checkers/invariants/quorums-intersect.js';
+export { quorumsIntersect } from './checkers/invariants/quorums-intersect.js';
 export { readConfirmed } from './checkers/invariants/read-confirmed.js';
 export { readFresh } from './checkers/invariants/read-fresh.js';
 export { roleConsistent } from './checkers/invariants/role-consistent.js';
@@ -41,7 +41,7 @@ export { converge, Stalled } from './harnesses/schedule/converge.js';
 export { drawBreakage } from './harnesses/schedule/draw-breakage.js';
 export { drawSchedule } from './harnesses/schedule/draw-schedule.js';
 export { perform, recover } from './harnesses/schedule/perform.js';
-export type { Retold, RunOptions } from './harnesses/schedule/run.js';
+export type { TracedRun, RunOptions } from './harnesses/schedule/run.js';
 export { retell, runSchedule } from './harnesses/schedule/run.js';
 export type { Schedule } from './harnesses/schedule/schedule.js';
 export type { Occurrence, Tally } from './kernel/census.js';
@@ -73,11 +73,11 @@ export type { WorldOptions } from './kernel/world.js';
 export { World } from './kernel/world.js';
 export type {
   ClientCommand,
-  ClientCrew,
+  ClientPool,
   ClientTarget,
-  CrewSurroundings,
+  PoolDependencies,
   FaultKind,
-  HireCrew,
+  CreateClientPool,
   Landed,
   LastingBreakage,
   Listeners,

@@ -17,7 +17,7 @@ import {
   seedOption,
   SEEDS_MAX,
 } from './flags.js';
-import type { Surroundings } from './dependencies.js';
+import type { Dependencies } from './dependencies.js';
 import { firstSeed } from './dependencies.js';
 
 const CLASSES: readonly BugClass[] = ['a', 'b', 'c'];
@@ -25,16 +25,16 @@ const DETERMINISM_SEEDS = 200;
 const CALM_HOURS = 24;
 const CALM_HOURS_MAX = 8_760;
 
-export function addExplore(program: Command, { terminal, finish }: Surroundings): void {
+export function addExplore(program: Command, { terminal, finish }: Dependencies): void {
   const choices = ['all', ...SCOPE_NAMES] as const;
   const scope = new Option('--scope <NAME>', choices.join(' | ')).argParser(
     oneOf('--scope', choices),
   );
   program
     .command('explore')
-    .description('every state that the code can reach in a bounded world, none left out')
+    .description('check every reachable state within fixed bounds')
     .addOption(scope.default('all'))
-    .option('--large', 'wider bounds; takes its time', false)
+    .option('--large', 'use wider bounds (slow)', false)
     .addOption(coresOption())
     .addOption(jsonOption())
     .action(async (flags: ExploreFlags) => {
@@ -50,18 +50,18 @@ interface ExploreFlags {
   readonly json: boolean;
 }
 
-export function addPlanted(program: Command, surroundings: Surroundings): void {
+export function addPlanted(program: Command, surroundings: Dependencies): void {
   const { terminal, finish } = surroundings;
   const budgets = CLASSES.map((name) => `${name} within ${SEED_BUDGET[name]} seeds`).join(', ');
-  const classes = new Option('--class <CLASS>', `only those of one class: ${budgets}`);
+  const classes = new Option('--class <CLASS>', `run one class: ${budgets}`);
   program
     .command('planted')
-    .description('breaks the code on purpose, one mistake at a time: is each noticed?')
+    .description('check that each planted bug (mutant) is detected')
     .addOption(classes.argParser(oneOf('--class', CLASSES)))
-    .option('--bug <ID>', 'only this one')
-    .option('--ablation', 'which fault kind and which checker is needed for what', false)
-    .option('--shrink', 'shrunk schedules beside the shortest counterexamples', false)
-    .option('--table', 'as Markdown', false)
+    .option('--bug <ID>', 'run one mutant')
+    .option('--ablation', 'show which mutants need each fault kind and checker', false)
+    .option('--shrink', 'compare shrunk plans with the shortest counterexamples', false)
+    .option('--table', 'print a Markdown table', false)
     .addOption(minutesOption('bugs'))
     .addOption(coresOption())
     .addOption(jsonOption())
@@ -71,9 +71,9 @@ export function addPlanted(program: Command, surroundings: Surroundings): void {
       const commands = await import('./planted-command.js');
       const turn = firstSeed(undefined, surroundings).seed;
       const request = { bugClass, ...rest, bug: flags.bug, minutes: flags.minutes, turn };
-      const { runAblations, runPlantedBugs, runShrinkings } = commands;
+      const { runAblations, runMutants, runShrinkings } = commands;
       const instead = flags.shrink ? runShrinkings : undefined;
-      const run = flags.ablation ? runAblations : (instead ?? runPlantedBugs);
+      const run = flags.ablation ? runAblations : (instead ?? runMutants);
       finish(await run(request, terminal));
     });
 }
@@ -89,19 +89,19 @@ interface PlantedFlags {
   readonly json: boolean;
 }
 
-export function addCheckHistory(program: Command, { terminal, finish }: Surroundings): void {
+export function addCheckHistory(program: Command, { terminal, finish }: Dependencies): void {
   program
     .command('check-history')
-    .description('is there an order in which the calls of this file could have happened?')
-    .argument('<FILE>', 'JSON lines; sim/README.md has the format')
+    .description('check a history file for linearizability')
+    .argument('<FILE>', 'JSON lines; see docs/internals/simulator.md')
     .action((path: string) => finish(runCheckHistory(path, terminal)));
 }
 
-export function addDeterminism(program: Command, surroundings: Surroundings): void {
-  const seeds = countOption('--seeds', 'N', 'how many', SEEDS_MAX);
+export function addDeterminism(program: Command, surroundings: Dependencies): void {
+  const seeds = countOption('--seeds', 'N', 'number of seeds', SEEDS_MAX);
   program
     .command('determinism')
-    .description('runs each seed twice and names the first event that differs')
+    .description('run each seed twice and report the first event that differs')
     .addOption(seeds.default(DETERMINISM_SEEDS))
     .addOption(seedOption())
     .action(async (flags: { readonly seeds: number; readonly seed?: number }) => {
@@ -111,11 +111,11 @@ export function addDeterminism(program: Command, surroundings: Surroundings): vo
     });
 }
 
-export function addCalm(program: Command, surroundings: Surroundings): void {
-  const hours = countOption('--hours', 'N', 'simulated', CALM_HOURS_MAX);
+export function addCalm(program: Command, surroundings: Dependencies): void {
+  const hours = countOption('--hours', 'N', 'simulated hours', CALM_HOURS_MAX);
   program
     .command('calm')
-    .description('hours without a fault: whoever leads first must lead to the end')
+    .description('check that the leader never changes without faults')
     .addOption(hours.default(CALM_HOURS))
     .addOption(seedOption())
     .action(async (flags: { readonly hours: number; readonly seed?: number }) => {

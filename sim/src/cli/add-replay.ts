@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { bugOption, countOption } from './flags.js';
 import type { ReplayRequest } from './replay-command.js';
 import { runReplay } from './replay-command.js';
-import type { Surroundings } from './dependencies.js';
+import type { Dependencies } from './dependencies.js';
 import { plantedBug } from './dependencies.js';
 import { runWithBug, withoutBug } from './with-bug.js';
 
@@ -15,17 +15,17 @@ interface ReplayFlags extends Omit<ReplayRequest, 'source' | 'html' | 'bug'> {
   readonly bug?: string;
 }
 
-export function addReplay(program: Command, surroundings: Surroundings): void {
+export function addReplay(program: Command, surroundings: Dependencies): void {
   const events = countOption('--events', 'N', 'how many of the last events to draw', EVENTS_MAX);
-  const times = countOption('--times', 'N', 'run it so often, and demand the same', TIMES_MAX);
+  const times = countOption('--times', 'N', 'run N times and require equal results', TIMES_MAX);
   program
     .command('replay')
-    .description('one storm again, to the letter: by its seed, or from a file that a failure wrote')
+    .description('repeat one storm from its seed or plan file')
     .argument('<SEED|FILE>')
-    .option('--trace', 'the whole story, one line an event', false)
+    .option('--trace', 'print every event', false)
     .option('--html <FILE>', 'draw it as a sequence diagram')
     .addOption(events.default(EVENTS_DEFAULT))
-    .option('--heartbeats', 'draw these too', false)
+    .option('--heartbeats', 'include heartbeats in the diagram', false)
     .addOption(times.default(1))
     .addOption(bugOption())
     .action(async (source: string, flags: ReplayFlags) => {

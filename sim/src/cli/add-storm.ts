@@ -15,7 +15,7 @@ import {
 } from './flags.js';
 import type { StormRequest } from './storm-command.js';
 import { runStorms } from './storm-command.js';
-import type { Surroundings } from './dependencies.js';
+import type { Dependencies } from './dependencies.js';
 import { firstSeed, plantedBug } from './dependencies.js';
 import { UsageError } from './usage-error.js';
 import { runWithBug, withoutBug } from './with-bug.js';
@@ -42,21 +42,21 @@ interface StormFlags {
   readonly json: boolean;
 }
 
-export function addStorm(program: Command, surroundings: Surroundings): void {
+export function addStorm(program: Command, surroundings: Dependencies): void {
   program
     .command('storm')
-    .description('whole clusters with real clients in storms of faults; every checker on')
-    .addOption(countOption('--seeds', 'N', `how many (default ${SEEDS_DEFAULT})`, SEEDS_MAX))
+    .description('run storms: simulated clusters and clients under random faults')
+    .addOption(countOption('--seeds', 'N', `number of seeds (default ${SEEDS_DEFAULT})`, SEEDS_MAX))
     .addOption(seedOption())
     .addOption(minutesOption('seeds'))
     .addOption(coresOption())
-    .addOption(countOption('--storm-ms', 'N', 'length of each (default: drawn)', STORM_MAX_MS))
-    .addOption(countOption('--nodes', 'N', 'in each cluster (default: drawn)', NODES_MAX))
-    .addOption(countOption('--clients', 'N', 'of each cluster (default: drawn)', CLIENTS_MAX))
+    .addOption(countOption('--storm-ms', 'N', 'storm length (default: random)', STORM_MAX_MS))
+    .addOption(countOption('--nodes', 'N', 'nodes per cluster (default: random)', NODES_MAX))
+    .addOption(countOption('--clients', 'N', 'clients per cluster (default: random)', CLIENTS_MAX))
     .addOption(faultsOption('--faults', `none, or only these kinds: ${FAULT_KINDS.join(', ')}`))
-    .addOption(faultsOption('--without', 'none of these kinds'))
-    .option('--keep-going', 'run all seeds, whatever fails', false)
-    .option('--no-shrink', 'show failures as they are')
+    .addOption(faultsOption('--without', 'exclude these fault kinds'))
+    .option('--keep-going', 'continue after a failure', false)
+    .option('--no-shrink', 'do not shrink failing plans')
     .option('--out <DIR>', 'where failing plans are written (default: a temporary directory)')
     .addOption(bugOption())
     .addOption(jsonOption())
@@ -67,7 +67,7 @@ export function addStorm(program: Command, surroundings: Surroundings): void {
     });
 }
 
-function requestOf(flags: StormFlags, surroundings: Surroundings): StormRequest {
+function requestOf(flags: StormFlags, surroundings: Dependencies): StormRequest {
   if (flags.seeds !== undefined && flags.minutes !== undefined) {
     throw new UsageError('TOO_MANY_CHOSEN', '--seeds and --minutes: only one of them');
   }
@@ -92,7 +92,7 @@ function requestOf(flags: StormFlags, surroundings: Surroundings): StormRequest 
   };
 }
 
-/** A seed alone means that one; minutes alone, as many as there are. */
+/** Defaults to one seed with `--seed`, and to the maximum with `--minutes`. */
 function defaultSeeds({ seed, minutes }: StormFlags): number {
   if (minutes !== undefined) return SEEDS_MAX;
   return seed === undefined ? SEEDS_DEFAULT : 1;

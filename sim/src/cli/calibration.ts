@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * What one yardstick costs on the reference core with nothing beside it, ms of CPU. A core that
- * takes twice as long (an older one, or one that is shared) runs storms at half the speed: with
- * both in one run, the speed of the code can be told from that of the machine.
+ * CPU milliseconds of the calibration workload on the idle reference core. Comparing against it
+ * separates the speed of the code from that of the machine.
  */
-export const YARDSTICK_MS = 22;
+export const CALIBRATION_MS = 22;
 
 const NANOSECONDS_PER_MS = 1e6;
 
@@ -28,10 +27,10 @@ interface Circle {
 type Shape = Square | Circle;
 
 /** CPU time of one yardstick on this thread, ms; undefined where the system does not tell it. */
-export function measureYardstick(): number | undefined {
+export function measureCalibration(): number | undefined {
   const startedMs = threadCpuMs();
   if (startedMs === undefined) return undefined;
-  layYardstick();
+  runCalibration();
   const endedMs = threadCpuMs();
   return endedMs === undefined ? undefined : endedMs - startedMs;
 }
@@ -40,7 +39,7 @@ export function measureYardstick(): number | undefined {
  * Fixed work of the kind that storms are made of: small objects of several shapes, maps by text,
  * closures, short lists, bytes. Returns a number that depends on all of it.
  */
-export function layYardstick(): number {
+export function runCalibration(): number {
   let sum = 0;
   for (let round = 0; round < ROUNDS; round += 1) {
     const known = new Map<string, Shape>();

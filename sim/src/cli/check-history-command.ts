@@ -11,7 +11,7 @@ const CODES: Readonly<Record<Verdict['type'], number>> = {
   'not-linearizable': EXIT.correctness,
 };
 
-/** Is there an order in which this history could have happened? Returns the exit code. */
+/** Checks a history file for linearizability and returns the exit code. */
 export function runCheckHistory(path: string, terminal: Terminal): number {
   const report = judge(path);
   terminal.print(report.text);

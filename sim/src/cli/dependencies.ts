@@ -4,7 +4,7 @@ import { defaultSeed } from './run-seed.js';
 import type { Terminal } from './terminal.js';
 
 /** What the program is made of; tests hand in their own. */
-export interface Surroundings {
+export interface Dependencies {
   readonly engine: StormEngine;
   readonly terminal: Terminal;
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -17,10 +17,10 @@ export interface Surroundings {
 /** Set in a process whose code has a planted bug, to its id. */
 export const BUG_VARIABLE = 'RAFTD_SIM_BUG';
 
-export function plantedBug({ environment }: Surroundings): string | undefined {
+export function plantedBug({ environment }: Dependencies): string | undefined {
   return environment[BUG_VARIABLE];
 }
 
-export function firstSeed(seed: number | undefined, { environment }: Surroundings): RunSeed {
+export function firstSeed(seed: number | undefined, { environment }: Dependencies): RunSeed {
   return seed === undefined ? defaultSeed(environment) : { seed, origin: '--seed' };
 }

@@ -1,6 +1,6 @@
 import type { Exploration, FoundViolation, ScopeName } from '../harnesses/explore/index.js';
 import { goldenOf, unlikeGolden } from '../harnesses/explore/index.js';
-import { runCrew } from './worker-pool.js';
+import { runPool } from './worker-pool.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
 import type { Explored, ExploreJob } from './explore-job.js';
 import { table } from './table.js';
@@ -18,7 +18,7 @@ export interface ExploreRequest {
 const LIMIT_MS = 86_400_000;
 const WORKER = new URL('./explore-worker.js', import.meta.url);
 
-/** All states of bounded worlds, none left out. Resolves to the exit code. */
+/** Searches the chosen scopes exhaustively. Resolves to the exit code. */
 export async function runExplore(request: ExploreRequest, terminal: Terminal): Promise<number> {
   const startedCpu = process.cpuUsage();
   const results = await exploreAll(request, terminal);
@@ -55,7 +55,7 @@ async function exploreAll(
 ): Promise<readonly Explored[]> {
   const results: Explored[] = [];
   terminal.progress(`exploring ${scopes.join(', ')} …`);
-  await runCrew<ExploreJob, Explored>({
+  await runPool<ExploreJob, Explored>({
     worker: WORKER,
     cores: Math.min(cores, scopes.length),
     jobAt: (index) => {

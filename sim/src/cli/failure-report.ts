@@ -5,7 +5,7 @@ import { describeCommand } from '../report/describe-command.js';
 import { describeFaults, describeLiveness, describeSize } from '../report/describe-plan.js';
 import { showSeed } from './arguments.js';
 import { exitClassOf, exitCodeOf } from './exit-codes.js';
-import type { Paint } from './colors.js';
+import type { Colors } from './colors.js';
 
 const COMMANDS_SHOWN = 40;
 
@@ -29,8 +29,8 @@ export interface FailureReport extends Investigated {
   readonly bug: string | undefined;
 }
 
-/** One failure, one page: what is wrong, how to see it again, what led to it. */
-export function describeFailure(report: FailureReport, paint: Paint): string {
+/** Formats a failure with its replay command and the events before it. */
+export function describeFailure(report: FailureReport, paint: Colors): string {
   const { seed, failure, file, repeat } = report;
   const bug = report.bug === undefined ? '' : ` --bug ${report.bug}`;
   const exit = `${exitClassOf(failure.checker)}, exit code ${exitCodeOf(failure.checker)}`;
@@ -53,14 +53,14 @@ export function describeFailure(report: FailureReport, paint: Paint): string {
   ].join('\n');
 }
 
-function repeatOfFile(file: string, bug: string, paint: Paint): readonly string[] {
+function repeatOfFile(file: string, bug: string, paint: Colors): readonly string[] {
   return [
     `  shrunk   ${paint.strong(`npm run sim -- replay ${file}${bug} --trace`)}`,
     `  drawn    ${paint.strong(`npm run sim -- replay ${file}${bug} --html failure.html`)}`,
   ];
 }
 
-function schedule({ shrunk, plan }: FailureReport, paint: Paint): readonly string[] {
+function schedule({ shrunk, plan }: FailureReport, paint: Colors): readonly string[] {
   const { profile } = plan;
   const world = `  ${describeSize(profile)}, ${(profile.stormMs / 1000).toFixed(1)} s`;
   const shown = plan.commands.slice(0, COMMANDS_SHOWN).map(({ atMs, command }) => {

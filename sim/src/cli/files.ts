@@ -27,8 +27,8 @@ export function readText(path: string): string {
 }
 
 /**
- * Makes a directory and tries it: who asks for files there should not learn hours later that there
- * will be none. @throws {UsageError} `FILE_UNWRITABLE`
+ * Creates a directory and checks that it is writable, so that a long run fails early.
+ * @throws {UsageError} `FILE_UNWRITABLE`
  */
 export function prepareDirectory(path: string): void {
   try {

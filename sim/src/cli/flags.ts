@@ -20,20 +20,22 @@ export function countOption(name: string, value: string, description: string, ma
 }
 
 export function seedOption(): Option {
-  const description = 'the first one (default: from the commit, or RAFTD_SEED)';
+  const description = 'first seed (default: from the commit, or RAFTD_SEED)';
   return new Option('--seed <SEED>', description).argParser(parseSeed);
 }
 
 export function coresOption(): Option {
-  return countOption('--cores', 'N', 'how many at once', CORES_MAX).default(availableParallelism());
+  return countOption('--cores', 'N', 'number of parallel workers', CORES_MAX).default(
+    availableParallelism(),
+  );
 }
 
 export function jsonOption(): Option {
-  return new Option('--json', 'one JSON document as the last line').default(false);
+  return new Option('--json', 'print a JSON document as the last line').default(false);
 }
 
 export function bugOption(): Option {
-  return new Option('--bug <ID>', 'in code with this planted bug');
+  return new Option('--bug <ID>', 'run with this mutant loaded');
 }
 
 export function faultsOption(name: string, description: string): Option {
@@ -49,5 +51,5 @@ const MINUTES_MAX = 10_080;
 
 export function minutesOption(what: string): Option {
   const parse = decimal('--minutes', { min: MINUTES_MIN, max: MINUTES_MAX });
-  return new Option('--minutes <M>', `as many ${what} as there is time for`).argParser(parse);
+  return new Option('--minutes <M>', `run ${what} for this many minutes`).argParser(parse);
 }

@@ -1,5 +1,5 @@
 import type { StormTotals } from './storm-totals.js';
-import { YARDSTICK_MS } from './calibration.js';
+import { CALIBRATION_MS } from './calibration.js';
 
 /**
  * A threshold that a run must meet, so that a simulator that does too little cannot pass.
@@ -76,15 +76,12 @@ export const GATES: readonly Gate[] = [
   },
 ];
 
-/**
- * The same run on the core that `YARDSTICK_MS` was measured on, as far as a yardstick laid during
- * the run tells: a gate on the code must not depend on what else the machine has to do.
- */
+/** Scales a run's CPU time to the reference core, so that gates do not depend on machine load. */
 export function onReferenceCore({ clusterHours, cpuSeconds, yardstickMs }: StormTotals): {
   readonly cpuSeconds: number;
   readonly speed: number;
 } {
-  const seconds = cpuSeconds * (YARDSTICK_MS / (yardstickMs ?? YARDSTICK_MS));
+  const seconds = cpuSeconds * (CALIBRATION_MS / (yardstickMs ?? CALIBRATION_MS));
   return { cpuSeconds: seconds, speed: (clusterHours * 3600) / seconds };
 }
 

@@ -1,16 +1,16 @@
-/** What stands below the list of commands: what one would want to try. */
+/** The help text after the list of commands. */
 export const EXAMPLES = `
 Try:
-  npm run sim -- storm                         200 clusters in storms; what happened, and how often
-  npm run sim -- storm --seed 7 --seeds 5000   from seed 7 on, on all cores
-  npm run sim -- replay 7 --trace              one storm as a story, one line an event
-  npm run sim -- replay 7 --html storm.html    the same, drawn: open it in a browser
-  npm run sim -- explore --scope elections     every state the core can reach, none left out
-  npm run sim -- planted --class a             breaks the code on purpose; each mistake is caught
-  npm run sim -- planted --bug M01             one of them, with the story of how it was caught
-  npm run sim -- check-history FILE            is this history of yours linearizable?
+  npm run sim -- storm                         simulate 200 clusters under random faults
+  npm run sim -- storm --seed 7 --seeds 5000   run 5000 seeds, starting at 7
+  npm run sim -- replay 7 --trace              print every event of one run
+  npm run sim -- replay 7 --html storm.html    draw the run as a sequence diagram
+  npm run sim -- explore --scope elections     check every reachable election state
+  npm run sim -- planted --class a             check that all class a mutants are detected
+  npm run sim -- planted --bug M01             show how one mutant is detected
+  npm run sim -- check-history FILE            check a history for linearizability
 
-A failure prints one page and the command that repeats it. Exit codes: 0 fine, 1 a gate is broken,
-a planted bug was missed or a history undecided, 2 usage, 127 an assertion or a crash, 128 liveness,
-129 a checker.
+A failure prints a report and a replay command. Exit codes: 0 success, 1 failed gate, wrong count,
+missed mutant or undecided history, 2 usage error, 127 assertion or crash, 128 liveness failure,
+129 invariant violation.
 `;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import { showPlanFile } from '../harnesses/replay/plan-file.js';
-import { retellPlan } from '../harnesses/replay/retell.js';
+import { tracePlan } from '../harnesses/replay/trace-plan.js';
 import type { Shrunk } from '../harnesses/replay/shrink.js';
 import { shrinkPlan } from '../harnesses/replay/shrink.js';
 import { tryPlan } from '../harnesses/replay/trial.js';
@@ -30,7 +30,7 @@ export interface InvestigateOptions {
   readonly bug: string | undefined;
 }
 
-/** Shrinks a failing plan, writes it down, and tells its end: all that its page shows. */
+/** Shrinks a failing plan, saves it, and collects its last events for the report. */
 export async function investigate(
   engine: StormEngine,
   failed: Failed,
@@ -41,7 +41,7 @@ export async function investigate(
   const shrunk = options.shrink ? await shrink(engine, failed, terminal) : undefined;
   const plan = shrunk?.plan ?? failed.plan;
   const failure = shrunk?.failure ?? failed.failure;
-  const retold = await retellPlan(engine, plan, {
+  const retold = await tracePlan(engine, plan, {
     last: EVENTS_SHOWN,
     heartbeats: false,
   });

@@ -2,7 +2,7 @@ import type {
   Ablated,
   BugClass,
   BugOutcome,
-  PlantedBug,
+  Mutant,
   PlantedOptions,
   PlantedReport,
 } from '../mutants/index.js';
@@ -12,7 +12,7 @@ import {
   cpuSecondsOf,
   medianSeeds,
   runAblation,
-  goesBySeeds,
+  usesSeeds,
   isAblated,
   isFoundByBoth,
   markdownRows,
@@ -29,7 +29,7 @@ import { UsageError } from './usage-error.js';
 export interface PlantedRequest {
   readonly bugClass: BugClass | undefined;
   readonly bug: string | undefined;
-  /** As Markdown, for sim/README.md. */
+  /** Print a Markdown table. */
   readonly table: boolean;
   readonly cores: number;
   readonly json: boolean;
@@ -46,7 +46,7 @@ interface PlantedDocument {
 }
 
 /** Breaks the code on purpose, and looks who notices. Resolves to the exit code. */
-export async function runPlantedBugs(request: PlantedRequest, terminal: Terminal): Promise<number> {
+export async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const chosen = chosenBugs(request);
   const { minutes, turn } = request;
   const endsMs = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
@@ -90,7 +90,7 @@ export async function runAblations(request: PlantedRequest, terminal: Terminal):
   return idle.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Held against what explore finds: how much of a schedule is too much? Gives the exit code. */
+/** Compares shrunk plans with the shortest counterexamples. Resolves to the exit code. */
 export async function runShrinkings(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const report = await runShrinking(chosenBugs(request, isFoundByBoth));
   const rows = report.rows.map((row) => [
@@ -125,7 +125,7 @@ function nameOf(ablated: Ablated): string {
 /** At least one: a run that plants nothing must not look like one that finds everything. */
 function chosenBugs(
   { bugClass, bug, cores }: PlantedRequest,
-  suits: (candidate: PlantedBug) => boolean = () => true,
+  suits: (candidate: Mutant) => boolean = () => true,
 ): PlantedOptions & { readonly bugs: readonly string[] } {
   const named = bug === undefined ? CATALOGUE : [bugNamed(bug)];
   const chosen = named.filter(
@@ -137,7 +137,7 @@ function chosenBugs(
   throw new UsageError('NOTHING_CHOSEN', `no bug${called}${ofClass} suits this command`);
 }
 
-function bugNamed(id: string): PlantedBug {
+function bugNamed(id: string): Mutant {
   const bug = CATALOGUE.find((candidate) => candidate.id === id);
   if (bug !== undefined) return bug;
   const ids = CATALOGUE.map((known) => known.id).join(' ');
@@ -178,7 +178,7 @@ function effortOf(outcome: BugOutcome): string {
   const seeds = medianSeeds(outcome);
   if (seeds !== undefined) return String(seeds);
   const [search] = outcome.hunts;
-  return search === undefined || goesBySeeds(search.hunt) ? '–' : `${search.tried} states`;
+  return search === undefined || usesSeeds(search.hunt) ? '–' : `${search.tried} states`;
 }
 
 function documentOf({ bugs, found, missed, outcomes }: PlantedReport): PlantedDocument & {

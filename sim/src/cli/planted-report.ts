@@ -1,15 +1,15 @@
-import type { BugOutcome, HuntResult, PlantedBug } from '../mutants/index.js';
+import type { BugOutcome, DetectionResult, Mutant } from '../mutants/index.js';
 import { worldOf } from '../mutants/index.js';
 import { showSeed } from './arguments.js';
-import type { Paint } from './colors.js';
+import type { Colors } from './colors.js';
 import { planFlags } from './plan-flags.js';
 
 /** How one bug was caught: by whom, what was said, and how to see it again. */
-export function describeCatch(bug: PlantedBug, { hunts }: BugOutcome, paint: Paint): string {
+export function describeCatch(bug: Mutant, { hunts }: BugOutcome, paint: Colors): string {
   return hunts.flatMap((hunt) => storyOf(bug, hunt, paint)).join('\n');
 }
 
-function storyOf(bug: PlantedBug, hunt: HuntResult, paint: Paint): readonly string[] {
+function storyOf(bug: Mutant, hunt: DetectionResult, paint: Colors): readonly string[] {
   const { found, checker, sentence, trace } = hunt;
   // Of a schedule the trace tells all there is: no command runs one alone.
   const seed = hunt.hunt === 'storm' ? hunt.seed : undefined;
@@ -23,13 +23,13 @@ function storyOf(bug: PlantedBug, hunt: HuntResult, paint: Paint): readonly stri
   ];
 }
 
-function repeatOf(bug: PlantedBug, seed: number): string {
+function repeatOf(bug: Mutant, seed: number): string {
   if (bug.directed !== undefined) return `npm run sim -- planted --bug ${bug.id}`;
   const flags = planFlags(worldOf(bug)).join(' ');
   return `npm run sim -- storm --bug ${bug.id} --seeds 1 --seed ${showSeed(seed)} ${flags}`;
 }
 
-/** Why a bug counts as missed: where was it looked for, and who found what instead? */
+/** Explains a missed mutant: which searches ran, and which other checkers failed. */
 export function describeMiss({ id, broken, hunts }: BugOutcome): readonly string[] {
   const lines = hunts
     .filter(({ found }) => !found)
@@ -43,6 +43,6 @@ export function describeMiss({ id, broken, hunts }: BugOutcome): readonly string
   return broken === undefined ? lines : [...lines, `${id}: ${broken}`];
 }
 
-function nameOther(checker: string, { times, seed }: HuntResult['others'][string]): string {
+function nameOther(checker: string, { times, seed }: DetectionResult['others'][string]): string {
   return `${checker} ${times}×${seed === undefined ? '' : ` (first at seed ${seed})`}`;
 }

@@ -5,12 +5,12 @@ import { addReplay } from './add-replay.js';
 import { addStorm } from './add-storm.js';
 import { EXIT } from './exit-codes.js';
 import { EXAMPLES } from './help.js';
-import type { Surroundings } from './dependencies.js';
+import type { Dependencies } from './dependencies.js';
 import { UsageError } from './usage-error.js';
 
-export function simProgram(surroundings: Surroundings): Command {
+export function simProgram(surroundings: Dependencies): Command {
   const program = new Command('npm run sim --')
-    .description('Runs the code of production in worlds where everything goes wrong.')
+    .description('Tests raftd in a deterministic simulation with injected faults.')
     .addHelpText('after', EXAMPLES)
     .showSuggestionAfterError()
     .configureHelp({ optionDescription })
@@ -28,8 +28,8 @@ export function simProgram(surroundings: Surroundings): Command {
   return program;
 }
 
-/** Commander's own shows the whole help for a name that it does not know. */
-function addHelp(program: Command, { finish }: Surroundings): void {
+/** Replaces commander's help command, which does not report an unknown name. */
+function addHelp(program: Command, { finish }: Dependencies): void {
   program
     .command('help')
     .description('display help for command')

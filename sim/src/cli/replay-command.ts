@@ -2,8 +2,8 @@ import { dirname } from 'node:path';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import type { PlanFile } from '../harnesses/replay/plan-file.js';
 import { parsePlanFile } from '../harnesses/replay/plan-file.js';
-import { retellPlan } from '../harnesses/replay/retell.js';
-import type { Retold } from '../harnesses/replay/retell.js';
+import { tracePlan } from '../harnesses/replay/trace-plan.js';
+import type { TracedRun } from '../harnesses/replay/trace-plan.js';
 import { PlanInvalid } from '../harnesses/replay/shapes.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 import { drawPlan } from '../harnesses/replay/draw-plan.js';
@@ -37,7 +37,7 @@ export interface ReplayRequest {
 
 const EVENTS_SHOWN = 30;
 
-/** One storm again, with its story. Resolves to the exit code. */
+/** Replays one storm. Resolves to the exit code. */
 export async function runReplay(
   request: ReplayRequest,
   engine: StormEngine,
@@ -46,7 +46,7 @@ export async function runReplay(
   const { plan, bug } = loadPlan(request.source, engine);
   if (request.html !== undefined) prepareDirectory(dirname(request.html));
   terminal.print(describePlan(plan));
-  const told = await retellPlan(engine, plan, {
+  const told = await tracePlan(engine, plan, {
     last: EVENTS_SHOWN,
     heartbeats: request.trace,
     ...(request.trace ? { tell: (line: string) => terminal.print(line) } : {}),
@@ -86,14 +86,14 @@ function describePlan(plan: StormPlan): string {
   ].join('\n');
 }
 
-function describeEnd({ heading, lastLines, lines }: Retold): string {
+function describeEnd({ heading, lastLines, lines }: TracedRun): string {
   const before = lines - lastLines.length;
   const hint =
     before > 0 ? [`… ${before} events before these; --trace shows them, heartbeats too`] : [];
   return [...heading, ...hint, ...lastLines].join('\n');
 }
 
-function describeVerdict({ seed }: StormPlan, { failure, result }: Retold): string {
+function describeVerdict({ seed }: StormPlan, { failure, result }: TracedRun): string {
   const hash = result === undefined ? '' : `, trace hash ${showSeed(result.traceHash)}`;
   const events = result === undefined ? '' : `, ${result.events} events`;
   if (failure === undefined) return `\nstorm ${showSeed(seed)} passed${events}${hash}`;
@@ -109,12 +109,12 @@ function describeVerdict({ seed }: StormPlan, { failure, result }: Retold): stri
 async function repeats(
   { times, trace }: ReplayRequest,
   plan: StormPlan,
-  first: Retold,
+  first: TracedRun,
   engine: StormEngine,
   terminal: Terminal,
 ): Promise<boolean> {
   for (let time = 2; time <= times; time += 1) {
-    const again = await retellPlan(engine, plan, { last: 1, heartbeats: trace });
+    const again = await tracePlan(engine, plan, { last: 1, heartbeats: trace });
     const isSame =
       again.result?.traceHash === first.result?.traceHash &&
       again.lines === first.lines &&

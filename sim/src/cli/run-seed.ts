@@ -9,8 +9,7 @@ export interface RunSeed {
 }
 
 /**
- * The first seed of a run that names none: new seeds on each commit, and a run that anyone repeats
- * from the commit alone. `RAFTD_SEED` wins; outside a checkout it is 1.
+ * The default first seed: `RAFTD_SEED`, or one derived from the commit, or 1 outside a checkout.
  */
 export function defaultSeed(environment: Readonly<Record<string, string | undefined>>): RunSeed {
   const wanted = environment['RAFTD_SEED'];

@@ -7,7 +7,7 @@ export interface StormOrders {
   readonly plan: PlanOptions;
 }
 
-/** What one seed of a run gave, with what the summary wants to know about it. */
+/** The result and statistics of one seed. */
 export interface SeedReport {
   readonly seed: number;
   /** Undefined: the run broke off, by a crash or for ever. */

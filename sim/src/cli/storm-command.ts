@@ -1,6 +1,6 @@
 import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
 import { showSeed, seedAt } from './arguments.js';
-import { runCrew } from './worker-pool.js';
+import { runPool } from './worker-pool.js';
 import { exitCodeOf, EXIT } from './exit-codes.js';
 import { describeFailure } from './failure-report.js';
 import { prepareDirectory } from './files.js';
@@ -38,7 +38,7 @@ const PAGES_MAX = 5;
 const SEED_LIMIT_MS = 180_000;
 const WORKER = new URL('./storm-worker.js', import.meta.url);
 
-/** Many storms, and what happened in all of them. Resolves to the exit code. */
+/** Runs many storms and prints a summary. Resolves to the exit code. */
 export async function runStorms(
   request: StormRequest,
   engine: StormEngine,
@@ -67,7 +67,7 @@ async function stormAll(request: StormRequest, terminal: Terminal): Promise<Stor
   const startedMs = performance.now();
   const tally = new StormTally();
   const orders: StormOrders = { plan: request.plan };
-  await runCrew<number, SeedReport>({
+  await runPool<number, SeedReport>({
     worker: WORKER,
     workerData: orders,
     cores: Math.min(request.cores, request.seeds),

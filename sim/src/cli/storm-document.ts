@@ -2,7 +2,7 @@ import { showSeed } from './arguments.js';
 import type { StormRequest } from './storm-command.js';
 import type { StormTotals } from './storm-totals.js';
 
-/** The contract of `storm --json`, and what else scripts may want. */
+/** The output of `storm --json`. */
 export interface StormDocument {
   readonly seeds: number;
   readonly failures: number;

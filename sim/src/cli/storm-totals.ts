@@ -41,7 +41,7 @@ export interface StormTotals {
 const SLOWEST_SHOWN = 5;
 const MS_PER_HOUR = 3_600_000;
 
-/** Adds up what the seeds of a run gave, in the order of the seeds. */
+/** Sums the results of a run in seed order. */
 export class StormTally {
   readonly #failed: FailedSeed[] = [];
   readonly #faults: Record<FaultKind, number> = noFaults();

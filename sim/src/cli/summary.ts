@@ -2,14 +2,14 @@ import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
 import { showSeed } from './arguments.js';
 import type { GateVerdict } from './gates.js';
 import { describeGate, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from './gates.js';
-import type { Paint } from './colors.js';
+import type { Colors } from './colors.js';
 import type { StormTotals } from './storm-totals.js';
 import { bar, showNumber, table } from './table.js';
 
 const BAR_WIDTH = 24;
 
-/** What happened in all storms of a run, for people: a run that did little proves little. */
-export function describeTotals(totals: StormTotals, paint: Paint): string {
+/** Formats the totals of a run, which show how much it tested. */
+export function describeTotals(totals: StormTotals, paint: Colors): string {
   return [
     ...happened(totals, paint),
     ...faults(totals, paint),
@@ -42,7 +42,7 @@ function neverHappened({ sometimes: counts, faultsByKind }: StormTotals): readon
   ];
 }
 
-function happened(totals: StormTotals, paint: Paint): readonly string[] {
+function happened(totals: StormTotals, paint: Colors): readonly string[] {
   const { clusterHours, cpuSeconds } = totals;
   const rows = [
     ['seeds', totals.seeds, ''],
@@ -60,7 +60,7 @@ function happened(totals: StormTotals, paint: Paint): readonly string[] {
   return section('what happened', table(rows), paint);
 }
 
-function faults(totals: StormTotals, paint: Paint): readonly string[] {
+function faults(totals: StormTotals, paint: Colors): readonly string[] {
   const rows = FAULT_KINDS.map((kind) => {
     const count = totals.faultsByKind[kind];
     return [kind, count, perHour(count, totals)] as const;
@@ -69,7 +69,7 @@ function faults(totals: StormTotals, paint: Paint): readonly string[] {
   return section('faults by kind', lines, paint);
 }
 
-function sizes(totals: StormTotals, paint: Paint): readonly string[] {
+function sizes(totals: StormTotals, paint: Colors): readonly string[] {
   const rows = [
     ...histogram('nodes', totals.nodeCounts),
     ...histogram('clients', totals.clientCounts),
@@ -88,13 +88,13 @@ function histogram(name: string, counts: readonly number[]): readonly (readonly 
   });
 }
 
-function sometimes(totals: StormTotals, paint: Paint): readonly string[] {
+function sometimes(totals: StormTotals, paint: Colors): readonly string[] {
   const rows = Object.entries(totals.sometimes);
   const lines = table(rows).map((line, at) => (rows[at]?.[1] === 0 ? paint.bad(line) : line));
   return section('what must happen sometimes', lines, paint);
 }
 
-function slowest(totals: StormTotals, paint: Paint): readonly string[] {
+function slowest(totals: StormTotals, paint: Colors): readonly string[] {
   const rows = totals.slowest.map(({ seed, wallMs, events }) => [
     showSeed(seed),
     Math.round(wallMs),
@@ -105,7 +105,7 @@ function slowest(totals: StormTotals, paint: Paint): readonly string[] {
   return section('slowest seeds', table(rows), paint);
 }
 
-function gates(totals: StormTotals, paint: Paint): readonly string[] {
+function gates(totals: StormTotals, paint: Colors): readonly string[] {
   const lines = judgeGates(totals).map((verdict: GateVerdict) => {
     const text = describeGate(verdict);
     return verdict.holds ? `${paint.good('ok    ')} ${text}` : `${paint.bad('BROKEN')} ${text}`;
@@ -117,6 +117,6 @@ function perHour(count: number, { clusterHours }: StormTotals): string {
   return `${showNumber(count / clusterHours)} an hour`;
 }
 
-function section(title: string, lines: readonly string[], paint: Paint): readonly string[] {
+function section(title: string, lines: readonly string[], paint: Colors): readonly string[] {
   return ['', paint.strong(title), ...lines.map((line) => `  ${line}`)];
 }

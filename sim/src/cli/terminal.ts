@@ -1,9 +1,9 @@
-import type { Paint } from './colors.js';
-import { paintFor, PLAIN } from './colors.js';
+import type { Colors } from './colors.js';
+import { colorsFor, PLAIN } from './colors.js';
 
 /** Where commands print: results on stdout, progress on stderr. */
 export interface Terminal {
-  readonly paint: Paint;
+  readonly paint: Colors;
   print(text: string): void;
   /** One line that replaces the last, for who watches; nothing in files and pipes. */
   progress(text: string): void;
@@ -28,7 +28,7 @@ export function processTerminal(): Terminal {
   };
   stdout.on('error', leaveWithReader);
   return {
-    paint: paintFor(stdout),
+    paint: colorsFor(stdout),
     print: (text) => {
       wipe();
       stdout.write(text.endsWith('\n') ? text : `${text}\n`);
@@ -53,9 +53,9 @@ function leaveWithReader(error: NodeJS.ErrnoException): void {
   process.exit();
 }
 
-/** Keeps what is printed: for tests, and for text that is put together first. */
-export class KeptTerminal implements Terminal {
-  readonly paint: Paint = PLAIN;
+/** A terminal that buffers its output. */
+export class BufferedTerminal implements Terminal {
+  readonly paint: Colors = PLAIN;
   printed = '';
   said = '';
 

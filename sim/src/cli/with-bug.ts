@@ -11,10 +11,7 @@ import { UsageError } from './usage-error.js';
 const REGISTER = new URL('../mutants/register.js', import.meta.url);
 const MAIN = new URL('./main.js', import.meta.url);
 
-/**
- * Runs this program once more, in a process whose code has the planted bug: how a storm that a bug
- * fails is replayed, shrunk and drawn. Resolves to its exit code.
- */
+/** Reruns this program in a child process with a mutant loaded. Resolves to its exit code. */
 export async function runWithBug(id: string, args: readonly string[]): Promise<number> {
   // They bring the compiler with them, which other commands need not wait for.
   const { CATALOGUE } = await import('../mutants/index.js');

@@ -1,18 +1,18 @@
 import { Worker } from 'node:worker_threads';
 
 /** What a worker is sent, and what it sends back. */
-export interface CrewJob<Job> {
+export interface PoolJob<Job> {
   readonly index: number;
   readonly job: Job;
 }
 
-export interface CrewResult<Result> {
+export interface PoolResult<Result> {
   readonly index: number;
   readonly result: Result;
 }
 
-export interface CrewOptions<Job, Result> {
-  /** A module whose thread answers each `CrewJob` with one `CrewResult`. */
+export interface PoolOptions<Job, Result> {
+  /** A module whose thread answers each `PoolJob` with one `PoolResult`. */
   readonly worker: URL;
   readonly workerData?: unknown;
   readonly cores: number;
@@ -32,23 +32,20 @@ export interface Loss {
 
 interface Member<Job> {
   readonly thread: Worker;
-  current: CrewJob<Job> | undefined;
+  current: PoolJob<Job> | undefined;
   watchdog: NodeJS.Timeout | undefined;
 }
 
-/**
- * Spreads jobs over threads, one a core, and hands results on in the order of the jobs: what a run
- * reports is a function of its jobs, not of which thread was faster.
- */
-export function runCrew<Job, Result>(options: CrewOptions<Job, Result>): Promise<void> {
-  return new Crew(options).run();
+/** Runs jobs on one thread per core. Results come in job order, so the output is deterministic. */
+export function runPool<Job, Result>(options: PoolOptions<Job, Result>): Promise<void> {
+  return new SimulatedClientPool(options).run();
 }
 
 /** Most of what a run makes dies young: with room for it the collector hardly moves anything. */
 const ROOM = { maxYoungGenerationSizeMb: 64 };
 
-class Crew<Job, Result> {
-  readonly #options: CrewOptions<Job, Result>;
+class SimulatedClientPool<Job, Result> {
+  readonly #options: PoolOptions<Job, Result>;
   readonly #members = new Set<Member<Job>>();
   /** Results that came before those of earlier jobs. */
   readonly #early = new Map<number, Result>();
@@ -57,7 +54,7 @@ class Crew<Job, Result> {
   #isOver = false;
   #settle: { resolve: () => void; reject: (error: unknown) => void } | undefined;
 
-  constructor(options: CrewOptions<Job, Result>) {
+  constructor(options: PoolOptions<Job, Result>) {
     this.#options = options;
   }
 
@@ -73,7 +70,7 @@ class Crew<Job, Result> {
     const thread = new Worker(worker, { workerData, resourceLimits: ROOM });
     const member: Member<Job> = { thread, current: undefined, watchdog: undefined };
     this.#members.add(member);
-    thread.on('message', ({ index, result }: CrewResult<Result>) => {
+    thread.on('message', ({ index, result }: PoolResult<Result>) => {
       if (member.current?.index !== index) return;
       this.#accept(index, result);
       this.#assign(member);
@@ -102,7 +99,7 @@ class Crew<Job, Result> {
     member.thread.postMessage(member.current);
   }
 
-  #takeJob(): CrewJob<Job> | undefined {
+  #takeJob(): PoolJob<Job> | undefined {
     if (this.#isOver) return undefined;
     const index = this.#nextJob;
     const job = this.#options.jobAt(index);

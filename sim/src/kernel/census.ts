@@ -54,7 +54,7 @@ export function emptyTally(): Tally {
   return tally as Tally;
 }
 
-/** Counts what happens in one world into a tally that may outlive it. */
+/** Counts the events of one run into a shared tally. */
 export class Census implements WorldObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: Tally;

@@ -22,7 +22,7 @@ export const CHANGES = [
 
 export type Change = (typeof CHANGES)[number];
 
-/** Counts these into a tally that may outlive the world. */
+/** Counts membership, snapshot and transfer events into a shared tally. */
 export class ChangeCensus implements WorldObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: Record<Change, number>;

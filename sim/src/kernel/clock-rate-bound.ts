@@ -1,5 +1,5 @@
 /**
- * ρ: so much faster or slower than true time a clock may run. Stated here and not
- * taken from the client: a client that believed in better clocks must not make the checkers do so.
+ * ρ: the maximum clock drift rate. It is not imported from the client, so that a wrong value there
+ * cannot weaken the checkers.
  */
 export const CLOCK_RATE_BOUND = 0.01;

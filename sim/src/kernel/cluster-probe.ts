@@ -27,7 +27,7 @@ export interface NodeProbe {
   leaseHeld(): boolean;
 }
 
-/** The whole cluster, seen from outside: no node has this view. */
+/** A global view of the cluster for checkers. */
 export interface ClusterProbe {
   readonly trueMs: number;
   readonly nodes: readonly NodeProbe[];

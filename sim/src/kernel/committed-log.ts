@@ -17,10 +17,7 @@ export interface ConfigurationAt {
   readonly configuration: Configuration;
 }
 
-/**
- * What was ever committed, as all mirrors of a cluster know it: a log that begins with a snapshot
- * has had these entries, though it never showed them.
- */
+/** All entries ever committed. Log mirrors use it to fill in entries that a snapshot covers. */
 export class CommittedLog {
   readonly #terms: number[] = [];
   readonly #chains: ChainHash[] = [];

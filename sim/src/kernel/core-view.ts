@@ -22,10 +22,7 @@ export interface ProgressView {
   readonly isFetching: boolean;
 }
 
-/**
- * What the checkers read of a core. It is an interface of its own, so that a checker's unit test
- * can hand it a violation made by hand.
- */
+/** The core state that checkers read. Unit tests implement it to construct violations. */
 export interface CoreView {
   readonly term: Term;
   readonly votedFor: NodeId | undefined;

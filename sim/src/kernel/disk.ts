@@ -45,9 +45,8 @@ const EMPTY_HARD_STATE: HardState = { term: NO_TERM, votedFor: undefined, promis
 const LYING_CACHE_WRITES = 3;
 
 /**
- * A disk that tells synced from unsynced data: a write is durable only once it completes. A
- * crash loses what was not completed, except that the write in flight may have landed without
- * anybody having been told. One write is atomic, as the store's batch is.
+ * A disk whose writes are atomic, and durable on completion. A crash loses incomplete writes,
+ * although the one in flight may have reached the disk.
  */
 export class SimulatedDisk {
   #hardState: HardState = EMPTY_HARD_STATE;

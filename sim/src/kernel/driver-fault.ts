@@ -1,7 +1,4 @@
-/**
- * Drivers that break their contract with the core on purpose. A suite that cannot tell them from
- * the right one proves nothing, so each must be caught.
- */
+/** Deliberate violations of the driver contract. The tests must detect each one. */
 export type DriverFault =
   /** The disk acknowledges what a crash can still lose (fsync off). */
   | 'lying-disk'

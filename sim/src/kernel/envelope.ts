@@ -16,11 +16,8 @@ interface Hello {
   readonly configuredAt: LogPosition;
 }
 
-/**
- * A message under way. Connections are between two incarnations, which have told each other who
- * they are: what a former one said or was told is nobody else's (S35).
- */
-export interface Letter {
+/** A message in flight between two incarnations. It is not valid for later ones (S35). */
+export interface Envelope {
   readonly message: Message;
   /** Who sent it, whatever name the message has. */
   readonly from: Hello;
@@ -28,12 +25,12 @@ export interface Letter {
   readonly to: string | undefined;
 }
 
-export function letterOf(message: Message, sender: RaftNode, to: RaftNode | undefined): Letter {
+export function envelopeOf(message: Message, sender: RaftNode, to: RaftNode | undefined): Envelope {
   const isLetIn = to !== undefined && letsIn(sender, helloOf(to));
   return { message, from: helloOf(sender), to: isLetIn ? to.incarnation : undefined };
 }
 
-export function isAdmitted({ message, from, to }: Letter, receiver: RaftNode): boolean {
+export function isAdmitted({ message, from, to }: Envelope, receiver: RaftNode): boolean {
   return message.from === from.id && to === receiver.incarnation && letsIn(receiver, from);
 }
 

@@ -21,11 +21,8 @@ class Planned implements Booking {
   }
 }
 
-/**
- * Everything that will happen, earliest first; what falls on the same moment happens in the order
- * in which it was planned. A binary heap: a storm plans some hundred things a simulated second.
- */
-export class Agenda {
+/** A binary heap of future events, ordered by time and then by insertion. */
+export class EventQueue {
   readonly clock: TrueClock = new TrueClock();
   readonly #heap: Planned[] = [];
   #order = 0;

@@ -48,9 +48,8 @@ export interface Delivered {
 }
 
 /**
- * `stale-connection`: it arrived at a later life of the receiver than the connection was made
- * with; `not-connected`: the sender had no connection to send it over; `not-admitted`: the sender,
- * or the receiver, is not who the other one takes it for.
+ * `stale-connection`: the receiver has restarted. `not-connected`: the sender had no connection.
+ * `not-admitted`: an identity check failed.
  */
 export type LostReason =
   | 'chance'

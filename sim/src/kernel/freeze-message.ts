@@ -1,9 +1,6 @@
 import type { Message } from '@raftd/raft';
 
-/**
- * Freezes what crosses the network: sender, receivers and disks share these objects, and a core
- * that changed one would change it for all of them.
- */
+/** Freezes a message, because senders, receivers and disks share the object. */
 export function freezeMessage(message: Message): Message {
   if (Object.isFrozen(message)) return message;
   if (message.type === 'append-request') {

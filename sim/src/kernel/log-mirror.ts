@@ -38,10 +38,7 @@ export interface LogChange {
 /** What a mirror reads of a log. */
 export type LogView = Pick<CoreView, 'lastIndex' | 'commitIndex' | 'base' | 'entryAt'>;
 
-/**
- * What a log looked like when it was last seen, from its very first entry on: a term and a chain
- * hash for each index, and who the members were. What is compacted stays known.
- */
+/** A copy of a log's terms, chain hashes and configurations, including compacted entries. */
 export class LogMirror {
   readonly #committed: CommittedLog;
   readonly #terms: number[] = [];

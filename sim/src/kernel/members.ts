@@ -16,9 +16,8 @@ export function memberOf(
 }
 
 /**
- * The members as they are to be, for the core to go to; undefined where no driver may ask for it:
- * nobody would vote, or a voter would become a learner while others come or go. Who lost its disk
- * has lost its vote, and comes back as a learner in its own place.
+ * Returns the members after a change, or undefined if it leaves no voter or combines a demotion
+ * with other changes. A member that lost its disk returns as a learner.
  */
 export function changed(
   from: Configuration,

@@ -10,10 +10,10 @@ export interface MessageFate {
 }
 
 /**
- * The small decisions of a world, each drawn from its own stream: a link's k-th message, a
- * disk's k-th write. A calm weather keeps latencies and stops losses, for liveness.
+ * Random network and disk behavior, with one stream per link and disk. Calm mode keeps latencies
+ * but stops losses, for liveness checks.
  */
-export class Weather {
+export class NetworkConditions {
   readonly #profile: WorldProfile;
   /** By link, when its latest message arrives. */
   readonly #arrivalsMs = new Map<string, number>();

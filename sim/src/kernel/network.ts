@@ -20,10 +20,7 @@ const IN_FLIGHT_MAX = 512;
 /** Old packets kept for replay. */
 const REPLAY_MAX = 64;
 
-/**
- * The network as a list of copies ordered by arrival. It draws nothing itself: latency, loss and
- * duplication are handed in, so that one place decides them by key.
- */
+/** Messages in flight, ordered by arrival. The caller supplies latency, loss and duplication. */
 export class Network<Body> {
   readonly #inFlight: Packet<Body>[] = [];
   readonly #held: Packet<Body>[] = [];

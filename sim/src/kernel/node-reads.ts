@@ -2,19 +2,19 @@ import type { ConfirmedRead, LogIndex } from '@raftd/raft';
 import type { ReadKind, ReadOutcome } from './events.js';
 
 /** What the reads of a node ask of it. */
-export interface ReadSurroundings {
+export interface ReadDependencies {
   readonly node: string;
   appliedIndex(): LogIndex;
   answer(kind: ReadKind, floorIndex: LogIndex, outcome: ReadOutcome): void;
 }
 
-/** Linearizable reads on their way: each is served once its index is confirmed and applied. */
+/** Pending linearizable reads. Each is served once its index is confirmed and applied. */
 export class NodeReads {
-  readonly #around: ReadSurroundings;
+  readonly #around: ReadDependencies;
   readonly #floors = new Map<number, LogIndex>();
   #confirmed: readonly ConfirmedRead[] = [];
 
-  constructor(around: ReadSurroundings) {
+  constructor(around: ReadDependencies) {
     this.#around = around;
   }
 

@@ -1,5 +1,5 @@
 import type { Entry, NodeId, Snapshot, SnapshotFetch } from '@raftd/raft';
-import { Chores } from './chores.js';
+import { FileTasks } from './file-tasks.js';
 import { type ChainHash, EMPTY_CHAIN } from './committed-log.js';
 import type { SimulatedDisk, SnapshotFile } from './disk.js';
 import type { WorldEvent } from './events.js';
@@ -12,7 +12,7 @@ export interface FileInput {
 }
 
 /** What the snapshots of a node ask of it and of the world. */
-export interface SnapshotSurroundings {
+export interface SnapshotDependencies {
   readonly node: NodeId;
   readonly disk: SimulatedDisk;
   /** True time at which a file begun now is written, fetched or read. */
@@ -25,19 +25,16 @@ export interface SnapshotSurroundings {
   give(input: FileInput): void;
 }
 
-/**
- * The state machine of a node, and its way into files and out of them. The machine remembers all
- * that it ever applied, as one hash: equal hashes are equal machines.
- */
+/** A node's state machine and its snapshots. The state is a hash of all applied entries. */
 export class NodeSnapshots {
-  readonly #around: SnapshotSurroundings;
-  readonly #chores = new Chores();
+  readonly #around: SnapshotDependencies;
+  readonly #chores = new FileTasks();
   #state: ChainHash = EMPTY_CHAIN;
   #isFetching = false;
   /** What the machine is being restored from: a later one takes its place. */
   #restoring: SnapshotFile | undefined;
 
-  constructor(around: SnapshotSurroundings) {
+  constructor(around: SnapshotDependencies) {
     this.#around = around;
   }
 

@@ -19,7 +19,7 @@ import type { DriverFault } from './driver-fault.js';
 import type { Cause, ReadKind, ReadOutcome } from './events.js';
 import type { LogMirror } from './log-mirror.js';
 import { NodeReads } from './node-reads.js';
-import { type FileInput, NodeSnapshots, type SnapshotSurroundings } from './node-snapshots.js';
+import { type FileInput, NodeSnapshots, type SnapshotDependencies } from './node-snapshots.js';
 
 /** Everything that can reach a node; what reaches a frozen one waits. */
 export type Input =
@@ -40,7 +40,7 @@ export type Input =
 type Order = Extract<Input, { readonly type: 'change' | 'transfer' | 'step-down' }>;
 
 /** What the world lends to a node. */
-export interface NodeSurroundings extends Omit<SnapshotSurroundings, 'node' | 'give'> {
+export interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
   /** What the cluster was formed with. */
   readonly founding: Configuration;
   readonly clock: NodeClock;
@@ -63,13 +63,10 @@ const INBOX_MAX = 128;
 /** Readies in a row without an input between: more is a core that never comes to rest. */
 const READY_MAX = 100;
 
-/**
- * A node that drives the real core by the rules of `Ready`, over a simulated disk and clock.
- * It decides nothing: the durability order is the whole of it.
- */
+/** Drives a real core by the `Ready` contract, on a simulated disk and clock. */
 export class RaftNode implements NodeProbe {
   readonly id: NodeId;
-  readonly #around: NodeSurroundings;
+  readonly #around: NodeDependencies;
   /** By incarnation: what was on disks that are lost. */
   readonly #formerDisks = new Map<string, SimulatedDisk>();
   #identity: NodeIdentity;
@@ -83,7 +80,7 @@ export class RaftNode implements NodeProbe {
   #wakeDueMs: number | undefined;
   #wokenAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(id: NodeId, identity: NodeIdentity, around: NodeSurroundings) {
+  constructor(id: NodeId, identity: NodeIdentity, around: NodeDependencies) {
     this.id = id;
     this.#identity = identity;
     this.#around = around;

@@ -14,7 +14,7 @@ export interface ProcessClockOptions {
   readonly wallOffsetMs: number;
 }
 
-/** Both clocks of one machine: what the processes on it can know of time. */
+/** The monotonic clock and wall clock of one host. */
 export class ProcessClock {
   readonly #time: TrueClock;
   readonly #rate: number;

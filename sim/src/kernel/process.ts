@@ -1,18 +1,17 @@
-import type { Agenda, Booking } from './event-queue.js';
+import type { EventQueue, Booking } from './event-queue.js';
 import type { ProcessClock } from './process-clock.js';
 
 /** Inputs a frozen process keeps for later, as its socket buffers would; further ones are lost. */
 const INBOX_MAX = 4_096;
 
 /**
- * One operating-system process in the world: it has a clock, timers and a life. Frozen (SIGSTOP)
- * it handles nothing, and what arrives waits; killed, its timers and inputs are gone. Whatever
- * runs inside runs through `run`, so that nothing of an old life can touch a new one.
+ * A simulated process. Inputs wait while it is frozen (SIGSTOP), and are dropped with its timers
+ * when it is killed. All work goes through `run`, so an old incarnation cannot affect a new one.
  */
 export class SimProcess {
   readonly name: string;
   readonly clock: ProcessClock;
-  readonly #agenda: Agenda;
+  readonly #agenda: EventQueue;
   /** Called after anything ran inside: a host of promises asks for a drain here. */
   readonly #afterRun: () => void;
   #life = 0;
@@ -23,7 +22,7 @@ export class SimProcess {
 
   constructor(
     name: string,
-    agenda: Agenda,
+    agenda: EventQueue,
     clock: ProcessClock,
     afterRun: () => void = () => undefined,
   ) {

@@ -1,6 +1,6 @@
 /**
- * What kind of world a run lives in: drawn once a run, so that faults do not mask each other.
- * Times are true milliseconds, chances are per cent.
+ * Settings chosen per run, so that faults do not mask each other. Times are true milliseconds, and
+ * probabilities are percentages.
  */
 export interface WorldProfile {
   /** Keys every small decision: latencies, losses, election time-outs. */

@@ -2,7 +2,7 @@ import type { Configuration, NodeId } from '@raftd/raft';
 
 // The core has functions of its own for this: whoever checks it must not ask it.
 
-/** Who votes: two lists in a joint configuration, each of which has to agree by itself (§4.3). */
+/** The voter sets. A joint configuration has two, and needs a majority of each (§4.3). */
 export type Halves = readonly (readonly NodeId[])[];
 
 /** A configuration never changes, and is asked for its halves at every commit. */

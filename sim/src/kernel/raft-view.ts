@@ -21,7 +21,7 @@ import type { WorldProfile } from './profile.js';
 /** More peers than any cluster has: those of earlier leaderships are let go. */
 const VIEWS_MAX = 16;
 
-/** The real core's state as the checkers see it: always the present, nothing copied. */
+/** A live view of the real core's state for checkers. */
 class RaftView implements CoreView {
   readonly #raft: Raft;
   /** Of the present leadership. */

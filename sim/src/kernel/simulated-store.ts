@@ -16,9 +16,8 @@ type Done<Failure> = (error: Failure | undefined) => void;
 const NEVER_MS = Number.POSITIVE_INFINITY;
 
 /**
- * The store port of the replica over a simulated disk. It keeps the promises of the real one:
- * one write in flight, `done` exactly once and later, and a first error that is final. `Failure`
- * is the error type of the port that it stands in for.
+ * The replica's store on a simulated disk. Like the real one, it has one write in flight, calls
+ * `done` once and asynchronously, and fails permanently. `Failure` is the port's error type.
  */
 export class SimulatedStore<Failure extends Error = Error> {
   readonly #disk: SimulatedDisk;

@@ -10,10 +10,7 @@ export interface TimedSource {
 /** Events in one stretch of time: beyond it something wakes itself for ever. */
 const EVENTS_MAX = 200_000;
 
-/**
- * Lets true time run to `endMs`, one event after the other, earliest first; of events due at
- * the same moment the source listed first goes first.
- */
+/** Runs events in time order until `endMs`. Ties go to the source listed first. */
 export function runUntil(clock: TrueClock, sources: readonly TimedSource[], endMs: number): void {
   for (let count = 0; ; count += 1) {
     if (count > EVENTS_MAX) throw new Error(`no end of events before ${endMs} ms`);

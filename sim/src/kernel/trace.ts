@@ -6,9 +6,8 @@ import type { Cause, Crashed, ReadAnswered, Stepped, WorldEvent, WorldObserver }
 const MARK_OF_ROLE = { follower: ' ', 'pre-candidate': '?', candidate: '%', leader: '*' } as const;
 
 /**
- * The story of a run, one line an event, fixed columns first: true time, node, role (`*` leader,
- * `%` candidate, `?` pre-candidate), term, commit/last index. Two runs of one schedule tell the
- * same story to the letter.
+ * A deterministic trace with one line per event: true time, node, role (`*` leader, `%` candidate,
+ * `?` pre-candidate), term, and commit/last index.
  */
 export class Trace implements WorldObserver {
   readonly #cluster: ClusterProbe;

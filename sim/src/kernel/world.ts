@@ -16,7 +16,7 @@ import { SimulatedDisk, type SnapshotFile } from './disk.js';
 import type { DriverFault } from './driver-fault.js';
 import type { LostReason, ReadKind, WorldEvent, WorldObserver } from './events.js';
 import { freezeMessage } from './freeze-message.js';
-import { isAdmitted, type Letter, letterOf } from './envelope.js';
+import { isAdmitted, type Envelope, envelopeOf } from './envelope.js';
 import { LogMirror } from './log-mirror.js';
 import { changed, type MemberChange, memberOf } from './members.js';
 import type { CutMode, Packet } from './network.js';
@@ -27,7 +27,7 @@ import { isQuorumOf } from './quorums.js';
 import { createRaft, raftOptionsOf } from './raft-view.js';
 import type { TimedSource } from './timeline.js';
 import { runUntil } from './timeline.js';
-import { Weather } from './network-conditions.js';
+import { NetworkConditions } from './network-conditions.js';
 
 export interface WorldOptions {
   readonly profile: WorldProfile;
@@ -42,17 +42,16 @@ export interface WorldOptions {
 const BOOT_OFFSET_MS = 100_000;
 
 /**
- * A whole cluster in one thread under one seed: the real core on every node, and time, network
- * and disks that belong to the world. Every method is one thing that can happen; everything
- * else follows from the seed.
+ * A cluster of real cores with simulated time, network and disks. Methods inject events, and the
+ * seed determines the rest.
  */
 export class World implements ClusterProbe {
   readonly profile: WorldProfile;
   /** Those that form the cluster, and then the spare ones. */
   readonly nodes: readonly RaftNode[];
-  readonly network: Network<Letter> = new Network();
+  readonly network: Network<Envelope> = new Network();
   readonly #clock = new TrueClock();
-  readonly #weather: Weather;
+  readonly #weather: NetworkConditions;
   readonly #options: WorldOptions;
   readonly #faults: ReadonlySet<DriverFault>;
   readonly #clocks: NodeClock[] = [];
@@ -68,7 +67,7 @@ export class World implements ClusterProbe {
     this.profile = profile;
     this.#options = options;
     this.#faults = new Set(options.faults ?? []);
-    this.#weather = new Weather(profile);
+    this.#weather = new NetworkConditions(profile);
     const count = profile.nodeCount + profile.spareCount;
     const ids = Array.from({ length: count }, (_, at) => `n${at + 1}` as NodeId);
     const founders = ids.slice(0, profile.nodeCount);
@@ -343,13 +342,13 @@ export class World implements ClusterProbe {
       this.#observeLost(body, 'chance');
       return;
     }
-    const letter = letterOf(body, sender, this.#find(body.to));
+    const letter = envelopeOf(body, sender, this.#find(body.to));
     this.network.send(body.from, body.to, letter, fate.arrivesMs);
     if (fate.copyArrivesMs === undefined) return;
     this.network.send(body.from, body.to, letter, fate.copyArrivesMs, 'duplicate');
   }
 
-  #arrive(packet: Packet<Letter>): void {
+  #arrive(packet: Packet<Envelope>): void {
     const cut = this.network.cutOf(packet.from, packet.to);
     if (cut === 'hold') {
       this.network.hold(packet);
@@ -365,7 +364,7 @@ export class World implements ClusterProbe {
     this.node(message.to).give({ type: 'message', message });
   }
 
-  #lossAt(node: RaftNode, letter: Letter, cut: CutMode | undefined): LostReason | undefined {
+  #lossAt(node: RaftNode, letter: Envelope, cut: CutMode | undefined): LostReason | undefined {
     if (cut === 'drop') return 'cut';
     if (!node.isUp) return 'node-down';
     return isAdmitted(letter, node) ? undefined : 'not-admitted';

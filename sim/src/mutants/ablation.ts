@@ -1,12 +1,12 @@
-import type { PlantedBug } from './bug.js';
+import type { Mutant } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
-import type { HuntResult } from './orders.js';
+import type { DetectionResult } from './orders.js';
 import type { BugOutcome } from './outcome.js';
 import { hunt, inParallel, ordersFor, type PlantedOptions } from './run.js';
 
 /** What was switched off: a kind of fault, or a checker. */
 export type Ablated =
-  | { readonly type: 'fault'; readonly kind: NonNullable<PlantedBug['needs']> }
+  | { readonly type: 'fault'; readonly kind: NonNullable<Mutant['needs']> }
   | { readonly type: 'checker'; readonly id: string };
 
 export interface AblationOutcome {
@@ -30,9 +30,9 @@ export interface AblationReport {
 const SEEDS = 100;
 
 /**
- * Switches off one kind of fault, or one checker, and plants the bug that is said to survive then.
- * Only storms are asked, for they alone know faults. Without a kind of fault all others rage, if
- * the bug does not ask for some; without a checker, a crash or any other checker counts as notice.
+ * Disables one fault kind or checker, and checks that its mutant then survives storms. Other fault
+ * kinds stay enabled unless the mutant lists its own. With a checker disabled, any other failure
+ * counts as detection.
  */
 export async function runAblation(options: PlantedOptions = {}): Promise<AblationReport> {
   const ablations = await inParallel(trialsOf(options), options.cores, (trial) =>
@@ -58,17 +58,17 @@ async function ablate({ bug, ablated }: Trial, options: PlantedOptions): Promise
   };
 }
 
-function resultOf({ hunts }: BugOutcome): HuntResult | undefined {
+function resultOf({ hunts }: BugOutcome): DetectionResult | undefined {
   return hunts.find(({ hunt }) => hunt === 'storm');
 }
 
 interface Trial {
-  readonly bug: PlantedBug;
+  readonly bug: Mutant;
   readonly ablated: Ablated;
 }
 
 /** Whether it is there to show what a kind of fault or a checker is good for. */
-export function isAblated({ needs, only }: PlantedBug): boolean {
+export function isAblated({ needs, only }: Mutant): boolean {
   return needs !== undefined || only !== undefined;
 }
 

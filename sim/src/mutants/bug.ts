@@ -17,14 +17,14 @@ export interface Edit {
   readonly replacement: string;
 }
 
-/** What finds it: storms, schedules of bare cores, or the exhaustive search of one scope. */
-export type Hunt = 'storm' | 'schedule' | `explore:${string}`;
+/** The harness that detects a mutant: storms, schedules, or the search of one scope. */
+export type Detector = 'storm' | 'schedule' | `explore:${string}`;
 
 /** Sizes, and how long a storm rages. */
 export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount'>;
 
 /** A mistake that somebody made or would make. Shipped code never holds one. */
-export interface PlantedBug {
+export interface Mutant {
   readonly id: string;
   /** What the code does wrong, as the end of the sentence "the code …". */
   readonly title: string;
@@ -35,7 +35,7 @@ export interface PlantedBug {
   /** Whichever of these checkers finds it: a crash, a time-out or another checker is a miss. */
   readonly caughtBy: readonly string[];
   /** Each of these must find it. */
-  readonly by: readonly Hunt[];
+  readonly by: readonly Detector[];
   /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
   readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };
   /** The only kinds of fault in its storms (swarm); absent: whatever the seed draws. */

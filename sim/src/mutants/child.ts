@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { HuntMessage, HuntOrders, HuntResult } from './orders.js';
-import { goesBySeeds } from './orders.js';
+import type { DetectionMessage, DetectionRequest, DetectionResult } from './orders.js';
+import { usesSeeds } from './orders.js';
 import { PATCH_VARIABLE } from './patch-variable.js';
 import type { Patch } from './patch.js';
 
@@ -19,19 +19,19 @@ const SEED_MAX_MS = 120_000;
 const SEARCH_MAX_MS = 900_000;
 
 export interface ChildResult {
-  readonly results: readonly HuntResult[];
+  readonly results: readonly DetectionResult[];
   /** Why it did not come to its end; undefined: it did. */
   readonly broken: string | undefined;
 }
 
-/** Runs the hunts in a process of their own, in whose code the bug is. */
-export function huntInChild(patch: Patch, orders: HuntOrders): Promise<ChildResult> {
-  const silenceMaxMs = orders.by.every(goesBySeeds) ? SEED_MAX_MS : SEARCH_MAX_MS;
+/** Runs the searches in a child process with the mutant loaded. */
+export function detectInChild(patch: Patch, orders: DetectionRequest): Promise<ChildResult> {
+  const silenceMaxMs = orders.by.every(usesSeeds) ? SEED_MAX_MS : SEARCH_MAX_MS;
   const directory = mkdtempSync(join(tmpdir(), 'raftd-planted-'));
   const patchFile = join(directory, 'patch.json');
   writeFileSync(patchFile, JSON.stringify(patch));
   return new Promise<ChildResult>((resolve) => {
-    const results: HuntResult[] = [];
+    const results: DetectionResult[] = [];
     let complaint = '';
     let isSilent = false;
     const child = fork(fileURLToPath(WORKER), [], {
@@ -44,7 +44,7 @@ export function huntInChild(patch: Patch, orders: HuntOrders): Promise<ChildResu
       isSilent = true;
       child.kill('SIGKILL');
     }, silenceMaxMs);
-    child.on('message', (message: HuntMessage) => {
+    child.on('message', (message: DetectionMessage) => {
       watchdog.refresh();
       if (message.type === 'result') results.push(message.result);
     });

@@ -3,8 +3,8 @@ import { preVoteBounds } from '../harnesses/explore/prevote.js';
 import { replicationBounds } from '../harnesses/explore/replication.js';
 
 /**
- * Steps of a counterexample that take their course in a storm: arrivals, writes that land, what a
- * leader does with a request, time. A storm decides these by its seed; no schedule has them.
+ * Counterexample steps that a storm derives from its seed and not from plan commands: deliveries,
+ * write completions, request handling and time.
  */
 const COURSE: readonly RegExp[] = [
   /^\S+ receives /,

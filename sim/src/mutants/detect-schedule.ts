@@ -6,7 +6,7 @@ import { drawBreakage } from '../harnesses/schedule/draw-breakage.js';
 import { drawSchedule } from '../harnesses/schedule/draw-schedule.js';
 import { retell, runSchedule } from '../harnesses/schedule/run.js';
 import type { Schedule } from '../harnesses/schedule/schedule.js';
-import type { HuntOrders, HuntResult, OtherCatch, SeedRange } from './orders.js';
+import type { DetectionRequest, DetectionResult, OtherCatch, SeedRange } from './orders.js';
 import { isCatch } from './orders.js';
 
 /** Who noticed, and what he said. */
@@ -24,15 +24,12 @@ const STORY_LINES = 30;
 /** Beside the run that failed. */
 const MORE_TIMES = 2;
 
-/**
- * Schedules of bare cores, seed after seed: members that change, snapshots and transfers, with no
- * server that would turn a strange request away.
- */
-export function huntBySchedule(
-  orders: HuntOrders,
+/** Runs schedules of bare cores, seed by seed, until the mutant is detected. */
+export function detectBySchedule(
+  orders: DetectionRequest,
   range: SeedRange,
   onSeed: () => void,
-): HuntResult {
+): DetectionResult {
   const startedAt = process.cpuUsage();
   const others: Record<string, OtherCatch> = {};
   let found: (Noticed & { readonly seed: number }) | undefined;
@@ -67,8 +64,8 @@ export function huntBySchedule(
 
 function lookCloser(
   { seed, sentence }: Noticed & { readonly seed: number },
-  orders: HuntOrders,
-): Pick<HuntResult, 'isRepeatable' | 'trace'> {
+  orders: DetectionRequest,
+): Pick<DetectionResult, 'isRepeatable' | 'trace'> {
   let isRepeatable = true;
   for (let time = 0; time < MORE_TIMES; time += 1) {
     isRepeatable &&= noticedIn(seed, orders)?.sentence === sentence;
@@ -78,7 +75,7 @@ function lookCloser(
 }
 
 /** Progress is demanded only of a bug that stops it: it takes as long as all the rest. */
-function noticedIn(seed: number, orders: HuntOrders): Noticed | undefined {
+function noticedIn(seed: number, orders: DetectionRequest): Noticed | undefined {
   const { caughtBy, except } = orders;
   const schedule = scheduleOf(seed, orders);
   try {
@@ -93,7 +90,7 @@ function noticedIn(seed: number, orders: HuntOrders): Noticed | undefined {
   }
 }
 
-function scheduleOf(seed: number, { directed }: HuntOrders): Schedule {
+function scheduleOf(seed: number, { directed }: DetectionRequest): Schedule {
   const name = directed?.schedule;
   return name === undefined ? drawSchedule(seed) : DIRECTED_SCHEDULES[name](seed);
 }

@@ -1,14 +1,14 @@
 import type { Exploration, Violation } from '../harnesses/explore/scope.js';
-import type { Hunt } from './bug.js';
-import type { HuntOrders, HuntResult } from './orders.js';
+import type { Detector } from './bug.js';
+import type { DetectionRequest, DetectionResult } from './orders.js';
 import { isCatch } from './orders.js';
 
 /** The exhaustive search of one scope, up to its first violation: a shortest one. */
-export function huntByScope(
-  hunt: Hunt,
+export function detectByScope(
+  hunt: Detector,
   search: () => Exploration,
-  caughtBy: HuntOrders['caughtBy'],
-): HuntResult {
+  caughtBy: DetectionRequest['caughtBy'],
+): DetectionResult {
   const startedAt = process.cpuUsage();
   const { states, violations } = search();
   const used = process.cpuUsage(startedAt);
@@ -28,6 +28,6 @@ export function huntByScope(
   };
 }
 
-function otherCatch({ invariant, sentence }: Violation): HuntResult['others'] {
+function otherCatch({ invariant, sentence }: Violation): DetectionResult['others'] {
   return { [invariant]: { times: 1, seed: undefined, sentence } };
 }

@@ -2,18 +2,18 @@ import { DIRECTED_STORMS } from '../harnesses/directed/storms.js';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import type { StormFailure } from '../harnesses/storm/failure.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
-import type { HuntOrders, HuntResult, OtherCatch, SeedRange } from './orders.js';
+import type { DetectionRequest, DetectionResult, OtherCatch, SeedRange } from './orders.js';
 import { isCatch } from './orders.js';
 import { type Ended, failsAlike, runForFailure } from './repeat.js';
 import { shrinkSchedule } from './shrink-schedule.js';
 
-/** Storms, seed after seed, until one of the checkers that must find the bug does. */
-export async function huntByStorm(
+/** Runs storms, seed by seed, until an expected checker detects the mutant. */
+export async function detectByStorm(
   engine: StormEngine,
-  orders: HuntOrders,
+  orders: DetectionRequest,
   range: SeedRange,
   onSeed: () => void,
-): Promise<HuntResult> {
+): Promise<DetectionResult> {
   const startedAt = process.cpuUsage();
   const others: Record<string, OtherCatch> = {};
   let found: Found | undefined;
@@ -62,16 +62,16 @@ interface Found {
 /** A failure is worth something if it can be had again, and more if it is short. */
 async function lookCloser(
   engine: StormEngine,
-  { except, shrink = false }: HuntOrders,
+  { except, shrink = false }: DetectionRequest,
   { plan, failure, ended }: Found,
   onRun: () => void,
-): Promise<Pick<HuntResult, 'isRepeatable' | 'shrunk'>> {
+): Promise<Pick<DetectionResult, 'isRepeatable' | 'shrunk'>> {
   const isRepeatable = await failsAlike(engine, plan, ended, except);
   if (!shrink) return { isRepeatable };
   return { isRepeatable, shrunk: await shrinkSchedule(engine, plan, failure, onRun) };
 }
 
-function planOf(engine: StormEngine, orders: HuntOrders, seed: number): StormPlan {
+function planOf(engine: StormEngine, orders: DetectionRequest, seed: number): StormPlan {
   const { world, faults, without, except, directed } = orders;
   if (directed?.storm !== undefined) return DIRECTED_STORMS[directed.storm](seed);
   const plan = engine.plan(seed, {

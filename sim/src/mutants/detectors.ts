@@ -8,7 +8,7 @@ const STATES_MAX = 4_000_000;
 
 export const STORMS: StormEngine = { plan: planStorm, run: runStorm };
 
-/** The search of a scope at the size of every change. */
+/** Returns the search of a scope at its default size. */
 export function searchOf(scope: string): Exploration {
   const name = SCOPE_NAMES.find((known) => known === scope);
   if (name === undefined) throw new RangeError(`no scope is called ${scope}`);

@@ -1,7 +1,7 @@
 import type { InitializeHook, LoadHook } from 'node:module';
 import type { Patch } from './patch.js';
 
-/** Runs in the thread of the module loader: nothing of the simulator is here. */
+/** Runs in the module loader's thread, without access to simulator state. */
 let sources: ReadonlyMap<string, string> = new Map();
 
 export const initialize: InitializeHook<Patch> = (patch) => {

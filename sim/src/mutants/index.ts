@@ -1,11 +1,11 @@
 export type { Ablated, AblationOutcome, AblationReport } from './ablation.js';
 export { isAblated, runAblation } from './ablation.js';
-export type { BugClass, Edit, Hunt, PlantedBug } from './bug.js';
+export type { BugClass, Edit, Detector, Mutant } from './bug.js';
 export { SEED_BUDGET } from './bug.js';
 export { CATALOGUE } from './catalogue/catalogue.js';
-export { UNSEEN_BUGS } from './catalogue/undetected.js';
-export type { HuntResult, OtherCatch, SeedRange } from './orders.js';
-export { goesBySeeds } from './orders.js';
+export { UNDETECTED_BUGS } from './catalogue/undetected.js';
+export type { DetectionResult, OtherCatch, SeedRange } from './orders.js';
+export { usesSeeds } from './orders.js';
 export type { BugOutcome } from './outcome.js';
 export { checkersOf, cpuSecondsOf, medianSeeds, othersOf } from './outcome.js';
 export type { PlantedOptions, PlantedReport } from './run.js';

@@ -1,6 +1,6 @@
 const NAME = 'raftd.planted.loaded';
 
-/** Ends every planted module: it says that it was loaded, for a bug that is not proves nothing. */
+/** Code appended to each mutated module to record that it was loaded. */
 export function loadedMark(): string {
   return `\n(globalThis[Symbol.for('${NAME}')] ??= new Set()).add(import.meta.url);\n`;
 }

@@ -1,5 +1,5 @@
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
-import type { BugWorld, Hunt, PlantedBug } from './bug.js';
+import type { BugWorld, Detector, Mutant } from './bug.js';
 
 /** Seeds from `first` on, at most `count` of them. */
 export interface SeedRange {
@@ -8,16 +8,16 @@ export interface SeedRange {
 }
 
 /** What a child process that has a bug in its code is to do. */
-export interface HuntOrders {
+export interface DetectionRequest {
   /** The planted modules: each must have been loaded, or nothing was proved. */
   readonly urls: readonly string[];
   /** `any`: whoever notices, a crash included; for the ablations. */
   readonly caughtBy: readonly string[] | 'any';
-  readonly by: readonly Hunt[];
+  readonly by: readonly Detector[];
   /** For storms and schedules; the search of a scope has no seeds. */
   readonly ranges: readonly SeedRange[];
   readonly world: BugWorld;
-  readonly directed?: PlantedBug['directed'];
+  readonly directed?: Mutant['directed'];
   readonly faults?: readonly FaultKind[] | undefined;
   /** For the ablations: a kind of fault, or a checker, that is switched off. */
   readonly without?: readonly FaultKind[] | undefined;
@@ -27,8 +27,8 @@ export interface HuntOrders {
 }
 
 /** How one hunt ended. */
-export interface HuntResult {
-  readonly hunt: Hunt;
+export interface DetectionResult {
+  readonly hunt: Detector;
   readonly found: boolean;
   /** Seeds tried, the one that found it included; states visited, for a search. */
   readonly tried: number;
@@ -48,7 +48,7 @@ export interface HuntResult {
   readonly trace?: readonly string[] | undefined;
 }
 
-/** A failing schedule, and what is left of it when all is gone that can go. */
+/** A failing schedule before and after shrinking. */
 export interface ShrunkSchedule {
   readonly commandsBefore: number;
   readonly commandsAfter: number;
@@ -70,19 +70,19 @@ export interface OtherCatch {
 }
 
 /** From the child to whoever started it. */
-export type HuntMessage =
+export type DetectionMessage =
   /** It is at work: sent once a seed. */
-  { readonly type: 'progress' } | { readonly type: 'result'; readonly result: HuntResult };
+  { readonly type: 'progress' } | { readonly type: 'result'; readonly result: DetectionResult };
 
-export function isCatch(caughtBy: HuntOrders['caughtBy'], checker: string): boolean {
+export function isCatch(caughtBy: DetectionRequest['caughtBy'], checker: string): boolean {
   return caughtBy === 'any' || caughtBy.includes(checker);
 }
 
-export function storms(bug: PlantedBug): boolean {
+export function storms(bug: Mutant): boolean {
   return bug.by.includes('storm');
 }
 
 /** It tries one seed after the other; a search goes through all there is. */
-export function goesBySeeds(hunt: Hunt): boolean {
+export function usesSeeds(hunt: Detector): boolean {
   return hunt === 'storm' || hunt === 'schedule';
 }

@@ -1,6 +1,6 @@
 import type { BugClass } from './bug.js';
-import type { HuntResult, OtherCatch } from './orders.js';
-import { goesBySeeds } from './orders.js';
+import type { DetectionResult, OtherCatch } from './orders.js';
+import { usesSeeds } from './orders.js';
 
 /** What became of one planted bug. */
 export interface BugOutcome {
@@ -11,15 +11,15 @@ export interface BugOutcome {
   readonly files: readonly string[];
   /** Every hunt found it. */
   readonly found: boolean;
-  readonly hunts: readonly HuntResult[];
+  readonly hunts: readonly DetectionResult[];
   /** The process did not come to its end, which is a miss. */
   readonly broken: string | undefined;
 }
 
-/** The middle of the seeds that were needed; undefined where only a search found it. */
+/** The median number of seeds needed, or undefined if only `explore` detected the mutant. */
 export function medianSeeds({ hunts }: Pick<BugOutcome, 'hunts'>): number | undefined {
   const seeds = hunts
-    .filter(({ hunt, found }) => goesBySeeds(hunt) && found)
+    .filter(({ hunt, found }) => usesSeeds(hunt) && found)
     .map(({ tried }) => tried)
     .sort((one, other) => one - other);
   return seeds[Math.floor((seeds.length - 1) / 2)];
@@ -36,7 +36,7 @@ export function checkersOf({ hunts }: Pick<BugOutcome, 'hunts'>): readonly strin
 }
 
 /** Failures of others on the way, all hunts together. */
-export function othersOf({ hunts }: Pick<BugOutcome, 'hunts'>): HuntResult['others'] {
+export function othersOf({ hunts }: Pick<BugOutcome, 'hunts'>): DetectionResult['others'] {
   const sum: Record<string, OtherCatch> = {};
   for (const { others } of hunts) {
     for (const [checker, one] of Object.entries(others)) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
-import type { Edit, PlantedBug } from './bug.js';
+import type { Edit, Mutant } from './bug.js';
 import { loadedMark } from './loaded.js';
 import { AnchorLost, plant } from './plant.js';
 
@@ -15,7 +15,7 @@ export type Patch = readonly (readonly [url: string, source: string])[];
  * @throws {AnchorLost}
  * @throws {SyntaxError} naming the file.
  */
-export function patchOf(bug: Pick<PlantedBug, 'edits'>): Patch {
+export function patchOf(bug: Pick<Mutant, 'edits'>): Patch {
   const files = new Map<string, Edit[]>();
   for (const edit of bug.edits) {
     const edits = files.get(edit.file);

@@ -1,6 +1,6 @@
 import type { Edit } from './bug.js';
 
-/** The source has changed under a planted bug, which would plant nothing now. */
+/** A mutant's anchor no longer occurs exactly once in its source file. */
 export class AnchorLost extends Error {
   constructor(edit: Edit, count: number) {
     super(`${edit.file} has this text ${count} times, not once:\n${edit.anchor}`);

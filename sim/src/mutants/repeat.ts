@@ -28,7 +28,7 @@ export async function runForFailure(
   }
 }
 
-/** `first` and two more runs: do all three fail, each equal to the others to the last event? */
+/** Whether two more runs fail with exactly the same events as `first`. */
 export async function failsAlike(
   engine: StormEngine,
   plan: StormPlan,

@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os';
 import type { PlanOptions } from '../harnesses/replay/engine.js';
-import type { BugClass, Hunt, PlantedBug } from './bug.js';
+import type { BugClass, Detector, Mutant } from './bug.js';
 import { SEED_BUDGET } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
 import type { ChildResult } from './child.js';
-import { huntInChild } from './child.js';
-import type { HuntOrders, HuntResult, SeedRange } from './orders.js';
-import { goesBySeeds } from './orders.js';
+import { detectInChild } from './child.js';
+import type { DetectionRequest, DetectionResult, SeedRange } from './orders.js';
+import { usesSeeds } from './orders.js';
 import type { BugOutcome } from './outcome.js';
 import type { Patch } from './patch.js';
 import { isUnplantable, patchOf } from './patch.js';
@@ -35,7 +35,7 @@ export interface PlantedOptions {
   /** Where in the list to begin, so that all get their turn where time is short; default 0. */
   readonly turn?: number | undefined;
   /** What is planted; default: the catalogue. */
-  readonly catalogue?: readonly PlantedBug[] | undefined;
+  readonly catalogue?: readonly Mutant[] | undefined;
 }
 
 export interface PlantedReport {
@@ -81,14 +81,14 @@ export async function inParallel<Job, Result>(
   return results;
 }
 
-function inTurn(options: PlantedOptions): readonly PlantedBug[] {
+function inTurn(options: PlantedOptions): readonly Mutant[] {
   const bugs = chosen(options);
   const first = (options.turn ?? 0) % Math.max(1, bugs.length);
   return [...bugs.slice(first), ...bugs.slice(0, first)];
 }
 
 /** @throws if a bug is asked for that is not in the catalogue. */
-function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): readonly PlantedBug[] {
+function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): readonly Mutant[] {
   for (const id of bugs ?? []) {
     if (!catalogue.some((bug) => bug.id === id)) throw new RangeError(`no bug is called ${id}`);
   }
@@ -98,14 +98,14 @@ function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): reado
 }
 
 /** The world of a bug's storms, as the options that plan it. */
-export function worldOf(bug: PlantedBug, stormMs: number = STORM_MS): PlanOptions {
+export function worldOf(bug: Mutant, stormMs: number = STORM_MS): PlanOptions {
   const world = { stormMs, ...bug.world };
   return bug.faults === undefined ? world : { ...world, faults: bug.faults };
 }
 
-type Hunted = Omit<HuntOrders, 'urls'>;
+type Hunted = Omit<DetectionRequest, 'urls'>;
 
-async function plantAndHunt(bug: PlantedBug, orders: Hunted): Promise<ChildResult> {
+async function plantAndHunt(bug: Mutant, orders: Hunted): Promise<ChildResult> {
   let patch: Patch;
   try {
     patch = patchOf(bug);
@@ -113,10 +113,10 @@ async function plantAndHunt(bug: PlantedBug, orders: Hunted): Promise<ChildResul
     if (!isUnplantable(error)) throw error;
     return { results: [], broken: error.message };
   }
-  return huntInChild(patch, { ...orders, urls: patch.map(([url]) => url) });
+  return detectInChild(patch, { ...orders, urls: patch.map(([url]) => url) });
 }
 
-export function ordersFor(bug: PlantedBug, options: PlantedOptions): Hunted {
+export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
   const { firstSeed = 1, ranges = bug.class === 'a' ? 3 : 1 } = options;
   const { faults, ...world } = worldOf(bug, options.stormMs);
   const count = options.seedsMax ?? SEED_BUDGET[bug.class];
@@ -124,7 +124,7 @@ export function ordersFor(bug: PlantedBug, options: PlantedOptions): Hunted {
     caughtBy: bug.caughtBy,
     by: bug.by,
     ranges: Array.from(
-      { length: bug.by.some(goesBySeeds) ? ranges : 0 },
+      { length: bug.by.some(usesSeeds) ? ranges : 0 },
       (_, at): SeedRange => ({ first: firstSeed + at * RANGE_STRIDE, count }),
     ),
     world,
@@ -134,14 +134,14 @@ export function ordersFor(bug: PlantedBug, options: PlantedOptions): Hunted {
   };
 }
 
-/** A failure that two more runs do not repeat to the last event proves nothing. */
-export function isProof({ found, isRepeatable }: HuntResult): boolean {
+/** A failure counts only if two more runs reproduce it exactly. */
+export function isProof({ found, isRepeatable }: DetectionResult): boolean {
   return found && isRepeatable !== false;
 }
 
-export async function hunt(bug: PlantedBug, orders: Hunted): Promise<BugOutcome> {
+export async function hunt(bug: Mutant, orders: Hunted): Promise<BugOutcome> {
   const { results, broken } = await plantAndHunt(bug, orders);
-  const resultsOf = (by: Hunt): number => (goesBySeeds(by) ? orders.ranges.length : 1);
+  const resultsOf = (by: Detector): number => (usesSeeds(by) ? orders.ranges.length : 1);
   const wanted = orders.by.reduce((sum, by) => sum + resultsOf(by), 0);
   return {
     id: bug.id,

@@ -6,7 +6,7 @@ import type { StormPlan } from '../harnesses/storm/plan.js';
 import type { ShrunkSchedule } from './orders.js';
 import { failsAlike, runForFailure } from './repeat.js';
 
-/** Leaves out of a failing plan whatever can go, and says what was left. */
+/** Shrinks a failing plan and reports what remains. */
 export async function shrinkSchedule(
   engine: StormEngine,
   plan: StormPlan,

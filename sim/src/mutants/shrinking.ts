@@ -1,7 +1,7 @@
-import type { PlantedBug } from './bug.js';
+import type { Mutant } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
 import { lengthOf } from './counterexample.js';
-import { goesBySeeds, storms } from './orders.js';
+import { usesSeeds, storms } from './orders.js';
 import type { BugOutcome } from './outcome.js';
 import type { PlantedOptions } from './run.js';
 import { runPlanted } from './run.js';
@@ -32,7 +32,7 @@ export interface ShrinkReport {
   readonly isRepeatable: boolean;
 }
 
-/** Finds the bugs that both can find, and holds what shrinking leaves against what explore says. */
+/** Compares shrunk plans with shortest counterexamples, for mutants that both harnesses detect. */
 export async function runShrinking(options: PlantedOptions = {}): Promise<ShrinkReport> {
   const { catalogue = CATALOGUE } = options;
   const both = catalogue.filter(isFoundByBoth);
@@ -54,8 +54,8 @@ export async function runShrinking(options: PlantedOptions = {}): Promise<Shrink
 }
 
 /** By storms, and by a search: then there are two lengths to compare. */
-export function isFoundByBoth(bug: PlantedBug): boolean {
-  return storms(bug) && bug.by.some((hunt) => !goesBySeeds(hunt));
+export function isFoundByBoth(bug: Mutant): boolean {
+  return storms(bug) && bug.by.some((hunt) => !usesSeeds(hunt));
 }
 
 function rowsOf({ id, hunts }: BugOutcome): readonly ShrinkRow[] {

@@ -3,7 +3,7 @@ import { checkersOf, cpuSecondsOf, medianSeeds } from './outcome.js';
 
 const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
 
-/** The table of sim/README.md: a row a bug. `seeds`: the median over the ranges. */
+/** The output of `planted --table`. `seeds` is the median over the ranges. */
 export function markdownTable(outcomes: readonly BugOutcome[]): string {
   const rows = outcomes.map((outcome) => [
     outcome.id,

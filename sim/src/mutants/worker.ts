@@ -1,15 +1,15 @@
 import type { Exploration } from '../harnesses/explore/scope.js';
-import type { Hunt } from './bug.js';
-import { huntBySchedule } from './detect-schedule.js';
-import { huntByScope } from './detect-scope.js';
-import { huntByStorm } from './detect-storm.js';
+import type { Detector } from './bug.js';
+import { detectBySchedule } from './detect-schedule.js';
+import { detectByScope } from './detect-scope.js';
+import { detectByStorm } from './detect-storm.js';
 import { loadedModules } from './loaded.js';
 import { searchOf, STORMS } from './detectors.js';
-import type { HuntMessage, HuntOrders, HuntResult } from './orders.js';
+import type { DetectionMessage, DetectionRequest, DetectionResult } from './orders.js';
 
-// A process that has a bug in its code (register.js saw to that) and looks whether anyone notices.
+// A child process that runs the checkers against the mutant that register.js loaded.
 
-process.on('message', (orders: HuntOrders) => {
+process.on('message', (orders: DetectionRequest) => {
   hunt(orders).then(
     () => process.disconnect(),
     (error: unknown) => {
@@ -19,7 +19,7 @@ process.on('message', (orders: HuntOrders) => {
   );
 });
 
-async function hunt(orders: HuntOrders): Promise<void> {
+async function hunt(orders: DetectionRequest): Promise<void> {
   for (const by of orders.by) {
     for await (const result of resultsOf(by, orders)) {
       assertPlanted(orders.urls);
@@ -28,18 +28,18 @@ async function hunt(orders: HuntOrders): Promise<void> {
   }
 }
 
-async function* resultsOf(by: Hunt, orders: HuntOrders): AsyncGenerator<HuntResult> {
+async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerator<DetectionResult> {
   if (by !== 'storm' && by !== 'schedule') {
     const search = (): Exploration => searchOf(by.slice('explore:'.length));
-    yield huntByScope(by, search, orders.caughtBy);
+    yield detectByScope(by, search, orders.caughtBy);
     return;
   }
   const onSeed = (): void => {
     tell({ type: 'progress' });
   };
   for (const range of orders.ranges) {
-    if (by === 'schedule') yield huntBySchedule(orders, range, onSeed);
-    else yield await huntByStorm(STORMS, orders, range, onSeed);
+    if (by === 'schedule') yield detectBySchedule(orders, range, onSeed);
+    else yield await detectByStorm(STORMS, orders, range, onSeed);
   }
 }
 
@@ -49,6 +49,6 @@ function assertPlanted(urls: readonly string[]): void {
   if (missing.length > 0) throw new Error(`never loaded: ${missing.join(', ')}`);
 }
 
-function tell(message: HuntMessage): void {
+function tell(message: DetectionMessage): void {
   process.send?.(message);
 }

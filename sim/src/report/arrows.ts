@@ -5,8 +5,7 @@ import { isHeartbeat } from './event-kind.js';
 import type { Arrow } from './picture.js';
 
 /**
- * Finds for each arrival the message that was sent. Frames may cross as bytes, so that both ends
- * have objects of their own: they are matched by what they say, first sent, first come.
+ * Matches each delivery to its send, by content and in order, because decoding creates new objects.
  */
 export class Arrows {
   readonly #underWay = new Map<string, number[]>();

@@ -5,7 +5,7 @@ import type {
   Call,
   CheckpointSeen,
   GuardSeen,
-  Look,
+  StateQuery,
   OperationReturned,
   SeenElection,
   SeenLease,
@@ -85,7 +85,7 @@ function describeLease({ lease }: { readonly lease?: string | undefined }): stri
   return lease === undefined ? '' : `, on lease ${lease}`;
 }
 
-function describeLook(at: Look): string {
+function describeLook(at: StateQuery): string {
   switch (at.type) {
     case 'election':
       return at.election;

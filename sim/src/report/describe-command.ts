@@ -13,7 +13,7 @@ type ShowNumber = (field: string, value: number) => string;
 
 const NODE_FIELDS: ReadonlySet<string> = new Set(['node', 'from', 'to', 'replaces']);
 
-/** `crash n2 landed torn`, `c1: get k5`: a command as one reads it, by the names events have. */
+/** Formats a command, such as `crash n2 landed torn` or `c1: get k5`. */
 export function describeCommand(command: StormCommand, size: WorldSize = UNBOUNDED): string {
   if (command.type === 'split') return `split ${maskOf(command.mask, size)}`;
   if (command.type === 'operate') {

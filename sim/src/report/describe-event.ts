@@ -6,7 +6,7 @@ import { describeCall, describeOutcome, describeRecord } from './describe-call.j
 import type { WorldSize } from './describe-command.js';
 import { describeCommand } from './describe-command.js';
 
-/** What happened, in words: the same words in the trace, the page and the determinism check. */
+/** Formats an event for traces, diagrams and the determinism check. */
 export function describeStormEvent(event: StormEvent, size: WorldSize): string {
   switch (event.type) {
     case 'stepped':

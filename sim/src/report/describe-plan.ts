@@ -29,8 +29,8 @@ export function describeSize({ nodeCount, spareCount = 0, clientCount }: WorldSi
 }
 
 /**
- * `faults by chance: delay; in the schedule: 2 × crash, 1 × split`: what can go wrong in this plan.
- * Not the kinds that were drawn: of a plan that was shrunk they say little.
+ * Lists the faults that remain in a plan, which may have been shrunk: `faults by chance: delay; in
+ * the schedule: 2 × crash, 1 × split`.
  */
 export function describeFaults(plan: StormPlan): string {
   const byChance = chancesOf(plan);

@@ -6,7 +6,7 @@ import type { Kind } from './picture.js';
 /** These happen all the time, to single messages. */
 const OF_ONE_MESSAGE: ReadonlySet<FaultKind> = new Set(['drop', 'duplicate', 'reorder', 'delay']);
 
-/** Under which switch of the drawing an event stands. */
+/** Returns the diagram filter that an event belongs to. */
 export function kindOf(event: StormEvent): Kind {
   switch (event.type) {
     case 'sent':

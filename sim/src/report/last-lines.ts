@@ -1,4 +1,4 @@
-/** Keeps the last lines of a long story. */
+/** Keeps the last lines of a trace. */
 export class LastLines {
   readonly #limit: number;
   readonly #ring: string[] = [];

@@ -11,7 +11,7 @@ export const ROLE_MARKS: Readonly<Record<Role, string>> = {
 export const DOWN_MARK = ' ';
 export const FROZEN_MARK = '~';
 
-/** What just happened to a node, in one character; undefined: how it is doing says it. */
+/** Returns an event's one-character symbol, or undefined to show the node's state instead. */
 export function eventMark(event: StormEvent): string | undefined {
   switch (event.type) {
     case 'crashed':

@@ -17,7 +17,7 @@ export interface NodeState {
   readonly synced: number;
 }
 
-/** Reads the states of all nodes; whether one is frozen only its events tell. */
+/** Reads the state of every node. Freezes are tracked from events. */
 export class NodeStates {
   readonly #cluster: ClusterProbe;
   readonly #frozen = new Set<NodeId>();

@@ -9,7 +9,7 @@ const OPERATION_COLUMNS = 4;
 /** What fits beside the lanes; the header has all of it. */
 const VERDICT_LENGTH = 88;
 
-/** The picture as SVG: lanes, what lasted, arrows, dots, words. `verdict`: why it failed. */
+/** Renders the sequence diagram as SVG. `verdict` is the failure message. */
 export function drawPicture(picture: Picture, layout: Layout, verdict: string | undefined): string {
   const { width, height } = layout;
   const parts = [

@@ -22,7 +22,7 @@ const NODE_WIDTH = 116;
 const CLIENT_WIDTH = 74;
 const LABELS_WIDTH = 620;
 
-/** Rows by the order of events, pauses between them squeezed. */
+/** Assigns rows in event order and compresses idle time. */
 export function layOut(picture: Picture): Layout {
   const { nodes, clients, events } = picture;
   const columns = new Map<string, number>([['', TIMES_WIDTH]]);

@@ -1,7 +1,4 @@
-/**
- * What the page does by itself: switches, and the card of the event under the pointer. Plain
- * text of a browser's script; `events` holds [time, lane, words, changes].
- */
+/** The browser script for filters and tooltips. `events` holds [time, lane, words, changes]. */
 export const PAGE_SCRIPT = `
 const events = JSON.parse(document.getElementById('events').textContent);
 const drawing = document.querySelector('svg');

@@ -1,4 +1,4 @@
-/** Light and dark, as the reader's system is. */
+/** Follows the system's light or dark theme. */
 export const PAGE_STYLE = `
 :root { color-scheme: light dark; --page: #fbfbfa; --ink: #1c1c1a; --faint: #8a8a84;
   --line: #dcdcd6; --card: #ffffff; --bad: #c42b2b; --cold: #3c78c8; --gold: #c99a16;

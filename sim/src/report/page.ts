@@ -38,7 +38,7 @@ const SWITCHES: readonly (readonly [kind: Kind, label: string])[] = [
 
 const EVENTS_OF_ENDING = 8;
 
-/** A run as one HTML file that needs nothing else: open it, and hover. */
+/** Renders a run as a self-contained HTML page. */
 export function drawPage({ plan, failure, picture = EMPTY }: Page): string {
   const layout = layOut(picture);
   const { seed } = plan;

@@ -1,6 +1,6 @@
 import type { StormEvent } from '../harnesses/storm/events.js';
 
-/** Steps that changed nothing one would look at: most ticks, most heartbeats. */
+/** Whether a step changed nothing of interest, like most ticks and heartbeats. */
 export function isQuiet(event: StormEvent): boolean {
   if (event.type !== 'stepped') return false;
   const { before, after, log } = event;

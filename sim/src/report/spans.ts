@@ -10,7 +10,7 @@ interface OpenSpan {
   readonly words: string;
 }
 
-/** What lasts: roles, crashes, freezes, cuts, calls, leaderships. */
+/** Tracks intervals: roles, crashes, freezes, partitions, calls and leaderships. */
 export class Spans {
   readonly #open = new Map<string, OpenSpan>();
   readonly #closed: Span[] = [];

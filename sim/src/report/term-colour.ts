@@ -2,7 +2,7 @@
 const HUES = [258, 326, 292];
 const TONES = ['--tone', '--tone-deep', '--tone-pale'];
 
-/** Neighbouring terms differ in both; after nine they come again. */
+/** Gives adjacent terms different colors. Colors repeat after nine terms. */
 export function termColour(term: number): string {
   if (term === 0) return 'var(--faint)';
   const at = term - 1;

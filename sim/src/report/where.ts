@@ -9,7 +9,7 @@ export type Where =
 
 const WORLD: Where = { type: 'world' };
 
-/** Says of each event where it happened; remembers which client has which watch. */
+/** Maps each event to its node or client, and tracks the owner of each watch. */
 export class Locator {
   readonly #watchers = new Map<number, string>();
 

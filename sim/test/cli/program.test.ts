@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { simProgram } from '../../src/cli/program.js';
 import { currentCommit } from '../../src/cli/run-seed.js';
-import { KeptTerminal } from '../../src/cli/terminal.js';
+import { BufferedTerminal } from '../../src/cli/terminal.js';
 import { showPlanFile } from '../../src/harnesses/replay/plan-file.js';
 import { CoreEngine } from '../support/core-engine.js';
 
@@ -17,7 +17,7 @@ const failing = new CoreEngine((done) => {
 });
 
 async function run(engine: CoreEngine, ...args: readonly string[]) {
-  const terminal = new KeptTerminal();
+  const terminal = new BufferedTerminal();
   let code = -1;
   const program = simProgram({
     engine,

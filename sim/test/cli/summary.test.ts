@@ -9,7 +9,7 @@ import { stormDocument } from '../../src/cli/storm-document.js';
 import type { StormTotals } from '../../src/cli/storm-totals.js';
 import { StormTally } from '../../src/cli/storm-totals.js';
 import { complaints, describeTotals } from '../../src/cli/summary.js';
-import { layYardstick, measureYardstick, YARDSTICK_MS } from '../../src/cli/calibration.js';
+import { runCalibration, measureCalibration, CALIBRATION_MS } from '../../src/cli/calibration.js';
 import { FAULT_KINDS } from '../../src/harnesses/storm/fault-kind.js';
 import { SOMETIMES } from '../../src/harnesses/storm/sometimes/sometimes.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
@@ -72,10 +72,10 @@ describe('the summary of a run', () => {
   it('speed is judged as it would be on the reference core', () => {
     const tally = new StormTally();
     for (const slowdown of [1, 2, 30]) {
-      tally.add(report(slowdown, { yardstickMs: slowdown * YARDSTICK_MS }));
+      tally.add(report(slowdown, { yardstickMs: slowdown * CALIBRATION_MS }));
     }
     const totals = tally.totals(10);
-    expect(totals.yardstickMs).toBe(2 * YARDSTICK_MS);
+    expect(totals.yardstickMs).toBe(2 * CALIBRATION_MS);
     expect(onReferenceCore(totals).cpuSeconds).toBe(5);
     expect(onReferenceCore({ ...totals, yardstickMs: undefined }).cpuSeconds).toBe(10);
   });
@@ -148,11 +148,11 @@ describe('the page of a failure', () => {
 
 describe('the yardstick', () => {
   it('is the same work every time', () => {
-    expect(layYardstick()).toBe(layYardstick());
+    expect(runCalibration()).toBe(runCalibration());
   });
 
   it.runIf(process.platform === 'linux')('costs CPU time that is measured', () => {
-    expect(measureYardstick()).toBeGreaterThan(0);
+    expect(measureCalibration()).toBeGreaterThan(0);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CrewOptions } from '../../src/cli/worker-pool.js';
-import { runCrew } from '../../src/cli/worker-pool.js';
+import type { PoolOptions } from '../../src/cli/worker-pool.js';
+import { runPool } from '../../src/cli/worker-pool.js';
 
 /** Answers job n with n squared; early jobs take longest, and job 13 kills its thread. */
 const WORKER = new URL(
@@ -18,10 +18,10 @@ const WORKER = new URL(
 
 async function squares(
   jobs: readonly number[],
-  options: Partial<CrewOptions<number, number>> = {},
+  options: Partial<PoolOptions<number, number>> = {},
 ) {
   const results: number[] = [];
-  await runCrew<number, number>({
+  await runPool<number, number>({
     worker: WORKER,
     cores: 3,
     jobAt: (index) => jobs[index],

@@ -6,13 +6,13 @@ import {
   configurationFollowsLog,
   electionQuorum,
   emptyHistory,
-  handoverQuiet,
+  transferQuiet,
   leaderStartsClean,
   leaseCovered,
   leaseGivenUp,
   progressTrue,
   promiseKept,
-  quorumsMeet,
+  quorumsIntersect,
   readConfirmed,
   roleConsistent,
   termMonotonic,
@@ -111,7 +111,7 @@ describe('S20, the configuration in force is that of the log', () => {
 
 describe('S21, quorums meet', () => {
   it('refuses single changes of two leaders that know nothing of each other (raft-dev 2015)', () => {
-    const [cluster, invariant] = [new HandCluster('a', 'b', 'c', 'd'), quorumsMeet()];
+    const [cluster, invariant] = [new HandCluster('a', 'b', 'c', 'd'), quorumsIntersect()];
     cluster.step(invariant, 'a', { entries: [configured(1, 1, 'a b c d e')] });
     // b leads term 2 and has committed nothing in it.
     expectBroken(invariant, () =>
@@ -120,7 +120,7 @@ describe('S21, quorums meet', () => {
   });
 
   it('asks nothing of who lacks something committed: nobody elects that one', () => {
-    const [cluster, invariant] = [new HandCluster('a', 'b', 'c', 'd'), quorumsMeet()];
+    const [cluster, invariant] = [new HandCluster('a', 'b', 'c', 'd'), quorumsIntersect()];
     cluster.step(invariant, 'a', { entries: [configured(1, 1, 'a b c d e')] });
     cluster.step(invariant, 'b', { term: 2, entries: log(2), commitIndex: 1 });
     cluster.step(invariant, 'b', { entries: [...log(2), configured(2, 2, 'b c')] });
@@ -129,7 +129,7 @@ describe('S21, quorums meet', () => {
 
 describe('S36, who hands over takes nothing on', () => {
   it('refuses a command and a read meanwhile (R-051)', () => {
-    const invariant = handoverQuiet();
+    const invariant = transferQuiet();
     const cluster = led(invariant, 'a', 'b');
     cluster.step(invariant, 'a', { transferTo: 'b' }, { type: 'transfer' });
     cluster.step(invariant, 'a', {}, READ);
@@ -140,7 +140,7 @@ describe('S36, who hands over takes nothing on', () => {
   });
 
   it('accepts both once it is over', () => {
-    const invariant = handoverQuiet();
+    const invariant = transferQuiet();
     const cluster = led(invariant, 'a', 'b');
     cluster.step(invariant, 'a', { transferTo: 'b' }, { type: 'transfer' });
     cluster.step(invariant, 'a', { transferTo: undefined });

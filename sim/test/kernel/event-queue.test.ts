@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Agenda } from '../../src/kernel/event-queue.js';
+import { EventQueue } from '../../src/kernel/event-queue.js';
 
-function runAll(agenda: Agenda): void {
+function runAll(agenda: EventQueue): void {
   while (agenda.step(Number.POSITIVE_INFINITY)) continue;
 }
 
 describe('the agenda', () => {
   it('lets things happen in order of time, and in order of planning at one moment', () => {
-    const agenda = new Agenda();
+    const agenda = new EventQueue();
     const seen: string[] = [];
     for (const [ms, name] of [
       [5, 'c'],
@@ -23,7 +23,7 @@ describe('the agenda', () => {
   });
 
   it('skips what was cancelled and counts what happened', () => {
-    const agenda = new Agenda();
+    const agenda = new EventQueue();
     const seen: number[] = [];
     const bookings = Array.from({ length: 100 }, (_, at) =>
       agenda.at(100 - at, () => seen.push(at)),
@@ -35,7 +35,7 @@ describe('the agenda', () => {
   });
 
   it('stops at the given end, and what is planned for the past happens now', () => {
-    const agenda = new Agenda();
+    const agenda = new EventQueue();
     const seen: number[] = [];
     agenda.at(10, () => {
       agenda.at(4, () => seen.push(agenda.nowMs));

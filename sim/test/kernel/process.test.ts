@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { Agenda } from '../../src/kernel/event-queue.js';
+import { EventQueue } from '../../src/kernel/event-queue.js';
 import { ProcessClock } from '../../src/kernel/process-clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
 
-function createProcess(rate = 1): { agenda: Agenda; process: SimProcess; clock: ProcessClock } {
-  const agenda = new Agenda();
+function createProcess(rate = 1): { agenda: EventQueue; process: SimProcess; clock: ProcessClock } {
+  const agenda = new EventQueue();
   const clock = new ProcessClock(agenda.clock, { rate, bootOffsetMs: 500, wallOffsetMs: 0 });
   return { agenda, clock, process: new SimProcess('p', agenda, clock) };
 }
 
-function runUntil(agenda: Agenda, ms: number): void {
+function runUntil(agenda: EventQueue, ms: number): void {
   agenda.at(ms, () => undefined);
   while (agenda.step(ms)) continue;
 }

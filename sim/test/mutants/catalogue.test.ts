@@ -4,15 +4,15 @@ import { historyCheckers } from '../../src/checkers/history/index.js';
 import { allInvariants } from '../../src/checkers/invariants/checkers.js';
 import { emptyHistory } from '../../src/checkers/invariants/invariant.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
-import { UNSEEN_BUGS } from '../../src/mutants/catalogue/undetected.js';
-import { goesBySeeds } from '../../src/mutants/orders.js';
+import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/undetected.js';
+import { usesSeeds } from '../../src/mutants/orders.js';
 import { patchOf } from '../../src/mutants/patch.js';
 import { markdownRows } from '../../src/mutants/table.js';
 import { planStorm } from '../../src/harnesses/storm/index.js';
 import { NODE_RULES } from '../../src/harnesses/storm/run.js';
 
 describe('every planted bug', () => {
-  for (const bug of [...CATALOGUE, ...UNSEEN_BUGS]) {
+  for (const bug of [...CATALOGUE, ...UNDETECTED_BUGS]) {
     it(`${bug.id} stands on text that the source has exactly once, and builds`, () => {
       const files = new Set(bug.edits.map(({ file }) => file));
       expect(patchOf(bug).map(([url]) => url)).toHaveLength(files.size);
@@ -36,7 +36,7 @@ it('docs/internals/mutants.md is current', async () => {
     markdownRows(['Id', 'Class', 'The code …', 'Invariants', 'Harnesses'], rows).join('\n'),
     '## Detected only by unit tests',
     '`sim/src/mutants/catalogue/undetected.ts` gives the reason and the test for each.',
-    UNSEEN_BUGS.map(({ id, title }) => `- ${id}: ${title}\n`).join(''),
+    UNDETECTED_BUGS.map(({ id, title }) => `- ${id}: ${title}\n`).join(''),
   ];
   await expect(page.join('\n\n')).toMatchFileSnapshot('../../../docs/internals/mutants.md');
 });
@@ -44,7 +44,7 @@ it('docs/internals/mutants.md is current', async () => {
 describe('the catalogue', () => {
   it('has at least 40 bugs, each under an id of its own', () => {
     expect(CATALOGUE.length).toBeGreaterThanOrEqual(40);
-    const ids = [...CATALOGUE, ...UNSEEN_BUGS].map(({ id }) => id);
+    const ids = [...CATALOGUE, ...UNDETECTED_BUGS].map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
@@ -56,7 +56,7 @@ describe('the catalogue', () => {
   });
 
   it('has bugs of class a that go by seeds: class a is met in three ranges of them', () => {
-    const unmet = CATALOGUE.filter((bug) => bug.class === 'a' && !bug.by.some(goesBySeeds));
+    const unmet = CATALOGUE.filter((bug) => bug.class === 'a' && !bug.by.some(usesSeeds));
     expect(unmet.map(({ id }) => id)).toEqual([]);
   });
 

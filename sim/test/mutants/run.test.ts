@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { PlantedBug } from '../../src/mutants/bug.js';
+import type { Mutant } from '../../src/mutants/bug.js';
 import { isProof, runPlanted } from '../../src/mutants/run.js';
 
 /** A few votes short of a majority: nothing is easier to find. */
-const HALF_A_QUORUM: PlantedBug = {
+const HALF_A_QUORUM: Mutant = {
   id: 'T1',
   title: 'takes half of the cluster for a quorum',
   class: 'a',
@@ -18,7 +18,7 @@ const HALF_A_QUORUM: PlantedBug = {
   by: ['storm'],
 };
 
-const HARMLESS: PlantedBug = {
+const HARMLESS: Mutant = {
   ...HALF_A_QUORUM,
   id: 'T2',
   edits: [
@@ -30,7 +30,7 @@ const HARMLESS: PlantedBug = {
   ],
 };
 
-const BROKEN: PlantedBug = {
+const BROKEN: Mutant = {
   ...HALF_A_QUORUM,
   id: 'T3',
   edits: [
@@ -42,7 +42,7 @@ const BROKEN: PlantedBug = {
   ],
 };
 
-async function hunt(bug: PlantedBug): ReturnType<typeof runPlanted> {
+async function hunt(bug: Mutant): ReturnType<typeof runPlanted> {
   return runPlanted({ catalogue: [bug], ranges: 1, seedsMax: 2, stormMs: 6_000, cores: 1 });
 }
 

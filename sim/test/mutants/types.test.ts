@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import type { PlantedBug } from '../../src/mutants/bug.js';
+import type { Mutant } from '../../src/mutants/bug.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
-import { UNSEEN_BUGS } from '../../src/mutants/catalogue/undetected.js';
+import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/undetected.js';
 import { plant } from '../../src/mutants/plant.js';
 
-type Bug = Pick<PlantedBug, 'id' | 'edits'>;
+type Bug = Pick<Mutant, 'id' | 'edits'>;
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-const BUGS = [...CATALOGUE, ...UNSEEN_BUGS];
+const BUGS = [...CATALOGUE, ...UNDETECTED_BUGS];
 const FILES = [...new Set(BUGS.flatMap(filesOf))];
 const { options } = ts.parseJsonConfigFileContent(
   { extends: './tsconfig.lint.json', include: [], files: FILES },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { drawPlan } from '../../src/harnesses/replay/draw-plan.js';
-import { retellPlan } from '../../src/harnesses/replay/retell.js';
+import { tracePlan } from '../../src/harnesses/replay/trace-plan.js';
 import { LastLines } from '../../src/report/last-lines.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 
@@ -20,7 +20,7 @@ const plan = planOf(7, 2_000, [
 describe('the story of a run', () => {
   it('stands in columns: every line has its words at the same place', async () => {
     const lines: string[] = [];
-    const told = await retellPlan(engine, plan, {
+    const told = await tracePlan(engine, plan, {
       last: 5,
       tell: (line) => lines.push(line),
       heartbeats: true,
@@ -35,7 +35,7 @@ describe('the story of a run', () => {
 
   it('begins with its legend and the names of its columns', async () => {
     const lines: string[] = [];
-    const { heading } = await retellPlan(engine, plan, {
+    const { heading } = await tracePlan(engine, plan, {
       last: 5,
       tell: (line) => lines.push(line),
       heartbeats: false,
@@ -48,7 +48,7 @@ describe('the story of a run', () => {
   });
 
   it('tells roles, crashes, freezes and what clients do', async () => {
-    const { lastLines } = await retellPlan(engine, plan, { last: 10_000, heartbeats: true });
+    const { lastLines } = await tracePlan(engine, plan, { last: 10_000, heartbeats: true });
     const text = lastLines.join('\n');
     for (const mark of ['! ', '^ ', '~ ', '* ', '% ']) expect(text).toContain(mark);
     expect(text).toMatch(/c1 +#\d+ get k1 …/);
@@ -59,15 +59,15 @@ describe('the story of a run', () => {
   });
 
   it('leaves out heartbeats where they hide the rest', async () => {
-    const { lastLines } = await retellPlan(engine, plan, { last: 10_000, heartbeats: false });
+    const { lastLines } = await tracePlan(engine, plan, { last: 10_000, heartbeats: false });
     const text = lastLines.join('\n');
     expect(text).not.toMatch(/(sends|hears) n\d→n\d t\d heartbeat/);
     expect(text).toContain('pre-vote');
   });
 
   it('is the same twice, to the letter', async () => {
-    const one = await retellPlan(engine, plan, { last: 10_000, heartbeats: true });
-    const two = await retellPlan(engine, plan, { last: 10_000, heartbeats: true });
+    const one = await tracePlan(engine, plan, { last: 10_000, heartbeats: true });
+    const two = await tracePlan(engine, plan, { last: 10_000, heartbeats: true });
     expect(two).toEqual(one);
   });
 

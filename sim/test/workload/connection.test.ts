@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeListener } from '../../src/harnesses/storm/listeners.js';
 import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
 import { Cable } from '../../src/harnesses/workload/cable.js';
-import { Agenda } from '../../src/kernel/event-queue.js';
+import { EventQueue } from '../../src/kernel/event-queue.js';
 import { ProcessClock } from '../../src/kernel/process-clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
 
@@ -13,7 +13,7 @@ const ADDRESS = 'n1:7400';
 
 /** One client, one node that answers every request with `unwatched`, and the cable between. */
 class Pair {
-  readonly agenda = new Agenda();
+  readonly agenda = new EventQueue();
   readonly client = this.#process('c1');
   readonly node = this.#process('n1');
   readonly cable: Cable;

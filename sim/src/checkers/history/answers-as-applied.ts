@@ -35,10 +35,9 @@ interface Asked {
 }
 
 /**
- * I14, for what has no value of its own in the log: a transaction in the whole of its language, and
- * a delete of a range, were done as their client asked and answered as they were applied, step by
- * step. Whether that was right, I15 says. Calls that ask for the same and are told the same may
- * stand for each other.
+ * I14 for transactions and range deletes, which have no unique value in the log: each was applied
+ * as requested and answered as applied. I15 checks the result itself. Calls with equal requests and
+ * replies are interchangeable.
  */
 export class AnswersAsApplied implements StormChecker, EntryReader {
   readonly ids = ['I14'] as const;

@@ -1,5 +1,5 @@
 import { byteString, type ChangeEvent, type CommandResult } from '@raftd/protocol';
-import { type CanonicalEntry, type EntryReader, wasTurnedAway } from './canonical-log.js';
+import { type CanonicalEntry, type EntryReader, wasRejected } from './canonical-log.js';
 import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import { isKeyCommand, type KeyCommand, keyEffects } from './key-effects.js';
@@ -8,10 +8,9 @@ import { isSameContent } from './same-content.js';
 import { at, describeCommand } from './sentence.js';
 
 /**
- * I15: what a command changes of keys, what it answers, and whether it is refused follow from the
- * log before it and nothing else. Replicas that are wrong alike agree: so it is worked out here
- * once more, from the tables that follow the log, for every entry, also for those that no client
- * ever hears of. (Guards are judged by C3, the ends of leases by L6, L7 and L11.)
+ * I15: a key command's effects and result follow from the log before it. Replicas with the same bug
+ * agree with each other, so every entry is recomputed from independent tables. C3 checks guards;
+ * L6, L7 and L11 check lease ends.
  */
 export function appliedRight({ log, broken }: HistoryContext): StormChecker & EntryReader {
   /** Of the entry at hand; told once all others have had their say of it: they name causes. */
@@ -58,7 +57,7 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker & En
     finish: nothingLeft,
     onEntry: (entry) => {
       const { logged, isRepeat, result, changes } = entry;
-      if (logged === undefined || isRepeat || wasTurnedAway(result)) return;
+      if (logged === undefined || isRepeat || wasRejected(result)) return;
       if (isKeyCommand(logged.command)) return check(entry, logged.command);
       const stray = changes?.events.find(isWrite);
       if (stray !== undefined) wrong(entry, `is no write, and did ${describeEvents([stray])}`);

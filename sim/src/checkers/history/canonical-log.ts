@@ -46,9 +46,8 @@ export interface EntryReader {
 }
 
 /**
- * The one sequence that all nodes apply (I7). A node that does something else with an entry is
- * found here: other bytes (I7), or the same bytes with another outcome (L5: apply read a clock,
- * an option of its own, or an order that differs).
+ * The sequence that all nodes apply. Detects a node that applies different bytes (I7), or the same
+ * bytes with a different outcome (L5).
  */
 export class CanonicalLog implements StormChecker {
   readonly ids = ['I7', 'L5', 'C25'] as const;
@@ -146,7 +145,7 @@ export class CanonicalLog implements StormChecker {
     const { session, sequence } = logged.stamp;
     const ran = this.#ran.get(session) ?? new Map<number, CommandResult>();
     const first = ran.get(sequence);
-    if (first !== undefined || wasTurnedAway(result)) return first;
+    if (first !== undefined || wasRejected(result)) return first;
     this.#ran.set(session, ran.set(sequence, result));
     return undefined;
   }
@@ -204,7 +203,7 @@ const NOT_RUN: ReadonlySet<string> = new Set([
 ]);
 
 /** By the exactly-once check itself: the command did not run, or its answer is kept no more. */
-export function wasTurnedAway(result: CommandResult): boolean {
+export function wasRejected(result: CommandResult): boolean {
   if (result.type !== 'refused') return false;
   const { refusal } = result;
   const hasNoSession = refusal.code === 'CAPACITY_REACHED' && refusal.what === 'sessionsMax';

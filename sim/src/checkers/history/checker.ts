@@ -37,7 +37,7 @@ export function reporter(except: readonly string[]): Broken {
   };
 }
 
-/** The checkers that only read the log, or only act at once, have nothing left to do at the end. */
+/** The final step of checkers that have nothing to check at the end of a run. */
 export function nothingLeft(): void {
   return;
 }

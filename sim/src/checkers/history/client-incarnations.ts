@@ -1,7 +1,7 @@
 import type { StormEvent } from '../../harnesses/storm/events.js';
 
-/** A client that can act: its process lives and is not frozen. */
-export class ClientLives {
+/** Tracks which clients are running and not frozen. */
+export class ClientIncarnations {
   readonly #frozen = new Set<string>();
   readonly #dead = new Set<string>();
   /** Times it was frozen, over all its lives. */

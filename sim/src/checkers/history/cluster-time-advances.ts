@@ -21,11 +21,10 @@ interface Proposed {
 }
 
 /**
- * L7, the other side: cluster time does not stand still either, or no lease would ever run out.
- * While one leader proposes steadily it gains at least what the slowest clock counts. Nothing is
- * demanded over changes of leader and stalls, which may lose time.
+ * L7: cluster time must advance, or leases would never expire. Under a leader that proposes
+ * steadily, it runs at least as fast as the slowest clock. Leader changes and stalls may lose time.
  */
-export function clusterTimeGoesOn({ profile, probe, broken }: HistoryContext): StormChecker {
+export function clusterTimeAdvances({ profile, probe, broken }: HistoryContext): StormChecker {
   const slowest = 1 + CLOCK_RATE_BOUND * Math.min(0, ...profile.nodeSkews);
   let first: Proposed | undefined;
   let last: Proposed | undefined;

@@ -17,13 +17,10 @@ interface Append {
 }
 
 /**
- * L7 in true time: cluster time never runs faster than the fastest node's clock, over all changes
- * of leader, stalls and steps of wall clocks. As a lease ends only `ttl` of cluster time after the
- * stamp of its last renewal (`leases.ts`), it lives at least ttl / (1 + ρ) of true time from then,
- * and the holder, who counts from the send, has stopped before.
- *
- * For any two entries: stamp − stamp ≤ rate · (true time between their proposals). With
- * φ = stamp − rate · time it is enough to hold each against the lowest φ so far.
+ * L7 in true time: cluster time never runs faster than the fastest node's clock. A lease therefore
+ * lasts at least ttl / (1 + ρ) from its last renewal, and its holder stops earlier.
+ * For any two entries, the timestamps differ by at most rate · (true time between the proposals).
+ * With φ = timestamp − rate · time, it is enough to compare each entry with the lowest φ so far.
  */
 export function clusterTimeTrue(context: HistoryContext): StormChecker & EntryReader {
   const { profile, probe, broken } = context;

@@ -12,8 +12,8 @@ interface Past {
 /** Not there, or nobody leads and nobody waits: the log does not tell which. */
 const VACANT = '';
 
-/** What every election was, after every entry. */
-export class ElectionsPast {
+/** The state of every election after each entry. */
+export class ElectionHistory {
   readonly #past = new Map<string, Past[]>();
 
   follow(entry: CanonicalEntry, elections: ElectionTable): void {

@@ -78,7 +78,7 @@ export function leaderOf(election: ElectionState | undefined): GrantState | unde
   return oldest?.shared === true ? undefined : oldest;
 }
 
-/** Elections as the changes of the log tell them. */
+/** Election state, derived from the changes in the log. */
 export class ElectionTable {
   readonly #leases: LeaseTable;
   readonly #elections = new Map<string, ElectionState>();

@@ -26,7 +26,7 @@ const NEVER_TOLD: ReadonlySet<ErrorCode> = new Set(['STALE_REQUEST']);
 /** The caller's own abort rejects with the caller's reason: no error of the library. */
 const ABORTED = 'ABORTED';
 
-/** C20: every failed call has a code of the table, and a class that the table allows for it. */
+/** C20: every failed call has a documented error code and a class allowed for that code. */
 export function errorsDocumented({ broken, profile }: HistoryContext): StormChecker {
   const hasSmallEntries = profile.tight?.settings.keysPerEntryMax !== undefined;
   const isWrong = (code: ErrorCode): boolean =>

@@ -1,6 +1,6 @@
 import { utf8ByteString } from '@raftd/protocol';
 import type { Answer, Call, OperationReturned, StormEvent } from '../../harnesses/storm/events.js';
-import { type CanonicalEntry, type EntryReader, wasTurnedAway } from './canonical-log.js';
+import { type CanonicalEntry, type EntryReader, wasRejected } from './canonical-log.js';
 import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import type { KeyVersion } from './key-table.js';
@@ -24,10 +24,9 @@ export function writeName(key: string, value: string): string {
 }
 
 /**
- * I14: a write takes effect at most once, over retries and fail-over; exactly once, and as it was
- * told, if it was answered; and never if its client was told that it did not happen. It is bound to
- * the lease that was asked for. A request that comes again, of any kind, gets its first answer.
- * (Deletes have no value that names them: `linearizability.ts` counts them at the end.)
+ * I14: across retries and failovers, a write takes effect at most once: exactly as reported if it
+ * succeeded, and never if it was rejected. It uses the requested lease. A repeated request gets its
+ * first reply. Deletes have no unique value, so `linearizability.ts` counts them at the end.
  */
 export class ExactlyOnce implements StormChecker, EntryReader {
   readonly ids = ['I14'] as const;
@@ -60,7 +59,7 @@ export class ExactlyOnce implements StormChecker, EntryReader {
     if (changes !== undefined) {
       const what = `${changes.events.length} changes at revision ${changes.revision}`;
       this.#broken(`${again} is a repeated request and took effect again: ${what}`);
-    } else if (!wasTurnedAway(result) && !isSameContent(result, firstResult)) {
+    } else if (!wasRejected(result) && !isSameContent(result, firstResult)) {
       this.#broken(`${again} is a repeated request and was not answered as at first`);
     }
   }

@@ -3,7 +3,7 @@ import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import type { GrantState } from './election-table.js';
 
-/** C1: every grant stands on a live lease. */
+/** C1: every grant has a live lease. */
 export function grantsLive({ log, broken }: HistoryContext): StormChecker & EntryReader {
   const check = (index: number, { election, campaignId, token, lease }: GrantState): void => {
     if (log.leases.get(lease) !== undefined) return;

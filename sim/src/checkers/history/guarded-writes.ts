@@ -23,10 +23,9 @@ interface AskedWrite {
 }
 
 /**
- * C3: a guarded write changes something only if, at its place in the log, its grant is current and
- * not ending; it is FENCED only if that is not so; and the guard that the log has is the one that
- * the client gave. A fence kept for a resource moves for such a grant alone, of the election to
- * which it was bound first, and always for such a grant.
+ * C3: a guarded write takes effect only if its grant is current and not ending, and fails with
+ * FENCED only otherwise. The logged guard equals the client's. A resource's fence advances exactly
+ * for such grants of the election that it was first bound to.
  */
 export class GuardedWrites implements StormChecker, EntryReader {
   readonly ids = ['C3'] as const;

@@ -1,7 +1,7 @@
 import type { LeadershipEnded, LeadershipWon, StormEvent } from '../../harnesses/storm/events.js';
 import type { EntryReader } from './canonical-log.js';
 import type { HistoryContext, StormChecker } from './checker.js';
-import { ClientLives } from './client-incarnations.js';
+import { ClientIncarnations } from './client-incarnations.js';
 import type { GrantState } from './election-table.js';
 import { at } from './sentence.js';
 
@@ -13,13 +13,11 @@ interface Handle {
 }
 
 /**
- * L4: no client holds what the cluster has given to another. From the true time at which the first
- * node applies a newer grant of an election, no handle with an older token passes `assertHeld()`;
- * of those who share, none whose grant has ended, and never more than there are permits. Only where
- * an operator would not wait may the one before go on, for as long as its lease had left. One that
- * was lost once never passes again. Only frozen clients are not asked, until they thaw; and handles
- * are asked only when they must be over, as asking moves them. (A write to the resource says
- * nothing here: it arrives later than its worker asked.)
+ * L4: once any node applies a newer grant, no handle with an older token passes `assertHeld()`. For
+ * shared grants, no ended grant passes, and never more than the permits. After a forced eviction,
+ * the old holder may continue for the rest of its lease. A lost handle never passes again.
+ * Frozen clients are checked when they resume. Checking changes a handle, so it is checked only
+ * when it must be lost. Resource writes are no evidence, because they arrive late.
  */
 export class HeldInTrueTime implements StormChecker, EntryReader {
   readonly ids = ['L4'] as const;
@@ -32,7 +30,7 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
     'leadership-ended',
   ] as const;
   readonly #context: HistoryContext;
-  readonly #lives = new ClientLives();
+  readonly #lives = new ClientIncarnations();
   /** Of live processes, by token. */
   readonly #handles = new Map<bigint, Handle>();
 

@@ -1,12 +1,12 @@
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
 import type { StormProfile } from '../../harnesses/storm/profile.js';
-import { hasWildClocks } from '../../harnesses/storm/unbounded-clocks.js';
+import { hasUnboundedClocks } from '../../harnesses/storm/unbounded-clocks.js';
 import { AnswersAsApplied } from './answers-as-applied.js';
 import { appliedRight } from './applied-right.js';
 import { CanonicalLog, type EntryReader } from './canonical-log.js';
 import type { HistoryContext, HistoryProbe, StormChecker } from './checker.js';
 import { reporter } from './checker.js';
-import { clusterTimeGoesOn } from './cluster-time-advances.js';
+import { clusterTimeAdvances } from './cluster-time-advances.js';
 import { clusterTimeTrue } from './cluster-time.js';
 import { errorsDocumented } from './errors-documented.js';
 import { ExactlyOnce } from './exactly-once.js';
@@ -18,7 +18,7 @@ import { leaseFrees } from './lease-frees.js';
 import { leasesKept } from './leases.js';
 import { Linearizability } from './linearizability.js';
 import { ObserversGapless } from './observers-gapless.js';
-import { LooksFresh } from './queries-fresh.js';
+import { QueriesFresh } from './queries-fresh.js';
 import { oneHolder } from './one-holder.js';
 import { ProgressKept } from './progress-kept.js';
 import { promotion } from './promotion.js';
@@ -65,21 +65,21 @@ export function historyCheckers(
     new ProgressKept(context),
     appliedRight(context),
     new AnswersAsApplied(context),
-    ...(!hasWildClocks(profile) ? [new HeldInTrueTime(context), new StopBudget(context)] : []),
+    ...(!hasUnboundedClocks(profile) ? [new HeldInTrueTime(context), new StopBudget(context)] : []),
     winsGranted(context),
     resourceGuard(context),
     errorsDocumented(context),
     new ReadsFresh(context),
-    new LooksFresh(context),
+    new QueriesFresh(context),
     new WatchGapless(context),
     new ObserversGapless(context),
     new Linearizability(context),
   ];
   for (const reader of readers) log.read(reader);
-  return [log, clusterTimeGoesOn(context), ...readers];
+  return [log, clusterTimeAdvances(context), ...readers];
 }
 
-/** The checkers as one observer: each event goes to those alone that want its type. */
+/** Dispatches each event to the checkers that subscribe to its type. */
 export class HistoryObserver implements StormObserver {
   readonly wants: readonly StormEvent['type'][];
   readonly #checkers: readonly StormChecker[];

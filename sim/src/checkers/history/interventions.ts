@@ -4,10 +4,7 @@ import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/**
- * C26: an operator ends exactly the grant that he saw, and nothing where it is no longer current;
- * and nobody is told that it is not who is right.
- */
+/** C26: an operator's request ends the grant that it names if and only if that grant is current. */
 export function interventionsExact({ log, broken }: HistoryContext): StormChecker & EntryReader {
   return {
     ids: ['C26'],

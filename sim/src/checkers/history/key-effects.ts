@@ -32,8 +32,8 @@ export function isKeyCommand(command: Command): command is KeyCommand {
 }
 
 /**
- * What a command that is not refused does to the keys that `table` has: told anew from DESIGN
- * section 6, without any code of the machine. `entryMax`: keys that one entry may touch.
+ * Computes the effects of an accepted key command, independently of the state machine's code.
+ * `entryMax` is the number of keys that one entry may touch.
  */
 export function keyEffects(table: KeyTable, command: KeyCommand, entryMax: number): KeyEffects {
   const draft = new Draft(table, entryMax);

@@ -13,8 +13,8 @@ export const KEY_REFUSALS: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
 type Tables = Pick<CanonicalLog, 'keys' | 'leases'>;
 
 /**
- * Why a command on keys, whose guards hold, must be refused: told from the tables alone. Nothing of
- * it is done then. A transaction counts on the safe side: what two steps touch counts twice.
+ * Computes why a key command with valid guards must be rejected. A key that two steps of a
+ * transaction touch counts twice toward the limit.
  */
 export function keyRefusal(
   tables: Tables,

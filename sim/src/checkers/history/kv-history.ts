@@ -39,16 +39,11 @@ export function callOf(id: number): number {
 }
 
 /**
- * What clients saw of the keys. Refused calls and failed reads are left out. Stale reads promise no
- * order.
- *
- * The log serves as an oracle, as in etcd's robustness tests, to cut the search short: a write of
- * unknown outcome (its client may be dead) was done before its first apply anywhere, or, if no
- * entry ever wrote its value, not at all. Deletes of unknown outcome share out the deletes in the
- * log that nobody claims; one that is left over had no effect.
- *
- * A range falls into one read a key, all at the one revision that was answered: revisions are the
- * order of changes, so that nothing is lost, and keys stay apart that no transaction joins.
+ * The key history as clients saw it, without rejected calls and failed or stale reads.
+ * As in etcd's robustness tests, the log shortens the search: a write with an unknown outcome took
+ * effect by its first apply, or never if no entry has its value. Deletes with unknown outcomes are
+ * matched to unclaimed deletes in the log; the rest had no effect. A range becomes one read per key
+ * at the returned revision, so keys can be searched separately.
  */
 export class KvHistory {
   readonly #context: HistoryContext;

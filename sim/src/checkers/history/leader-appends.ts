@@ -1,7 +1,7 @@
 import type { Entry } from '@raftd/raft';
 import type { StormEvent } from '../../harnesses/storm/events.js';
 
-/** Those of its own term that a node appended, as a leader, in this step: what it proposed now. */
+/** Returns the entries that a leader appended in its own term during this step. */
 export function leaderAppends(event: StormEvent): readonly Entry[] {
   if (event.type !== 'stepped' || event.after.role !== 'leader') return NOTHING;
   const { view, after, log } = event;

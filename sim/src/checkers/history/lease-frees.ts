@@ -15,9 +15,8 @@ const SLACK_TIMEOUTS = 20;
 const NO_EVENTS = [] as const;
 
 /**
- * L11: in liveness mode a lease that nobody renews is gone soon after its time, whatever became
- * of the leaders that saw it granted; so what its holder had is free for others. Soon by cluster
- * time, and soon by true time: clocks of leaders may not make it last. Its keys go with it.
+ * L11: in the liveness phase, an unrenewed lease and its keys are removed soon after the TTL, in
+ * both cluster time and true time, regardless of leader changes.
  */
 export function leaseFrees({
   log,

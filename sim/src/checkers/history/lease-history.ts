@@ -20,7 +20,7 @@ interface LeasePast {
 }
 
 /** When the state that was shown must have stood. */
-export interface LookWindow {
+export interface QueryWindow {
   readonly fromIndex: number;
   readonly fromClusterTimeMs: number;
   readonly toClusterTimeMs: number;
@@ -31,8 +31,8 @@ interface SeenLeases {
   readonly more: boolean;
 }
 
-/** What every lease was, after every entry. */
-export class LeasesPast {
+/** The state of every lease after each entry. */
+export class LeaseHistory {
   /** In the order in which they were granted, as lists show them. */
   readonly #leases = new Map<string, LeasePast>();
   /** Entries that changed any lease. */
@@ -74,7 +74,7 @@ export class LeasesPast {
   }
 
   /** `one`: only it was asked for; otherwise all, of which the first are shown. */
-  stood(seen: SeenLeases, one: string | undefined, window: LookWindow): boolean {
+  stood(seen: SeenLeases, one: string | undefined, window: QueryWindow): boolean {
     const { fromIndex } = window;
     const moments = [fromIndex];
     for (let place = this.#moments.length - 1; place >= 0; place -= 1) {
@@ -87,7 +87,7 @@ export class LeasesPast {
     );
   }
 
-  #isOne({ leases }: SeenLeases, id: string, index: number, window: LookWindow): boolean {
+  #isOne({ leases }: SeenLeases, id: string, index: number, window: QueryWindow): boolean {
     const lease = this.#leases.get(id);
     const isThere = lease !== undefined && stateAt(lease, index) !== undefined;
     const [seen] = leases;
@@ -95,7 +95,7 @@ export class LeasesPast {
     return isSeen(seen, lease, index, window);
   }
 
-  #isList({ leases, more }: SeenLeases, index: number, window: LookWindow): boolean {
+  #isList({ leases, more }: SeenLeases, index: number, window: QueryWindow): boolean {
     let place = 0;
     for (const lease of this.#leases.values()) {
       if (stateAt(lease, index) === undefined) continue;
@@ -123,7 +123,7 @@ function stateAt({ past, endedBy }: LeasePast, at: number): Past | undefined {
   return at >= endedBy ? undefined : past.findLast(({ index }) => index <= at);
 }
 
-function isSeen(seen: SeenLease, lease: LeasePast, index: number, window: LookWindow): boolean {
+function isSeen(seen: SeenLease, lease: LeasePast, index: number, window: QueryWindow): boolean {
   const state = stateAt(lease, index);
   if (state === undefined || seen.lease !== lease.id || seen.ttlMs !== lease.ttlMs) return false;
   if (seen.attempt !== state.attempt || seen.ending !== state.ending) return false;

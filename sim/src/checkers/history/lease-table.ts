@@ -45,10 +45,7 @@ interface NamedLease {
   readonly renewals: number;
 }
 
-/**
- * Leases as they have to live, told from the log alone: what the machine answers is held against
- * it.
- */
+/** The expected lease state, derived from the log and compared with the state machine's results. */
 export class LeaseTable {
   readonly #live = new Map<LeaseId, LeaseState>();
   readonly #ended = new Map<LeaseId, EndedLease>();

@@ -5,11 +5,11 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L6: an expiry has no effect on a lease that was renewed since the leader looked. L7: nothing
- * shortens a lease but the end of its connection: it does not expire before its time, and a renewal
- * that is new moves it. L8: a renewal after the end never revives, and one that is old moves
- * nothing. What a renewal names are the grants that live on its lease: a holder that is not named
- * stops (L7), one that is named without right goes on (L8).
+ * L6: an expiry has no effect if the lease was renewed after it was decided.
+ * L7: only a closed connection shortens a lease, and a new renewal extends it.
+ * L8: a renewal never revives a lease, and an old renewal extends nothing.
+ * A renewal must list exactly the live grants of its lease: a missing one stops its holder (L7),
+ * and an extra one lets a former holder continue (L8).
  */
 export function leasesKept(context: HistoryContext): StormChecker & EntryReader {
   const { log } = context;

@@ -15,11 +15,7 @@ import { callOf, KvHistory } from './kv-history.js';
 import { LockHistory } from './lock-history.js';
 import { at } from './sentence.js';
 
-/**
- * At the end of the run: is there an order of all that clients were told of keys, and one of all
- * that they were told of elections, which a single copy could have given (I12, L10)? Black box:
- * what the cluster did inside is not asked, except for what it does by itself (lease ends).
- */
+/** Checks at the end of a run that the key and election histories are linearizable (I12, L10). */
 export class Linearizability implements StormChecker, EntryReader {
   readonly ids = ['linearizability', 'undecided', 'I14'] as const;
   readonly wants = [

@@ -51,12 +51,10 @@ interface Moment {
 const STRANGER = 'stranger';
 
 /**
- * Elections as fenced locks. Clients say when they won, who they were told holds it, and which
- * writes in the name of a grant were accepted or refused, by the cluster or by a resource (which
- * refuses what is older than something granted). The log says when the cluster ended a grant, and
- * when it made one of which no client was told: at its entry's first apply, for every operation of
- * a lower index was called by then, and none of a higher index has returned. Campaigns that gave up
- * say nothing: perhaps nobody held it and no leader could be reached.
+ * The election history, modeled as fenced locks. Clients report wins, observed holders, and
+ * accepted or rejected writes. The log adds grant ends and unreported grants at their entry's first
+ * apply: by then every earlier operation was called and no later one has returned. Abandoned
+ * campaigns are omitted, because they may never have reached a leader.
  */
 export class LockHistory {
   readonly #context: HistoryContext;

@@ -29,10 +29,9 @@ interface Observation {
 type Opened = Extract<WatchSeen, { readonly type: 'watch-opened' }>;
 
 /**
- * L9, elections: an observer is told the present state, then every hand-over and every vacancy, in
- * the order of tokens, each once. It may leave some out only where a node told it that it no longer
- * has them: then it begins anew with what holds now. Once the core has converged it is told how
- * things stand.
+ * L9 for elections: an observer sees the current state, then each holder change and vacancy once,
+ * in token order. It may skip to the current state only after a compaction notice. After the
+ * cluster recovers, it must be up to date.
  */
 export class ObserversGapless implements StormChecker, EntryReader {
   readonly ids = ['L9'] as const;

@@ -10,9 +10,8 @@ type Holders = Map<bigint, boolean>;
 type Granted = Extract<ChangeEvent, { readonly type: 'granted' }>;
 
 /**
- * L2: at every place of the log an election has at most one grant, or as many that share it as
- * there are permits; whoever wants it alone comes only after all others have ended. The same
- * revision may do both.
+ * L2: an election has at most one exclusive grant, or shared grants up to its permits. One revision
+ * may end a grant and create the next.
  */
 export function oneHolder(context: HistoryContext): StormChecker & EntryReader {
   const { log, broken } = context;

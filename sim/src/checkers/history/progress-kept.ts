@@ -30,9 +30,8 @@ export function checkpointKey(election: string): string {
 }
 
 /**
- * L12: work goes on where it stopped. Whoever resumes reads the last checkpoint of whoever led
- * before; each one follows that which stood, so that nothing is done twice or left out; and one
- * that was acknowledged is there.
+ * L12: a new leader reads the last checkpoint, each checkpoint follows the previous one, and
+ * acknowledged checkpoints are stored.
  */
 export class ProgressKept implements StormChecker, EntryReader {
   readonly ids = ['L12'] as const;

@@ -5,9 +5,8 @@ import type { ElectionState, GrantState, WaitingState } from './election-table.j
 import { at } from './sentence.js';
 
 /**
- * C5: whoever is first in line among those whose lease has time left is granted in the very entry
- * that makes room (or that gives the waiting time again), and nobody out of turn, nor while the
- * election is paused or its lock delay runs.
+ * C5: the first candidate with an unexpired lease is granted in the entry that makes this possible.
+ * There are no grants out of turn, or during a pause or lock delay.
  */
 export function promotion({ log, broken }: HistoryContext): StormChecker & EntryReader {
   /** Cluster time left after `entry`: only candidates whose lease has some are granted. */

@@ -1,16 +1,21 @@
 import { describeElection, describeSeenLease } from '../../report/describe-call.js';
-import type { Answer, Look, OperationReturned, StormEvent } from '../../harnesses/storm/events.js';
+import type {
+  Answer,
+  StateQuery,
+  OperationReturned,
+  StormEvent,
+} from '../../harnesses/storm/events.js';
 import type { CanonicalEntry, EntryReader } from './canonical-log.js';
 import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
-import { ElectionsPast } from './election-history.js';
-import { LeasesPast } from './lease-history.js';
+import { ElectionHistory } from './election-history.js';
+import { LeaseHistory } from './lease-history.js';
 import { at } from './sentence.js';
 
 interface AskedLook {
   readonly client: string;
   readonly operation: number;
-  readonly look: Look;
+  readonly look: StateQuery;
   readonly stale: boolean;
   readonly askedAtMs: number;
   /** What some node had applied when it was asked. */
@@ -19,18 +24,17 @@ interface AskedLook {
 }
 
 /**
- * I12 of elections and leases: what a look shows stood so, all of it at once, after some entry no
- * older than the last that was applied anywhere when it was asked. A stale one may show anything
- * that ever stood.
+ * I12 for elections and leases: a query returns the state after one entry, no older than the last
+ * entry applied when it began. A stale query may return any past state.
  */
-export class LooksFresh implements StormChecker, EntryReader {
+export class QueriesFresh implements StormChecker, EntryReader {
   readonly ids = ['I12'] as const;
   readonly wants = ['operation-invoked', 'operation-returned'] as const;
   readonly finish: () => void = nothingLeft;
   readonly #context: HistoryContext;
   readonly #asked = new Map<number, AskedLook>();
-  readonly #elections = new ElectionsPast();
-  readonly #leases = new LeasesPast();
+  readonly #elections = new ElectionHistory();
+  readonly #leases = new LeaseHistory();
 
   constructor(context: HistoryContext) {
     this.#context = context;
@@ -94,7 +98,7 @@ export class LooksFresh implements StormChecker, EntryReader {
   }
 }
 
-function nameOf(look: Look): string {
+function nameOf(look: StateQuery): string {
   if (look.type === 'election') return look.election;
   return look.type === 'lease' ? `lease ${look.lease}` : `all ${look.type}`;
 }

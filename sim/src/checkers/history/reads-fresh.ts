@@ -21,8 +21,8 @@ interface AskedRead {
 }
 
 /**
- * I12: a read shows nothing older than what was applied anywhere when it was asked. Every read, a
- * stale one too, shows records that some entry really made. A range shows one revision, whole.
+ * I12: a read reflects everything applied before it began. Every read, even a stale one, returns
+ * records that were written. A range returns one complete revision.
  */
 export class ReadsFresh implements StormChecker {
   readonly ids = ['I12'] as const;

@@ -4,9 +4,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L13: whoever takes a lost leadership back had it still. The grant that he names was his and in
- * force; it ends, and his new one with a greater token is made, in one entry: nobody led between,
- * and nobody else was put off.
+ * L13: a reclaim names the caller's own current grant. One entry replaces it with a grant that has
+ * a greater token, and affects no other holder.
  */
 export function reclaimsOwn({ log, broken }: HistoryContext): StormChecker & EntryReader {
   const onReclaimed = (entry: CanonicalEntry): void => {

@@ -3,10 +3,7 @@ import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/**
- * L3: what a resource accepts carries tokens that never decrease, none below the highest it has
- * seen; and it refuses nobody who holds the newest.
- */
+/** L3: a resource never accepts a token below its highest, and never rejects the newest. */
 export function resourceGuard({ probe, broken }: HistoryContext): StormChecker {
   /** The write with the highest token, accepted or not, by election. */
   const highest = new Map<string, { readonly write: ResourceWrite; readonly atMs: number }>();

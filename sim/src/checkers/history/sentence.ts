@@ -1,6 +1,6 @@
 import type { LoggedCommand } from '@raftd/protocol';
 
-/** True time, for people. */
+/** Formats a true time for messages. */
 export function at(trueMs: number): string {
   return `t=${(trueMs / 1000).toFixed(3)} s`;
 }

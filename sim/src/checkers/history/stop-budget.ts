@@ -4,7 +4,7 @@ import type { LeadershipEnded, LeadershipWon, StormEvent } from '../../harnesses
 import type { CanonicalEntry, EntryReader } from './canonical-log.js';
 import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
-import { ClientLives } from './client-incarnations.js';
+import { ClientIncarnations } from './client-incarnations.js';
 import { at } from './sentence.js';
 
 /** As the client documents it: how long after the signal the lease may pass on, ms. */
@@ -21,9 +21,8 @@ interface Expired {
 }
 
 /**
- * L4, second half: the signal of a handle that runs out aborts a whole stop budget before the
- * cluster gives the grant to another, so that work can stop in time. Clients that were frozen while
- * they led are left out: they hear of it late.
+ * L4: an expiring handle's signal aborts a full stop budget before the next grant, so that work can
+ * stop in time. Clients that were frozen while leading are exempt.
  */
 export class StopBudget implements StormChecker, EntryReader {
   readonly ids = ['L4'] as const;
@@ -37,7 +36,7 @@ export class StopBudget implements StormChecker, EntryReader {
   ] as const;
   readonly finish: () => void = nothingLeft;
   readonly #context: HistoryContext;
-  readonly #lives = new ClientLives();
+  readonly #lives = new ClientIncarnations();
   readonly #leading = new Map<bigint, { readonly won: LeadershipWon; readonly freezes: number }>();
   /** Of each election, the handle that ran out last. */
   readonly #expired = new Map<string, Expired>();

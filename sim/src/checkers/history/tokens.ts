@@ -5,9 +5,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L1: fencing tokens strictly increase in the order of the log, over the whole run and all
- * elections. A campaign has one token for life: renewals and repeated campaigns tell it, they
- * never mint another.
+ * L1: fencing tokens strictly increase in log order, across all elections. Renewals and repeated
+ * campaigns return the existing token.
  */
 export function tokensIncrease({ broken }: HistoryContext): StormChecker & EntryReader {
   let last: { readonly token: bigint; readonly index: number } | undefined;

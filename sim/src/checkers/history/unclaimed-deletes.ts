@@ -20,11 +20,9 @@ export interface LoggedDelete {
 }
 
 /**
- * The log shows every delete that had an effect and what it asked for, but not whose it was. Those
- * that no answer claims were done by calls of unknown outcome: each such call takes the first that
- * it can have done. Calls that could have done the same asked for the same, and are alike in all
- * that anybody saw, so that any choice does. What is left over then nobody did: a delete that was
- * done twice, or although its client was told that it was not.
+ * The log does not identify the call behind a delete. Each call with an unknown outcome takes the
+ * first matching delete that no reply accounts for; such calls are interchangeable. A leftover
+ * delete ran twice, or ran although it was reported as rejected.
  */
 export class UnclaimedDeletes {
   readonly #logged: LoggedDelete[] = [];

@@ -23,9 +23,8 @@ interface KeyWatch {
 }
 
 /**
- * L9, keys: what a watch shows are the changes of the log in its scope, in order, each once, none
- * skipped, from the revision with which it begins to the last that it shows, over however many
- * connections. Once the core has converged it is shown all that is in the log.
+ * L9 for keys: a watch delivers each change in its scope once, in order, across reconnects. After
+ * the cluster recovers, it must have delivered all of them.
  */
 export class WatchGapless implements StormChecker {
   readonly ids = ['L9'] as const;

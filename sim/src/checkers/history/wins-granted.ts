@@ -3,10 +3,7 @@ import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/**
- * L10: leadership starts only on a grant that the state machine made: election, campaign, lease
- * and token stand in the log before the client knows them. (K-044: nothing is ever inferred.)
- */
+/** L10: a grant is in the log before its client starts to lead (K-044). */
 export function winsGranted({ log, probe, broken }: HistoryContext): StormChecker {
   const onWon = ({ client, election, token, holder, lease }: LeadershipWon): void => {
     const grant = log.elections.grantOf(token);

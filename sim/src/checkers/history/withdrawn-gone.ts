@@ -3,7 +3,7 @@ import type { HistoryContext, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** C6: whoever was withdrawn stands no more, though its campaign may still have been on its way. */
+/** C6: a withdrawn campaign stays withdrawn, even if its request arrives late. */
 export function withdrawnGone({ broken }: HistoryContext): StormChecker & EntryReader {
   /** By lease and campaign. */
   const withdrawn = new Set<string>();

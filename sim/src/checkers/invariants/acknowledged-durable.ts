@@ -5,8 +5,8 @@ import type { CreateInvariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
- * S7: an acknowledgement of i says that everything up to i is durable here and is what the
- * leader of that term has there, or that a snapshot stands for it. R-069, R-074, R-029.
+ * S7: acknowledged entries are durable and match the leader's, or are covered by a snapshot (R-069,
+ * R-074, R-029).
  */
 export const acknowledgedDurable: CreateInvariant = (history) => {
   /** Of each term's leader, by index; leaders only append (S8), so longer replaces shorter. */

@@ -2,8 +2,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S5: in each life entries are applied in order, each exactly once, only when committed; a snapshot
- * takes the place of those that it holds, and never takes the machine back (R-066).
+ * S5: each process applies only committed entries, once and in order. A snapshot replaces the
+ * entries that it covers and never moves the state back (R-066).
  */
 export function appliedInOrder(): Invariant {
   const applied = new Map<string, number>();

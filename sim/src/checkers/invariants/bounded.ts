@@ -22,10 +22,9 @@ const HELD_KINDS = 9;
 const FETCHED_TAIL = 0.5;
 
 /**
- * S32: windows and queues stay within their limits, and what is acknowledged is in flight no more:
- * a window that keeps it stands closed long before it is full. Of what a snapshot holds, no more
- * than the tail stays in the log, or half of the largest log where it was cut by a leader whose
- * peer was fetching; and of former members only those that a later one may give way to.
+ * S32: windows and queues stay within their limits, and acknowledged appends leave the window.
+ * Compaction keeps only the configured tail, or half the maximum log while a peer fetches a
+ * snapshot. Old configurations are kept only while a truncation could restore them.
  */
 export function bounded(bounds: Bounds): Invariant {
   /** Snapshots whose node kept more of its log for a peer: it does so until its next. */

@@ -13,7 +13,7 @@ import { configurationFollowsLog } from './configuration-follows-log.js';
 import { durableBeforeSent } from './durable-before-sent.js';
 import { electionQuorum } from './election-quorum.js';
 import { electionSafety } from './election-safety.js';
-import { handoverQuiet } from './transfer-quiet.js';
+import { transferQuiet } from './transfer-quiet.js';
 import type { History, Invariant } from './invariant.js';
 import { emptyHistory } from './invariant.js';
 import { leaderAppendOnly } from './leader-append-only.js';
@@ -27,7 +27,7 @@ import { logOrdered } from './log-ordered.js';
 import { preVoteHarmless } from './pre-vote-harmless.js';
 import { progressTrue } from './progress-true.js';
 import { promiseKept } from './promise-kept.js';
-import { quorumsMeet } from './quorums-intersect.js';
+import { quorumsIntersect } from './quorums-intersect.js';
 import { readConfirmed } from './read-confirmed.js';
 import { leaseReadFresh, readFresh } from './read-fresh.js';
 import { roleConsistent } from './role-consistent.js';
@@ -51,7 +51,7 @@ export function allInvariants(history: History, bounds: Bounds): readonly Invari
     leaseExclusive(history),
     leaseGivenUp(),
     configurationFollowsLog(),
-    quorumsMeet(),
+    quorumsIntersect(),
     voteOnce(),
     promiseKept(),
     readConfirmed(),
@@ -72,7 +72,7 @@ export function allInvariants(history: History, bounds: Bounds): readonly Invari
     leaderStartsClean(),
     roleConsistent(),
     preVoteHarmless(),
-    handoverQuiet(),
+    transferQuiet(),
     bounded(bounds),
   ];
 }
@@ -84,7 +84,7 @@ export interface CheckerOptions {
   readonly clocksHold?: boolean;
 }
 
-/** Runs the invariants over everything that happens; the first that breaks throws. */
+/** Checks the invariants on every event and throws at the first violation. */
 export class Checkers implements WorldObserver {
   readonly history: History = emptyHistory();
   readonly wants: readonly Handled[] = HANDLED;

@@ -5,9 +5,8 @@ import type { CreateInvariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S15: when a leader moves its commit index, a quorum of the disks of its members holds that entry,
- * in both halves of a joint configuration. The leader's own disk counts like any other, and only if
- * it votes (R-025); nodes that are down count with what they have on disk.
+ * S15: a committed entry is on a quorum of disks, in both halves of a joint configuration. The
+ * leader's disk counts only if it is a voter (R-025). Disks of stopped nodes count.
  */
 export const commitDurable: CreateInvariant = (history) => ({
   id: 'S15',

@@ -2,8 +2,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S4: while a node lives its commit index never falls, over a restart not below its snapshot, and
- * it never passes the last entry.
+ * S4: the commit index never decreases in a running node, restarts at or above the snapshot, and
+ * never exceeds the last index.
  */
 export function commitMonotonic(): Invariant {
   return {

@@ -2,7 +2,7 @@ import type { LogIndex, Term } from '@raftd/raft';
 import type { CreateInvariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S14: what any node ever reported committed is the same for ever, on every node. */
+/** S14: a committed entry never changes, on any node. */
 export const committedImmutable: CreateInvariant = ({ committed }) => ({
   id: 'S14',
   onStepped: ({ node, before, after }, cluster) => {

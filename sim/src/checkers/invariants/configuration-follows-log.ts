@@ -7,9 +7,9 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S20: in force is the last configuration in the log, committed or not, or else that of the
- * snapshot; it goes with its entry. A leader brings one at a time, none before it has committed an
- * entry of its own term, and after a joint one only its end (§4.1, §4.3).
+ * S20: the active configuration is the last one in the log, committed or not, or else the
+ * snapshot's. A leader proposes one change at a time, only after committing in its term, and
+ * follows a joint configuration only with its final one (§4.1, §4.3).
  */
 export function configurationFollowsLog(): Invariant {
   return {

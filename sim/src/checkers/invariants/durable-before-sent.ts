@@ -14,9 +14,8 @@ function boundTerm(message: Message): Term | undefined {
 }
 
 /**
- * S3: a message of term T leaves only once T is durable; a grant only once the durable vote is
- * the grantee's, an own campaign only once the self-vote is durable (R-002), a promise only once
- * one as long is durable.
+ * S3: a message is sent only after the term, vote (R-002) or lease promise that it depends on is
+ * durable.
  */
 export function durableBeforeSent(): Invariant {
   return {

@@ -3,8 +3,8 @@ import type { DiskProbe } from '../../kernel/cluster-probe.js';
 import type { History } from './invariant.js';
 
 /**
- * The term of what a disk has at an index; what its snapshot stands for was committed, and has the
- * term that it was committed with. Undefined: it has nothing there.
+ * Returns the term on disk at an index, or undefined. An index covered by the snapshot has its
+ * committed term.
  */
 export function durableTermAt(
   disk: DiskProbe,

@@ -4,8 +4,8 @@ import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
- * S16: whoever wins a term has the durable votes of a quorum of the members that it knows, of each
- * half of them while they are joint, each voter counted once.
+ * S16: a new leader has durable votes from a quorum of distinct voters, in both halves of a joint
+ * configuration.
  */
 export function electionQuorum(): Invariant {
   /** By term and candidate: who ever had that vote on disk, also if later terms replaced it. */

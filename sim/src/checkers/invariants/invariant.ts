@@ -15,12 +15,12 @@ import type {
 } from '../../kernel/events.js';
 
 /**
- * Ids as in the scenario catalogues: S… one node, between nodes, reads and leases; C… coordinator
- * and client. I… and L… are verification.md's own. `undecided`: a checker could not tell.
+ * An id from docs/internals/invariants.md.
+ * `undecided` means that a checker reached its search limit.
  */
 export type InvariantId = `${'S' | 'C' | 'I' | 'L'}${number}` | 'linearizability' | 'undecided';
 
-/** A sentence about Raft that did not hold. */
+/** An invariant violation. */
 export class InvariantBroken extends Error {
   readonly invariant: InvariantId;
 

@@ -1,10 +1,7 @@
 import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
-/**
- * S19: a new leader knows nothing of its peers' logs, has no read waiting and hands over to
- * nobody.
- */
+/** S19: a new leader has no follower progress, pending reads or leadership transfer. */
 export function leaderStartsClean(): Invariant {
   return {
     id: 'S19',

@@ -25,12 +25,11 @@ interface Cover {
 }
 
 /**
- * S24, its cause: a leader counts on its lease for no longer than promises cover it at the worst of
- * the clock bound, whoever happens to be elected meanwhile (§6.4.1). A promise is made after its
- * round left; it lasts p on a voter's clock, p / (1 + ρ) in true time if that is fast, of which a
- * slow leader's clock shows p · (1 − ρ) / (1 + ρ). All of it is on the leader's own clock, so
- * clocks that leave the bound raise no false alarm. While the members change, a candidate may go by
- * those before the change or after it, and has to lack a quorum by either.
+ * S24: voters' promises cover a leader lease under worst-case drift (§6.4.1). A promise of length p
+ * starts after its round was sent. It lasts p / (1 + ρ) on a fast voter, which a slow leader
+ * measures as p · (1 − ρ) / (1 + ρ). Only the leader's clock is used, so clocks outside the bound
+ * cause no false alarm. During a membership change, promises must block a quorum of both
+ * configurations.
  */
 export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invariant {
   const worst = (1 - clockRateBound) / (1 + clockRateBound);

@@ -4,8 +4,8 @@ import type { CreateInvariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
- * S24: in true time, once a node leads a later term, no other believes in its lease any more. A
- * frozen node counts: it may wake and serve before it hears of anything.
+ * S24: once a node leads a later term, no other node considers its lease valid. This includes
+ * frozen nodes, which may serve a read as soon as they resume.
  */
 export const leaseExclusive: CreateInvariant = ({ leaders }) => {
   let latestTerm = 0;

@@ -9,9 +9,8 @@ interface Call {
 }
 
 /**
- * S24, for transfers: whoever is called to campaign needs no promise to end. So a leader that hands
- * over has no lease, and none either while that call may still be answered, however late: until an
- * entry is committed that came after it (R-051).
+ * S24 for transfers: the target may campaign despite promises. The leader therefore has no lease
+ * during a transfer, or afterwards until a later entry commits (R-051).
  */
 export function leaseGivenUp(): Invariant {
   const calls = new Map<NodeId, Call>();

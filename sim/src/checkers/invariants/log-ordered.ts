@@ -4,9 +4,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S6: what is gone is in the snapshot; applied ≤ commit ≤ last; indexes follow one another from the
- * beginning of the log on; terms and cluster times never decrease along it; the last term is not
- * above the current one. What is written follows what was written before, without a gap (R-018).
+ * S6: compacted entries are in the snapshot, and applied ≤ commit ≤ last. Indexes and writes have
+ * no gaps (R-018). Terms and timestamps never decrease, and no term exceeds the current one.
  */
 export function logOrdered(): Invariant {
   /** Where the log on disk ends once all is done that this life has begun. */

@@ -8,8 +8,8 @@ const DURABLE_FIELDS = ['term', 'votedFor', 'commitIndex', 'lastIndex'] as const
 const ROLE_FIELDS = ['role', 'leaderId', 'electionDeadlineMs'] as const satisfies Field[];
 
 /**
- * S31: to be asked for a pre-vote changes nothing: no term, vote, timer, leader or log (§9.6).
- * Only a leader that learns with it how late it is may step down: time deposed it, not the asker.
+ * S31: a pre-vote request changes no term, vote, timer, leader or log (§9.6). A leader whose quorum
+ * check is overdue may still step down.
  */
 export function preVoteHarmless(): Invariant {
   return {

@@ -16,9 +16,9 @@ interface Known {
 }
 
 /**
- * S18: 0 ≤ match < next ≤ last + 1; match only grows within a leadership and is never more than
- * the peer has durably in common with the leader; in-flight counts are never negative. Who is
- * removed, or loses its disk, and comes back is somebody new, of whom nothing is known (R-026).
+ * S18: 0 ≤ match < next ≤ last + 1, and in-flight counts are not negative. Within a term, match
+ * only grows and never exceeds the peer's durable matching prefix. A member that returns after
+ * removal or disk loss starts without progress (R-026).
  */
 export const progressTrue: CreateInvariant = (history) => {
   const byLeader = new Map<NodeId, Known>();

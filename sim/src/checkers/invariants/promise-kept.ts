@@ -24,12 +24,10 @@ interface Voter {
 }
 
 /**
- * S25: a voter that told a leader "I withhold my vote for so long" gives it to nobody else
- * before that has passed on its own clock, be there restarts in between (§6.4.1). Two exceptions.
- * Whoever it has since heard as leader of a later term, itself included: that one was elected, so
- * the lease that the promise protects has ended (S24) and the vote protects nothing any more. And
- * whom a leader has called to campaign, in the very next term and with the very log of the call: it
- * gave up its lease until something later is committed (R-051, R-052).
+ * S25: a voter withholds its vote for the promised time on its own clock, across restarts (§6.4.1).
+ * It may still vote for a node that it has seen lead a later term, since the lease has then ended
+ * (S24). It may also vote for a transfer target in the next term with the log named in the
+ * transfer, since the leader gave up its lease (R-051, R-052).
  */
 export function promiseKept(): Invariant {
   const voters = new Map<NodeId, Voter>();

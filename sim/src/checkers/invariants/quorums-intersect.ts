@@ -4,10 +4,10 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S21: whatever two configurations are in force at nodes that could lead, each quorum of one shares
- * a voter with each quorum of the other (§4.1). Who lacks something that is committed cannot lead.
+ * S21: the quorums of any two electable nodes' configurations intersect (§4.1). A node that lacks a
+ * committed entry is not electable.
  */
-export function quorumsMeet(): Invariant {
+export function quorumsIntersect(): Invariant {
   return {
     id: 'S21',
     onStepped: ({ node, log, before, after }, cluster) => {

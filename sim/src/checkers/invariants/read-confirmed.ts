@@ -17,10 +17,9 @@ interface Reads {
 }
 
 /**
- * S23, its cause: a core confirms a read once a quorum has answered rounds of this term that left
- * after the read was registered. An answer to an earlier one says who led before it (R-056). A
- * quorum is one of the members in force, of both halves while they are joint; learners and whoever
- * is gone count for nothing (R-058).
+ * S23: a read is confirmed only by a quorum of replies to rounds sent in this term after the read
+ * was registered (R-056). Only current voters count, in both halves of a joint configuration
+ * (R-058).
  */
 export function readConfirmed(): Invariant {
   const rounds = new RoundsSent();

@@ -3,9 +3,9 @@ import type { CreateInvariant, History, Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S23: a linearizable read shows everything that was committed anywhere when it was asked for,
- * from a leader that had committed an entry of its own term first (§6.4). That it waited for its
- * index is checked where a driver decides on it (`kernel/`); the server's driver shows it by I12.
+ * S23: a linearizable read covers everything committed before it began, and its leader has
+ * committed in its own term (§6.4). Waiting for the read index is checked in `kernel/`, and for the
+ * real server by I12.
  */
 export const readFresh: CreateInvariant = (history) => freshness(history, 'quorum');
 

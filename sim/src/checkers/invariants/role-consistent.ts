@@ -12,9 +12,9 @@ const SUCCESSORS: Readonly<Record<Role, readonly Role[]>> = {
 };
 
 /**
- * S33: a leader knows itself as leader, has its own vote on disk and no election timer; a
- * follower always has one; roles change only along the edges of Figure 3.3 (plus pre-candidate).
- * Only who votes stands for election, or who did until an entry that is not committed (§4.2.2).
+ * S33: a leader names itself as leader, has a durable self-vote and has no election timer; a
+ * follower has one. Roles change as in Figure 3.3, plus pre-candidate. Only voters campaign,
+ * including those whose removal is uncommitted (§4.2.2).
  */
 export function roleConsistent(): Invariant {
   return {

@@ -9,8 +9,8 @@ interface Leadership {
 }
 
 /**
- * When the rounds of heartbeats of each present leadership left, as seen on the wire: what a core
- * believes of its rounds is what these are held against. In whatever counts as time to the checker.
+ * Records when each leader's heartbeat rounds were sent, independently of the core's own records.
+ * The caller chooses the clock.
  */
 export class RoundsSent {
   readonly #byLeader = new Map<NodeId, Leadership>();

@@ -5,9 +5,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S22: a snapshot is of a committed entry, has the members as of that entry and never any that came
- * later, and its state is what applying the log up to there makes (R-027, R-031). So all snapshots
- * of one index are alike, wherever they are taken, offered, written or installed.
+ * S22: a snapshot ends at a committed entry and has the configuration and state of that entry
+ * (R-027, R-031). All snapshots at one index are therefore equal.
  */
 export function snapshotTrue(): Invariant {
   const known = new Map<LogIndex, string>();

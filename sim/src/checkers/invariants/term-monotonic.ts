@@ -1,7 +1,7 @@
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S1: the current term never decreases while a node lives, and on disk never at all. */
+/** S1: the term never decreases, in a running node or on disk. */
 export function termMonotonic(): Invariant {
   const durableTerms = new Map<string, number>();
   return {

@@ -8,10 +8,10 @@ interface Handover {
 }
 
 /**
- * S36: a leader that hands over takes nothing on until it is over (§3.10, R-051): no command, or
- * its successor would lack it and lose; no read, for the successor may lead at any moment.
+ * S36: during a transfer, a leader accepts no commands, which would make the target lose, and no
+ * reads, because the target may already lead (§3.10, R-051).
  */
-export function handoverQuiet(): Invariant {
+export function transferQuiet(): Invariant {
   const handovers = new Map<NodeId, Handover>();
   return {
     id: 'S36',

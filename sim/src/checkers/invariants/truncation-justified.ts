@@ -2,10 +2,9 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S9: entries are removed only above the commit index, and only because the leader sent another
- * one in their place, or a snapshot of a log that has no such entry (R-028, R-034); the disk is
- * truncated exactly where memory was, so that equal entries are never removed and written again
- * (R-014). What a new snapshot stands for may go from the disk wherever it begins.
+ * S9: only uncommitted entries that conflict with the leader's entry or snapshot are removed
+ * (R-028, R-034). Disk and memory are truncated at the same index, so matching entries are never
+ * rewritten (R-014). Entries covered by a new snapshot may always be removed.
  */
 export function truncationJustified(): Invariant {
   /** Lowest index removed from memory since the last write began. */

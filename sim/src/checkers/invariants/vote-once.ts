@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S2: in a term a node votes for one candidate, counting all its lives. Votes are counted from
- * what left the node (a grant, or a campaign as a vote for itself), not from its memory.
+ * S2: a node votes for one candidate per term, across restarts. Votes are counted from sent
+ * messages, with a campaign as a self-vote.
  */
 export function voteOnce(): Invariant {
   /** By voter, then by term. */

@@ -9,9 +9,9 @@ import { DEFAULT_CHECK_LIMITS } from './verdict.js';
 const PARTITIONS_SPENT_MAX = 20;
 
 /**
- * Is there an order of the operations, each between its call and its return, in which the model
- * gives every output? Throws a RangeError on a history that cannot be one: an id twice, a return
- * before its call, an output without a return.
+ * Searches for an order of the operations, each between its call and return, that the model
+ * accepts. Throws a RangeError for a duplicate id, a return before its call, or an output without a
+ * return.
  */
 export function checkLinearizable<State extends object | string | number, Input, Output, Added>(
   model: Model<State, Input, Output, Added>,

@@ -26,14 +26,12 @@ const HIGH_WORD = 4;
 const FIELDS = 5;
 
 /**
- * Lowe's cache of configurations seen: the set of linearized operations and the state. The set is
- * kept as the few words between its first gap and its last member, so that memory follows the
- * concurrency of a history and not its length.
- *
- * One that needed fewer unknown outcomes counts as seen, too: those left over may stay undone, so
- * whatever can follow the larger set can follow the smaller one. The same goes for a state that
- * covers the new one. (If a solution exists, look at the visited configuration that is nearest to
- * one: its next step was not cut off, as the configuration that cut it would be nearer still.)
+ * Lowe's cache of visited configurations: a set of linearized operations and a state. A set is
+ * stored from its first gap to its last member, so memory depends on concurrency, not history
+ * length.
+ * A configuration also counts as visited if a cached one used a subset of its unknown outcomes, or
+ * has a state that covers it. Every continuation is then possible from the cached one, so no
+ * solution is lost.
  */
 export class Configurations<State extends object | string | number> {
   readonly #covers: (state: State, other: State) => boolean;

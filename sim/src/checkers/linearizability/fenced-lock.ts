@@ -8,16 +8,11 @@ import type { Hint, Model, Partition } from './model.js';
 export type FencedLockModel = Model<LockState, LockInput, LockOutput, Expire>;
 
 /**
- * Jepsen's FencedMutex with expiry (invariant L10). An acquire is legal while nobody holds the
- * lock and its token is above all tokens before it; a release by the owner ends the grant, one by
- * anybody else leaves the holder its time to stop; a guarded write is accepted exactly while the
- * grant of its token is current and not ending.
- *
- * Expiry is an operation that the cluster does unasked: while a grant is current it may happen at
- * any time from the earliest true time on at which the cluster may pass the grant on
- * (`heldUntilMs`; for an acquire of unknown outcome: from its call on), or never. So an acquire by
- * the next one is legal from `heldUntilMs` on and not before, and a holder that is late, yet not
- * passed over, is still the holder.
+ * Jepsen's FencedMutex with expiry (L10). An acquire needs a free lock and a new highest token. The
+ * owner's release ends the grant; another client's release leaves the holder time to stop. A
+ * guarded write succeeds exactly while its grant is current and not ending.
+ * Expiry is an optional spontaneous operation, allowed from `heldUntilMs` on (from the call, for an
+ * acquire with an unknown outcome). A late holder keeps the lock until it happens.
  */
 export const fencedLockModel: FencedLockModel = {
   name: 'fenced-lock',

@@ -18,7 +18,7 @@ export function hashNumber(value: number): number {
   return mix(value | 0, (value / 0x1_0000_0000) | 0);
 }
 
-/** The key of one bit in a hash that changes with single bits: added and removed by `^`. */
+/** The hash contribution of one bit, added and removed with `^`. */
 export function bitKey(bit: number): number {
   let hash = Math.imul(bit + 1, 0x9e3779b1);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);

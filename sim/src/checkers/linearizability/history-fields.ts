@@ -37,7 +37,7 @@ function canonical(json: unknown): string {
   return `{${fields.map(([name, value]) => `${JSON.stringify(name)}:${canonical(value)}`).join()}}`;
 }
 
-/** The fields of one JSON object of a line, taken one by one; what is left over is a mistake. */
+/** Reads the fields of one JSON object. Unread fields are an error. */
 export class Fields {
   readonly line: number;
   readonly limits: HistoryFileLimits;

@@ -1,37 +1,6 @@
 /**
- * History files: JSON lines, for histories of raftd and of others alike. The first line names the
- * model, each further line is one operation; empty lines are skipped, lines come in any order.
- *
- *     {"format":"raftd-history","version":1,"model":"register","initial":null}
- *     {"process":"c1","operation":"write","value":1,"call":0,"return":2.5}
- *     {"process":"c2","operation":"read","call":1,"return":3,"result":{"value":1}}
- *     {"process":"c3","operation":"cas","expected":1,"value":2,"call":2}
- *
- * Of every operation: `process` (text), `operation`, `call` and `return` (ms of one clock that all
- * share; no `return`, or null: the outcome is unknown), and `result` of what has returned. Values
- * are any JSON; they are compared as JSON. Of a field that is there twice, the last counts. An
- * operation that was refused has no place in the file.
- *
- * Model `register` (`initial`: what it holds at first; null if absent):
- *
- *     read                      result: {"value"}
- *     write  value              no result
- *     cas    expected, value    result: {"swapped": true|false}
- *
- * Model `key-value` (starts empty; what is marked ? may be left out and is then not checked):
- *
- *     put     key, value, leaseEndsFrom?   result?: {"version"?, "revision"?}
- *     get     key                          result: {"found": false, "revision"?} or {"found": true,
- *                                          "value", "version"?, "createRevision"?,
- *                                          "modRevision"?, "revision"?}
- *     delete  key                          result?: {"deleted"?: 0|1, "revision"?}
- *     txn     compare, then, else          result: {"succeeded": true|false, "revision"?,
- *                                          "results"?: one a step, as above, with `operation`}
- *
- * `compare` lists {"key", "target": "value"|"version"|"create-revision"|"mod-revision",
- * "operator": "="|"!="|"<"|">", "operand"}; `then` and `else` list put, get and delete with
- * `operation`, `key` and so on; each of the three may be left out. `leaseEndsFrom`: the key may go
- * by itself from this time on.
+ * Types and limits of history files. docs/internals/simulator.md describes the format. Empty lines
+ * are skipped, and operations may come in any order.
  */
 
 import type { KvOperation } from './kv-operations.js';

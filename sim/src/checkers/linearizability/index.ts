@@ -24,7 +24,7 @@ export type {
   KvVanish,
 } from './kv-operations.js';
 export type { Acquire, Expire, LockInput, LockOperation, LockOutput } from './lock-operations.js';
-export type { Hint, Model, Partition, Unasked } from './model.js';
+export type { Hint, Model, Partition, Spontaneous } from './model.js';
 export type { History, Operation } from './operation.js';
 export { CLUSTER_PROCESS } from './operation.js';
 export type { RegisterInput, RegisterOperation, RegisterOutput } from './register.js';

@@ -14,17 +14,11 @@ import type { Model, Partition } from './model.js';
 export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvVanish>;
 
 /**
- * raftd's keys: put, get, delete and compare … then … else … with versions and revisions, from an
- * empty store. Judged by key, or by the keys that transactions join; `kv-between.ts` is what these
- * parts need of each other. Along the order, each change has a revision above all before it, and no
- * answer shows an older state than the one before.
- *
- * Answers may leave out versions and revisions; what they do show has to fit. An unknown put has
- * an unknown revision: it is kept as a range, narrowed by later answers; what one of them tells of
- * one change bounds all others, by the number of changes between (`kv-draft.ts`).
- *
- * An operation that was refused has no place in a history. A range read is a `txn` of gets, a
- * deletion of a range one of deletes, over all keys that the workload has there.
+ * The model of the key-value store, which starts empty. Keys are checked separately unless a
+ * transaction joins them; `kv-between.ts` has the checks across keys.
+ * Revisions increase with each change. Replies may omit versions and revisions. An unknown revision
+ * is kept as a range that later replies narrow (`kv-draft.ts`). Histories omit rejected operations,
+ * and express range operations as transactions over the workload's keys.
  */
 export const keyValueModel: KeyValueModel = {
   name: 'key-value',

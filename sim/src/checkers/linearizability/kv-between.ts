@@ -7,13 +7,9 @@ import { shownResults } from './kv-operations.js';
 import type { Conflict } from './model.js';
 
 /**
- * Keys are judged each on its own, and yet they share the store's revisions: these are the order of
- * all changes, of whatever key. What no order of all keys together can have:
- *
- * - two changes of one revision that no single transaction can have made;
- * - a change, or a state that was shown, not above what had been reached before it was called.
- *
- * Sound, not complete: what concurrent operations on several keys need of each other is not tried.
+ * Finds revision conflicts between separately checked keys: two changes that share a revision
+ * without sharing a transaction, or a result older than a revision reached before its call. Sound
+ * but incomplete: concurrent operations on different keys are not ordered.
  */
 export function conflictBetween(
   history: readonly KvOperation[],

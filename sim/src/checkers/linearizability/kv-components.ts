@@ -6,8 +6,8 @@ export interface Component {
 }
 
 /**
- * Keys that no transaction touches together are judged each on its own; others by connected
- * component (union-find). In order of first appearance; transactions that touch no key come last.
+ * Groups the keys that transactions connect (union-find), in order of first appearance.
+ * Transactions without keys come last.
  */
 export function componentsOf(history: readonly KvOperation[]): readonly Component[] {
   const parents = new Map<string, string>();

@@ -4,7 +4,7 @@ import type { RevisionRange } from './kv-revisions.js';
 import { boundedBy, exactly, rangeOf } from './kv-revisions.js';
 import type { KvState } from './kv-state.js';
 
-/** One step from a state: what is changed, and what is learnt of revisions on the way. */
+/** Collects the changes and revision bounds of one model step. */
 export class KvDraft {
   readonly #from: KvState;
   #records: KvRecord[] | undefined;

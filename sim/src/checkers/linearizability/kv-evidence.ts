@@ -3,7 +3,7 @@ import { possibleActions, shownResults } from './kv-operations.js';
 import type { Value } from './value.js';
 import { UNSEEN } from './value.js';
 
-interface Sighting {
+interface Observation {
   readonly record: KvRecordShown;
   /** Of the first answer that shows the value. */
   readonly returnMs: number;
@@ -13,10 +13,10 @@ interface ValueEvidence {
   writers: number;
   /** A comparison names it. */
   named: boolean;
-  sighting: Sighting | undefined;
+  sighting: Observation | undefined;
 }
 
-/** What a partition's answers tell of each value of each key. */
+/** What the replies in a partition reveal about each value of each key. */
 export class Evidence {
   readonly #values = new Map<string, Map<Value, ValueEvidence>>();
   /** Keys whose values are compared by order: then any value may matter. */
@@ -99,7 +99,7 @@ export class Evidence {
     return evidence;
   }
 
-  #proof({ callMs }: KvOperation, { key, value }: KvPut): Sighting | undefined {
+  #proof({ callMs }: KvOperation, { key, value }: KvPut): Observation | undefined {
     const { writers, sighting } = this.#of(key, value);
     const isProof = writers === 1 && sighting !== undefined && sighting.returnMs >= callMs;
     return isProof ? sighting : undefined;
@@ -113,6 +113,6 @@ export class Evidence {
   }
 }
 
-function outcome({ returnMs }: Sighting): { readonly returnMs: number } {
+function outcome({ returnMs }: Observation): { readonly returnMs: number } {
   return { returnMs };
 }

@@ -3,8 +3,8 @@ import type { KvInput, KvOperation, KvOutput } from './kv-operations.js';
 import { possibleActions } from './kv-operations.js';
 
 /**
- * Revisions are the order itself: a change stands at its own, and an answer from a state that
- * nothing changed since stands after the change of its revision and before the next one.
+ * Derives an operation's order from its revision. A read comes between the change of its revision
+ * and the next change.
  */
 export function hintOf(operation: KvOperation): Hint | undefined {
   const { input, output } = operation;

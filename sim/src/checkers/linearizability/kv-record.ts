@@ -96,8 +96,8 @@ function compareRange(
   }
 }
 
-/** What it tells of an uncertain revision that a comparison turned out so. */
-export function taughtBy(record: KvRecord, compare: KvCompare, held: boolean): RevisionRange {
+/** Narrows an uncertain revision from the result of a comparison. */
+export function narrowedBy(record: KvRecord, compare: KvCompare, held: boolean): RevisionRange {
   const { target, operator, operand } = compare;
   if (target === 'value' || target === 'version') {
     throw new Error(`assertion failed: a ${target} is never uncertain`);

@@ -41,8 +41,8 @@ export function coversRange(range: RevisionRange, other: RevisionRange): boolean
 }
 
 /**
- * The range in the light of another: from each change to the next, revisions rise by one at least.
- * The same object if it says nothing new; undefined: they contradict each other.
+ * Narrows a range by another, given that each change adds at least one. Returns the same object if
+ * nothing changes, and undefined on a contradiction.
  */
 export function boundedBy(range: RevisionRange, by: RevisionRange): RevisionRange | undefined {
   if (range.change === 0) return range;

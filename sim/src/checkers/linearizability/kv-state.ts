@@ -28,7 +28,7 @@ export function emptyState(
   return { slots, records: keys.map(() => ABSENT), revision: 0, changes: 0, counts };
 }
 
-/** A lower revision and wider ranges refuse nothing more; apart from that, the same state. */
+/** A state covers another if it differs only by a lower revision or wider ranges. */
 export function coversState(state: KvState, other: KvState): boolean {
   if (state === other) return true;
   if (state.revision > other.revision) return false;

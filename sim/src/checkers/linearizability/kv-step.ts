@@ -8,10 +8,10 @@ import type {
   KvTxn,
   KvVanish,
 } from './kv-operations.js';
-import { ABSENT, holds, isPresent, isShownAs, taughtBy, vanishesFrom } from './kv-record.js';
+import { ABSENT, holds, isPresent, isShownAs, narrowedBy, vanishesFrom } from './kv-record.js';
 import { exactly } from './kv-revisions.js';
 import type { KvState } from './kv-state.js';
-import type { Unasked } from './model.js';
+import type { Spontaneous } from './model.js';
 
 /** The first choice of a transaction of unknown outcome; the others are how `else` came about. */
 const THEN = 0;
@@ -136,7 +136,7 @@ function allHold(draft: KvDraft, { compare }: KvTxn): boolean {
     const record = draft.recordOf(it.key);
     const outcome = holds(record, it);
     if (outcome === false) return false;
-    if (outcome === undefined && !draft.learn(taughtBy(record, it, true))) return false;
+    if (outcome === undefined && !draft.learn(narrowedBy(record, it, true))) return false;
   }
   return true;
 }
@@ -154,7 +154,7 @@ function oneFails(draft: KvDraft, { compare }: KvTxn, choice: number): boolean {
   for (let at = first; at <= failing; at += 1) {
     const it = compare[at];
     if (it === undefined || outcomes[at] !== undefined) continue;
-    const taught = taughtBy(draft.recordOf(it.key), it, at !== failing);
+    const taught = narrowedBy(draft.recordOf(it.key), it, at !== failing);
     if (!draft.learn(taught)) return false;
   }
   return true;
@@ -164,7 +164,7 @@ function oneFails(draft: KvDraft, { compare }: KvTxn, choice: number): boolean {
 export function vanishingOf(
   state: KvState,
   choice: number,
-): Unasked<KvState, KvVanish> | undefined {
+): Spontaneous<KvState, KvVanish> | undefined {
   let leasedBefore = 0;
   for (const [slot, record] of state.records.entries()) {
     const { leased } = record;

@@ -23,7 +23,7 @@ export interface LockState {
 
 export const FREE: LockState = { grant: undefined, lastToken: 0, ranOut: 'no' };
 
-/** Below a lower token nothing more is refused; apart from that, the same state. */
+/** A lock state covers another if it differs only by a lower token. */
 export function coversLock(state: LockState, other: LockState): boolean {
   const { grant, ranOut, lastToken } = state;
   if (ranOut !== other.ranOut || lastToken > other.lastToken) return false;

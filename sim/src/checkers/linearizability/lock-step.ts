@@ -1,5 +1,5 @@
 import type { Acquire, Expire, LockInput, LockOutput } from './lock-operations.js';
-import type { Unasked } from './model.js';
+import type { Spontaneous } from './model.js';
 import type { LockGrant, LockState } from './lock-state.js';
 
 export function stepLock(
@@ -100,11 +100,11 @@ function holder(state: LockState, output: LockOutput | undefined): LockState | u
   return learn(state, grant, shown.token);
 }
 
-/** The one thing that happens unasked: the lease of the current grant ends. */
+/** The model's only spontaneous operation: the current grant's lease expires. */
 export function expiryOf(
   { grant, lastToken }: LockState,
   choice: number,
-): Unasked<LockState, Expire> | undefined {
+): Spontaneous<LockState, Expire> | undefined {
   if (grant === undefined || choice > 0) return undefined;
   const { acquire: held, token } = grant;
   return {

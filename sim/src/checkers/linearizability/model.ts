@@ -1,8 +1,8 @@
 import type { History, Operation } from './operation.js';
 
 /**
- * What the checked object does when its operations come one after the other. States are immutable.
- * `Input` and `Output` are what histories hold; `Added` is what the system does unasked.
+ * A sequential specification with immutable states. Histories contain `Input` and `Output`; `Added`
+ * is the type of spontaneous operations.
  */
 export interface Model<State extends object | string | number, Input, Output, Added = never> {
   readonly name: string;
@@ -34,7 +34,7 @@ export interface Model<State extends object | string | number, Input, Output, Ad
    * What may happen in this state without any operation, such as the end of a lease: at any time
    * from `fromMs` on, or never. `choice` runs from 0 to the first that is undefined.
    */
-  unasked?(state: State, choice: number): Unasked<State, Added> | undefined;
+  unasked?(state: State, choice: number): Spontaneous<State, Added> | undefined;
   /** False: no operation of this rank (see `Hint`) can ever follow. Absent: always true. */
   fits?(state: State, rank: number): boolean;
   /**
@@ -58,7 +58,7 @@ export interface Conflict<Input, Output> {
   readonly state: string;
 }
 
-export interface Unasked<State, Added> {
+export interface Spontaneous<State, Added> {
   readonly state: State;
   /** True time, ms. */
   readonly fromMs: number;

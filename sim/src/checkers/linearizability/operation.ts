@@ -1,7 +1,4 @@
-/**
- * One call of one process and what came of it. Times are ms of true time, whatever the process's
- * own clock showed.
- */
+/** One call and its outcome. Times are true milliseconds, not the process's clock. */
 export interface Operation<Input, Output> {
   /** Unique in its history. */
   readonly id: number;

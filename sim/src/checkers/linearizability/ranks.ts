@@ -3,7 +3,7 @@ import type { History, Operation } from './operation.js';
 
 const UNRANKED = -1;
 
-/** Known outcomes whose order is known, in groups of equal rank that have their turn in order. */
+/** Groups completed operations with a known order by rank. */
 export class Ranks {
   /** Operation → group. */
   readonly #groupOf: Int32Array;

@@ -18,7 +18,7 @@ export interface HistoryReport {
   readonly text: string;
 }
 
-/** Judges a history file. Throws a `HistoryFileError` if it cannot be read. */
+/** Checks a history file. Throws a `HistoryFileError` if it is invalid. */
 export function checkHistoryText(
   text: string,
   limits: CheckLimits = DEFAULT_CHECK_LIMITS,

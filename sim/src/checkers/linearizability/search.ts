@@ -1,6 +1,6 @@
 import { Configurations } from './configurations.js';
 import { bitKey } from './hash.js';
-import type { Hint, Model, Partition, Unasked } from './model.js';
+import type { Hint, Model, Partition, Spontaneous } from './model.js';
 import type { History, Operation } from './operation.js';
 import { CLUSTER_PROCESS, isUnknown } from './operation.js';
 import { Ranks } from './ranks.js';
@@ -35,11 +35,11 @@ const WORK_PER_STEP = 64;
 const NOWHERE: Reach = { entry: HEAD, placed: -1, taken: 0 };
 
 /**
- * The search of Wing and Gong with Lowe's cache, as Porcupine runs it: place any operation that is
- * called before the first return left, if the model agrees; go back where none is left to place.
- * Known outcomes are tried by time of call; an unknown one takes effect only where no known one
- * can be placed, and never has to; what the system does unasked is tried just before those. A read
- * that fits is placed at once for good: from any order that has it later it can be moved here.
+ * Wing and Gong's search with Lowe's cache, as in Porcupine: place any operation that the model
+ * accepts and that was called before the first remaining return, or else backtrack.
+ * It tries known outcomes by call time, then spontaneous operations, then unknown outcomes, which
+ * are optional. A matching read is placed without backtracking, since any valid order can move it
+ * here.
  */
 export class Search<State extends object | string | number, Input, Output, Added> {
   steps = 0;
@@ -305,7 +305,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     if (step >= 0) return this.#known[step] as Operation<Input, Output>;
     if (step !== UNASKED_STEP) return this.#unknown[~step] as Operation<Input, Output>;
     const unasked = this.#model.unasked?.(this.#states[at] as State, this.#choices[at] as number);
-    const { fromMs: callMs, input } = unasked as Unasked<State, Added>;
+    const { fromMs: callMs, input } = unasked as Spontaneous<State, Added>;
     const id = -1 - at;
     return { id, process: CLUSTER_PROCESS, callMs, returnMs: undefined, input, output: undefined };
   }

@@ -1,8 +1,8 @@
 import { hashNumber, hashText } from './hash.js';
 
 /**
- * What registers and keys hold. Compared by identity: whoever makes a history of arrays or objects
- * makes equal ones the same object, as `readHistory` does.
+ * A register or key value, compared by identity. Equal arrays and objects must be interned, as
+ * `readHistory` does.
  */
 export type Value = string | number | boolean | null | object;
 

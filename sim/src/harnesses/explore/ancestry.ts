@@ -3,7 +3,7 @@ const STATES_AT_FIRST = 1 << 12;
 /** Successors one state may have: their ordinals are kept in 16 bits. */
 const SUCCESSORS_MAX = 1 << 16;
 
-/** From where each state was found first: breadth first, so that the way back is a shortest one. */
+/** The parent of each state. The search is breadth-first, so parents form a shortest path. */
 export class Ancestry {
   #parents = new Uint32Array(STATES_AT_FIRST);
   #ordinals = new Uint16Array(STATES_AT_FIRST);

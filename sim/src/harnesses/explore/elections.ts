@@ -54,8 +54,8 @@ const LOGS: ClusterBounds = {
 };
 
 /**
- * Elections alone: votes that are durable before or after a crash, late and repeated votes, and
- * leaders that are heard of. Logs differ by the entries that leaders append and never send.
+ * Elections with crashes, and with late and duplicate votes. Logs differ only by entries that
+ * leaders append and never send.
  */
 export function electionBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {

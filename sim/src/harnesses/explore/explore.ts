@@ -6,8 +6,8 @@ import { StateWriter } from './state-writer.js';
 const DEFAULT_LIMITS: ExploreLimits = { statesMax: 100_000_000, violationsMax: 1 };
 
 /**
- * All states of a scope, nearest first. Only fingerprints, parents and ordinals of visited states
- * are kept, in typed arrays; states themselves live as long as they wait for their turn.
+ * Searches a scope breadth-first. Visited states keep only a fingerprint, parent and ordinal, in
+ * typed arrays; full states exist only in the queue.
  */
 export function explore<State>(
   scope: Scope<State>,

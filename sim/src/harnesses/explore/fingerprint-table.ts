@@ -5,9 +5,9 @@ const LOAD_MAX = 0.625;
 const SLOTS_AT_FIRST = 1 << 12;
 
 /**
- * The set of fingerprints seen: two 32-bit hashes a state, 64 bits in all, by open addressing in
- * one typed array that doubles (a JavaScript Set ends near 2^24). Two states with one fingerprint
- * would be taken for one: among 10^7 states the chance of any is about 3 in 10^6.
+ * An open-addressing set of 64-bit fingerprints in a typed array, because a JavaScript Set holds
+ * only about 2^24 items. A collision would merge two states; among 10^7 states its chance is about
+ * 3 in 10^6.
  */
 export class FingerprintTable {
   #slots = new Int32Array(2 * SLOTS_AT_FIRST);

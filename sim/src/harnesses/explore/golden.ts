@@ -1,7 +1,7 @@
 import type { Exploration } from './scope.js';
 import type { ScopeName } from './scopes.js';
 
-/** What a scope amounts to. It changes with the behaviour of the code, or with the bounds. */
+/** The expected counts of a scope. They change only with the code's behavior or the bounds. */
 export interface Golden {
   readonly states: number;
   readonly transitions: number;

@@ -48,8 +48,8 @@ const JOINT: ClusterBounds = {
 };
 
 /**
- * Who is a member, while leaders change: single changes and joint ones, entries of old leaders that
- * name members nobody agreed on, and leaders that remove themselves.
+ * Single and joint membership changes across leader changes, including uncommitted configurations
+ * and leaders that remove themselves.
  */
 export function membershipBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {

@@ -6,8 +6,8 @@ export type Chosen<State> =
   | { readonly world: undefined; readonly state: undefined };
 
 /**
- * Several worlds as one scope, the first step being which it is: bounds that are too much together
- * are searched apart and counted as one.
+ * Combines scopes into one whose first step chooses among them. Use it when combined bounds would
+ * be too large.
  */
 export function oneOf<State>(
   name: string,

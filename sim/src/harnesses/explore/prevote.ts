@@ -38,11 +38,7 @@ const BEATS: ClusterBounds = {
   beatsMax: 3,
 };
 
-/**
- * Elections with all that keeps a good leader in office: pre-votes that travel, followers that hear
- * their leader and withhold their votes, a leader that looks for its quorum; and a link that works
- * one way only, so that one node may hear nothing of the leader that all others follow.
- */
+/** Elections with PreVote, leader stickiness, CheckQuorum and a one-way link failure. */
 export function preVoteBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {
     case 'small':

@@ -4,7 +4,7 @@ import type { ClusterState } from './cluster/cluster-state.js';
 import { type Chosen, oneOf } from './one-of.js';
 import type { Scope } from './scope.js';
 
-/** Worlds of real cores, as one scope. */
+/** Builds one scope from several sets of cluster bounds. */
 export function raftScope(
   name: string,
   worlds: readonly ClusterBounds[],

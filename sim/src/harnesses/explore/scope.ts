@@ -7,8 +7,8 @@ export interface Violation {
 }
 
 /**
- * A bounded world that the search can walk. It must be deterministic: the same state has the same
- * successors in the same order, as traces are found again by walking.
+ * A bounded state space. Successors must come in a deterministic order, because traces are rebuilt
+ * by repeating the steps.
  */
 export interface Scope<State> {
   readonly name: string;

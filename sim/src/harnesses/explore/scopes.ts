@@ -9,7 +9,7 @@ import { replicationBounds } from './replication.js';
 import type { Exploration, ExploreLimits } from './scope.js';
 import { snapshotBounds } from './snapshot.js';
 
-/** The short ones first and last, so that two cores are done with all of them at about one time. */
+/** Ordered so that two cores finish at about the same time. */
 export const SCOPE_NAMES = [
   'elections',
   'prevote',

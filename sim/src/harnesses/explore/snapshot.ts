@@ -29,8 +29,8 @@ const BOUNDS: ClusterBounds = {
 };
 
 /**
- * The replication scope with snapshots: taken by anybody, offered to whoever needs one, installed
- * late, over entries that agree and over others, with a crash before and after.
+ * Replication with snapshots: any node compacts, and snapshots are installed over matching or
+ * conflicting entries, with crashes.
  */
 export function snapshotBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {

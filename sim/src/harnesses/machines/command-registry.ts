@@ -2,8 +2,8 @@ import type { CommandCodec, LoggedCommand } from '@raftd/coordinator';
 
 const NUMBER_BYTES = 4;
 
-/** Commands by number: so the log can also hold what no wire would carry. */
-export class CommandBook implements CommandCodec {
+/** Stores commands by number, so that the log can hold commands that the codec would reject. */
+export class CommandRegistry implements CommandCodec {
   readonly #commands: LoggedCommand[] = [];
 
   encode(command: LoggedCommand): Uint8Array {

@@ -9,12 +9,12 @@ import type {
   SessionId,
   Stamp,
 } from '@raftd/coordinator';
-import type { Dice, Weighted } from '../storm/planner/rng.js';
-import { strangeOperatorCommand } from './fuzz-operator.js';
-import { strangeSystemCommand } from './fuzz-system.js';
+import type { Rng, Weighted } from '../storm/planner/rng.js';
+import { fuzzOperatorCommand } from './fuzz-operator.js';
+import { fuzzSystemCommand } from './fuzz-system.js';
 
 /** What a stranger may know of the cluster. */
-export interface Surroundings {
+export interface Dependencies {
   readonly clusterTimeMs: number;
   tokenOf(election: string): bigint;
 }
@@ -60,15 +60,15 @@ const KEYS = ['a', 'aa', 'ab', 'b', 'c', 'd'] as const;
 const OPERATORS = ['=', '!=', '<', '>'] as const;
 const TARGETS = ['value', 'version', 'create-revision', 'mod-revision'] as const;
 
-/** Asks for anything at any time: what it may not, what is long over, and what makes no sense. */
-export class StrangeClient {
-  readonly #dice: Dice;
-  readonly #around: Surroundings;
+/** Generates arbitrary client commands, including invalid and outdated ones. */
+export class FuzzClient {
+  readonly #dice: Rng;
+  readonly #around: Dependencies;
   readonly #sessions: OpenSession[] = [];
   readonly #recent: LoggedCommand[] = [];
   #opened = 0;
 
-  constructor(dice: Dice, around: Surroundings) {
+  constructor(dice: Rng, around: Dependencies) {
     this.#dice = dice;
     this.#around = around;
   }
@@ -79,7 +79,7 @@ export class StrangeClient {
     const kind = dice.weighted(KINDS);
     if (kind === 'system') {
       const last = this.#recent.at(-1)?.stamp?.session;
-      return strangeSystemCommand(dice, { ...this.#known(), lastSession: last });
+      return fuzzSystemCommand(dice, { ...this.#known(), lastSession: last });
     }
     const logged = { stamp: this.#stamp(), command: this.#command(kind) };
     if (kind === 'session-close' && dice.percent(OVER_PERCENT)) this.#leave(logged.stamp.session);
@@ -88,7 +88,7 @@ export class StrangeClient {
     return logged;
   }
 
-  #known(): Surroundings {
+  #known(): Dependencies {
     const { clusterTimeMs } = this.#around;
     return { clusterTimeMs, tokenOf: (election) => this.#around.tokenOf(election) };
   }
@@ -202,7 +202,7 @@ export class StrangeClient {
         const election = this.#election();
         const names = { lease: this.#lease(), campaignId: this.#campaign(), key: this.#key() };
         const token = this.#token(election);
-        return strangeOperatorCommand(dice, { election, token, ...names });
+        return fuzzOperatorCommand(dice, { election, token, ...names });
       }
       default:
         return type satisfies never;

@@ -5,7 +5,7 @@ import type {
   FencingToken,
   LeaseId,
 } from '@raftd/coordinator';
-import type { Dice } from '../storm/planner/rng.js';
+import type { Rng } from '../storm/planner/rng.js';
 
 /** What the command may name: what there is, what was, and what never was. */
 export interface Named {
@@ -18,8 +18,8 @@ export interface Named {
 
 const REASONS = ['', 'because', 'x'.repeat(60)] as const;
 
-/** Leadership ended, moved, stopped, shared out and taken back by whoever feels like it. */
-export function strangeOperatorCommand(dice: Dice, named: Named): ClientCommand {
+/** Generates a random command that evicts, transfers, pauses, configures or reclaims. */
+export function fuzzOperatorCommand(dice: Rng, named: Named): ClientCommand {
   const { election, token, lease, campaignId, key } = named;
   const reason = dice.pick(REASONS);
   const now = dice.percent(30);

@@ -6,7 +6,7 @@ import {
   type SessionId,
   type SystemCommand,
 } from '@raftd/coordinator';
-import type { Dice } from '../storm/planner/rng.js';
+import type { Rng } from '../storm/planner/rng.js';
 
 /** What a leader knew once. */
 export interface Knowledge {
@@ -15,11 +15,8 @@ export interface Knowledge {
   tokenOf(election: string): bigint;
 }
 
-/**
- * What a leader proposes from a state that has long changed, as one does that was deposed and
- * returns: each is conditional, and must come to nothing.
- */
-export function strangeSystemCommand(dice: Dice, around: Knowledge): LoggedCommand {
+/** Generates a deposed leader's outdated command. Each is conditional and must have no effect. */
+export function fuzzSystemCommand(dice: Rng, around: Knowledge): LoggedCommand {
   const lease = `l${dice.whole(1, 5)}` as LeaseId;
   const session = around.lastSession ?? ('s1' as SessionId);
   const election = `e${dice.whole(1, 4)}`;

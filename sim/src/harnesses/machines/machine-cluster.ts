@@ -14,7 +14,7 @@ import type { RaftNode } from '../../kernel/node.js';
 import { CALM_PROFILE, type WorldProfile } from '../../kernel/profile.js';
 import { boundsOf } from '../../kernel/raft-view.js';
 import { World } from '../../kernel/world.js';
-import { CommandBook } from './command-registry.js';
+import { CommandRegistry } from './command-registry.js';
 import { applyCheckingGrowth } from './growth-check.js';
 import { type MachineEntry, MachineRules } from './machine-rules.js';
 
@@ -35,13 +35,13 @@ interface Outcome extends MachineEntry {
 }
 
 /**
- * Bare cores with a real state machine on each, and nothing between that would turn a strange
- * command away: the servers, codecs and clients of a storm let few of them through.
+ * Raft cores with real state machines and no server, codec or client to filter out invalid
+ * commands.
  */
 export class MachineCluster implements WorldObserver {
   readonly world: World;
   readonly rules: MachineRules;
-  readonly #book = new CommandBook();
+  readonly #book = new CommandRegistry();
   readonly #options: MachineClusterOptions;
   readonly #machines = new Map<NodeId, Coordinator>();
   readonly #outcomes: Outcome[] = [];

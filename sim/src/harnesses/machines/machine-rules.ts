@@ -21,7 +21,7 @@ export interface MachineEntry {
 /** More than any settings of these runs allow. */
 const EVERYTHING = 10_000;
 
-/** What holds whoever sends whatever. Shown each entry once, with a machine that has applied it. */
+/** Invariants that hold for any command, checked once after each entry is applied. */
 export class MachineRules {
   readonly #settings: Settings;
   /** By session and sequence: what ran. */

@@ -1,7 +1,7 @@
 import type { ByteString, Coordinator, KeyRecord } from '@raftd/coordinator';
 import { isSameContent } from '../../checkers/history/same-content.js';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
-import type { Dice } from '../storm/planner/rng.js';
+import type { Rng } from '../storm/planner/rng.js';
 
 interface Bookmark {
   readonly machine: Coordinator;
@@ -17,12 +17,12 @@ const LIMITS: readonly number[] = [1, 1, 1, 2, 3, 0, -1, 0.5, Number.NaN];
 const NO_CURSORS: readonly string[] = ['x', '1.2', '1.1.9.a', '1.1.1.ab', '-1.1.1.a'];
 
 /** Reads ranges page by page while others write; each page must show the state of the first. */
-export class PageTurner {
-  readonly #dice: Dice;
+export class RangePager {
+  readonly #dice: Rng;
   readonly #bookmarks: Bookmark[] = [];
   readonly seen = { pages: 0, expired: 0, lasts: 0 };
 
-  constructor(dice: Dice) {
+  constructor(dice: Rng) {
     this.#dice = dice;
   }
 

@@ -9,10 +9,10 @@ import {
 } from '@raftd/coordinator';
 import { isSameContent } from '../../checkers/history/same-content.js';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
-import { Dice, type Weighted } from '../storm/planner/rng.js';
+import { Rng, type Weighted } from '../storm/planner/rng.js';
 import { MachineCluster, type MachineClusterOptions } from './machine-cluster.js';
-import { PageTurner } from './range-pager.js';
-import { StrangeClient } from './fuzz-client.js';
+import { RangePager } from './range-pager.js';
+import { FuzzClient } from './fuzz-client.js';
 
 /** Small enough that a stranger meets every one of them. */
 export const SMALL_SETTINGS: Settings = {
@@ -64,16 +64,16 @@ const LEVELS: readonly Weighted<number>[] = [
 
 export interface MachineRun {
   readonly cluster: MachineCluster;
-  readonly pages: PageTurner['seen'];
+  readonly pages: RangePager['seen'];
 }
 
-/** Cores fail and recover, strangers ask for anything; throws what the first checker finds. */
+/** Runs random commands and node failures. Throws at the first violation. */
 export function runMachines(
   seed: number,
   steps: number,
   options: Partial<MachineClusterOptions> = {},
 ): MachineRun {
-  const dice = new Dice(seed, 'machines');
+  const dice = new Rng(seed, 'machines');
   const cluster = new MachineCluster({
     profile: { seed },
     settings: SMALL_SETTINGS,
@@ -81,13 +81,13 @@ export function runMachines(
   });
   cluster.advanceUntilLed();
   initialize(cluster, dice.weighted(LEVELS));
-  const client = new StrangeClient(new Dice(seed, 'strange-client'), {
+  const client = new FuzzClient(new Rng(seed, 'strange-client'), {
     get clusterTimeMs(): number {
       return cluster.lastStampMs;
     },
     tokenOf: (election) => cluster.rules.tokenOf(election),
   });
-  const turner = new PageTurner(new Dice(seed, 'page-turner'));
+  const turner = new RangePager(new Rng(seed, 'page-turner'));
   for (let step = 0; step < steps; step += 1) {
     takeStep(dice, cluster, client, turner);
     cluster.world.advance(dice.skewed(0, 12));
@@ -106,10 +106,10 @@ function initialize(cluster: MachineCluster, featureLevel: number): void {
 }
 
 function takeStep(
-  dice: Dice,
+  dice: Rng,
   cluster: MachineCluster,
-  client: StrangeClient,
-  turner: PageTurner,
+  client: FuzzClient,
+  turner: RangePager,
 ): void {
   const pauseMs = dice.weighted(PAUSES_MS);
   switch (dice.weighted(STEPS)) {
@@ -133,7 +133,7 @@ function takeStep(
   }
 }
 
-function turnPages(dice: Dice, turner: PageTurner, machine: Coordinator): void {
+function turnPages(dice: Rng, turner: RangePager, machine: Coordinator): void {
   turner.open(machine);
   turner.turn();
   if (dice.percent(30)) turner.carryTo(machine);
@@ -141,7 +141,7 @@ function turnPages(dice: Dice, turner: PageTurner, machine: Coordinator): void {
 }
 
 /** What a list or a single campaign tells must fit what the whole tells. */
-function askStrangely(dice: Dice, machine: Coordinator): void {
+function askStrangely(dice: Rng, machine: Coordinator): void {
   const limit = dice.pick([1, 2, 0, -1, Number.NaN]);
   askForPart(machine, { type: 'lease-list', limit });
   askForPart(machine, { type: 'election-list', prefix: dice.pick(['', 'e2', 'z']), limit });
@@ -212,7 +212,7 @@ function placeOf(
   return record?.queue.find((queued) => queued.campaignId === campaignId)?.position ?? 'absent';
 }
 
-function harm(dice: Dice, { world }: MachineCluster): void {
+function harm(dice: Rng, { world }: MachineCluster): void {
   const node = dice.pick(world.nodes);
   const upCount = world.nodes.filter(({ isUp }) => isUp).length;
   if (upCount > 1 && dice.percent(50)) world.crash(node, dice.whole(0, 1));
@@ -227,7 +227,7 @@ function recover(cluster: MachineCluster): void {
   cluster.advanceUntilLed();
 }
 
-function someMachine(dice: Dice, cluster: MachineCluster): Coordinator {
+function someMachine(dice: Rng, cluster: MachineCluster): Coordinator {
   const up = cluster.world.nodes.filter((node) => node.isUp);
   return cluster.machineOf(dice.pick(up));
 }

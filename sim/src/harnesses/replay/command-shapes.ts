@@ -74,7 +74,7 @@ const OPERATIONS: Readonly<Record<ClientOperation['type'], Fields>> = {
   'fence-advance': { election: position, resource: position },
 };
 
-/** The fields of each command, as its type says them. */
+/** The expected fields of each command. */
 export const COMMANDS: Readonly<Record<StormCommand['type'], Fields>> = {
   operate: { client, operation: tagged(OPERATIONS) },
   crash: { node, landed },

@@ -24,8 +24,7 @@ export interface FirstDifference {
 }
 
 /**
- * A run is a function of its plan: two runs of it are equal to the last event, or something draws
- * from outside. The hashes are compared first; only a difference is looked for.
+ * Runs a plan twice and compares the trace hashes. If they differ, finds the first differing event.
  */
 export async function checkDeterminism(
   engine: StormEngine,

@@ -5,7 +5,7 @@ import type { RecordingOptions } from '../../report/recording.js';
 import { Recording } from '../../report/recording.js';
 import type { StormEngine } from './engine.js';
 
-/** Runs a plan and draws its end as a page that needs nothing else. */
+/** Runs a plan and renders its last events as a self-contained HTML page. */
 export async function drawPlan(
   engine: StormEngine,
   plan: StormPlan,

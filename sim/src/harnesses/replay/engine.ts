@@ -20,7 +20,7 @@ export interface RunOptions {
   readonly except?: readonly string[];
 }
 
-/** What plans and runs storms; tests hand in one made by hand. */
+/** Plans and runs storms. Tests supply a fake. */
 export interface StormEngine {
   plan(seed: number, options?: PlanOptions): StormPlan;
   run(plan: StormPlan, options?: RunOptions): Promise<StormResult>;

@@ -14,10 +14,9 @@ export interface PlanFile {
 }
 
 /**
- * Reads `{ plan, checker?, sentence?, bug? }`, or a plan alone. Commands name nodes, clients, keys
- * and elections by position, counted round: node 7 of three is node 1, so that a schedule fits any
- * size of cluster. Only `liveness` names nodes that are there. Of a field twice, the last counts.
- * @throws {PlanInvalid} naming the place.
+ * Parses `{ plan, checker?, sentence?, bug? }` or a bare plan; see docs/internals/simulator.md. The
+ * last of duplicate fields counts.
+ * @throws {PlanInvalid} naming the invalid field.
  */
 export function parsePlanFile(text: string): PlanFile {
   const document = parseJson(text);

@@ -1,4 +1,4 @@
-/** A plan that is none: which place of it, and what is wanted there. */
+/** An invalid plan. The message names the field and the expected value. */
 export class PlanInvalid extends Error {
   readonly path: string;
 

@@ -40,9 +40,8 @@ export interface Shrunk {
 }
 
 /**
- * Makes a failing plan as small as it can, by leaving things out for as long as the same checker
- * still finds something (delta debugging). Small decisions are drawn by key, so that what is left
- * of a plan goes on as it did.
+ * Shrinks a failing plan while the same checker still fails (delta debugging). Random streams are
+ * keyed, so the remaining commands tend to behave as before.
  */
 export async function shrinkPlan(
   plan: StormPlan,

@@ -2,7 +2,7 @@ import type { FaultKind } from '../storm/fault-kind.js';
 import type { StormPlan } from '../storm/plan.js';
 import type { StormProfile } from '../storm/profile.js';
 
-/** Plans in which one thing about the world is simpler, the simplest first. */
+/** Returns variants of a plan with one setting simplified, simplest first. */
 export type Simplify = (plan: StormPlan) => readonly StormPlan[];
 
 export const simplerProfiles: readonly Simplify[] = [

@@ -94,8 +94,8 @@ const plan: Shape = record({
 });
 
 /**
- * The value as a plan, if it is one.
- * @throws {PlanInvalid} naming the first place that is not as it should be.
+ * Validates a plan.
+ * @throws {PlanInvalid} naming the first invalid field.
  */
 export function planFrom(value: unknown): StormPlan {
   if (typeof value !== 'object' || value === null) throw new PlanInvalid('', 'no plan');

@@ -13,7 +13,7 @@ export interface WantedMember {
   readonly role: 'voter' | 'learner' | 'gone';
 }
 
-/** One thing that happens in a schedule. Everything a run does is a list of these. */
+/** One step of a schedule. */
 export type Command =
   /** Time passes, and with it all that falls due: messages, writes, timers. */
   | { readonly type: 'advance'; readonly ms: number }

@@ -20,7 +20,7 @@ export interface Converged {
 /** Election timeouts for which nothing may happen, once all is well. */
 const CALM_TIMEOUTS = 10;
 
-/** A cluster that ought to make progress and does not. Not a safety failure: a stall. */
+/** A liveness failure: the cluster should make progress but does not. */
 export class Stalled extends Error {
   constructor(sentence: string) {
     super(`stalled: ${sentence}`);

@@ -3,7 +3,7 @@ import type { Schedule } from './schedule.js';
 
 const WAYS: readonly Breakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 
-/** Which minority of the founders stays broken after a schedule, and how: its own seed says so. */
+/** Chooses from the seed which minority of the initial members stays faulty, and how. */
 export function drawBreakage({ profile: { seed, nodeCount } }: Schedule): Map<number, Breakage> {
   const count = seed % (Math.floor((nodeCount - 1) / 2) + 1);
   const broken = new Map<number, Breakage>();

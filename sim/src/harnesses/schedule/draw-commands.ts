@@ -1,4 +1,4 @@
-import { Dice } from '../storm/planner/rng.js';
+import { Rng } from '../storm/planner/rng.js';
 import type { Command, Target, WantedMember } from './command.js';
 
 /** Kinds of things that a run may have; each has some of them, so that none masks the others. */
@@ -20,13 +20,13 @@ export type Theme = (typeof THEMES)[number];
 /** More than machines: positions are counted round. */
 const POSITIONS = 7;
 
-/** Draws what happens next: one command, or a story of several that chance rarely tells. */
-export class CommandDice {
-  readonly #dice: Dice;
+/** Generates the next command, or a sequence that would rarely occur by chance. */
+export class CommandGenerator {
+  readonly #dice: Rng;
   readonly #drawn: readonly (readonly [weight: number, draw: () => readonly Command[]])[];
 
   constructor(seed: number, themes: ReadonlySet<Theme>) {
-    this.#dice = new Dice(seed, 'commands');
+    this.#dice = new Rng(seed, 'commands');
     const drawn: [number, () => readonly Command[]][] = [
       [20, () => [this.#wait(1, 60)]],
       [8, () => [this.#wait(100, 900)]],

@@ -1,7 +1,7 @@
-import { Dice } from '../storm/planner/rng.js';
+import { Rng } from '../storm/planner/rng.js';
 import type { WorldProfile } from '../../kernel/profile.js';
 import type { Command } from './command.js';
-import { CommandDice, type Theme, THEMES } from './draw-commands.js';
+import { CommandGenerator, type Theme, THEMES } from './draw-commands.js';
 import type { Schedule } from './schedule.js';
 
 /** Commands of a schedule; a story at the end may make it a few more. */
@@ -10,21 +10,18 @@ const COMMANDS = 220;
 /** The chance of each theme to be in a run, per cent. */
 const THEME_PERCENT = 55;
 
-/**
- * A schedule from a seed alone, in which members change, logs are compacted and leaders hand over:
- * the same one for whoever runs that seed, be it a test or a hunt for a planted bug.
- */
+/** Generates a schedule with membership changes, compactions and transfers from a seed. */
 export function drawSchedule(seed: number): Schedule {
-  const dice = new Dice(seed, 'themes');
+  const dice = new Rng(seed, 'themes');
   const themes = new Set<Theme>(THEMES.filter(() => dice.percent(THEME_PERCENT)));
-  const next = new CommandDice(seed, themes);
+  const next = new CommandGenerator(seed, themes);
   const commands: Command[] = [{ type: 'advance', ms: 700 }];
   while (commands.length < COMMANDS) commands.push(...next.next());
   return { profile: drawProfile(seed), commands };
 }
 
 function drawProfile(seed: number): WorldProfile {
-  const dice = new Dice(seed, 'world');
+  const dice = new Rng(seed, 'world');
   const nodeCount = dice.pick([3, 3, 3, 4, 5, 2, 1]);
   return {
     seed,

@@ -2,7 +2,7 @@ import type { RaftNode } from '../../kernel/node.js';
 import type { World } from '../../kernel/world.js';
 import type { Command, Target } from './command.js';
 
-/** Carries out one command. What cannot happen now (a restart of a running node) is nothing. */
+/** Executes one command. Ignores one that does not apply, such as restarting a running node. */
 export function perform(world: World, command: Command): void {
   switch (command.type) {
     case 'advance':

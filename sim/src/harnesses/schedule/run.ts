@@ -34,13 +34,13 @@ export function runSchedule(schedule: Schedule, options: RunOptions = {}): World
 }
 
 /** What a failing schedule told until it failed. */
-export interface Retold {
+export interface TracedRun {
   readonly failure: Error | undefined;
   readonly lines: readonly string[];
 }
 
 /** Runs a schedule once more with its trace, commands among the events. */
-export function retell(schedule: Schedule, options: RunOptions = {}): Retold {
+export function retell(schedule: Schedule, options: RunOptions = {}): TracedRun {
   const world = new World({ profile: schedule.profile, ...options.world });
   const trace = new Trace(world);
   world.attach(trace);

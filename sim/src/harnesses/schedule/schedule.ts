@@ -1,7 +1,7 @@
 import type { WorldProfile } from '../../kernel/profile.js';
 import type { Command } from './command.js';
 
-/** A run as data: the world it happens in, and what happens. It shrinks, and replays anywhere. */
+/** A run as data, which can be shrunk and replayed. */
 export interface Schedule {
   readonly profile: WorldProfile;
   readonly commands: readonly Command[];

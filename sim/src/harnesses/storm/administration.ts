@@ -13,8 +13,8 @@ export type AdminRequest = Unnumbered<
 /** An error TIMEOUT: it was given up, and nobody knows whether it happened. */
 export type AdminAnswer = Reply['body'];
 
-/** A machine from which somebody asks: it may lose its connections, and its process may die. */
-export interface AskingMachine {
+/** A host that sends admin requests. It may lose connections or crash. */
+export interface AdminHost {
   readonly id: string;
   readonly process: SimProcess;
 }
@@ -25,7 +25,7 @@ export interface Administrators {
   ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void;
   /** Asks from within a process, until there is an answer that is no refusal. */
   askFrom(
-    machine: AskingMachine,
+    machine: AdminHost,
     request: AdminRequest,
     onAnswer: (answer: AdminAnswer) => void,
   ): { vanish(): void };

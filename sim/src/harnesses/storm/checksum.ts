@@ -1,7 +1,4 @@
-/**
- * Of `bytes` behind those that gave `before`, as `crc32` is in production: a single changed byte
- * always shows.
- */
+/** Extends the checksum `before` with `bytes`. Like `crc32`, it detects any single changed byte. */
 export function checksum(bytes: Uint8Array, before = 0): number {
   let hash = before ^ 0x811c9dc5;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);

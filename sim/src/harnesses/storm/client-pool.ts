@@ -1,4 +1,4 @@
-import type { Agenda } from '../../kernel/event-queue.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
 import type { NodeTarget, StormCommand } from './command.js';
 import type { StormEvent } from './events.js';
 import type { Listeners } from './listeners.js';
@@ -19,10 +19,10 @@ type ClientCommandType =
 export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommandType }>;
 
 /** What a storm lends to its clients. */
-export interface CrewSurroundings extends Listeners {
+export interface PoolDependencies extends Listeners {
   /** `seed` keys the crew's draws, `profile` says how many clients and what network. */
   readonly plan: StormPlan;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   /** Of every node, by position. */
   readonly addresses: readonly string[];
   /** Whom a command means right now; undefined where nobody fits. */
@@ -33,8 +33,8 @@ export interface CrewSurroundings extends Listeners {
   touched(): void;
 }
 
-/** All clients of a storm and the way between them and the nodes. */
-export interface ClientCrew {
+/** All clients of a storm and their connections. */
+export interface ClientPool {
   /** Starts every client for the first time. */
   start(): void;
   perform(command: ClientCommand): void;
@@ -51,4 +51,4 @@ export interface ClientCrew {
   pending(): readonly string[];
 }
 
-export type HireCrew = (surroundings: CrewSurroundings) => ClientCrew;
+export type CreateClientPool = (surroundings: PoolDependencies) => ClientPool;

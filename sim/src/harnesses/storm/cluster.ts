@@ -1,6 +1,6 @@
 import type { Coordinator } from '@raftd/coordinator';
 import { type Configuration, type LogIndex, type NodeId, NO_INDEX, Raft } from '@raftd/raft';
-import type { Agenda } from '../../kernel/event-queue.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
 import type { ClusterProbe, NodeProbe } from '../../kernel/cluster-probe.js';
 import { CommittedLog } from '../../kernel/committed-log.js';
 import type { DriverFault } from '../../kernel/driver-fault.js';
@@ -19,7 +19,7 @@ import {
   type CreateCore,
   foundingConfiguration,
   type NodeRule,
-  type NodeSurroundings,
+  type NodeDependencies,
 } from './node/node-dependencies.js';
 import { createSharedCodec } from './node/shared-codec.js';
 import { StormNode } from './node/storm-node.js';
@@ -40,7 +40,7 @@ export interface StormProbe extends ClusterProbe {
 
 export interface StormClusterOptions {
   readonly plan: StormPlan;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly administrators: () => Administrators;
   /** Told of everything; never throws. */
   readonly observe: (event: StormEvent) => void;
@@ -57,7 +57,7 @@ type Ambush = Pick<Extract<StormCommand, { type: 'crash-mid-change' }>, 'landed'
 
 /** All machines of a storm and the network between them. */
 export class StormCluster implements StormProbe, Listeners {
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly nodes: readonly StormNode[];
   readonly network: PeerNetwork;
   readonly founding: Configuration;
@@ -78,7 +78,7 @@ export class StormCluster implements StormProbe, Listeners {
     const ids = Array.from({ length: machineCountOf(profile) }, (_, at) => `n${at + 1}` as NodeId);
     this.founding = foundingConfiguration(ids.slice(0, profile.nodeCount));
     this.#administrators = options.administrators;
-    const around: NodeSurroundings = {
+    const around: NodeDependencies = {
       agenda,
       seed,
       profile,

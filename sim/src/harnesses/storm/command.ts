@@ -1,8 +1,8 @@
 import type { ClientOperation } from '../workload/operation.js';
 
 /**
- * Whom a command means: a position (counted round), or a role as it is when the command runs.
- * `leader` is the one of the highest term, `old-leader` one that was deposed and does not know.
+ * The node that a command targets: a position (modulo the count) or a current role. `leader` has
+ * the highest term; `old-leader` was deposed and has not noticed.
  */
 export type NodeTarget = number | 'leader' | 'old-leader' | 'follower';
 

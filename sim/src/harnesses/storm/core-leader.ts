@@ -24,9 +24,8 @@ export function progressOf(core: readonly CoreMember[]): CoreProgress {
 }
 
 /**
- * The leader of the core: of no earlier term than any of its nodes knew of when it was healed, with
- * all that was committed then and an entry of its own term, and followed by all of them. One that
- * was deposed unawares is none, however firmly it believes.
+ * Returns the leader that all healthy nodes follow. It must have their highest term and committed
+ * entries from the time of repair, and an entry of its own term. This excludes a deposed leader.
  */
 export function leaderOfCore(
   core: readonly CoreMember[],

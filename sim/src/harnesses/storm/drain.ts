@@ -5,9 +5,8 @@
 const LOOP_EVERY = 512;
 
 /**
- * Makes what lets the promises of one run come to rest: each call resolves once every promise that
- * can settle now has. Node runs the queue of ticks only when that of promises is empty. The client
- * library is promise-based, all else is plain callbacks.
+ * Returns a function that waits until all ready promises have settled. It relies on Node.js running
+ * the tick queue only after the microtask queue is empty. Only the client library uses promises.
  */
 export function createDrain(): () => Promise<void> {
   let turns = 0;

@@ -17,7 +17,7 @@ export interface MachineApplied {
   readonly leasesGone: readonly LeaseId[];
 }
 
-/** The whole state of a machine was seen, as of that entry: in a snapshot, or restored from one. */
+/** A full state was observed at an index, while taking or restoring a snapshot. */
 export interface StateSeen {
   readonly type: 'state-seen';
   readonly node: NodeId;
@@ -57,7 +57,7 @@ export interface TailCut {
   readonly node: NodeId;
 }
 
-export interface ClientLifeChanged {
+export interface ClientProcessChanged {
   readonly type: 'client-started' | 'client-killed' | 'client-frozen' | 'client-thawed';
   readonly client: string;
 }
@@ -137,7 +137,7 @@ export type Call =
       readonly guarded: GuardSeen;
     }
   /** Elections and leases as the cluster knows them. */
-  | { readonly type: 'look'; readonly at: Look; readonly stale: boolean }
+  | { readonly type: 'look'; readonly at: StateQuery; readonly stale: boolean }
   /** Everything else of the library: its class and code are what is checked. */
   | { readonly type: 'other'; readonly name: string };
 
@@ -175,7 +175,7 @@ export type SeenStep =
   | { readonly type: 'delete'; readonly deleted: number }
   | { readonly type: 'delete-range'; readonly deleted: number; readonly more: boolean };
 
-export type Look =
+export type StateQuery =
   | { readonly type: 'election'; readonly election: string }
   | { readonly type: 'elections' }
   | { readonly type: 'lease'; readonly lease: string }
@@ -369,7 +369,7 @@ export type StormEvent =
   | NodeEnded
   | NodeRefused
   | TailCut
-  | ClientLifeChanged
+  | ClientProcessChanged
   | FaultInjected
   | Administered
   | Commanded

@@ -1,6 +1,6 @@
 /**
- * What a run can end with. `checker` names who found it: an invariant's id (`S10`, `L4`,
- * `linearizability`), `liveness`, `assertion` (the code's own, or a crash) or `determinism`.
+ * A failed run. `checker` is an invariant id, `linearizability`, `liveness`, `assertion` (including
+ * crashes) or `determinism`.
  */
 export interface StormFailure {
   readonly checker: string;

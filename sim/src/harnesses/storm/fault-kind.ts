@@ -1,7 +1,4 @@
-/**
- * What can go wrong, each a switch of its own: a seed draws which of them exist in its run
- * (swarm), the ablation of injectors turns one off, and the summary counts each.
- */
+/** The fault kinds. Each seed enables a subset (swarm testing), and ablation disables one. */
 export const FAULT_KINDS = [
   'drop',
   'duplicate',

@@ -6,8 +6,8 @@ import type { StormNode } from './node/storm-node.js';
 import type { LivenessPlan } from './plan.js';
 
 /**
- * Who is healed: those of the plan that are members, further ones until they are a quorum by every
- * configuration that may be in force, and whoever is on its way in. Undefined: too many are lost.
+ * Chooses the nodes to repair: the plan's members, joining nodes, and enough others for a quorum of
+ * every possible configuration. Returns undefined if too many are lost.
  */
 export function chooseCore(
   cluster: StormCluster,

@@ -1,4 +1,9 @@
-export type { ClientCommand, ClientCrew, CrewSurroundings, HireCrew } from './client-pool.js';
+export type {
+  ClientCommand,
+  ClientPool,
+  PoolDependencies,
+  CreateClientPool,
+} from './client-pool.js';
 export type { StormProbe } from './cluster.js';
 export type { ClientTarget, Landed, NodeTarget, StormCommand, TimedCommand } from './command.js';
 export type { StormEvent, StormObserver } from './events.js';

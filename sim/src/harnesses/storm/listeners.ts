@@ -13,7 +13,7 @@ export interface NodeListener {
   onDown(callback: () => void): () => void;
 }
 
-/** What a dial finds: undefined where nobody listens. */
+/** Looks up the listener for a connection attempt, if there is one. */
 export interface Listeners {
   listenerAt(address: string): NodeListener | undefined;
 }

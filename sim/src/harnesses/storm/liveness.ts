@@ -1,6 +1,6 @@
 import type { Configuration } from '@raftd/raft';
 import { isJoint } from '../../kernel/quorums.js';
-import type { ClientCrew } from './client-pool.js';
+import type { ClientPool } from './client-pool.js';
 import type { StormCluster } from './cluster.js';
 import { type CoreMember, leaderOfCore, progressOf } from './core-leader.js';
 import { chooseCore, votersOf } from './healthy-core.js';
@@ -27,7 +27,7 @@ export type Advance = (toMs: number) => Promise<boolean>;
 
 export interface LivenessRun {
   readonly cluster: StormCluster;
-  readonly crew: ClientCrew;
+  readonly crew: ClientPool;
   readonly profile: StormProfile;
   readonly plan: LivenessPlan;
   readonly advance: Advance;
@@ -40,8 +40,8 @@ export interface LivenessRun {
 }
 
 /**
- * What must happen once a majority is healthy, whatever the rest does: a leader, an end to every
- * call and to every change of members, equal replicas, and then calm.
+ * Requires a healthy majority to elect a leader, finish all calls and membership changes, converge
+ * and stay stable.
  */
 export async function demandLiveness(run: LivenessRun): Promise<void> {
   const { cluster, profile } = run;

@@ -40,8 +40,8 @@ export function lostVoters(cluster: StormCluster): readonly NodeId[] {
 }
 
 /**
- * Its disk may be lost for good: nothing is under way that could still change who has to agree, and
- * the others can do without it. Who loses a quorum loses the cluster, which proves nothing.
+ * Whether a node's disk may be lost: no membership change is pending, and the other nodes form a
+ * quorum.
  */
 export function isExpendable(cluster: StormCluster, lost: StormNode): boolean {
   if (!cluster.administrators.isQuiet) return false;

@@ -10,7 +10,7 @@ type MembershipCommandType = 'join' | 'remove-member' | 'transfer' | 'check-stat
 
 export type MembershipCommand = Extract<StormCommand, { readonly type: MembershipCommandType }>;
 
-/** What operators do: who is a member, and who leads. */
+/** Executes a membership or leadership command. */
 export function performOnMembers(cluster: StormCluster, command: MembershipCommand): void {
   if (!cluster.hasFormed) return;
   switch (command.type) {

@@ -62,7 +62,7 @@ export function aroundOf(
   return cuts;
 }
 
-/** Cuts what is whole among these; false if nothing of it was. */
+/** Cuts the given links. Returns false if all were already cut. */
 export function cutLinks(cluster: StormCluster, links: readonly Cut[]): boolean {
   const cuts: string[] = [];
   for (const [from, to] of links) {

@@ -1,5 +1,5 @@
 import { assertNever } from '../../assert-never.js';
-import type { ClientCommand, ClientCrew } from './client-pool.js';
+import type { ClientCommand, ClientPool } from './client-pool.js';
 import type { StormCluster } from './cluster.js';
 import type { Landed, StormCommand } from './command.js';
 import { isExpendable } from './members.js';
@@ -9,8 +9,8 @@ import { type NetworkCommand, performOnNetwork } from './perform-network.js';
 
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;
 
-/** Does one thing to the world. What finds nothing to break is no fault and does nothing. */
-export function perform(cluster: StormCluster, crew: ClientCrew, command: StormCommand): void {
+/** Executes one command. A fault without a target is ignored and not counted. */
+export function perform(cluster: StormCluster, crew: ClientPool, command: StormCommand): void {
   cluster.observe({ type: 'commanded', command });
   switch (command.type) {
     case 'operate':

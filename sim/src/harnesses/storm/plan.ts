@@ -13,9 +13,8 @@ export interface LivenessPlan {
 }
 
 /**
- * One storm as data. `planStorm(seed)` makes it; a run of it is a function of it and nothing else;
- * shrinking leaves commands out. Small decisions (latencies, losses, time-outs) are drawn by key
- * from `seed`, so that leaving one command out leaves the others as they were.
+ * A storm as data, which fully determines the run. Latencies, losses and timeouts come from keyed
+ * streams of `seed`, so shrinking can remove a command without changing the others.
  */
 export interface StormPlan {
   readonly version: 1;

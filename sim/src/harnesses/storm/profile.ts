@@ -4,8 +4,8 @@ import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
 import type { FaultKind } from './fault-kind.js';
 
 /**
- * What kind of world one storm rages in: drawn once a seed, so that faults do not mask each other
- * (swarm testing). Times are true milliseconds, chances are per cent.
+ * A storm's settings, chosen per seed so that faults do not mask each other (swarm testing). Times
+ * are true milliseconds, and probabilities are percentages.
  */
 export interface StormProfile {
   /** Those that form the cluster: 1 to 7, even sizes too. */

@@ -5,9 +5,8 @@ import { FAULT_KINDS, type FaultKind } from './fault-kind.js';
 import { TraceHash } from './trace-hash.js';
 
 /**
- * Hears everything that happens in a storm: counts it, hashes it, and hands it to whoever watches.
- * It never throws, because it is called from within the code under test, which may catch: the
- * first failure is remembered, and the run ends at it.
+ * Counts, hashes and dispatches all events. It stores the first failure instead of throwing,
+ * because the code under test could catch the exception.
  */
 export class Recorder {
   readonly #nowMs: () => number;

@@ -1,7 +1,7 @@
 import type { FaultKind } from './fault-kind.js';
 import type { StormFailure } from './failure.js';
 
-/** What one run gave. Everything in it is a function of the plan. */
+/** The result of one run, fully determined by its plan. */
 export interface StormResult {
   readonly seed: number;
   readonly failure: StormFailure | undefined;
@@ -14,7 +14,7 @@ export interface StormResult {
   readonly recoveryElections: number | undefined;
   readonly operations: number;
   readonly faults: Readonly<Record<FaultKind, number>>;
-  /** The "sometimes" events of verification.md §6, and what else a census counts: by name. */
+  /** How often each counted situation occurred, by name. */
   readonly sometimes: Readonly<Record<string, number>>;
   /** Hash over every event and its time: equal runs have equal hashes. */
   readonly traceHash: number;

@@ -1,11 +1,11 @@
 import { HistoryObserver, historyCheckers } from '../../checkers/history/index.js';
 import { Checkers } from '../../checkers/invariants/checkers.js';
-import { Agenda } from '../../kernel/event-queue.js';
-import { hireCrew } from '../workload/client-pool.js';
+import { EventQueue } from '../../kernel/event-queue.js';
+import { createClientPool } from '../workload/client-pool.js';
 import { Console } from '../workload/operator/console.js';
 import type { DriverFault } from '../../kernel/driver-fault.js';
 import type { Administrators } from './administration.js';
-import type { ClientCrew, HireCrew } from './client-pool.js';
+import type { ClientPool, CreateClientPool } from './client-pool.js';
 import { StormCluster, type StormProbe } from './cluster.js';
 import { createDrain, loopTurn } from './drain.js';
 import type { StormObserver } from './events.js';
@@ -31,7 +31,7 @@ export interface StormOptions {
   /** Resolves when all promise work of the clients is done; rejects with what is unhandled. */
   readonly drain?: (() => Promise<void>) | undefined;
   /** Who the clients are; the real library's by default. */
-  readonly crew?: HireCrew | undefined;
+  readonly crew?: CreateClientPool | undefined;
   /** Drivers and cores that are broken on purpose. */
   readonly driverFaults?: readonly DriverFault[] | undefined;
   readonly createCore?: CreateCore | undefined;
@@ -39,7 +39,7 @@ export interface StormOptions {
   readonly nodeOptions?: ChangeOptions | undefined;
 }
 
-/** What is demanded of single nodes, beside what the checkers of the core and of clients demand. */
+/** Invariants that each simulated node checks itself. */
 export const NODE_RULES: readonly NodeRule[] = ['I13', 'I16', 'I17'];
 
 /** One storm from its beginning to its end. The same plan gives the same result, to the letter. */
@@ -52,7 +52,7 @@ export async function runStorm(plan: StormPlan, options: StormOptions = {}): Pro
 class Storm {
   readonly #plan: StormPlan;
   readonly #cluster: StormCluster;
-  readonly #crew: ClientCrew;
+  readonly #crew: ClientPool;
   readonly #administrators: Administrators;
   readonly #recorder: Recorder;
   readonly #history: HistoryObserver;
@@ -66,7 +66,7 @@ class Storm {
     const { driverFaults, createCore, nodeOptions, except = [] } = options;
     this.#plan = plan;
     this.#drain = options.drain ?? createDrain();
-    const agenda = new Agenda();
+    const agenda = new EventQueue();
     const recorder = new Recorder(() => agenda.nowMs);
     const cluster = new StormCluster({
       plan,
@@ -105,7 +105,7 @@ class Storm {
       listenerAt: (address) => cluster.listenerAt(address),
       observe: cluster.observe,
     });
-    this.#crew = (options.crew ?? hireCrew)({
+    this.#crew = (options.crew ?? createClientPool)({
       plan,
       agenda,
       addresses: cluster.addresses,

@@ -15,11 +15,9 @@ const MIX = 0x01000193;
 type WatchEvent = Extract<WatchSeen, { readonly type: 'watch-event' }>;
 
 /**
- * One number over the events of a run: who, when, what, and all numbers that nodes told each other
- * and clients were told. What follows from the event before it at once (a message leaves as it
- * arrives or is lost, a write begins as it ends or is lost) is not mixed in twice. Of payloads
- * and of values that clients write only the lengths are: what the log says of them (index, term,
- * stamp, revision, token) is there, and hashing their bytes would cost more than all the rest.
+ * A hash of a run's events, including the numbers in messages and replies. Redundant events, such
+ * as the send of a delivered message, are skipped. Payloads contribute only their length, because
+ * hashing their bytes would dominate the cost.
  */
 export class TraceHash {
   readonly #time = new Float64Array(1);

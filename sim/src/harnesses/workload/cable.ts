@@ -1,7 +1,7 @@
 import type { DialOptions, Wire } from '@raftd/client';
 import type { Listeners } from '../storm/listeners.js';
 import type { StormPlan } from '../storm/plan.js';
-import type { Agenda } from '../../kernel/event-queue.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
 import { RandomStream } from '../../kernel/random.js';
 import { Connection, PINGS_MISSED_MS } from './connection.js';
 import type { Carriage } from './frames.js';
@@ -13,14 +13,14 @@ export interface CableOptions {
   readonly client: string;
   readonly address: string;
   readonly plan: StormPlan;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly listeners: Listeners;
   readonly carriage: Carriage;
 }
 
-/** The way between one client and one node, and every connection that lies on it. */
+/** The link between one client and one node, with its connections. */
 export class Cable implements Way {
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly #options: CableOptions;
   readonly #up: Latency;
   readonly #down: Latency;

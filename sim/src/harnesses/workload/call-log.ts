@@ -35,8 +35,8 @@ export type WatchEventSeen = Extract<WatchSeen, { readonly type: 'watch-event' }
 
 export const NOTHING: Answer = { type: 'nothing' };
 
-/** What one life of a client tells of its calls. Once the life is over, it tells nothing. */
-export class Diary {
+/** Records the calls of one client process until it exits. */
+export class CallLog {
   readonly #client: string;
   readonly #numbering: Numbering;
   readonly #tell: (event: StormEvent) => void;

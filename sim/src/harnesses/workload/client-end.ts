@@ -30,7 +30,7 @@ export interface ClientEndOptions {
   readonly onClosed: () => void;
 }
 
-/** A connection as the client's process has it: what `dialClient` of the transport gives. */
+/** The client's end of a connection. Models the transport's `dialClient`. */
 export class ClientEnd implements Wire {
   readonly #options: ClientEndOptions;
   readonly #buffer: SocketBuffer<Down>;

@@ -1,16 +1,16 @@
 import type { Dial } from '@raftd/client';
-import type { CrewSurroundings } from '../storm/client-pool.js';
+import type { PoolDependencies } from '../storm/client-pool.js';
 import type { StormEvent } from '../storm/events.js';
 import type { StormPlan } from '../storm/plan.js';
-import type { Agenda } from '../../kernel/event-queue.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
 import { SimProcess } from '../../kernel/process.js';
 import { ProcessClock } from '../../kernel/process-clock.js';
 import { RandomStream } from '../../kernel/random.js';
 import { BALANCER_ADDRESS, Balancer } from './balancer.js';
 import { Cable } from './cable.js';
-import { ClientLife } from './client-incarnation.js';
+import { ClientIncarnation } from './client-incarnation.js';
 import { PINGS_MISSED_MS } from './connection.js';
-import { tellingCompacted } from './compaction-notice.js';
+import { withCompactionNotice } from './compaction-notice.js';
 import type { Numbering } from './call-log.js';
 import type { Carriage } from './frames.js';
 import { Latency } from './latency.js';
@@ -26,7 +26,7 @@ const WALL_OFFSET_MAX_MS = 5_000;
 export interface ClientHostOptions {
   /** From 0: the first is c1. */
   readonly position: number;
-  readonly surroundings: CrewSurroundings;
+  readonly surroundings: PoolDependencies;
   readonly carriage: Carriage;
   readonly numbering: Numbering;
   readonly resources: Resources;
@@ -42,13 +42,13 @@ export class ClientHost {
   readonly process: SimProcess;
   readonly dial: Dial;
   readonly balancer: Balancer | undefined;
-  readonly #agenda: Agenda;
-  readonly #surroundings: CrewSurroundings;
+  readonly #agenda: EventQueue;
+  readonly #surroundings: PoolDependencies;
   readonly #cables: ReadonlyMap<string, Cable>;
   readonly #turns: RandomStream;
   readonly #toResource: Latency;
   readonly #fate: RandomStream;
-  #life: ClientLife | undefined;
+  #life: ClientIncarnation | undefined;
   #isThawing = false;
   #freezes = 0;
 
@@ -85,7 +85,7 @@ export class ClientHost {
       this.observe({ type: 'watch-compacted', client: name });
     };
     this.dial = (dial) => {
-      const handlers = tellingCompacted(dial.handlers, onCompacted);
+      const handlers = withCompactionNotice(dial.handlers, onCompacted);
       const address = this.balancer ? this.balancer.route(dial.address) : dial.address;
       if (address === undefined) return { send: () => undefined, close: () => undefined };
       return this.cable(address).dial({ ...dial, address, handlers }, reader);
@@ -97,7 +97,7 @@ export class ClientHost {
   }
 
   /** Undefined: nothing runs here. */
-  get life(): ClientLife | undefined {
+  get life(): ClientIncarnation | undefined {
     return this.#life;
   }
 
@@ -113,7 +113,7 @@ export class ClientHost {
 
   start(): void {
     this.observe({ type: 'client-started', client: this.name });
-    const life = new ClientLife(this, this.process.life + 1);
+    const life = new ClientIncarnation(this, this.process.life + 1);
     this.#life = life;
     this.process.start(() => life.begin());
   }

@@ -10,7 +10,7 @@ import {
 import { RandomStream } from '../../kernel/random.js';
 import type { ClientHost } from './client-host.js';
 import { clientPorts } from './client-ports.js';
-import { Diary } from './call-log.js';
+import { CallLog } from './call-log.js';
 import { GrantHeld } from './grant-held.js';
 import { operate } from './operate.js';
 import { type ClientOperation, isSubscription, type SubscriptionType } from './operation.js';
@@ -34,12 +34,12 @@ interface Running {
 }
 
 /**
- * One process of a client, from its start to its death, around the real library. Whatever of it
- * still runs after the death reaches nothing: no clock, no network, no record.
+ * One run of a client process with the real library. After it is killed, its remaining callbacks
+ * cannot reach the clock, network or history.
  */
-export class ClientLife implements Worker {
+export class ClientIncarnation implements Worker {
   readonly name: string;
-  readonly diary: Diary;
+  readonly diary: CallLog;
   readonly dice: RandomStream;
   revisionSeen = 0;
   readonly #host: ClientHost;
@@ -58,7 +58,7 @@ export class ClientLife implements Worker {
     const life = `${name}.${number}`;
     this.name = name;
     this.#host = host;
-    this.diary = new Diary(name, numbering, (event) => {
+    this.diary = new CallLog(name, numbering, (event) => {
       if (!this.#isOver) host.observe(event);
     });
     this.dice = new RandomStream(plan.seed, `client/${life}/dice`);

@@ -1,9 +1,9 @@
 import { assertNever } from '../../assert-never.js';
 import type {
   ClientCommand,
-  ClientCrew,
-  CrewSurroundings,
-  HireCrew,
+  ClientPool,
+  PoolDependencies,
+  CreateClientPool,
 } from '../storm/client-pool.js';
 import type { ClientTarget, NodeTarget, StormCommand } from '../storm/command.js';
 import type { FaultKind } from '../storm/fault-kind.js';
@@ -14,18 +14,18 @@ import { Resources } from './resource.js';
 /** Once the storm is over, ms: as long as somebody still waits. */
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 
-export interface CrewOptions {
+export interface PoolOptions {
   /** Tests freeze what client and server share. */
   readonly inspect?: ((frame: object) => void) | undefined;
 }
 
 /** All clients of a storm: the real library in processes that freeze, die and lose the network. */
-export class Crew implements ClientCrew {
+export class SimulatedClientPool implements ClientPool {
   readonly resources: Resources = new Resources();
-  readonly #surroundings: CrewSurroundings;
+  readonly #surroundings: PoolDependencies;
   readonly #hosts: readonly ClientHost[];
 
-  constructor(surroundings: CrewSurroundings, { inspect }: CrewOptions = {}) {
+  constructor(surroundings: PoolDependencies, { inspect }: PoolOptions = {}) {
     this.#surroundings = surroundings;
     const { clientCount, encoded } = surroundings.plan.profile;
     const carriage = { encoded, inspect };
@@ -163,4 +163,5 @@ function pausedBy(command: StormCommand): readonly number[] {
   return command.operation.by === 'pause' ? [command.operation.election] : [];
 }
 
-export const hireCrew: HireCrew = (surroundings) => new Crew(surroundings);
+export const createClientPool: CreateClientPool = (surroundings) =>
+  new SimulatedClientPool(surroundings);

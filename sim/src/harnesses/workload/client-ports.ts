@@ -14,7 +14,7 @@ export interface Inside {
 const ignore = (): void => undefined;
 const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
-/** What the real client is given: everything of the world, keyed by client and life. */
+/** The simulated dependencies of the real client, keyed by client and incarnation. */
 export function clientPorts(inside: Inside, seed: number, life: string): ClientPorts {
   const jitter = new RandomStream(seed, `client/${life}/jitter`);
   const ids = new RandomStream(seed, `client/${life}/ids`);

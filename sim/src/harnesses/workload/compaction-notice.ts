@@ -1,11 +1,11 @@
 import type { DialHandlers } from '@raftd/client';
 import type { ErrorBody, Reply } from '@raftd/protocol';
 
-/**
- * Handlers that say when a client is told that a node no longer has what its watch asks for: only
- * then may an observation leave something out.
- */
-export function tellingCompacted(handlers: DialHandlers, onCompacted: () => void): DialHandlers {
+/** Wraps handlers to record compaction notices. Only after one may an observer skip changes. */
+export function withCompactionNotice(
+  handlers: DialHandlers,
+  onCompacted: () => void,
+): DialHandlers {
   const look = ({ code }: ErrorBody): void => {
     if (code === 'COMPACTED') onCompacted();
   };

@@ -36,10 +36,7 @@ export interface ConnectionOptions {
   readonly onOver: () => void;
 }
 
-/**
- * One connection between a client and a node, both ends of it. What each end knows of the other
- * is what has arrived: a cut connection stays up until somebody notices by a time-out.
- */
+/** Both ends of a client connection. A cut connection stays open until one end times out. */
 export class Connection {
   readonly #options: ConnectionOptions;
   readonly #up: OneWay<Up>;

@@ -39,7 +39,7 @@ export function carryDown(
   return frame;
 }
 
-/** Both sides are ours: a frame that one of them cannot read is a bug, not the network's doing. */
+/** Decodes a client's frame. The network never corrupts frames, so a failure is a bug. */
 export function readUp(bytes: Uint8Array): DecodedClientFrame {
   return expectDecoded(decodeClientFrame(bytes, DEFAULT_WIRE_LIMITS));
 }

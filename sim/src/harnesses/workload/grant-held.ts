@@ -7,7 +7,7 @@ interface Life {
   readonly isOver: boolean;
 }
 
-/** One leadership that a client has won: what it tells of it, and what it writes in its name. */
+/** Records one leadership and the writes made under it. */
 export class GrantHeld implements Holding {
   readonly leadership: Leadership;
   readonly #host: ClientHost;

@@ -1,7 +1,7 @@
 import type { StormProfile } from '../storm/profile.js';
 import { RandomStream } from '../../kernel/random.js';
 
-/** How long each thing on one way takes, drawn by the way's name and a counter. */
+/** Generates one link's latencies from its name and a counter. */
 export class Latency {
   readonly #profile: StormProfile;
   readonly #stream: RandomStream;

@@ -3,10 +3,7 @@ export function keyName(key: number): string {
   return `k${key}`;
 }
 
-/**
- * Keys that are put on leases, and taken from them again: of their own, so that histories of the
- * others are simple.
- */
+/** Leased keys have their own names, which keeps the histories of other keys simple. */
 export function leasedKeyName(key: number): string {
   return `l${key}`;
 }

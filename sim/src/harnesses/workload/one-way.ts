@@ -1,9 +1,9 @@
-import type { Agenda } from '../../kernel/event-queue.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
 import type { Latency } from './latency.js';
 
 /** What may lie between the two ends of a connection. */
 export interface Way {
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly isCut: boolean;
 }
 
@@ -14,8 +14,8 @@ export interface Parcel<Item> {
 }
 
 /**
- * One direction of a connection, as TCP is: what was sent arrives in order and whole, or not at
- * all. While the way is cut it is held, and sent again once the way is mended.
+ * One direction of a TCP connection. Data is held while the link is cut, and delivered in order
+ * after repair.
  */
 export class OneWay<Item> {
   readonly #way: Way;

@@ -1,6 +1,6 @@
 /**
- * What a client is told to do, as data. Keys, elections and resources are few, so that clients
- * meet. Values are the operation's own number, so that each write can be told from every other.
+ * A client operation as data. There are few keys, elections and resources, to cause contention.
+ * Each write's value is its unique operation number.
  */
 export type ClientOperation =
   | { readonly type: 'get'; readonly key: number; readonly stale: boolean }

@@ -4,10 +4,7 @@ interface Maximum {
   readonly holder: string;
 }
 
-/**
- * Resources outside the cluster, one for each election, which guard themselves by the highest
- * token ever seen: greater is accepted and kept, equal is the same grant, smaller is refused.
- */
+/** External resources, one per election. Each rejects tokens below the highest that it has seen. */
 export class Resources {
   readonly #maxima = new Map<string, Maximum>();
 

@@ -22,7 +22,7 @@ export interface ServerEndOptions {
   readonly onClosed: () => void;
 }
 
-/** A connection as the node's process has it: what the transport's client door gives. */
+/** The server's end of a client connection. */
 export class ServerEnd implements ClientConnection {
   readonly #options: ServerEndOptions;
   readonly #buffer: SocketBuffer<Up>;

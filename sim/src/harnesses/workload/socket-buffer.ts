@@ -6,7 +6,7 @@ export interface Reader {
   deliver(input: () => void): void;
 }
 
-/** What has arrived at one end and its process has not read yet: a frozen one reads it later. */
+/** Buffers received data until the process reads it, for example after a freeze. */
 export class SocketBuffer<Item> {
   readonly #reader: Reader;
   readonly #read: (parcel: Parcel<Item>) => void;

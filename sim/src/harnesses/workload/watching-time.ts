@@ -7,7 +7,7 @@ interface Watching {
   cancelTimer: (() => void) | undefined;
 }
 
-/** When the subscriptions of one life of a client have gone on for long enough. */
+/** Decides when a client's subscriptions end. */
 export class WatchingTime {
   readonly #after: (delayMs: number, callback: () => void) => () => void;
   readonly #isKept: boolean;

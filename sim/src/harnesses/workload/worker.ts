@@ -1,6 +1,6 @@
 import type { Client, Leadership } from '@raftd/client';
 import type { RandomStream } from '../../kernel/random.js';
-import type { Diary } from './call-log.js';
+import type { CallLog } from './call-log.js';
 import type { SubscriptionType } from './operation.js';
 
 /** A leadership that a client has won, as its worker handles it. */
@@ -15,11 +15,11 @@ export interface Holding {
   write(asked: boolean): void;
 }
 
-/** What an operation has at hand: one life of one client. */
+/** The client process state that operations use. */
 export interface Worker {
   readonly name: string;
   readonly client: Client;
-  readonly diary: Diary;
+  readonly diary: CallLog;
   readonly dice: RandomStream;
   /** The highest revision that this life has seen. */
   revisionSeen: number;

@@ -1,11 +1,11 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const COMPARES = 'packages/coordinator/src/keys/compares.ts';
 const KV = 'packages/coordinator/src/keys/kv.ts';
 const TXN = 'packages/coordinator/src/keys/txn.ts';
 
-/** What commands on keys come to, where all replicas are wrong alike and no order is broken. */
-export const ANSWER_BUGS: readonly PlantedBug[] = [
+/** Wrong results of key commands on which all replicas agree. */
+export const ANSWER_BUGS: readonly Mutant[] = [
   {
     id: 'P100',
     title: 'compares the revision of a key’s creation where that of its last change is asked',

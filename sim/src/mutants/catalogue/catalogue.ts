@@ -1,9 +1,9 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 import { ANSWER_BUGS } from './answers.js';
 import { CLIENT_BUGS } from './client.js';
 import { COORDINATOR_BUGS } from './coordinator.js';
 import { DIRECTED_BUGS } from './directed.js';
-import { LOOK_BUGS } from './keys-and-queries.js';
+import { QUERY_BUGS } from './keys-and-queries.js';
 import { LOCK_BUGS } from './locks-and-operators.js';
 import { ONE_CHECKER_BUGS } from './one-checker.js';
 import { ELECTION_BUGS } from './raft-elections.js';
@@ -17,8 +17,10 @@ import { SERVER_BUGS } from './server.js';
 import { SERVER_MEMBER_BUGS } from './server-members.js';
 import { STORAGE_BUGS } from './storage.js';
 
-/** Every bug that is planted. M… and N… are those of the literature, P… and D… our own. */
-export const CATALOGUE: readonly PlantedBug[] = [
+/**
+ * All detected mutants. M and N ids come from the literature; P and D ids are specific to raftd.
+ */
+export const CATALOGUE: readonly Mutant[] = [
   ...ELECTION_BUGS,
   ...REPLICATION_BUGS,
   ...READ_BUGS,
@@ -27,7 +29,7 @@ export const CATALOGUE: readonly PlantedBug[] = [
   ...STORAGE_BUGS,
   ...COORDINATOR_BUGS,
   ...LOCK_BUGS,
-  ...LOOK_BUGS,
+  ...QUERY_BUGS,
   ...ANSWER_BUGS,
   ...RECORD_BUGS,
   ...SERVER_BUGS,

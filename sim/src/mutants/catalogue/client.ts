@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const CANDIDACY = 'packages/client/src/elections/candidacy.ts';
 const DEADLINE = 'packages/client/src/leases/deadline.ts';
@@ -14,7 +14,7 @@ const STATE_STREAM = 'packages/client/src/watches/state-stream.ts';
 const WATCH_STREAM = 'packages/client/src/watches/watch-stream.ts';
 
 /** The library: deadlines, retries, sessions, watches. */
-export const CLIENT_BUGS: readonly PlantedBug[] = [
+export const CLIENT_BUGS: readonly Mutant[] = [
   {
     id: 'N04',
     title: 'counts a lease from the receipt of its acknowledgement',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const ELECTIONS = 'packages/coordinator/src/elections/elections.ts';
 const FENCES = 'packages/coordinator/src/elections/fences.ts';
@@ -8,7 +8,7 @@ const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
 const STATE_MACHINE = 'packages/coordinator/src/state-machine.ts';
 
 /** The replicated state machine: leases, elections, tokens, guards, exactly-once, keys. */
-export const COORDINATOR_BUGS: readonly PlantedBug[] = [
+export const COORDINATOR_BUGS: readonly Mutant[] = [
   {
     id: 'M39',
     title: 'applies a retried command once more',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const ROLES = 'packages/raft/src/roles.ts';
 const TERM_GATE = 'packages/raft/src/term-gate.ts';
@@ -8,7 +8,7 @@ const WATCHES = 'packages/server/src/watches/watches.ts';
 const CLIENT_REQUESTS = 'packages/client/src/calls/requests.ts';
 
 /** Bugs that random runs almost never trigger. Each names a scenario that does. */
-export const DIRECTED_BUGS: readonly PlantedBug[] = [
+export const DIRECTED_BUGS: readonly Mutant[] = [
   {
     id: 'M20',
     title: 'believes acknowledgements of an earlier term',

@@ -1,10 +1,10 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const KV = 'packages/coordinator/src/keys/kv.ts';
 const QUERIES = 'packages/coordinator/src/commands/queries.ts';
 
-/** Keys, also those that go with a lease, pages of a range, and what is shown of leases. */
-export const LOOK_BUGS: readonly PlantedBug[] = [
+/** Bugs in keys, leased keys, range pages and lease queries. */
+export const QUERY_BUGS: readonly Mutant[] = [
   {
     id: 'P33',
     title: 'leaves keys behind when their lease ends, without a lease',

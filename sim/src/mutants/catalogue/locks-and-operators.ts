@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const GRANTS = 'packages/coordinator/src/elections/grants.ts';
 const INTERVENTIONS = 'packages/coordinator/src/elections/interventions.ts';
@@ -7,8 +7,8 @@ const PROGRESS = 'packages/client/src/elections/progress.ts';
 const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
 const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
 
-/** Locks that are shared, what operators do to elections, and what is taken over or taken back. */
-export const LOCK_BUGS: readonly PlantedBug[] = [
+/** Bugs in shared locks, operator commands, checkpoints and reclaims. */
+export const LOCK_BUGS: readonly Mutant[] = [
   {
     id: 'P140',
     title: 'gives one permit more than there are',

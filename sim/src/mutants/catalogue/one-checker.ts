@@ -1,10 +1,7 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
-/**
- * Mistakes that do no harm soon, or none that clients would notice: one checker alone sees each,
- * which is why that checker exists.
- */
-export const ONE_CHECKER_BUGS: readonly PlantedBug[] = [
+/** Bugs that only one checker detects. */
+export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   {
     id: 'P09',
     title: 'takes it for granted as a new leader that everybody has the first entry',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const ELECTION = 'packages/raft/src/election.ts';
 const PERSISTENCE = 'packages/raft/src/persistence.ts';
@@ -6,8 +6,8 @@ const QUORUM = 'packages/raft/src/quorum.ts';
 const ROLES = 'packages/raft/src/roles.ts';
 const TERM_GATE = 'packages/raft/src/term-gate.ts';
 
-/** Votes, terms and who may lead. */
-export const ELECTION_BUGS: readonly PlantedBug[] = [
+/** Bugs in votes, terms and elections. */
+export const ELECTION_BUGS: readonly Mutant[] = [
   {
     id: 'M01',
     title: 'answers a vote request before the vote is durable',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const INVARIANTS = 'packages/raft/src/invariants.ts';
 const LEASE = 'packages/raft/src/lease.ts';
@@ -6,8 +6,8 @@ const MEMBERSHIP = 'packages/raft/src/membership.ts';
 const CHANGE = 'packages/raft/src/membership-change.ts';
 const TRANSFER = 'packages/raft/src/transfer.ts';
 
-/** Who is a member, whose word counts, and who leads next. */
-export const MEMBER_BUGS: readonly PlantedBug[] = [
+/** Bugs in membership changes and leadership transfers. */
+export const MEMBER_BUGS: readonly Mutant[] = [
   {
     id: 'M32',
     title: 'changes its members before it has committed in its own term',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const HEARTBEAT = 'packages/raft/src/heartbeat.ts';
 const LEASE = 'packages/raft/src/lease.ts';
@@ -6,7 +6,7 @@ const READ_INDEX = 'packages/raft/src/read-index.ts';
 const TIMERS = 'packages/raft/src/timers.ts';
 
 /** Linearizable reads: rounds of heartbeats, and the leader's lease. */
-export const READ_BUGS: readonly PlantedBug[] = [
+export const READ_BUGS: readonly Mutant[] = [
   {
     id: 'M14',
     title: 'serves reads before it has committed in its own term',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const COMMIT = 'packages/raft/src/commit.ts';
 const INVARIANTS = 'packages/raft/src/invariants.ts';
@@ -6,8 +6,8 @@ const HEARTBEAT = 'packages/raft/src/heartbeat.ts';
 const PERSISTENCE = 'packages/raft/src/persistence.ts';
 const REPLICATION = 'packages/raft/src/replication.ts';
 
-/** The log: what is sent, kept, acknowledged and committed. */
-export const REPLICATION_BUGS: readonly PlantedBug[] = [
+/** Bugs in log replication and commitment. */
+export const REPLICATION_BUGS: readonly Mutant[] = [
   {
     id: 'M13',
     title: 'commits entries of earlier terms by counting (Figure 3.7)',

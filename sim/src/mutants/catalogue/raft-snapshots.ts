@@ -1,10 +1,10 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const PERSISTENCE = 'packages/raft/src/persistence.ts';
 const SNAPSHOT = 'packages/raft/src/snapshot.ts';
 
-/** Snapshots, and the logs that begin with them. */
-export const SNAPSHOT_BUGS: readonly PlantedBug[] = [
+/** Bugs in snapshots and log compaction. */
+export const SNAPSHOT_BUGS: readonly Mutant[] = [
   {
     id: 'M30',
     title: 'installs a snapshot over a longer log that agrees with it',

@@ -1,7 +1,7 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
-/** What the cluster keeps of elections and resources, and shows of them. */
-export const RECORD_BUGS: readonly PlantedBug[] = [
+/** Bugs in election and resource records. */
+export const RECORD_BUGS: readonly Mutant[] = [
   {
     id: 'P82',
     title: 'lets a resource go from the election it is bound to to another with a newer token',

@@ -1,7 +1,7 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 /** Nodes that relay a client to the leader. */
-export const RELAY_BUGS: readonly PlantedBug[] = [
+export const RELAY_BUGS: readonly Mutant[] = [
   {
     id: 'P200',
     title: 'answers status requests in a relay, so that a grace counts replies from a follower',

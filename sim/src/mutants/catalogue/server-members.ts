@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const APPLY = 'packages/server/src/replica/apply.ts';
 const BUILDER = 'packages/coordinator/src/snapshot/state-builder.ts';
@@ -10,8 +10,8 @@ const WALK = 'packages/coordinator/src/snapshot/snapshot-walk.ts';
 
 const IN_FORCE = 'const { index, term } = this.#configuredAt;';
 
-/** Snapshots and members, as the server and the coordinator see to them. */
-export const SERVER_MEMBER_BUGS: readonly PlantedBug[] = [
+/** Snapshot and membership bugs in the server and coordinator. */
+export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   {
     id: 'N07',
     title: 'begins its fencing tokens anew after a restore',

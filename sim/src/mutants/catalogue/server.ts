@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const CLUSTER_CLOCK = 'packages/server/src/replica/cluster-clock.ts';
 const CLUSTER_NODE = 'packages/server/src/cluster-node.ts';
@@ -9,7 +9,7 @@ const REQUESTS = 'packages/server/src/requests/requests.ts';
 const WATCHES = 'packages/server/src/watches/watches.ts';
 
 /** The replica loop, replies, cluster time and watches. */
-export const SERVER_BUGS: readonly PlantedBug[] = [
+export const SERVER_BUGS: readonly Mutant[] = [
   {
     id: 'P40',
     title: 'sends what speaks of a write beside the write, not behind it',

@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const DISK = 'sim/src/kernel/disk.ts';
 const RECOVER = 'sim/src/harnesses/storm/disk/recover.ts';
@@ -7,8 +7,8 @@ const REPLICA = 'packages/server/src/replica/replica.ts';
 /** What `recover` gives back at its end. */
 const OPENED = `return { type: 'opened', content: { incarnation, cluster, hardState, entries } };`;
 
-/** Disks and drivers that break their word: what fsync, checksums and recovery are for. */
-export const STORAGE_BUGS: readonly PlantedBug[] = [
+/** Bugs in fsync, checksums and recovery. */
+export const STORAGE_BUGS: readonly Mutant[] = [
   {
     id: 'D01',
     title: 'acknowledges writes that a crash can still lose (fsync off)',

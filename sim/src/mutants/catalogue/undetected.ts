@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../bug.js';
+import type { Mutant } from '../bug.js';
 
 const LEADERSHIP = 'packages/server/src/replica/leadership.ts';
 const REQUESTS = 'packages/server/src/requests/requests.ts';
@@ -7,7 +7,7 @@ const ENDPOINTS = 'packages/client/src/calls/endpoints.ts';
 const GRANT = 'packages/client/src/elections/grant.ts';
 
 /** Bugs that the simulator does not detect, each with the reason and the unit test that does. */
-export const UNSEEN_BUGS: readonly PlantedBug[] = [
+export const UNDETECTED_BUGS: readonly Mutant[] = [
   // Leases last longer across a leader change, which is safe, and no checker limits that time.
   // Caught by packages/server/test/leadership.test.ts.
   {

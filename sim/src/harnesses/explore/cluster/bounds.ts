@@ -1,9 +1,8 @@
 import type { Message } from '@raftd/raft';
 
 /**
- * What the driver does wrong on purpose: a search that does not notice proves nothing.
- * `messages-before-write`: grants and acknowledgements leave beside the write;
- * `vote-forgotten`, `tail-forgotten`: a restart finds no vote, or one entry less.
+ * Deliberate driver bugs that test the search. `messages-before-write` sends without waiting for
+ * the disk. `vote-forgotten` and `tail-forgotten` lose the vote or last entry on restart.
  */
 export type PlantedDriverFault = 'messages-before-write' | 'vote-forgotten' | 'tail-forgotten';
 

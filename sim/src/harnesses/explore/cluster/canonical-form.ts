@@ -5,10 +5,10 @@ import { renamedCode } from './facts.js';
 import type { NodeSpace } from './node-space.js';
 
 /**
- * Writes a cluster state so that states which differ by a renaming of the nodes are written
- * alike: of all renamings that put the nodes in order of their shapes, the least writing counts.
+ * Encodes a cluster state independently of node names. Among the renamings that sort the nodes by
+ * shape, it picks the smallest encoding.
  */
-export class Canon {
+export class CanonicalForm {
   readonly #space: NodeSpace;
   /** By renaming: which position each new position takes its node from. */
   readonly #sources: readonly (readonly number[])[];

@@ -34,7 +34,7 @@ export interface FactsSource {
   node(number: number): { readonly position: number; readonly facts: NodeFacts };
 }
 
-/** The rules between nodes and over the whole run. Ids as in the simulator's list. */
+/** Invariants across nodes and over the whole run. */
 export class ClusterRules {
   readonly #space: FactsSource;
   readonly #ids: readonly NodeId[];

@@ -2,7 +2,7 @@ import type { Message, NodeId } from '@raftd/raft';
 import type { Scope, Violation, Visit } from '../scope.js';
 import type { StateWriter } from '../state-writer.js';
 import type { ClusterBounds } from './bounds.js';
-import { Canon } from './canonical-form.js';
+import { CanonicalForm } from './canonical-form.js';
 import { ClusterRules } from './cluster-rules.js';
 import type { ClusterState } from './cluster-state.js';
 import type { NodeSet } from './facts.js';
@@ -22,20 +22,20 @@ type Cause =
   | { readonly position: number; readonly message: number; readonly input?: undefined }
   | { readonly position: number; readonly input: Input };
 
-/** A cluster of real cores in which everything may happen at any time, within the bounds. */
+/** A cluster of real cores with every event order that the bounds allow. */
 export class ClusterScope implements Scope<ClusterState> {
   readonly name: string;
   readonly space: NodeSpace;
   readonly #bounds: ClusterBounds;
   readonly #rules: ClusterRules;
-  readonly #canon: Canon;
+  readonly #canon: CanonicalForm;
 
   constructor(bounds: ClusterBounds) {
     this.name = bounds.name;
     this.#bounds = bounds;
     this.space = new NodeSpace(bounds);
     this.#rules = new ClusterRules(this.space);
-    this.#canon = new Canon(this.space);
+    this.#canon = new CanonicalForm(this.space);
   }
 
   initial(): ClusterState {

@@ -1,6 +1,6 @@
 import type { Violation } from '../scope.js';
 
-/** A whole cluster, by the numbers of its parts. Never changed. */
+/** An immutable cluster state, made of interned ids. */
 export interface ClusterState {
   /** By position: the node state. */
   readonly nodes: readonly number[];

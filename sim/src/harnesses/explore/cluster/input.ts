@@ -3,7 +3,7 @@ import { configurationOf, describeMessage } from '@raftd/raft';
 import type { ClusterBounds } from './bounds.js';
 import type { NodeSet } from './facts.js';
 
-/** One thing that happens to one node. */
+/** One input to one node. */
 export type Input =
   | { readonly type: 'message'; readonly message: Message }
   /** The write under way becomes durable. */

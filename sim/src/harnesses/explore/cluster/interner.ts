@@ -1,8 +1,8 @@
 import type { Renaming } from './renaming.js';
 
 /**
- * Numbers for things that are told apart by a text, and what each is under a renaming of the
- * nodes. A number may be known before the thing itself is met: from a renaming of another.
+ * Assigns ids to values by a string key, and maps ids under node renamings. A renaming may allocate
+ * an id before its value is seen.
  */
 export class Interner<Thing> {
   readonly #renamings: readonly Renaming[];

@@ -27,7 +27,7 @@ export interface Turned {
 
 type Rule = (turned: Turned) => Violation | undefined;
 
-/** The rules that need one node only. Ids as in the list of invariants of the simulator. */
+/** Checks the invariants of a single node. */
 export function brokenByNode(turned: Turned): Violation | undefined {
   for (const rule of NODE_RULES) {
     const violation = rule(turned);

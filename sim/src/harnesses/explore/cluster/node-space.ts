@@ -89,8 +89,8 @@ const KIND_OF: Record<Message['type'], number> = {
 const KINDS = 10;
 
 /**
- * Node states and messages by number. The core is deterministic, so each pair of node state and
- * input is run once, by the real core; a cluster state is then a handful of numbers.
+ * Interns node states and messages. The core is deterministic, so each pair of state and input runs
+ * only once.
  */
 export class NodeSpace {
   readonly ids: readonly NodeId[];

@@ -44,8 +44,8 @@ const READIES_MAX = 100;
 const START_MS = 1000;
 
 /**
- * Carries out what cores ask for, by the contract of `Ready`: the same order as the production
- * driver's, with a search deciding when writes land, messages arrive and timers fire.
+ * Handles `Ready` in the same order as the server. The search decides when writes complete,
+ * messages arrive and timers fire.
  */
 export class Driver {
   readonly #bounds: ClusterBounds;

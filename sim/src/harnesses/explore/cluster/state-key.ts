@@ -9,9 +9,8 @@ export interface KeyContext {
 }
 
 /**
- * Left out, as nothing that the search does or checks depends on them: what is the same in all
- * states, what follows from other fields, what only a clock or an answer to a client reads. Timers
- * are fired by the search, at any time or when contact is old.
+ * Fields omitted from the state key: constants, derived values, and those used only for clocks or
+ * client replies. The search fires timers itself.
  */
 export const LEFT_OUT: ReadonlySet<string> = new Set([
   'options',

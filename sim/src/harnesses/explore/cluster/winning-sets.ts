@@ -4,8 +4,8 @@ import { isQuorumOf, type NodeSet, type VoterSets } from './facts.js';
 const KNOWN = new Map<string, readonly NodeSet[]>();
 
 /**
- * The fewest others with whom a candidate is a quorum, each way: with more of them it wins no
- * sooner. Empty: it needs nobody, or nobody can help it.
+ * The minimal sets of other voters that give a candidate a quorum. Empty if it needs none or cannot
+ * win.
  */
 export function winningSets(
   voters: VoterSets,

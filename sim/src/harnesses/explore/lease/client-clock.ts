@@ -36,7 +36,7 @@ class HandClock implements Clock {
   }
 }
 
-/** The ports of the real client at one moment, with its real reading of both clocks. */
+/** The real client's clock dependencies at a fixed time. */
 export class ClientClock {
   readonly #stepMs: number;
   readonly #wallStops: boolean;

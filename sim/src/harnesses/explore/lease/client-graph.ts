@@ -23,9 +23,8 @@ import type { Reply } from './machine-node.js';
 const SAME_MS = 1e-6;
 
 /**
- * What one client does: when it does it is the search's choice, what it believes is decided by the
- * real `HeldLease` on the real reading of both clocks. Its states are interned, and each thing is
- * done once in each.
+ * The interned states and cached transitions of one client. The search chooses the timing, and the
+ * real `HeldLease` decides whether the lease is valid.
  */
 export class ClientGraph {
   readonly #client: number;

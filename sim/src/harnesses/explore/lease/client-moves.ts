@@ -7,7 +7,7 @@ import type { LeaseState } from './lease-state.js';
 import { graphOf, type LeaseParts } from './parts.js';
 import { describe, withClient } from './request-moves.js';
 
-/** What one client does by itself. Suspended, it only wakes. */
+/** A client's own transitions. A suspended client can only resume. */
 export function clientMoves(
   parts: LeaseParts,
   state: LeaseState,

@@ -5,7 +5,7 @@ import { append, appendDecided, stampStep } from './log-entries.js';
 import type { MachineNode } from './machine-node.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/** Time, leaders, what they decide, and strangers. */
+/** Transitions for time, leader changes, leader decisions and non-owner commands. */
 export function clusterMoves(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   time(parts, state, visit);
   leadership(parts, state, visit);

@@ -118,7 +118,7 @@ function stamped(session: SessionId, sequence: number, command: ClientCommand): 
   return { stamp: { session, openedAtMs: 0, sequence, mark: 1 }, command };
 }
 
-/** Every command that clients and strangers send, made once. */
+/** Caches the commands that owners and non-owners send. */
 export class LeaseCommands {
   readonly #ttlMs: number;
   readonly #made = new Map<number, LoggedCommand>();

@@ -107,9 +107,8 @@ const PROMISED_RATE_BOUND = 0.01;
 const BEYOND_RATE = 0.5;
 
 /**
- * What a client's clock shows of one step, ms. The worst within the bound: the leader's clock is
- * fast and every client's is slow, so that a lease ends as early as it can while clients believe
- * as long as they can. All else is less.
+ * Milliseconds per step on a client's clock. This is the worst case within the drift bound: the
+ * leader's clock is fast and the client's is slow.
  */
 export function clientStepMs(config: LeaseConfig): number {
   const trueMs = STEP_MS / (1 + PROMISED_RATE_BOUND);

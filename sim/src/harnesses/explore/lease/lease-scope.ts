@@ -20,16 +20,15 @@ import { broken, overlap } from './machine-rules.js';
 import type { LeaseParts } from './parts.js';
 import { ReplicatedMachine } from './replicated-machine.js';
 import { requestMoves } from './request-moves.js';
-import { Sightings } from './observations.js';
+import { Observations } from './observations.js';
 
 export interface LeaseScope extends Scope<LeaseState> {
-  readonly sightings: Sightings;
+  readonly sightings: Observations;
 }
 
 /**
- * The lease and fencing machine with pause and leader change (verification B6): the real state
- * machine of `@raftd/coordinator`, and clients whose belief is the real `HeldLease` on the real
- * reading of both clocks. Time goes in steps; every message takes as long as it likes.
+ * Leases and fencing under pauses and leader changes, with the real coordinator and the real
+ * `HeldLease`. Time advances in steps, and messages have arbitrary delays.
  */
 export function leaseScope(variants: readonly Partial<LeaseConfig>[] = LEASE_VARIANTS): LeaseScope {
   return new BoundedLeaseScope(variants.map((bounds) => ({ ...LEASE_CONFIG, ...bounds })));
@@ -37,7 +36,7 @@ export function leaseScope(variants: readonly Partial<LeaseConfig>[] = LEASE_VAR
 
 class BoundedLeaseScope implements LeaseScope {
   readonly name = 'lease';
-  readonly sightings: Sightings = new Sightings();
+  readonly sightings: Observations = new Observations();
   readonly #variants: readonly LeaseParts[];
 
   constructor(configs: readonly LeaseConfig[]) {

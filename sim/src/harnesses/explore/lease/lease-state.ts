@@ -11,7 +11,7 @@ export type Leader =
   /** `behind`: steps by which its cluster time is behind the first leader's clock. */
   | { readonly type: 'second'; readonly behind: number };
 
-/** Commands of a leader's own, decided on what it had applied then, not yet in the log. */
+/** Commands that a leader has decided on but not yet logged. */
 export interface Decided {
   readonly payloads: readonly Uint8Array[];
   /** Equal for equal commands. */

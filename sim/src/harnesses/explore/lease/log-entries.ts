@@ -7,7 +7,7 @@ import type { Applied, MachineNode } from './machine-node.js';
 import { broken } from './machine-rules.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/** Cluster time as the leader would stamp it now, in steps; undefined: nobody leads. */
+/** The leader's cluster time in steps, or undefined without a leader. */
 export function stampStep({ leader, step }: LeaseState): number | undefined {
   switch (leader.type) {
     case 'first':

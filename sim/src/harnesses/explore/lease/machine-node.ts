@@ -37,7 +37,7 @@ export interface MachineView {
   readonly needsTime: boolean;
 }
 
-/** A state of the replicated machine, by the first log that led to it. */
+/** A state machine state, with the first log that produced it. */
 export interface MachineNode {
   readonly id: number;
   readonly log: readonly LogEntry[];

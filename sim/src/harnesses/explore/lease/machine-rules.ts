@@ -23,7 +23,7 @@ export interface Judged {
   readonly violation: Violation | undefined;
 }
 
-/** What log and answers must show whatever clients do: L1 to L3, L6 to L9, C5, C9, C10. */
+/** Checks one step against L1 to L3, L6 to L9, C5, C9 and C10. */
 export function judge(step: Step): Judged {
   const watched = watch(step);
   const written = guardedWrite(step);

@@ -14,21 +14,21 @@ const SIGHTINGS = [
   'two-believe',
 ] as const;
 
-export type Sighting = (typeof SIGHTINGS)[number];
+export type Observation = (typeof SIGHTINGS)[number];
 
-/** Counts by kind, of transitions looked at. */
-export class Sightings {
-  readonly #counts = new Map<Sighting, number>();
+/** Counts the explored transitions by kind. */
+export class Observations {
+  readonly #counts = new Map<Observation, number>();
 
-  note(sighting: Sighting): void {
+  note(sighting: Observation): void {
     this.#counts.set(sighting, (this.#counts.get(sighting) ?? 0) + 1);
   }
 
-  count(sighting: Sighting): number {
+  count(sighting: Observation): number {
     return this.#counts.get(sighting) ?? 0;
   }
 
-  missing(): readonly Sighting[] {
+  missing(): readonly Observation[] {
     return SIGHTINGS.filter((sighting) => this.count(sighting) === 0);
   }
 }

@@ -2,7 +2,7 @@ import type { ClientGraph } from './client-graph.js';
 import type { LeaseConfig } from './lease-config.js';
 import type { LeaseCommands } from './lease-commands.js';
 import type { ReplicatedMachine } from './replicated-machine.js';
-import type { Sightings } from './observations.js';
+import type { Observations } from './observations.js';
 
 /** What stays the same over a search. */
 export interface LeaseParts {
@@ -11,7 +11,7 @@ export interface LeaseParts {
   readonly machine: ReplicatedMachine;
   /** One graph a client. */
   readonly clients: readonly ClientGraph[];
-  readonly sightings: Sightings;
+  readonly sightings: Observations;
 }
 
 export function graphOf({ clients }: LeaseParts, client: number): ClientGraph {

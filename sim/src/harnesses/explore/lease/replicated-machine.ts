@@ -32,8 +32,8 @@ const COMPARED_AT = 128;
 const LATER_STEPS = 100;
 
 /**
- * The real state machine as a graph: every state once, every command applied to it once. A state
- * is reached by applying its log to a fresh machine, for the machine has no door to copy it by.
+ * Caches the real state machine's states and transitions. A state is rebuilt by replaying its log,
+ * because the machine cannot be cloned.
  */
 export class ReplicatedMachine {
   readonly #config: LeaseConfig;

@@ -6,7 +6,7 @@ import { append } from './log-entries.js';
 import { broken } from './machine-rules.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/** What the network does with the requests of one client: each arrives whenever it likes. */
+/** Transitions that deliver one client's requests in any order. */
 export function requestMoves(
   parts: LeaseParts,
   state: LeaseState,

@@ -1,4 +1,4 @@
-/** What a failed write says. The messages name the error number, as the operating system's do. */
+/** Error codes of failed writes. Messages include the errno name, as real ones do. */
 export type DiskFaultCode = 'DISK_FAILED' | 'DISK_FULL';
 
 const MESSAGES: Readonly<Record<DiskFaultCode, string>> = {

@@ -29,12 +29,9 @@ export type Recovered =
   | { readonly type: 'refused'; readonly code: 'DATA_DAMAGED'; readonly fact: string };
 
 /**
- * What `openLevelStorage` decides, over a simulated image. A torn batch was never acknowledged and
- * is lost whole, as if nothing of it had landed, though its entries have checksums each: it is one
- * record of LevelDB's write-ahead log, which has checksums of its own, and LevelDB drops the record
- * whole, seal included. A log ahead of the mark is a batch that nobody was told of, and is kept;
- * one behind it, or a record that does not add up, is acknowledged data lost: this node must not
- * vote (I13).
+ * Models the recovery of `openLevelStorage`. A torn batch is lost whole, because LevelDB drops its
+ * write-ahead record. Entries beyond the watermark were never acknowledged and are kept. A log that
+ * ends before it, or a bad checksum, means lost data: the node must not vote (I13).
  */
 export function recover(image: DiskImage): Recovered {
   const { damagedIndex, sealedBatch, markedBatch } = image;

@@ -1,7 +1,12 @@
 import type { LogPosition, Snapshot } from '@raftd/raft';
 import type { SnapshotReader, SnapshotStore, SnapshotWriter } from '@raftd/server';
 import type { DiskFault } from './disk-fault.js';
-import { emptyFile, type SnapshotFile, type SnapshotShelf, withPart } from './snapshot-store.js';
+import {
+  emptyFile,
+  type SnapshotFile,
+  type SnapshotDirectory,
+  withPart,
+} from './snapshot-directory.js';
 
 type Done = (error: Error | undefined) => void;
 
@@ -19,14 +24,14 @@ export interface FileWork {
   onMade(snapshot: Snapshot, file: SnapshotFile): void;
 }
 
-/** The snapshots of one process: the contract of `SnapshotStore` over the machine's shelf. */
+/** Implements `SnapshotStore` for one process on the simulated directory. */
 export class SnapshotFiles implements SnapshotStore {
-  readonly #shelf: SnapshotShelf;
+  readonly #shelf: SnapshotDirectory;
   readonly #work: FileWork;
   #own: Writer | undefined;
   #received: Writer | undefined;
 
-  constructor(shelf: SnapshotShelf, work: FileWork) {
+  constructor(shelf: SnapshotDirectory, work: FileWork) {
     this.#shelf = shelf;
     this.#work = work;
   }

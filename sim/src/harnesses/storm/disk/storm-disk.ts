@@ -7,7 +7,7 @@ import {
   type NodeId,
   NO_INDEX,
 } from '@raftd/raft';
-import type { Agenda, Booking } from '../../../kernel/event-queue.js';
+import type { EventQueue, Booking } from '../../../kernel/event-queue.js';
 import type { DiskProbe } from '../../../kernel/cluster-probe.js';
 import { type DiskWrite, SimulatedDisk } from '../../../kernel/disk.js';
 import type { DriverFault } from '../../../kernel/driver-fault.js';
@@ -17,11 +17,11 @@ import type { FaultKind } from '../fault-kind.js';
 import { incarnationOf } from '../node/node-dependencies.js';
 import { DiskFault } from './disk-fault.js';
 import { type DiskContent, recover, type Recovered } from './recover.js';
-import { SnapshotShelf } from './snapshot-store.js';
+import { SnapshotDirectory } from './snapshot-directory.js';
 
 export interface StormDiskOptions {
   readonly id: NodeId;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   /** Decides how long each write takes, and what a failed one left behind. */
   readonly draws: RandomStream;
   /** The same of its other files, and what a power cut leaves of them. */
@@ -63,13 +63,12 @@ export interface DiskLoss {
 const FAILED_YET_LANDED_PERCENT = 50;
 
 /**
- * The disk of one machine. One write is in flight; it is durable when it completes, and then its
- * owner is told. It survives its processes and power cuts, and it can be slow, full, failing,
- * damaged or emptied.
+ * A host's disk. One write is in flight at a time and is durable on completion. The disk can be
+ * slow, full, failing, corrupted or wiped.
  */
 export class StormDisk implements DiskProbe {
   /** Files of snapshots. */
-  readonly shelf: SnapshotShelf = new SnapshotShelf();
+  readonly shelf: SnapshotDirectory = new SnapshotDirectory();
   readonly #options: StormDiskOptions;
   #content: SimulatedDisk;
   /** What a damaged or emptied disk had acknowledged: durable once, and for what was said of it. */

@@ -2,7 +2,7 @@ import type { PeerReport } from '@raftd/protocol';
 import type { Message } from '@raftd/raft';
 import type { PeerHandlers } from '@raftd/server';
 import type { RandomStream } from '../../../kernel/random.js';
-import type { Door } from './inbound-handlers.js';
+import type { InboundHandler } from './inbound-handlers.js';
 import { PeerConnection } from './peer-connection.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
@@ -21,14 +21,14 @@ export interface DialOptions {
 }
 
 /**
- * What one life of a node dialled to one peer: hellos both ways, then messages one way, and anew
- * for ever. Both lanes of the transport share it: their hellos say the same.
+ * An outbound peer connection that handshakes, sends and reconnects. It models both transport
+ * lanes, whose handshakes are equal.
  */
 export class Dial {
   readonly #options: DialOptions;
   #connection: PeerConnection | undefined;
   /** Open: what it leads to. */
-  #door: Door | undefined;
+  #door: InboundHandler | undefined;
   #boundMs = REDIAL_FLOOR_MS;
   #isClosed = false;
 
@@ -70,7 +70,7 @@ export class Dial {
   }
 
   /** What was sent met a process that knows nothing of this connection. */
-  readonly #onReset = (door: Door): void => {
+  readonly #onReset = (door: InboundHandler): void => {
     if (this.#door === door) this.#connection?.reset();
   };
 

@@ -2,7 +2,7 @@ import type { ErrorBody, PeerHello } from '@raftd/protocol';
 import type { PeerHandlers } from '@raftd/server';
 
 /** The listening side of one connection between nodes: open until either side lets go of it. */
-export interface Door {
+export interface InboundHandler {
   readonly hello: PeerHello;
   /** Of the process that it belongs to. */
   readonly life: number;
@@ -11,16 +11,16 @@ export interface Door {
   readonly onClosed: (error: ErrorBody | undefined) => void;
 }
 
-/** Who is connected to one process. Of two connections of one peer and lane the newest counts. */
-export class Doors {
+/** The inbound connections of one process. The newest connection per peer and lane wins. */
+export class InboundHandlers {
   readonly #handlers: PeerHandlers;
-  readonly #doors = new Map<string, Door>();
+  readonly #doors = new Map<string, InboundHandler>();
 
   constructor(handlers: PeerHandlers) {
     this.#handlers = handlers;
   }
 
-  admit(door: Door): void {
+  admit(door: InboundHandler): void {
     const { from, lane } = door.hello;
     const name = `${from.id} ${lane === 'snapshot' ? lane : 'messages'}`;
     const former = this.#doors.get(name);
@@ -40,7 +40,7 @@ export class Doors {
   }
 }
 
-function close(door: Door, error: ErrorBody | undefined): void {
+function close(door: InboundHandler, error: ErrorBody | undefined): void {
   if (!door.isOpen) return;
   door.isOpen = false;
   door.onClosed(error);

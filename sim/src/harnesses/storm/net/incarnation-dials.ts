@@ -6,10 +6,10 @@ import type { SnapshotFetched } from '../events.js';
 import { Dial } from './dial.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
 import type { PeerDials, PeerNetworkOptions } from './peer-network.js';
-import { SnapshotLine } from './snapshot-connection.js';
+import { SnapshotConnection } from './snapshot-connection.js';
 import type { Wire } from './wire.js';
 
-export interface LifeSurroundings extends PeerNetworkOptions {
+export interface IncarnationDependencies extends PeerNetworkOptions {
   /** Both ways between this machine and that address; undefined: there is no such machine. */
   readonly wiresTo: (address: string) => { readonly there: Wire; readonly back: Wire } | undefined;
   /** No chance disturbs anything any more. */
@@ -24,17 +24,17 @@ interface Peer {
   readonly dial: Dial;
 }
 
-/** The way of one life of a node to all others, which come and go as its server says. */
-export class LifeDials implements PeerDials {
+/** The outbound peer connections of one process, added and removed by its server. */
+export class IncarnationDials implements PeerDials {
   readonly #from: PeerEnd;
   readonly #side: PeerSide;
-  readonly #around: LifeSurroundings;
+  readonly #around: IncarnationDependencies;
   readonly #redials: RandomStream;
   readonly #parts: RandomStream;
   readonly #peers = new Map<NodeId, Peer>();
   #isStarted = false;
 
-  constructor(from: PeerEnd, side: PeerSide, around: LifeSurroundings) {
+  constructor(from: PeerEnd, side: PeerSide, around: IncarnationDependencies) {
     this.#from = from;
     this.#side = side;
     this.#around = around;
@@ -79,7 +79,7 @@ export class LifeDials implements PeerDials {
     };
     tell('begun');
     const isAltering = profile.faults.includes('altered-part') && !isCalm();
-    const line = new SnapshotLine({
+    const line = new SnapshotConnection({
       from: this.#from,
       handlers: this.#side.handlers,
       ...wires,

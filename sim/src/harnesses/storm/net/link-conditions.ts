@@ -11,7 +11,7 @@ export interface FrameFate {
 }
 
 /** What the profile says of every link, once for all. */
-export interface Climate {
+export interface LinkProfile {
   readonly lowMs: number;
   readonly highMs: number;
   readonly slowMs: number;
@@ -21,7 +21,7 @@ export interface Climate {
   readonly reorders: boolean;
 }
 
-export function climateOf(profile: StormProfile): Climate {
+export function linkProfileOf(profile: StormProfile): LinkProfile {
   const has = (kind: FaultKind): boolean => profile.faults.includes(kind);
   return {
     lowMs: profile.latencyMs[0],
@@ -35,18 +35,18 @@ export function climateOf(profile: StormProfile): Climate {
 }
 
 /**
- * The chances of one directed link. Every draw is made for every frame, so that the k-th frame
- * reads the same numbers whatever was left out before it on other links.
+ * Random conditions of one directed link. Every frame consumes the same draws, so the k-th frame is
+ * independent of other links.
  */
-export class LinkWeather {
-  readonly #climate: Climate;
+export class LinkConditions {
+  readonly #climate: LinkProfile;
   readonly #draws: RandomStream;
   readonly #onFault: (kind: FaultKind) => void;
   /** Reused: the caller reads it at once. */
   readonly #fate: FrameFate = { isLost: false, delayMs: 0, copyDelayMs: undefined };
   #isCalm = false;
 
-  constructor(climate: Climate, draws: RandomStream, onFault: (kind: FaultKind) => void) {
+  constructor(climate: LinkProfile, draws: RandomStream, onFault: (kind: FaultKind) => void) {
     this.#climate = climate;
     this.#draws = draws;
     this.#onFault = onFault;

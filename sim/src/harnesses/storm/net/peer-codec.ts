@@ -2,7 +2,7 @@ import { decodePeerFrame, DEFAULT_WIRE_LIMITS, encodePeerFrame } from '@raftd/pr
 import type { PeerHello } from '@raftd/protocol';
 import type { Message } from '@raftd/raft';
 
-/** As the other side reads the bytes. */
+/** Encodes and decodes messages, as a real connection would. */
 export function messagesAcross(messages: readonly Message[]): readonly Message[] {
   const bytes = encodePeerFrame({ type: 'peer-messages', messages });
   const decoded = decodePeerFrame(bytes, DEFAULT_WIRE_LIMITS);

@@ -1,6 +1,6 @@
 import { type ErrorBody, errorBody, type PeerHello } from '@raftd/protocol';
 import type { PeerHandlers } from '@raftd/server';
-import type { Door } from './inbound-handlers.js';
+import type { InboundHandler } from './inbound-handlers.js';
 import { helloAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
@@ -16,7 +16,7 @@ export interface PeerConnectionOptions {
   readonly encoded: boolean;
   readonly lane: PeerHello['lane'];
   /** Both sides let each other in. */
-  readonly onOpen: (door: Door) => void;
+  readonly onOpen: (door: InboundHandler) => void;
   /** It did not come to that, or it is over: once, last. */
   readonly onClosed: (error: ErrorBody) => void;
 }
@@ -26,7 +26,7 @@ export class PeerConnection {
   readonly #options: PeerConnectionOptions;
   readonly #life: number;
   readonly #cancelTimeout: () => void;
-  #door: Door | undefined;
+  #door: InboundHandler | undefined;
   #isOpen = false;
   #isOver = false;
 
@@ -81,7 +81,12 @@ export class PeerConnection {
         });
         return;
       }
-      const door: Door = { hello, life, isOpen: true, onClosed: (error) => this.#closed(error) };
+      const door: InboundHandler = {
+        hello,
+        life,
+        isOpen: true,
+        onClosed: (error) => this.#closed(error),
+      };
       this.#door = door;
       doors.admit(door);
       const reply = this.#cross(handlers.hello(hello.from.id, hello.lane));
@@ -91,7 +96,7 @@ export class PeerConnection {
     });
   }
 
-  #onHello(reply: PeerHello, door: Door): void {
+  #onHello(reply: PeerHello, door: InboundHandler): void {
     const refusal = this.#options.handlers.onHello(reply);
     if (refusal !== undefined) {
       this.hangUp();

@@ -1,17 +1,17 @@
 import type { NodeId } from '@raftd/raft';
 import type { PeerHandlers } from '@raftd/server';
 import type { SimProcess } from '../../../kernel/process.js';
-import type { Doors } from './inbound-handlers.js';
+import type { InboundHandlers } from './inbound-handlers.js';
 
 /** One life of a node, to whoever dials it. */
 export interface PeerSide {
   readonly handlers: PeerHandlers;
-  readonly doors: Doors;
+  readonly doors: InboundHandlers;
   /** Calls back once this life is over. Returns a cancel. */
   onDown(callback: () => void): () => void;
 }
 
-/** What the network knows of a node. */
+/** A node's interface to the network. */
 export interface PeerEnd {
   readonly id: NodeId;
   readonly position: number;

@@ -1,5 +1,5 @@
 import type { PeerTransport } from '@raftd/server';
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
 import type { StormEvent } from '../events.js';
 import type { FaultKind } from '../fault-kind.js';
@@ -7,15 +7,15 @@ import type { Listeners } from '../listeners.js';
 import type { StormPlan } from '../plan.js';
 import type { StormProfile } from '../profile.js';
 import { addressOf } from '../node/node-dependencies.js';
-import { LifeDials } from './incarnation-dials.js';
-import { climateOf, LinkWeather } from './link-conditions.js';
+import { IncarnationDials } from './incarnation-dials.js';
+import { linkProfileOf, LinkConditions } from './link-conditions.js';
 import { Links } from './links.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
 import { RelayNetwork } from './relay-network.js';
 import { Wire } from './wire.js';
 
 export interface PeerNetworkOptions {
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly plan: StormPlan;
   readonly listeners: Listeners;
   readonly seed: number;
@@ -29,7 +29,7 @@ export interface PeerDials extends PeerTransport {
   start(): void;
 }
 
-/** The network between the nodes: a wire for each direction, and what is cut. */
+/** The network between nodes, with one wire per direction. */
 export class PeerNetwork {
   readonly links: Links;
   readonly relays: RelayNetwork;
@@ -49,7 +49,7 @@ export class PeerNetwork {
 
   /** Another life of `from`, with this side of it; nothing is dialled before `start`. */
   connect(from: PeerEnd, side: PeerSide): PeerDials {
-    return new LifeDials(from, side, {
+    return new IncarnationDials(from, side, {
       ...this.#options,
       wiresTo: (address) => {
         const to = this.#ends.find(({ id }) => addressOf(id) === address);
@@ -77,7 +77,7 @@ export class PeerNetwork {
   #makeWire(from: PeerEnd, to: PeerEnd): Wire {
     const { agenda, seed, profile, observe, onFault } = this.#options;
     const draws = new RandomStream(seed, `link/${from.id}/${to.id}`);
-    const weather = new LinkWeather(climateOf(profile), draws, onFault);
+    const weather = new LinkConditions(linkProfileOf(profile), draws, onFault);
     const around = { agenda, links: this.links, encoded: profile.encoded, observe };
     return new Wire(from, to, around, weather, () => {
       onFault('reorder');

@@ -1,4 +1,4 @@
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { Wire } from './wire.js';
 
 /** While a link is cut TCP sends again, about so often, ms. */
@@ -7,20 +7,17 @@ const RESENT_MS = 250;
 /** Without an answer for so long a connection is given up, ms. */
 const SILENCE_MS = 10_000;
 
-/**
- * One direction of a connection as TCP is: everything arrives once and in order, or the connection
- * is over.
- */
+/** One direction of a TCP connection: data arrives once and in order until it closes. */
 export class Pipe {
   readonly #wire: Wire;
-  readonly #agenda: Agenda;
+  readonly #agenda: EventQueue;
   readonly #onBroken: () => void;
   #underWay: (() => void)[] = [];
   #latestMs = 0;
   #silentSinceMs: number | undefined;
   #isBroken = false;
 
-  constructor(wire: Wire, agenda: Agenda, onBroken: () => void) {
+  constructor(wire: Wire, agenda: EventQueue, onBroken: () => void) {
     this.#wire = wire;
     this.#agenda = agenda;
     this.#onBroken = onBroken;

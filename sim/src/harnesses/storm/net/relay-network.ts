@@ -1,6 +1,6 @@
 import type { DialClient } from '@raftd/server';
 import { Cable } from '../../workload/cable.js';
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
 import type { Listeners } from '../listeners.js';
 import { addressOf } from '../node/node-dependencies.js';
@@ -13,7 +13,7 @@ const HALF_OPEN_PERCENT = 60;
 
 export interface RelayNetworkOptions {
   readonly plan: StormPlan;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly listeners: Listeners;
   readonly links: Links;
   readonly nodes: readonly PeerEnd[];

@@ -1,16 +1,16 @@
 import { type ErrorBody, errorBody } from '@raftd/protocol';
 import type { SnapshotFetchOptions, SnapshotResult } from '@raftd/server';
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { FaultKind } from '../fault-kind.js';
-import type { Door } from './inbound-handlers.js';
+import type { InboundHandler } from './inbound-handlers.js';
 import { PeerConnection, type PeerConnectionOptions } from './peer-connection.js';
 import type { PeerSide } from './peer-end.js';
 import { Pipe } from './pipe.js';
 import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
 
 /** What befalls the parts under way. */
-export interface PartsWeather {
+export interface PartsConditions {
   readonly draws: RandomStream;
   /** Chance of each part to be the last that its connection carries. */
   readonly breakPercent: number;
@@ -19,13 +19,13 @@ export interface PartsWeather {
   readonly onFault: (kind: FaultKind) => void;
 }
 
-export interface SnapshotLineOptions
+export interface SnapshotConnectionOptions
   extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly fetch: SnapshotFetchOptions;
   /** The owner sends no more than so many bytes ahead of what was taken. */
   readonly windowBytes: number;
-  readonly weather: PartsWeather;
+  readonly weather: PartsConditions;
 }
 
 const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
@@ -33,9 +33,9 @@ const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
 /** By missed pings, ms: whoever lost power says nothing. */
 const UNNOTICED_MS = 2_500;
 
-/** One attempt to fetch a snapshot, on a connection of its own: the fetcher's end. */
-export class SnapshotLine implements PartsWay {
-  readonly #options: SnapshotLineOptions;
+/** The receiving end of one snapshot download, on its own connection. */
+export class SnapshotConnection implements PartsWay {
+  readonly #options: SnapshotConnectionOptions;
   readonly #life: number;
   readonly #connection: PeerConnection;
   readonly #toOwner: Pipe;
@@ -46,7 +46,7 @@ export class SnapshotLine implements PartsWay {
   #whole: { readonly parts: number; readonly checksum: number } | undefined;
   #isOver = false;
 
-  constructor(options: SnapshotLineOptions) {
+  constructor(options: SnapshotConnectionOptions) {
     this.#options = options;
     const { from, there, back, agenda, fetch } = options;
     this.#life = from.process.life;
@@ -107,7 +107,7 @@ export class SnapshotLine implements PartsWay {
 
   // ---- the fetcher ----
 
-  #ask(door: Door): void {
+  #ask(door: InboundHandler): void {
     const { from, there, fetch, windowBytes } = this.#options;
     const { position, fromPart } = fetch;
     this.#toOwner.send(() => {

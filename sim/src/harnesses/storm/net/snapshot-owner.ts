@@ -9,7 +9,7 @@ export interface PartsWay {
   carryFailure(error: ErrorBody): void;
 }
 
-/** The owner's end: a part a turn, and no more than a window ahead of what was taken. */
+/** The sending end of a snapshot download. It sends one part per turn, within a window. */
 export class SnapshotOwner implements SnapshotStream {
   readonly #process: SimProcess;
   readonly #life: number;

@@ -1,19 +1,19 @@
 import type { PeerReport } from '@raftd/protocol';
 import type { Message } from '@raftd/raft';
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { PeerHandlers } from '@raftd/server';
 import { freezeMessage } from '../../../kernel/freeze-message.js';
 import type { Lost } from '../../../kernel/events.js';
 import type { StormEvent } from '../events.js';
-import type { Door } from './inbound-handlers.js';
-import type { LinkWeather } from './link-conditions.js';
+import type { InboundHandler } from './inbound-handlers.js';
+import type { LinkConditions } from './link-conditions.js';
 import type { Links } from './links.js';
 import { messagesAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
 
 /** What every wire of a storm shares. */
-export interface WireSurroundings {
-  readonly agenda: Agenda;
+export interface WireDependencies {
+  readonly agenda: EventQueue;
   readonly links: Links;
   /** Frames cross the codec as bytes. */
   readonly encoded: boolean;
@@ -29,8 +29,8 @@ interface Frame {
   readonly turn: number;
   readonly messages: Message[];
   /** Where the connection ends. */
-  readonly door: Door;
-  readonly onReset: (door: Door) => void;
+  readonly door: InboundHandler;
+  readonly onReset: (door: InboundHandler) => void;
 }
 
 type Copy = 'original' | 'duplicate';
@@ -39,8 +39,8 @@ type Copy = 'original' | 'duplicate';
 export class Wire {
   readonly to: PeerEnd;
   readonly #from: PeerEnd;
-  readonly #around: WireSurroundings;
-  readonly #weather: LinkWeather;
+  readonly #around: WireDependencies;
+  readonly #weather: LinkConditions;
   readonly #onReorder: () => void;
   /** By lane: the frame of this turn, and when the latest one arrives. */
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
@@ -49,8 +49,8 @@ export class Wire {
   constructor(
     from: PeerEnd,
     to: PeerEnd,
-    around: WireSurroundings,
-    weather: LinkWeather,
+    around: WireDependencies,
+    weather: LinkConditions,
     onReorder: () => void,
   ) {
     this.#from = from;
@@ -87,7 +87,7 @@ export class Wire {
    * Sends one message over the connection that ends at that door. `onReset`: the other side knows
    * nothing of the connection any more.
    */
-  send(message: Message, door: Door, onReset: (door: Door) => void): void {
+  send(message: Message, door: InboundHandler, onReset: (door: InboundHandler) => void): void {
     const body = freezeMessage(message);
     const lane: Lane = body.type === 'append-request' ? 1 : 0;
     const turn = this.#around.agenda.happened;
@@ -102,7 +102,7 @@ export class Wire {
   }
 
   /** How the sender is, which it says again soon. */
-  report(report: PeerReport, door: Door, onReset: (door: Door) => void): void {
+  report(report: PeerReport, door: InboundHandler, onReset: (door: InboundHandler) => void): void {
     this.carry(() => {
       const handlers = this.#handlersBehind(door);
       if (handlers === undefined) onReset(door);
@@ -166,7 +166,7 @@ export class Wire {
   }
 
   /** Undefined: the process that the door belonged to is gone, or has closed it. */
-  #handlersBehind(door: Door): PeerHandlers | undefined {
+  #handlersBehind(door: InboundHandler): PeerHandlers | undefined {
     const { process, peerSide } = this.to;
     return door.isOpen && process.life === door.life ? peerSide?.handlers : undefined;
   }

@@ -1,7 +1,7 @@
 /** Salts of the four words of a hash: any that differ. */
 const SALTS = [0x811c9dc5, 0x9e3779b9, 0x85ebca6b, 0xc2b2ae35] as const;
 
-/** 128 bits of a text as hexadecimal digits: enough where nobody looks for collisions. */
+/** A non-cryptographic 128-bit hash in hexadecimal. */
 export function clusterHash(text: string): string {
   return SALTS.map((salt) => word(text, salt)).join('');
 }

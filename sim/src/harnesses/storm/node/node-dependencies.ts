@@ -1,7 +1,7 @@
 import type { CommandCodec } from '@raftd/protocol';
 import type { Configuration, LoadedState, LogIndex, NodeId, Raft, RaftOptions } from '@raftd/raft';
 import type { ServerOptions } from '@raftd/server';
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { CommittedLog } from '../../../kernel/committed-log.js';
 import type { DriverFault } from '../../../kernel/driver-fault.js';
 import type { Administrators } from '../administration.js';
@@ -15,9 +15,9 @@ import type { StormNode } from './storm-node.js';
 export type CreateCore = (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
 
 /**
- * I13: who finds that acknowledged data is damaged does not vote or acknowledge any more. I16:
- * nobody ends as removed before its removal is committed. I17: what a log begins with can be
- * restored, unless the disk has damaged it.
+ * I13: a node with corrupt acknowledged data neither votes nor acknowledges.
+ * I16: a node exits as removed only after its removal commits.
+ * I17: a node's snapshot can be restored unless the disk corrupted it.
  */
 export type NodeRule = 'I13' | 'I16' | 'I17';
 
@@ -25,8 +25,8 @@ export type NodeRule = 'I13' | 'I16' | 'I17';
 export type ChangeOptions = (options: ServerOptions, life: number) => ServerOptions;
 
 /** What the storm lends to each of its nodes. */
-export interface NodeSurroundings {
-  readonly agenda: Agenda;
+export interface NodeDependencies {
+  readonly agenda: EventQueue;
   readonly seed: number;
   readonly profile: StormProfile;
   /** Those that form the cluster, by position. */

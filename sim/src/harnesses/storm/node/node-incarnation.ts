@@ -24,19 +24,19 @@ import { SnapshotFiles } from '../disk/snapshot-files.js';
 import type { DiskContent } from '../disk/recover.js';
 import type { StormDisk } from '../disk/storm-disk.js';
 import type { NodeListener } from '../listeners.js';
-import { Doors } from '../net/inbound-handlers.js';
+import { InboundHandlers } from '../net/inbound-handlers.js';
 import type { PeerEnd, PeerSide } from '../net/peer-end.js';
 import type { PeerDials } from '../net/peer-network.js';
 import { serverLimitsOf } from '../profile.js';
 import { clusterHash } from './cluster-hash.js';
-import { addressOf, type NodeSurroundings } from './node-dependencies.js';
+import { addressOf, type NodeDependencies } from './node-dependencies.js';
 import { observeCore } from './observe-core.js';
 import { ObservedMachine } from './observed-machine.js';
 import { SILENT } from './silent-log.js';
 import { indexIn } from './sliced-state.js';
 
 /** The machine that a life runs on. */
-export interface LifeHost extends PeerEnd {
+export interface IncarnationHost extends PeerEnd {
   readonly disk: StormDisk;
   /** Kept over all lives. */
   readonly log: LogMirror;
@@ -44,13 +44,13 @@ export interface LifeHost extends PeerEnd {
   onFatal(error: Error): void;
 }
 
-/** One process of the real server, from its start to its end: the composition root of a storm. */
-export class NodeLife implements NodeListener {
+/** One run of the real server process, connected to simulated dependencies. */
+export class NodeIncarnation implements NodeListener {
   readonly node: NodeId;
   readonly process: SimProcess;
   readonly observed: ObservedMachine;
-  readonly #host: LifeHost;
-  readonly #around: NodeSurroundings;
+  readonly #host: IncarnationHost;
+  readonly #around: NodeDependencies;
   readonly #server: Server;
   readonly #peerSide: PeerSide;
   readonly #dials: PeerDials;
@@ -60,10 +60,10 @@ export class NodeLife implements NodeListener {
   #leaseHeld: () => boolean = () => false;
 
   constructor(
-    host: LifeHost,
+    host: IncarnationHost,
     content: DiskContent,
     members: readonly MemberAddress[],
-    around: NodeSurroundings,
+    around: NodeDependencies,
   ) {
     this.node = host.id;
     this.process = host.process;
@@ -85,7 +85,7 @@ export class NodeLife implements NodeListener {
     const handlers = this.#server.peerHandlers;
     this.#peerSide = {
       handlers,
-      doors: new Doors(handlers),
+      doors: new InboundHandlers(handlers),
       onDown: (callback) => this.onDown(callback),
     };
     this.#dials = around.network().connect(host, this.#peerSide);
@@ -270,10 +270,10 @@ export class NodeLife implements NodeListener {
 }
 
 function optionsOf(
-  { id, disk }: LifeHost,
+  { id, disk }: IncarnationHost,
   content: DiskContent,
   members: readonly MemberAddress[],
-  { profile }: NodeSurroundings,
+  { profile }: NodeDependencies,
 ): ServerOptions {
   const { hardState, entries, incarnation, cluster } = content;
   const { windowEventsMax, pipelinedRequestsMax, snapshots } = profile;

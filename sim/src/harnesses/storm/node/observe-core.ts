@@ -3,7 +3,7 @@ import type { ChainHash } from '../../../kernel/committed-log.js';
 import type { CoreWatch } from '../../../kernel/core-watch.js';
 import type { ReadKind, ReadOutcome, WorldEvent } from '../../../kernel/events.js';
 
-export interface CoreSurroundings {
+export interface CoreDependencies {
   readonly node: NodeId;
   /** The highest commit index any node ever reached: what a new read must not miss. */
   highestCommit(): LogIndex;
@@ -13,11 +13,10 @@ export interface CoreSurroundings {
 }
 
 /**
- * Puts a watcher between the server and its core: every input is seen with the state before and
- * after it, and every read with what it may not miss. The core itself is left as it is, whatever
- * class it has.
+ * Wraps a core's methods to report the state around each input, and the index that each read must
+ * cover.
  */
-export function observeCore(core: Raft, watch: CoreWatch, around: CoreSurroundings): void {
+export function observeCore(core: Raft, watch: CoreWatch, around: CoreDependencies): void {
   observeInputs(core, watch, around);
   observeOrders(core, watch, around);
   observeSnapshots(core, watch, around);
@@ -25,7 +24,7 @@ export function observeCore(core: Raft, watch: CoreWatch, around: CoreSurroundin
   watch.stepped({ type: 'boot' }, undefined);
 }
 
-function observeInputs(core: Raft, watch: CoreWatch, { node, observe }: CoreSurroundings): void {
+function observeInputs(core: Raft, watch: CoreWatch, { node, observe }: CoreDependencies): void {
   const step = core.step.bind(core);
   const tick = core.tick.bind(core);
   const propose = core.propose.bind(core);
@@ -62,7 +61,7 @@ const PERSISTED = { type: 'persisted' } as const;
 const READ = { type: 'read' } as const;
 
 /** What operators ask of a leader, and what it does of its own accord. */
-function observeOrders(core: Raft, watch: CoreWatch, { node, observe }: CoreSurroundings): void {
+function observeOrders(core: Raft, watch: CoreWatch, { node, observe }: CoreDependencies): void {
   const changeConfiguration = core.changeConfiguration.bind(core);
   const transferLeadership = core.transferLeadership.bind(core);
   const stepDown = core.stepDown.bind(core);
@@ -90,7 +89,7 @@ function observeOrders(core: Raft, watch: CoreWatch, { node, observe }: CoreSurr
   };
 }
 
-function observeSnapshots(core: Raft, watch: CoreWatch, around: CoreSurroundings): void {
+function observeSnapshots(core: Raft, watch: CoreWatch, around: CoreDependencies): void {
   const { node, observe, machineState } = around;
   const compact = core.compact.bind(core);
   const installSnapshot = core.installSnapshot.bind(core);
@@ -131,7 +130,7 @@ function observeSnapshots(core: Raft, watch: CoreWatch, around: CoreSurroundings
   };
 }
 
-function observeReads(core: Raft, watch: CoreWatch, around: CoreSurroundings): void {
+function observeReads(core: Raft, watch: CoreWatch, around: CoreDependencies): void {
   const { node, observe } = around;
   const readIndex = core.readIndex.bind(core);
   const leaseReadIndex = core.leaseReadIndex.bind(core);

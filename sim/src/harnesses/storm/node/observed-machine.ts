@@ -19,7 +19,7 @@ import { SlicedRestore, SlicedSnapshot } from './sliced-state.js';
 /** The whole state is looked at only so often: it costs more than applying one entry. */
 const CHECK_EVERY = 64;
 
-export interface MachineSurroundings {
+export interface MachineDependencies {
   readonly node: NodeId;
   /** How its snapshots are cut. */
   readonly partBytesMax: number;
@@ -28,12 +28,12 @@ export interface MachineSurroundings {
   readonly observe: (event: StormEvent) => void;
 }
 
-/** The real machine; whoever watches sees each entry as the server hands it over. */
+/** Wraps the real state machine and reports each applied entry. */
 export class ObservedMachine implements StateMachine {
   readonly machine: Coordinator;
-  readonly #around: MachineSurroundings;
+  readonly #around: MachineDependencies;
 
-  constructor(machine: Coordinator, around: MachineSurroundings) {
+  constructor(machine: Coordinator, around: MachineDependencies) {
     this.machine = machine;
     this.#around = around;
   }

@@ -4,9 +4,8 @@ import type { CommandCodec } from '@raftd/protocol';
 type Logged = ReturnType<CommandCodec['decode']>;
 
 /**
- * The codec of the log for all nodes of one storm: bytes that are the same object are read once.
- * A node that starts applies its whole log again, and three nodes share the entries of one; what
- * is decoded is never written to, as the machine's contract says.
+ * A log codec that caches by buffer identity, since nodes share entries and replay them on restart.
+ * The state machine never modifies decoded commands.
  */
 export function createSharedCodec(): CommandCodec {
   const known = new Map<Uint8Array, Logged>();

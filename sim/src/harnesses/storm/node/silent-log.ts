@@ -2,5 +2,5 @@ import type { Logger } from '@raftd/server';
 
 const ignore = (): void => undefined;
 
-/** Nobody reads a simulated node's log: its story is told by events. */
+/** Discards log lines. Traces are built from events instead. */
 export const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };

@@ -6,8 +6,8 @@ const MORE = 1;
 const LAST = 0;
 
 /**
- * The parts of a state cut into smaller ones, as the state of a storm is: otherwise one would hold
- * it all, and none would ever be under way while something happens. Equal states give equal slices.
+ * Splits snapshot parts deterministically into smaller ones, so that faults can interrupt the
+ * transfer of a small state.
  */
 export class SlicedSnapshot implements StateSnapshot {
   readonly #whole: StateSnapshot;

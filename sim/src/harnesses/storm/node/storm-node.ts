@@ -13,8 +13,8 @@ import type { DiskContent } from '../disk/recover.js';
 import { StormDisk } from '../disk/storm-disk.js';
 import type { NodeListener } from '../listeners.js';
 import type { PeerSide } from '../net/peer-end.js';
-import { type LifeHost, NodeLife } from './node-incarnation.js';
-import { addressOf, type NodeSurroundings } from './node-dependencies.js';
+import { type IncarnationHost, NodeIncarnation } from './node-incarnation.js';
+import { addressOf, type NodeDependencies } from './node-dependencies.js';
 import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
 
 /** Largest offset between two machines' monotonic clocks: they count from their own boots. */
@@ -40,14 +40,14 @@ type Entry =
   | { readonly type: 'spare' };
 
 /** One machine of the cluster: its disk and clock outlive the processes that run on it. */
-export class StormNode implements NodeProbe, LifeHost {
+export class StormNode implements NodeProbe, IncarnationHost {
   readonly id: NodeId;
   readonly position: number;
   readonly process: SimProcess;
   readonly disk: StormDisk;
   /** Its clocks run fast or slow. */
   readonly isSkewed: boolean;
-  readonly #around: NodeSurroundings;
+  readonly #around: NodeDependencies;
   readonly #draws: RandomStream;
   /** By incarnation: what was on disks that are gone. */
   readonly #formerDisks = new Map<string, DiskProbe>();
@@ -55,7 +55,7 @@ export class StormNode implements NodeProbe, LifeHost {
   #entry: Entry;
   /** What the command line says: of a node that joins, where itself is. */
   #members: readonly MemberAddress[];
-  #life: NodeLife | undefined;
+  #life: NodeIncarnation | undefined;
   #joining: { vanish(): void } | undefined;
   #isStopping = false;
   /** Whoever started it while it was still ending gets it back after that. */
@@ -66,7 +66,7 @@ export class StormNode implements NodeProbe, LifeHost {
   #doom: Doom = 'none';
   #frozenAtMs = 0;
 
-  constructor(id: NodeId, position: number, around: NodeSurroundings) {
+  constructor(id: NodeId, position: number, around: NodeDependencies) {
     const { seed, agenda, profile, driverFaults } = around;
     this.id = id;
     this.position = position;
@@ -307,7 +307,7 @@ export class StormNode implements NodeProbe, LifeHost {
   }
 
   #run(content: DiskContent): void {
-    this.#life = new NodeLife(this, content, this.#members, this.#around);
+    this.#life = new NodeIncarnation(this, content, this.#members, this.#around);
     this.#life.start();
   }
 

@@ -1,5 +1,5 @@
 import type { ClientTarget } from '../command.js';
-import { hasWildClocks } from '../unbounded-clocks.js';
+import { hasUnboundedClocks } from '../unbounded-clocks.js';
 import type { Episode, Script } from './episode.js';
 
 /** Workers that freeze, die, lose the network, or have their clocks set. */
@@ -9,7 +9,12 @@ export const CLIENT_EPISODES: readonly Episode[] = [
   { weight: 2, needs: ['client-cut'], write: cutClient },
   { weight: 2, needs: ['client-cut'], write: resetClient },
   { weight: 3, needs: ['client-cut', 'clock-rate'], write: outlastLease },
-  { weight: 40, needs: ['client-cut', 'clock-rate'], suits: hasWildClocks, write: outlastLease },
+  {
+    weight: 40,
+    needs: ['client-cut', 'clock-rate'],
+    suits: hasUnboundedClocks,
+    write: outlastLease,
+  },
   { weight: 2, needs: ['clock-jump'], write: jumpClock },
 ];
 

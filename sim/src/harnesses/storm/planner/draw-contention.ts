@@ -1,17 +1,17 @@
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 
 /** Mean time between two duels, ms. */
 const GAP_MS = 10_000;
 
 /**
- * Now and then two clients want the same election for long, on short leases, and go on working in
- * doubt: whoever is cut off then has somebody who wins in its place.
+ * Sometimes makes two clients compete for one election on short leases, so that a partitioned
+ * holder has a successor.
  */
-export function drawDuels(seed: number, profile: StormProfile): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'duels');
+export function drawContention(seed: number, profile: StormProfile): readonly TimedCommand[] {
+  const dice = new Rng(seed, 'duels');
   const commands: TimedCommand[] = [];
   for (let atMs = dice.between(0, 2 * GAP_MS); atMs < profile.stormMs; ) {
     const first = dice.whole(0, profile.clientCount - 1);

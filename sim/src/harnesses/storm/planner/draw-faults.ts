@@ -1,7 +1,7 @@
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { CLIENT_EPISODES } from './client-episodes.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 import { DISK_EPISODES } from './disk-episodes.js';
 import { type Episode, Script } from './episode.js';
 import { MEMBERSHIP_EPISODES } from './membership-episodes.js';
@@ -22,13 +22,13 @@ const EPISODES: readonly Episode[] = [
  */
 const CALM_START_MS = 3_000;
 
-/** What goes wrong in a storm, and when it is mended. Episodes overlap. */
+/** Generates faults and their repairs. Episodes may overlap. */
 export function drawFaults(
   seed: number,
   profile: StormProfile,
   victims: readonly number[],
 ): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'episodes');
+  const dice = new Rng(seed, 'episodes');
   const possible = EPISODES.filter(
     ({ needs, suits }) =>
       needs.every((kind) => profile.faults.includes(kind)) && (suits?.(profile) ?? true),

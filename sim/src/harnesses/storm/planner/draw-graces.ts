@@ -1,15 +1,15 @@
 import type { TimedCommand } from '../command.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 
 const GRACE_PERCENT = 35;
 const GRACE_MIN_MS = 200;
 
-/** Some who campaign ask for a grace: from the least allowed, where answers race, to the TTL. */
+/** Gives some campaigns a grace period, between the minimum and the TTL. */
 export function drawGraces(
   seed: number,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'graces');
+  const dice = new Rng(seed, 'graces');
   return operations.map((timed) => {
     const { command } = timed;
     if (command.type !== 'operate') return timed;

@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Dice, type Weighted } from './rng.js';
+import { Rng, type Weighted } from './rng.js';
 import { SEMAPHORE, SHARED_LOCK } from './draw-locks.js';
 
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
@@ -33,16 +33,13 @@ const SETTLED_MS = 2_000;
 /** How far back an operator has heard of whoever wants an election, ms. */
 const HEARD_MS = 4_000;
 
-/**
- * Operators end grants, pause elections and change how they work, whatever else goes on: mostly
- * where there is something going on, as `operations` tell.
- */
+/** Generates operator commands, mostly for elections that are active in `operations`. */
 export function drawInterventions(
   seed: number,
   profile: StormProfile,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'interventions');
+  const dice = new Rng(seed, 'interventions');
   const commands: TimedCommand[] = [];
   const add = (atMs: number, operation: Intervene): void => {
     const client = dice.whole(0, profile.clientCount - 1);
@@ -74,7 +71,7 @@ function wantedIn({ atMs, command }: TimedCommand, nowMs: number): number | unde
   return 'workEveryMs' in operation ? operation.election : undefined;
 }
 
-function drawOne(dice: Dice, wanted: number): Intervene {
+function drawOne(dice: Rng, wanted: number): Intervene {
   const by = dice.weighted(KINDS);
   // The users of the semaphore count on theirs.
   const election = by === 'permits' ? SHARED_LOCK : wanted;

@@ -1,6 +1,6 @@
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 
 /** For each key that is bound to a lease. */
 const READS: readonly [least: number, most: number] = [1, 3];
@@ -15,7 +15,7 @@ export function drawUnbinds(
   { clientCount, stormMs }: StormProfile,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'unbinds');
+  const dice = new Rng(seed, 'unbinds');
   const commands: TimedCommand[] = [];
   for (const { atMs, command } of operations) {
     if (command.type !== 'operate' || command.operation.type !== 'put-leased') continue;
@@ -30,16 +30,13 @@ export function drawUnbinds(
   return commands;
 }
 
-/**
- * Somebody looks at a key that goes with its lease while it should be there, and when it should be
- * gone: from the put until a little after the lease can have ended.
- */
+/** Generates reads of a leased key, from its put until shortly after its lease can expire. */
 export function drawLeasedReads(
   seed: number,
   { clientCount, stormMs }: StormProfile,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'leased-reads');
+  const dice = new Rng(seed, 'leased-reads');
   const commands: TimedCommand[] = [];
   for (const { atMs, command } of operations) {
     if (command.type !== 'operate' || command.operation.type !== 'put-leased') continue;

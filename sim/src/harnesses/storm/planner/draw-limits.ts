@@ -1,18 +1,17 @@
 import type { Settings } from '@raftd/coordinator';
 import type { RaftLimits } from '@raftd/raft';
 import type { SnapshotProfile, TightLimits } from '../profile.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 
 /** Share of seeds with a cluster, and with cores, that hold little. */
 const SMALL_CLUSTER_PERCENT = 10;
 const SMALL_CORES_PERCENT = 10;
 
 /**
- * Bounds that this seed's clients meet. None is so small that a cluster could not live within it:
- * what is due must fit, and no request is wrong in itself.
+ * Generates limits that clients will reach, but that still allow progress and every single request.
  */
 export function drawTightLimits(seed: number): { readonly tight?: TightLimits } {
-  const dice = new Dice(seed, 'limits');
+  const dice = new Rng(seed, 'limits');
   const isSmallCluster = dice.percent(SMALL_CLUSTER_PERCENT);
   const hasSmallCores = dice.percent(SMALL_CORES_PERCENT);
   if (!isSmallCluster && !hasSmallCores) return {};
@@ -25,7 +24,7 @@ export function drawTightLimits(seed: number): { readonly tight?: TightLimits } 
  * had its clock set), and a candidate without a deadline rightly waits for that longer than any
  * storm lasts. `test/storm/odd-configurations` and `test/machines` run out of them.
  */
-function drawSettings(dice: Dice): Partial<Settings> {
+function drawSettings(dice: Rng): Partial<Settings> {
   return {
     leasesMax: dice.pick([2, 4, 1_000_000]),
     electionsMax: dice.pick([1, 2, 100_000]),
@@ -37,10 +36,10 @@ function drawSettings(dice: Dice): Partial<Settings> {
 
 /** One key must fit: what is due then ends lease by lease, and plain writes go on. */
 function drawEntry(seed: number): Partial<Settings> {
-  return { keysPerEntryMax: new Dice(seed, 'entries').pick([1, 2, 3, 10_000]) };
+  return { keysPerEntryMax: new Rng(seed, 'entries').pick([1, 2, 3, 10_000]) };
 }
 
-function drawCore(dice: Dice): Partial<RaftLimits> {
+function drawCore(dice: Rng): Partial<RaftLimits> {
   return {
     uncommittedBytesMax: dice.pick([8_192, 65_536]),
     pendingReadsMax: dice.pick([1, 3, 100_000]),
@@ -51,7 +50,7 @@ function drawCore(dice: Dice): Partial<RaftLimits> {
 
 /** From one in some seconds to one in a storm; a state is some KiB, a storm's log some 60. */
 export function drawSnapshots(seed: number): SnapshotProfile {
-  const dice = new Dice(seed, 'snapshots');
+  const dice = new Rng(seed, 'snapshots');
   const logBytesMin = dice.weighted([
     [1, 4_096],
     [2, 16_384],

@@ -1,20 +1,19 @@
 import type { LastingBreakage, LivenessPlan } from '../plan.js';
 import { machineCountOf, type StormProfile } from '../profile.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 
 const BREAKAGES: readonly LastingBreakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 
 /**
- * A healthy core: a majority or more, without the victims of lasting harm. What is left out stays
- * broken for ever; healing everybody would hide what the rest can do to the core. Who is a member
- * by then shows at the end of the storm: see `healthy-core.ts`.
+ * Chooses a majority to repair, excluding permanently damaged nodes. The rest stay faulty, to test
+ * that they cannot disrupt it. `healthy-core.ts` adjusts for membership changes.
  */
 export function drawLiveness(
   seed: number,
   profile: StormProfile,
   victims: readonly number[],
 ): LivenessPlan {
-  const dice = new Dice(seed, 'liveness');
+  const dice = new Rng(seed, 'liveness');
   const machineCount = machineCountOf(profile);
   const quorum = Math.floor(machineCount / 2) + 1;
   const healthy = dice.shuffled(machineCount).filter((node) => !victims.includes(node));

@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 
 /** Behind the elections that have one leader at a time. */
 export const SHARED_LOCK = 3;
@@ -16,9 +16,9 @@ const CROWD: readonly [least: number, most: number] = [3, 5];
 /** Of those who come to the shared lock, how many want it alone. */
 const ALONE_PERCENT = 30;
 
-/** Now and then several clients want a lock that can be shared, or one of few permits. */
+/** Sometimes makes several clients compete for a shared lock or semaphore. */
 export function drawLocks(seed: number, profile: StormProfile): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'locks');
+  const dice = new Rng(seed, 'locks');
   const commands: TimedCommand[] = [];
   for (let atMs = dice.between(0, GAP_MS); ; atMs += dice.between(0, 2 * GAP_MS)) {
     const isSemaphore = dice.percent(50);
@@ -32,7 +32,7 @@ export function drawLocks(seed: number, profile: StormProfile): readonly TimedCo
   }
 }
 
-function drawAcquire(dice: Dice, isSemaphore: boolean): ClientOperation {
+function drawAcquire(dice: Rng, isSemaphore: boolean): ClientOperation {
   const isAlone = dice.percent(ALONE_PERCENT) && !isSemaphore;
   return {
     type: 'acquire',

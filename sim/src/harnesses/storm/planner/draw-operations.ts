@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../../workload/operation.js';
 import type { ClientTarget, TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Dice, type Weighted } from './rng.js';
+import { Rng, type Weighted } from './rng.js';
 
 /** Advances of the fence of just any resource, not that of the own election. */
 const STRANGERS_PERCENT = 25;
@@ -57,9 +57,9 @@ const LEASE_KINDS: readonly Weighted<Kind>[] = [
   [1, 'fence-advance'],
 ];
 
-/** What the clients do, and when: stretches of business and of quiet. */
+/** Generates client operations in busy and idle periods. */
 export function drawOperations(seed: number, profile: StormProfile): readonly TimedCommand[] {
-  const dice = new Dice(seed, 'operations');
+  const dice = new Rng(seed, 'operations');
   const commands: TimedCommand[] = [];
   let atMs = dice.between(20, 400);
   let gapMs = BUSY_GAP_MS;
@@ -81,7 +81,7 @@ export function drawOperations(seed: number, profile: StormProfile): readonly Ti
   return commands;
 }
 
-function drawOperation(dice: Dice, kinds: readonly Weighted<Kind>[]): ClientOperation {
+function drawOperation(dice: Rng, kinds: readonly Weighted<Kind>[]): ClientOperation {
   const type = dice.weighted(kinds);
   switch (type) {
     case 'get':
@@ -129,7 +129,7 @@ function drawOperation(dice: Dice, kinds: readonly Weighted<Kind>[]): ClientOper
   }
 }
 
-function drawLeading(dice: Dice, type: 'lead' | 'run'): ClientOperation {
+function drawLeading(dice: Rng, type: 'lead' | 'run'): ClientOperation {
   const work = {
     election: election(dice),
     ttlMs: ttl(dice),
@@ -146,19 +146,19 @@ function drawLeading(dice: Dice, type: 'lead' | 'run'): ClientOperation {
   };
 }
 
-function key(dice: Dice): number {
+function key(dice: Rng): number {
   return Math.floor(dice.skewed(0, KEYS));
 }
 
-function election(dice: Dice): number {
+function election(dice: Rng): number {
   return Math.floor(dice.skewed(0, ELECTIONS));
 }
 
-function txnKeys(dice: Dice): readonly number[] {
+function txnKeys(dice: Rng): readonly number[] {
   return dice.shuffled(TXN_KEYS).slice(0, dice.whole(1, TXN_KEYS));
 }
 
 /** From the least allowed: short leases are where renewals race. */
-function ttl(dice: Dice): number {
+function ttl(dice: Rng): number {
   return Math.round(dice.skewed(500, 14_000));
 }

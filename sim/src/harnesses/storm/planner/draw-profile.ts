@@ -1,9 +1,9 @@
 import { FAULT_KINDS, type FaultKind } from '../fault-kind.js';
 import type { StormProfile } from '../profile.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 import { drawSnapshots, drawTightLimits } from './draw-limits.js';
 
-/** What a caller fixes of a plan; everything else is drawn. */
+/** Fixed settings of a plan. All others are random. */
 export interface PlanOptions {
   /** Length of the storm, ms; default drawn from 20 to 48 s. */
   readonly stormMs?: number | undefined;
@@ -63,7 +63,7 @@ const SPARES_MAX = 2;
 const CALM_PERCENT = 3;
 
 export function drawProfile(seed: number, options: PlanOptions): StormProfile {
-  const dice = new Dice(seed, 'profile');
+  const dice = new Rng(seed, 'profile');
   const nodeCount = options.nodeCount ?? dice.weighted(SIZES);
   const clientCount = options.clientCount ?? dice.whole(1, 8);
   const stormMs = Math.round(options.stormMs ?? dice.between(20_000, 48_000));
@@ -76,9 +76,9 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     [2, 1_500],
   ] as const);
   const skews = (theme: string, count: number): readonly number[] =>
-    has('clock-rate') ? drawSkews(new Dice(seed, theme), count) : Array<number>(count).fill(0);
-  const balancer = new Dice(seed, 'balancer');
-  const spareCount = has('member-change') ? new Dice(seed, 'spares').whole(0, SPARES_MAX) : 0;
+    has('clock-rate') ? drawSkews(new Rng(seed, theme), count) : Array<number>(count).fill(0);
+  const balancer = new Rng(seed, 'balancer');
+  const spareCount = has('member-change') ? new Rng(seed, 'spares').whole(0, SPARES_MAX) : 0;
   return {
     nodeCount,
     ...(spareCount > 0 && { spareCount }),
@@ -122,7 +122,7 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
 }
 
 function drawFaults(seed: number, options: PlanOptions): readonly FaultKind[] {
-  const dice = new Dice(seed, 'faults');
+  const dice = new Rng(seed, 'faults');
   const isCalm = dice.percent(CALM_PERCENT);
   const drawn = FAULT_KINDS.filter((kind) => dice.percent(PRESENCE[kind]) && !isCalm);
   const chosen = options.faults ?? drawn;
@@ -130,7 +130,7 @@ function drawFaults(seed: number, options: PlanOptions): readonly FaultKind[] {
 }
 
 /** Mostly within the bound, to its edges; now and then a clock that breaks every assumption. */
-function drawSkews(dice: Dice, count: number): readonly number[] {
+function drawSkews(dice: Rng, count: number): readonly number[] {
   const isWild = dice.percent(15);
   return Array.from({ length: count }, () => {
     if (isWild && dice.percent(60)) return dice.pick([-20, 20, dice.between(-20, 20)]);

@@ -1,18 +1,18 @@
 import type { NodeTarget, StormCommand, TimedCommand } from '../command.js';
 import type { FaultKind } from '../fault-kind.js';
 import { machineCountOf, type StormProfile } from '../profile.js';
-import type { Dice } from './rng.js';
+import type { Rng } from './rng.js';
 
-/** Writes one episode into the plan: harm, and later its end. */
+/** Adds one episode to the plan: a fault and its later repair. */
 export class Script {
-  readonly dice: Dice;
+  readonly dice: Rng;
   readonly profile: StormProfile;
   /** Nodes that lasting harm may hit: together never a majority. */
   readonly victims: readonly number[];
   readonly commands: TimedCommand[] = [];
   #atMs: number;
 
-  constructor(dice: Dice, profile: StormProfile, victims: readonly number[], atMs: number) {
+  constructor(dice: Rng, profile: StormProfile, victims: readonly number[], atMs: number) {
     this.dice = dice;
     this.profile = profile;
     this.victims = victims;

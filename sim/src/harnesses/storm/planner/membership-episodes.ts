@@ -2,7 +2,7 @@ import type { Episode, Script } from './episode.js';
 import { landed } from './node-episodes.js';
 import type { StormProfile } from '../profile.js';
 
-/** Members that come, go and come back, and leaders that hand over. */
+/** Membership changes and leadership transfers. */
 export const MEMBERSHIP_EPISODES: readonly Episode[] = [
   { weight: 3, needs: ['member-change'], write: grow },
   { weight: 3, needs: ['member-change'], write: replace },

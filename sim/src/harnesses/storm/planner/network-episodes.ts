@@ -1,7 +1,7 @@
 import type { NodeTarget } from '../command.js';
 import type { Episode, Script } from './episode.js';
 
-/** Nodes that cannot hear each other. */
+/** Network partitions and link failures. */
 export const NETWORK_EPISODES: readonly Episode[] = [
   { weight: 3, needs: ['partition'], write: isolateAndHeal },
   { weight: 2, needs: ['partition'], write: splitAndHeal },

@@ -85,8 +85,8 @@ function frozenWhileOthersRestart(script: Script): void {
 }
 
 /**
- * A leader stands still and hears nothing of its successor, who falls in turn: what it hears first
- * is two terms above its own. Clients are cut off too: with any call it would look at the clock.
+ * Stalls a leader through two elections, so that its next message is two terms ahead. Clients are
+ * disconnected too, because a call would make it read the clock.
  */
 function overtakenTwice(script: Script): void {
   const { clientCount } = script.profile;

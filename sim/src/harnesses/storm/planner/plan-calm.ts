@@ -1,20 +1,17 @@
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormPlan } from '../plan.js';
-import { Dice } from './rng.js';
+import { Rng } from './rng.js';
 import { drawProfile } from './draw-profile.js';
 
 /** Now and then a call: a cluster must not need traffic to stay calm, nor be upset by it. */
 const QUIET_GAP_MS = 20_000;
 
-/**
- * Hours in which nothing goes wrong: three nodes, two clients, clocks that run alike. Whoever is
- * elected first must lead to the end.
- */
+/** Plans a run with three nodes, two clients and no faults. The leader must never change. */
 export function planCalm(seed: number, calmMs: number): StormPlan {
   const world = { stormMs: calmMs, faults: [], nodeCount: 3, clientCount: 2 };
   const profile = drawProfile(seed, world);
-  const dice = new Dice(seed, 'calm');
+  const dice = new Rng(seed, 'calm');
   const commands: TimedCommand[] = [];
   for (let atMs = 5_000; atMs < calmMs; atMs += dice.between(0, 2 * QUIET_GAP_MS)) {
     const client = dice.whole(0, profile.clientCount - 1);
@@ -23,7 +20,7 @@ export function planCalm(seed: number, calmMs: number): StormPlan {
   return { version: 1, seed, profile, commands, liveness: undefined };
 }
 
-function drawQuiet(dice: Dice): ClientOperation {
+function drawQuiet(dice: Rng): ClientOperation {
   const key = dice.whole(0, 3);
   return dice.weighted<ClientOperation>([
     [5, { type: 'get', key, stale: false }],

@@ -1,8 +1,8 @@
 import type { TimedCommand } from '../command.js';
 import type { StormPlan } from '../plan.js';
 import type { StormProfile } from '../profile.js';
-import { Dice } from './rng.js';
-import { drawDuels } from './draw-contention.js';
+import { Rng } from './rng.js';
+import { drawContention } from './draw-contention.js';
 import { drawFaults } from './draw-faults.js';
 import { drawGraces } from './draw-graces.js';
 import { drawInterventions } from './draw-interventions.js';
@@ -12,13 +12,13 @@ import { drawLocks } from './draw-locks.js';
 import { drawOperations } from './draw-operations.js';
 import { drawProfile, type PlanOptions } from './draw-profile.js';
 
-/** The whole storm of one seed, an unsigned 32-bit number. Equal seeds, equal plans. */
+/** Generates a plan deterministically from an unsigned 32-bit seed. */
 export function planStorm(seed: number, options: PlanOptions = {}): StormPlan {
   const profile = drawProfile(seed, options);
   const victims = drawVictims(seed, profile);
   const wanted = [
     ...drawOperations(seed, profile),
-    ...drawDuels(seed, profile),
+    ...drawContention(seed, profile),
     ...drawLocks(seed, profile),
   ];
   const operations = drawGraces(seed, [...wanted, ...drawInterventions(seed, profile, wanted)]);
@@ -39,7 +39,7 @@ export function planStorm(seed: number, options: PlanOptions = {}): StormPlan {
 /** Nodes that may be wiped or damaged for good: never so many that the others are no majority. */
 function drawVictims(seed: number, { nodeCount, faults }: StormProfile): readonly number[] {
   if (!faults.includes('wipe') && !faults.includes('corrupt-record')) return [];
-  const dice = new Dice(seed, 'victims');
+  const dice = new Rng(seed, 'victims');
   return dice.shuffled(nodeCount).slice(0, Math.floor((nodeCount - 1) / 2));
 }
 

@@ -3,8 +3,8 @@ import { RandomStream } from '../../../kernel/random.js';
 /** A choice and how often it is made beside the others. */
 export type Weighted<Choice> = readonly [weight: number, choice: Choice];
 
-/** Draws of one theme of a plan: themes do not disturb each other. */
-export class Dice {
+/** An independent random stream for one aspect of a plan. */
+export class Rng {
   readonly #stream: RandomStream;
 
   constructor(seed: number, theme: string) {

@@ -1,7 +1,7 @@
 import type { ChangeEvent } from '@raftd/protocol';
 import { byteString, commandCodec } from '@raftd/protocol';
 import { becameLeader } from '../../../checkers/invariants/invariant.js';
-import { isOnceOnly, wasTurnedAway } from '../../../checkers/history/canonical-log.js';
+import { isOnceOnly, wasRejected } from '../../../checkers/history/canonical-log.js';
 import type { StormProbe } from '../cluster.js';
 import type { StormCommand } from '../command.js';
 import type {
@@ -16,7 +16,7 @@ import type { FaultKind } from '../fault-kind.js';
 import { isLeaderCutOneWay, isMajorityInTouch } from './reach.js';
 import type { SometimesTally } from './sometimes.js';
 
-/** Counts what happens to clients and their leases, and what was done to the world. */
+/** Counts client events, lease events and injected faults. */
 export class ClientSometimes implements StormObserver {
   readonly #cluster: StormProbe;
   readonly #tally: SometimesTally;
@@ -213,7 +213,7 @@ export class ClientSometimes implements StormObserver {
     if ('now' in command && command.now && command.expectToken !== undefined) {
       this.#forced.add(command.expectToken);
     }
-    if (stamp === undefined || !isOnceOnly(logged) || wasTurnedAway(result)) return;
+    if (stamp === undefined || !isOnceOnly(logged) || wasRejected(result)) return;
     const name = `${stamp.session}/${stamp.sequence}`;
     if (this.#ran.has(name)) this.#tally.count('retry answered from the kept reply');
     this.#ran.add(name);

@@ -10,7 +10,7 @@ const GRANTING: Readonly<Partial<Record<string, Sometimes>>> = {
   reclaim: 'leadership taken back',
 };
 
-/** Counts what becomes of locks that are shared, and of what operators do to elections. */
+/** Counts shared-lock events and operator commands. */
 export class ElectionSometimes implements StormObserver {
   readonly wants = ['machine-applied', 'operation-invoked', 'operation-returned'] as const;
   readonly #tally: SometimesTally;

@@ -5,7 +5,7 @@ import type { StormProbe } from '../cluster.js';
 import type { Administered, NodeEnded, StormEvent, StormObserver } from '../events.js';
 import type { SometimesTally } from './sometimes.js';
 
-/** Counts what happens to the members of the cluster, and who hands over to whom. */
+/** Counts membership changes and leadership transfers. */
 export class MemberSometimes implements StormObserver {
   readonly wants = ['stepped', 'crashed', 'node-ended', 'emptied', 'administered'] as const;
   readonly #cluster: StormProbe;

@@ -2,7 +2,7 @@ import type { NodeId } from '@raftd/raft';
 import { isQuorumOf } from '../../../kernel/quorums.js';
 import type { StormProbe } from '../cluster.js';
 
-/** Some node exchanges messages with enough others to lead them; without one nothing goes on. */
+/** Whether some node can exchange messages with a majority. */
 export function isMajorityInTouch(cluster: StormProbe): boolean {
   const awake = cluster.nodes.filter(({ id }) => cluster.isAwake(id));
   return awake.some(({ id }) => {

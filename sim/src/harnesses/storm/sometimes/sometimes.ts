@@ -91,7 +91,7 @@ export const SOMETIMES = [
 
 export type Sometimes = (typeof SOMETIMES)[number];
 
-/** How often each happened. */
+/** The number of times that each situation occurred. */
 export class SometimesTally {
   readonly #counts: Record<Sometimes, number>;
 

@@ -8,7 +8,7 @@ import { work } from './work.js';
 
 type Acquire = Extract<ClientOperation, { readonly type: 'acquire' }>;
 
-/** A lock or a permit: works while it is held, alone or beside others, and gives it back. */
+/** Acquires a lock or permit, works while holding it, and releases it. */
 export async function acquire(worker: Worker, operation: Acquire): Promise<void> {
   const stop = new AbortController();
   const acquired = await worker.diary.other('acquire', () =>

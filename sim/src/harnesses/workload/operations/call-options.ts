@@ -9,7 +9,7 @@ const ABORTED_MS: readonly [low: number, high: number] = [0, 400];
 
 const PATIENT: CallOptions = {};
 
-/** Most callers wait as long as the default, some less, and some change their mind. */
+/** Generates call options: usually the defaults, sometimes a short timeout or an abort. */
 export function callOptions(worker: Worker): CallOptions {
   const drawn = worker.dice.next() * 100;
   if (drawn >= IMPATIENT_PERCENT + ABORTED_PERCENT) return PATIENT;

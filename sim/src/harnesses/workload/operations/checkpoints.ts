@@ -6,7 +6,7 @@ import { callOptions } from './call-options.js';
 
 type Step = Progress<CheckpointSeen>;
 
-/** Goes on from where the leader before has stopped, and says how far it has come itself. */
+/** Resumes from the previous leader's checkpoint and writes new ones. */
 export class Checkpoints {
   settled: Promise<void> = Promise.resolve();
   readonly #worker: Worker;

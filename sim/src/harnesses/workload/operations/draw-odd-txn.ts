@@ -42,7 +42,7 @@ function drawOddKey(dice: RandomStream): string {
   return oddKeyName(draw(dice, KEYS));
 }
 
-/** Anything that a transaction can say. It reads plain keys, and writes odd ones only. */
+/** Generates an arbitrary transaction. It may read ordinary keys, but writes only its own set. */
 export function drawOddTxn(dice: RandomStream, known: Known): OddTxn {
   const arm = (): readonly AskedStep[] =>
     Array.from({ length: draw(dice, STEPS_MAX + 1) }, () => drawStep(dice, known));

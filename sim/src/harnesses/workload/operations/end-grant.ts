@@ -1,15 +1,15 @@
 import { electionName } from '../names.js';
 import type { ClientOperation } from '../operation.js';
 import type { Worker } from '../worker.js';
-import { lookAtElection } from './query.js';
+import { queryElection } from './query.js';
 
 type EndGrant = Extract<ClientOperation, { readonly type: 'end-grant' }>;
 
-/** A stranger ends whatever grant is current. */
+/** Ends the current grant as a non-owner. */
 export async function endGrant(worker: Worker, operation: EndGrant): Promise<void> {
   const { client, diary } = worker;
   const election = client.election(electionName(operation.election));
-  const shown = await lookAtElection(worker, operation.election, { stale: false });
+  const shown = await queryElection(worker, operation.election, { stale: false });
   const leader = shown.ok ? shown.value?.leader : undefined;
   if (leader === undefined) return;
   if (operation.by === 'revoke') {

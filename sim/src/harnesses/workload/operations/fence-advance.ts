@@ -2,7 +2,7 @@ import { NOTHING } from '../call-log.js';
 import { electionName, resourceName } from '../names.js';
 import type { ClientOperation } from '../operation.js';
 import type { Worker } from '../worker.js';
-import { lookAtElection } from './query.js';
+import { queryElection } from './query.js';
 
 type FenceAdvance = Extract<ClientOperation, { readonly type: 'fence-advance' }>;
 
@@ -22,6 +22,6 @@ export async function fenceAdvance(worker: Worker, operation: FenceAdvance): Pro
 }
 
 async function currentToken(worker: Worker, election: number): Promise<bigint | undefined> {
-  const shown = await lookAtElection(worker, election, { stale: false });
+  const shown = await queryElection(worker, election, { stale: false });
   return shown.ok ? shown.value?.leader?.token : undefined;
 }

@@ -2,7 +2,7 @@ import type { Election } from '@raftd/client';
 import { electionName } from '../names.js';
 import type { ClientOperation } from '../operation.js';
 import type { Worker } from '../worker.js';
-import { lookAtElection } from './query.js';
+import { queryElection } from './query.js';
 
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
 type Resume = Extract<ClientOperation, { readonly type: 'resume-election' }>;
@@ -10,7 +10,7 @@ type Resume = Extract<ClientOperation, { readonly type: 'resume-election' }>;
 /** Between what an operator sees and what he does. */
 const THINKING_MS: readonly [low: number, high: number] = [0, 2_000];
 
-/** What operators do to an election, whoever holds it. */
+/** Runs an operator command on an election. */
 export async function intervene(worker: Worker, operation: Intervene): Promise<void> {
   const { diary, client } = worker;
   const election = client.election(electionName(operation.election));
@@ -47,7 +47,7 @@ async function resume(worker: Worker, election: Election): Promise<void> {
 
 /** Exactly the grant that was seen; its place goes to the next in line, or to the last. */
 async function end(worker: Worker, election: Election, operation: Intervene): Promise<void> {
-  const shown = await lookAtElection(worker, operation.election, { stale: false });
+  const shown = await queryElection(worker, operation.election, { stale: false });
   const record = shown.ok ? shown.value : undefined;
   const expectToken = record?.holders[0]?.token;
   if (record === undefined || expectToken === undefined) return;

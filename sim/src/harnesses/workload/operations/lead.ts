@@ -14,7 +14,7 @@ const POLICIES: readonly SuspectPolicy[] = [
   'abort',
 ];
 
-/** Campaigns, works while it leads, and resigns or simply stops caring. */
+/** Campaigns, works while leading, then resigns or abandons the leadership. */
 export async function lead(worker: Worker, operation: Lead): Promise<void> {
   const { ttlMs, graceMs, waitMs } = operation;
   const election = worker.client.election(electionName(operation.election));

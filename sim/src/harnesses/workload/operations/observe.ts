@@ -9,7 +9,7 @@ type Observe = Extract<ClientOperation, { readonly type: 'observe' }>;
 /** What goes on until somebody ends it. */
 type Subscribing = Extract<ClientOperation, { readonly type: SubscriptionType }>;
 
-/** Who leads, as an observer is told, for a while. */
+/** Observes an election for a while. */
 export async function observe(worker: Worker, operation: Observe): Promise<void> {
   const election = electionName(operation.election);
   const watch = worker.diary.watchOpened({ type: 'election', election });

@@ -9,9 +9,8 @@ import { sawRevision, seenRecord } from './seen.js';
 const GUARDED_PERCENT = 30;
 
 /**
- * Anything that a transaction can say. It writes keys only that none of the other operations
- * touches, so that histories of these are simple. What it must come to is worked out from the log
- * (`history/applied-right.ts`), step by step, and its answer held against that.
+ * Runs an arbitrary transaction. It writes only keys that other operations do not use, which keeps
+ * their histories simple. I14 and I15 check its result.
  */
 export async function oddTransaction(worker: Worker): Promise<void> {
   const { dice, client, diary } = worker;

@@ -2,7 +2,7 @@ import type { Lease } from '@raftd/client';
 import { leasedKeyName } from '../names.js';
 import type { ClientOperation } from '../operation.js';
 import type { Worker } from '../worker.js';
-import { lookAtLease } from './query.js';
+import { queryLease } from './query.js';
 import { recordPut } from './write.js';
 
 /** Some want to see what a renewal came to. */
@@ -10,7 +10,7 @@ const LOOK_PERCENT = 40;
 
 type PutLeased = Extract<ClientOperation, { readonly type: 'put-leased' }>;
 
-/** A key that goes with its lease: the library renews it, or somebody by hand until he stops. */
+/** Puts a leased key, and renews the lease automatically or manually. */
 export async function putLeased(worker: Worker, operation: PutLeased): Promise<void> {
   if (operation.end === 'revoke') await holdAndRevoke(worker, operation);
   else await renewByHand(worker, operation);
@@ -38,7 +38,7 @@ async function renewByHand(worker: Worker, operation: PutLeased): Promise<void> 
     await worker.rest(ttlMs / 3);
     const renewed = await diary.other('lease-renew', () => client.renewLease(id));
     if (!renewed.ok && renewed.code === 'LEASE_NOT_FOUND') return;
-    if (worker.dice.percent(LOOK_PERCENT)) await lookAtLease(worker, id, { stale: false });
+    if (worker.dice.percent(LOOK_PERCENT)) await queryLease(worker, id, { stale: false });
   }
 }
 

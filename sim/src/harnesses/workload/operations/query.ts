@@ -12,18 +12,18 @@ type LeaseRecord = Awaited<ReturnType<Client['listLeases']>>['leases'][number];
 type Elections = Awaited<ReturnType<Client['listElections']>>;
 type Leases = Awaited<ReturnType<Client['listLeases']>>;
 
-export interface LookOptions extends CallOptions {
+export interface QueryOptions extends CallOptions {
   /** What any one node has. */
   readonly stale: boolean;
 }
 
-/** Small pages: lists go on behind them. */
+/** A small page size, so that lists span several pages. */
 const LIMIT = 2;
 
-export function lookAtElection(
+export function queryElection(
   worker: Worker,
   number: number,
-  options: LookOptions,
+  options: QueryOptions,
 ): Shown<ElectionRecord | undefined> {
   const election = electionName(number);
   const { stale } = options;
@@ -34,7 +34,7 @@ export function lookAtElection(
   );
 }
 
-export function lookAtElections(worker: Worker, options: LookOptions): Shown<Elections> {
+export function queryElections(worker: Worker, options: QueryOptions): Shown<Elections> {
   const { stale } = options;
   return worker.diary.record(
     () => ({ type: 'look', at: { type: 'elections' }, stale }),
@@ -43,10 +43,10 @@ export function lookAtElections(worker: Worker, options: LookOptions): Shown<Ele
   );
 }
 
-export function lookAtLease(
+export function queryLease(
   worker: Worker,
   lease: string,
-  options: LookOptions,
+  options: QueryOptions,
 ): Shown<LeaseRecord | undefined> {
   const { stale } = options;
   return worker.diary.record(
@@ -56,7 +56,7 @@ export function lookAtLease(
   );
 }
 
-export function lookAtLeases(worker: Worker, options: LookOptions): Shown<Leases> {
+export function queryLeases(worker: Worker, options: QueryOptions): Shown<Leases> {
   const { stale } = options;
   return worker.diary.record(
     () => ({ type: 'look', at: { type: 'leases' }, stale }),
@@ -65,7 +65,7 @@ export function lookAtLeases(worker: Worker, options: LookOptions): Shown<Leases
   );
 }
 
-function readOptions({ stale, ...options }: LookOptions): ReadOptions {
+function readOptions({ stale, ...options }: QueryOptions): ReadOptions {
   return { ...options, consistency: stale ? 'stale' : 'linearizable' };
 }
 

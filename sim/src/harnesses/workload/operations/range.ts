@@ -5,7 +5,7 @@ import type { Worker } from '../worker.js';
 import { callOptions } from './call-options.js';
 import { sawRevision, seenRecord } from './seen.js';
 
-/** Some readers turn small pages: all of them show the state of the first. */
+/** The share of range reads that use small pages. */
 const SMALL_PAGES_PERCENT = 40;
 const SMALL_PAGE = 3;
 

@@ -16,7 +16,7 @@ const STUCK_AFTER_MS: readonly number[] = [100, 30_000, 30_000, 30_000];
 /** How many would have their leadership back where it was not passed on. */
 const RECLAIM_PERCENT = 50;
 
-/** `election.run`: leads whenever it can, until the body has done its work or patience ends. */
+/** Calls `election.run` until the body finishes or the wait deadline passes. */
 export async function runElection(worker: Worker, operation: Run): Promise<void> {
   const election = worker.client.election(electionName(operation.election));
   const stop = new AbortController();

@@ -13,7 +13,7 @@ export function seenRecord(record: KeyValue): SeenRecord {
   };
 }
 
-/** Later watches of this life may begin there. */
+/** Records a revision from which this process may start later watches. */
 export function sawRevision(worker: Worker, revision: number): void {
   if (revision > worker.revisionSeen) worker.revisionSeen = revision;
 }

@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../operation.js';
 import type { Worker } from '../worker.js';
 import { callOptions } from './call-options.js';
-import { lookAtElection, lookAtElections, lookAtLease, lookAtLeases } from './query.js';
+import { queryElection, queryElections, queryLease, queryLeases } from './query.js';
 import { visit } from './visit.js';
 
 type ShowElection = Extract<ClientOperation, { readonly type: 'show-election' }>;
@@ -9,19 +9,19 @@ type ShowElection = Extract<ClientOperation, { readonly type: 'show-election' }>
 /** Some look at what any one node has. */
 const STALE_PERCENT = 15;
 
-/** Mostly one election; sometimes whatever else a curious person asks for. */
+/** Queries one election, or sometimes other election or lease state. */
 export async function showElection(worker: Worker, operation: ShowElection): Promise<void> {
   const { client, diary, dice } = worker;
   const drawn = Math.floor(dice.next() * 10);
   const stale = dice.percent(STALE_PERCENT);
   switch (drawn) {
     case 0:
-      await lookAtElections(worker, { ...callOptions(worker), stale });
+      await queryElections(worker, { ...callOptions(worker), stale });
       return;
     case 1: {
-      const listed = await lookAtLeases(worker, { stale });
+      const listed = await queryLeases(worker, { stale });
       const lease = listed.ok ? listed.value.leases[0]?.lease : undefined;
-      if (lease !== undefined) await lookAtLease(worker, lease, { stale });
+      if (lease !== undefined) await queryLease(worker, lease, { stale });
       return;
     }
     case 2:
@@ -30,6 +30,6 @@ export async function showElection(worker: Worker, operation: ShowElection): Pro
     case 3:
       return visit(worker);
     default:
-      await lookAtElection(worker, operation.election, { ...callOptions(worker), stale });
+      await queryElection(worker, operation.election, { ...callOptions(worker), stale });
   }
 }

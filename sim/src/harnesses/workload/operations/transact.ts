@@ -19,7 +19,7 @@ interface Asked {
 
 const ODD_PERCENT = 30;
 
-/** Some use what the language of transactions has besides. */
+/** Runs a transaction, sometimes an arbitrary one. */
 export async function transact(worker: Worker, { reads, writes }: Transact): Promise<void> {
   if (worker.dice.percent(ODD_PERCENT)) {
     await oddTransaction(worker);

@@ -6,7 +6,7 @@ import { deleteBetween, deleteNamed, putPlainly } from './write.js';
 
 type Unbind = Extract<ClientOperation, { readonly type: 'unbind' }>;
 
-/** Whatever ends the bond of a key and a lease, without the lease. */
+/** Detaches a key from its lease without ending the lease. */
 export async function unbind(worker: Worker, { key, by }: Unbind): Promise<void> {
   const name = leasedKeyName(key);
   switch (by) {

@@ -1,7 +1,7 @@
 import { oddKeyName } from '../names.js';
 import type { Worker } from '../worker.js';
 
-/** A client that comes, writes, and closes as one should: its session ends with it. */
+/** Connects a client, writes, and closes its session cleanly. */
 export async function visit(worker: Worker): Promise<void> {
   const { diary } = worker;
   const connected = await diary.other('connect', () => worker.connect());

@@ -12,7 +12,7 @@ const EVERYTHING_PERCENT = 30;
 const FROM_THE_PAST_PERCENT = 30;
 const PAST_REVISIONS = 60;
 
-/** Changes of keys for a while; sometimes from a revision that is over already. */
+/** Watches keys for a while, sometimes from a past revision. */
 export async function watch(worker: Worker, operation: Watch): Promise<void> {
   const { client, diary, dice } = worker;
   const everything = dice.percent(EVERYTHING_PERCENT);

@@ -24,9 +24,8 @@ const CHECKPOINTS_PERCENT = 25;
 const ASK_AGAIN_MS = 20;
 
 /**
- * What a leader does until its time is over, or its leadership: a guarded write to the cluster
- * and a write to the outside resource with its token, each time after asking. The careless go on
- * whatever they are told, until the token is refused: what fencing alone must stop.
+ * A leader's work loop: check the leadership, then write to the cluster and to the external
+ * resource. Careless workers ignore the check, so only fencing stops them.
  */
 export async function work(worker: Worker, holding: Holding, task: Work): Promise<void> {
   const { careless = false, resource = true } = task;

@@ -26,7 +26,7 @@ export interface PutTerms {
   readonly lease?: string;
 }
 
-/** One put, whoever makes it; the value is the operation's number. */
+/** Records one put. Its value is the operation number. */
 export function recordPut(
   worker: Worker,
   { key, guarded, lease }: PutTerms,

@@ -2,21 +2,21 @@ import type {
   AdminAnswer,
   Administrators,
   AdminRequest,
-  AskingMachine,
+  AdminHost,
 } from '../../storm/administration.js';
 import type { StormEvent } from '../../storm/events.js';
 import type { Listeners } from '../../storm/listeners.js';
 import type { StormPlan } from '../../storm/plan.js';
-import type { Agenda } from '../../../kernel/event-queue.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import { ProcessClock } from '../../../kernel/process-clock.js';
 import { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
 import { Cable } from '../cable.js';
-import { Question } from './question.js';
+import { AdminCall } from './admin-call.js';
 
-export interface ConsoleSurroundings extends Listeners {
+export interface ConsoleDependencies extends Listeners {
   readonly plan: StormPlan;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   /** Of every machine that may be a node. */
   readonly addresses: readonly string[];
   observe(event: StormEvent): void;
@@ -38,17 +38,17 @@ interface Desk {
   readonly draws: RandomStream;
 }
 
-/** The operators' console, and the ways on which machines ask to be let in. */
+/** Sends operators' requests and nodes' join requests. */
 export class Console implements Administrators {
-  readonly #around: ConsoleSurroundings;
+  readonly #around: ConsoleDependencies;
   readonly #process: SimProcess;
   readonly #desks = new Map<string, Desk>();
-  readonly #open = new Set<Question>();
+  readonly #open = new Set<AdminCall>();
   #quietFromMs = 0;
   #isClosed = false;
   #isCalm = false;
 
-  constructor(around: ConsoleSurroundings) {
+  constructor(around: ConsoleDependencies) {
     this.#around = around;
     const clock = new ProcessClock(around.agenda.clock, {
       rate: 1,
@@ -67,7 +67,7 @@ export class Console implements Administrators {
     if (this.#isClosed) return;
     const process = this.#process;
     const desk = this.#deskOf(process.name);
-    const question = new Question({
+    const question = new AdminCall({
       ...this.#waysOf({ id: process.name, process }, desk),
       request,
       timeoutMs: desk.draws.between(...PATIENCE_MS),
@@ -82,13 +82,13 @@ export class Console implements Administrators {
   }
 
   askFrom(
-    machine: AskingMachine,
+    machine: AdminHost,
     request: AdminRequest,
     onAnswer: (answer: AdminAnswer) => void,
   ): { vanish(): void } {
     const desk = this.#deskOf(machine.id);
     const ways = this.#waysOf(machine, desk);
-    const question = new Question({ ...ways, request, timeoutMs: undefined, onAnswer });
+    const question = new AdminCall({ ...ways, request, timeoutMs: undefined, onAnswer });
     return {
       vanish: () => {
         question.abandon();
@@ -128,9 +128,9 @@ export class Console implements Administrators {
   }
 
   #waysOf(
-    { process }: AskingMachine,
+    { process }: AdminHost,
     { cables, draws }: Desk,
-  ): Pick<ConstructorParameters<typeof Question>[0], 'process' | 'addresses' | 'dial' | 'draws'> {
+  ): Pick<ConstructorParameters<typeof AdminCall>[0], 'process' | 'addresses' | 'dial' | 'draws'> {
     const reader = {
       get isFrozen(): boolean {
         return process.isFrozen;

@@ -16,7 +16,7 @@ const NODE_WIDTH = 4;
 const ROLE_WIDTH = 14;
 const NO_STATE = ' '.repeat(49);
 
-export interface StoryOptions {
+export interface TracePrinterOptions {
   /** Whom the positions in commands mean. */
   readonly size: WorldSize;
   /** They are most of what happens; default: told as all else. */
@@ -24,11 +24,10 @@ export interface StoryOptions {
 }
 
 /**
- * Tells a run to people, one aligned line an event: true time; a column a node with how it is
- * doing, or what just happened to it; the state of the node concerned; the client concerned; and
- * what happened, in words. Two runs of one plan tell the same story to the letter.
+ * Prints a deterministic trace with one aligned line per event: true time, a status column per
+ * node, the affected node's state, the client, and a description.
  */
-export class Story implements StormObserver {
+export class TracePrinter implements StormObserver {
   readonly #cluster: ClusterProbe;
   readonly #states: NodeStates;
   readonly #locator = new Locator();
@@ -36,7 +35,7 @@ export class Story implements StormObserver {
   readonly #size: WorldSize;
   readonly #heartbeats: boolean;
 
-  constructor(cluster: ClusterProbe, tell: (line: string) => void, options: StoryOptions) {
+  constructor(cluster: ClusterProbe, tell: (line: string) => void, options: TracePrinterOptions) {
     this.#cluster = cluster;
     this.#states = new NodeStates(cluster);
     this.#tell = tell;

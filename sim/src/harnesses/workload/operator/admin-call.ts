@@ -4,7 +4,7 @@ import type { AdminAnswer, AdminRequest } from '../../storm/administration.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { SimProcess } from '../../../kernel/process.js';
 
-export interface QuestionOptions {
+export interface AdminCallOptions {
   readonly process: SimProcess;
   readonly addresses: readonly string[];
   readonly dial: Dial;
@@ -20,9 +20,9 @@ const PAUSE_MS: readonly [low: number, high: number] = [50, 500];
 const SILENT_MS = 3_000;
 const REQUEST_ID = 1;
 
-/** One question for whoever leads: over real connections, and anew wherever one ends. */
-export class Question {
-  readonly #options: QuestionOptions;
+/** One admin request to the leader, retried when a connection closes. */
+export class AdminCall {
+  readonly #options: AdminCallOptions;
   #position: number;
   #wire: Wire | undefined;
   /** Counts connections: what an earlier one says is of no interest. */
@@ -30,7 +30,7 @@ export class Question {
   #isOver = false;
 
   /** Runs inside the asking process. */
-  constructor(options: QuestionOptions) {
+  constructor(options: AdminCallOptions) {
     this.#options = options;
     const { process, addresses, draws, timeoutMs } = options;
     this.#position = Math.floor(draws.next() * addresses.length);

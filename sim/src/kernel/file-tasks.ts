@@ -4,8 +4,8 @@ interface Chore {
   readonly finish: () => void;
 }
 
-/** Files that are written or read, earliest end first; a crash ends all of it. */
-export class Chores {
+/** Pending file operations, ordered by completion time. A crash cancels them. */
+export class FileTasks {
   #under: readonly Chore[] = [];
 
   /** True time at which the next one is done; undefined: nothing is under way. */

@@ -18,8 +18,8 @@ export function withPart(file: SnapshotFile, part: Uint8Array): SnapshotFile {
   return { ...file, parts: [...file.parts, part], checksum: checksum(part, file.checksum) };
 }
 
-/** What lies in the snapshot directory of one machine. It survives its processes. */
-export class SnapshotShelf {
+/** A host's snapshot directory, which survives restarts. */
+export class SnapshotDirectory {
   #finished: readonly SnapshotFile[] = [];
   /** What was on its way here: the next attempt goes on from it. */
   #received: SnapshotFile | undefined;

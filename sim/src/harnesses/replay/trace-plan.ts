@@ -2,10 +2,10 @@ import type { StormFailure } from '../storm/failure.js';
 import type { StormPlan } from '../storm/plan.js';
 import type { StormResult } from '../storm/result.js';
 import { LastLines } from '../../report/last-lines.js';
-import { Story } from '../../report/story.js';
+import { TracePrinter } from '../../report/trace-printer.js';
 import type { StormEngine } from './engine.js';
 
-export interface Retold {
+export interface TracedRun {
   /** Undefined: the run threw, which `failure` tells. */
   readonly result: StormResult | undefined;
   readonly failure: StormFailure | undefined;
@@ -15,7 +15,7 @@ export interface Retold {
   readonly lines: number;
 }
 
-export interface RetellOptions {
+export interface TracePlanOptions {
   /** How many of the last lines are kept. */
   readonly last: number;
   /** Hears the heading, then every line as it happens. */
@@ -23,12 +23,12 @@ export interface RetellOptions {
   readonly heartbeats: boolean;
 }
 
-/** Runs a plan once more with its story. */
-export async function retellPlan(
+/** Reruns a plan and records its trace. */
+export async function tracePlan(
   engine: StormEngine,
   plan: StormPlan,
-  { last, tell, heartbeats }: RetellOptions,
-): Promise<Retold> {
+  { last, tell, heartbeats }: TracePlanOptions,
+): Promise<TracedRun> {
   const kept = new LastLines(last);
   let heading: readonly string[] = [];
   const hear = (line: string): void => {
@@ -40,9 +40,9 @@ export async function retellPlan(
   try {
     result = await engine.run(plan, {
       observers: (cluster) => {
-        heading = Story.heading(cluster.nodes.map(({ id }) => id));
+        heading = TracePrinter.heading(cluster.nodes.map(({ id }) => id));
         for (const line of heading) tell?.(line);
-        return [new Story(cluster, hear, { heartbeats, size: plan.profile })];
+        return [new TracePrinter(cluster, hear, { heartbeats, size: plan.profile })];
       },
     });
     failure = result.failure;
