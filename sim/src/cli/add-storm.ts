@@ -13,7 +13,7 @@ import {
   seedOption,
   SEEDS_MAX,
 } from './flags.js';
-import type { StormRequest } from './storm-command.js';
+import type { StormRequest } from './storm-request.js';
 import { runStorms } from './storm-command.js';
 import type { Dependencies } from './dependencies.js';
 import { firstSeed, plantedBug } from './dependencies.js';

@@ -1,4 +1,4 @@
-import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
 import { showSeed, seedAt } from './arguments.js';
 import { runPool } from './worker-pool.js';
 import { exitCodeOf, EXIT } from './exit-codes.js';
@@ -6,7 +6,6 @@ import { describeFailure } from './failure-report.js';
 import { prepareDirectory } from './files.js';
 import { planFlags } from './plan-flags.js';
 import { investigate } from './investigate.js';
-import type { RunSeed } from './run-seed.js';
 import type { SeedReport, StormOrders } from './seed-report.js';
 import { lostSeed } from './seed-report.js';
 import { stormDocument } from './storm-document.js';
@@ -15,22 +14,7 @@ import { StormTally } from './storm-totals.js';
 import { complaints, describeTotals } from './summary.js';
 import { showNumber } from './table.js';
 import type { Terminal } from './terminal.js';
-
-export interface StormRequest {
-  readonly first: RunSeed;
-  readonly seeds: number;
-  /** Seeds go on until then instead, as many as there is time for. */
-  readonly minutes: number | undefined;
-  readonly cores: number;
-  readonly json: boolean;
-  /** Run all seeds whatever fails. */
-  readonly keepGoing: boolean;
-  readonly shrink: boolean;
-  readonly out: string | undefined;
-  /** What is planted in this process. */
-  readonly bug: string | undefined;
-  readonly plan: PlanOptions;
-}
+import type { StormRequest } from './storm-request.js';
 
 /** Failures that get a page of their own; those after them are listed by seed. */
 const PAGES_MAX = 5;

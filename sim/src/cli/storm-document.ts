@@ -1,5 +1,5 @@
 import { showSeed } from './arguments.js';
-import type { StormRequest } from './storm-command.js';
+import type { StormRequest } from './storm-request.js';
 import type { StormTotals } from './storm-totals.js';
 
 /** The output of `storm --json`. */

@@ -1,6 +1,8 @@
 import { byteString, type ChangeEvent, type CommandResult } from '@raftd/protocol';
-import { type CanonicalEntry, type EntryReader, wasRejected } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import { type EntryReader, wasRejected } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { isKeyCommand, type KeyCommand, keyEffects } from './key-effects.js';
 import { KEY_REFUSALS, keyRefusal } from './key-refusals.js';

@@ -1,12 +1,10 @@
 import {
-  type Changes,
   type CommandResult,
   decodeCommand,
   type LeaseId,
   type LoggedCommand,
   type Settings,
 } from '@raftd/protocol';
-import type { NodeId } from '@raftd/raft';
 import type { MachineApplied, StateSeen, StormEvent } from '../../harnesses/storm/events.js';
 import type { Broken, HistoryProbe, StormChecker } from './checker.js';
 import { nothingLeft } from './checker.js';
@@ -15,27 +13,7 @@ import { KeyTable } from './key-table.js';
 import { LeaseTable } from './lease-table.js';
 import { isSameBytes, isSameContent } from './same-content.js';
 import { at, describeCommand } from './sentence.js';
-
-/** One entry as the first node applied it; all others must do the same. */
-export interface CanonicalEntry {
-  readonly index: number;
-  /** Who applied it first, and the true time of that. */
-  readonly node: NodeId;
-  readonly appliedAtMs: number;
-  /** As stamped, and as the machine counts it: the highest stamp so far. */
-  readonly stampMs: number;
-  readonly clusterTimeMs: number;
-  readonly payload: Uint8Array;
-  /** Undefined: time only. */
-  readonly logged: LoggedCommand | undefined;
-  /** An earlier entry ran the same (session, sequence): this one only repeats its answer. */
-  readonly isRepeat: boolean;
-  /** That answer; undefined: this is no repeat. */
-  readonly firstResult: CommandResult | undefined;
-  readonly result: CommandResult;
-  readonly changes: Changes | undefined;
-  readonly leasesGone: readonly LeaseId[];
-}
+import type { CanonicalEntry } from './canonical-entry.js';
 
 /** Is shown every canonical entry once, in order of the log, at its first apply. */
 export interface EntryReader {

@@ -1,7 +1,5 @@
 import { InvariantBroken, type InvariantId } from '../invariants/invariant.js';
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
-import type { StormProfile } from '../../harnesses/storm/profile.js';
-import type { CanonicalLog } from './canonical-log.js';
 
 /** What the checkers need of the world around the events. */
 export interface HistoryProbe {
@@ -18,15 +16,6 @@ export interface StormChecker extends StormObserver {
   isUnshown?(): boolean;
   /** After the last event of the run. */
   finish(): void;
-}
-
-/** What all checkers of one run share. */
-export interface HistoryContext {
-  readonly probe: HistoryProbe;
-  readonly profile: StormProfile;
-  readonly log: CanonicalLog;
-  /** Throws, unless this invariant was left out of the run. */
-  readonly broken: Broken;
 }
 
 export type Broken = (id: InvariantId, sentence: string) => void;

@@ -1,5 +1,6 @@
 import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { leaderAppends } from './leader-appends.js';
 import { at } from './sentence.js';

@@ -1,7 +1,9 @@
 import type { Entry } from '@raftd/raft';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
-import type { CanonicalEntry, EntryReader } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { EntryReader } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { leaderAppends } from './leader-appends.js';
 import { isSameBytes } from './same-content.js';

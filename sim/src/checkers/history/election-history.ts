@@ -1,5 +1,5 @@
 import type { SeenElection } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
 import { type ElectionState, type ElectionTable, leaderOf } from './election-table.js';
 
 /** An election from an entry on, until its next change. */

@@ -7,7 +7,7 @@ import type {
   LoggedCommand,
 } from '@raftd/protocol';
 import { byteString } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
 import type { LeaseTable } from './lease-table.js';
 
 /** What a campaign said of itself. */

@@ -1,6 +1,7 @@
 import { type ErrorCode, ERRORS, isErrorCode } from '@raftd/protocol';
 import type { OperationReturned } from '../../harnesses/storm/events.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 
 type Failed = Extract<OperationReturned['outcome'], { readonly type: 'failed' }>;

@@ -1,7 +1,9 @@
 import { utf8ByteString } from '@raftd/protocol';
 import type { Answer, Call, OperationReturned, StormEvent } from '../../harnesses/storm/events.js';
-import { type CanonicalEntry, type EntryReader, wasRejected } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import { type EntryReader, wasRejected } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import type { KeyVersion } from './key-table.js';
 import { checkpointKey } from './progress-kept.js';

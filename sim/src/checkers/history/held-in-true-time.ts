@@ -1,6 +1,7 @@
 import type { LeadershipEnded, LeadershipWon, StormEvent } from '../../harnesses/storm/events.js';
 import type { EntryReader } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { ClientIncarnations } from './client-incarnations.js';
 import type { GrantState } from './election-table.js';
 import { at } from './sentence.js';

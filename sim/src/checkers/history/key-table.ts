@@ -6,7 +6,7 @@ import {
   type KeyRecord,
   type LeaseId,
 } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
 
 /** A key from one revision on, until its next version. */
 export interface KeyVersion {

@@ -9,8 +9,8 @@ import type {
   KvRecordShown,
 } from '../linearizability/index.js';
 import type { Answer, Call, SeenRecord, StormEvent } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry } from './canonical-log.js';
-import type { HistoryContext } from './checker.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { HistoryContext } from './context.js';
 import type { KeyVersion } from './key-table.js';
 import { type DeletedKeys, type LoggedDelete, UnclaimedDeletes } from './unclaimed-deletes.js';
 

@@ -1,6 +1,6 @@
 import type { LeaseId, LoggedCommand } from '@raftd/protocol';
 import type { SeenLease } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
 import type { LeaseState, LeaseTable } from './lease-table.js';
 
 /** A lease from an entry on, until its next change. */

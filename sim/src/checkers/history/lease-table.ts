@@ -1,5 +1,5 @@
 import type { CampaignId, LeaseId, LoggedCommand, SessionId } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
 
 export interface LeaseState {
   readonly id: LeaseId;

@@ -9,8 +9,10 @@ import {
   type Verdict,
 } from '../linearizability/index.js';
 import type { StormEvent } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry, EntryReader } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { EntryReader } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { callOf, KvHistory } from './kv-history.js';
 import { LockHistory } from './lock-history.js';
 import { at } from './sentence.js';

@@ -7,8 +7,8 @@ import type {
   SeenElection,
   StormEvent,
 } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry } from './canonical-log.js';
-import type { HistoryContext } from './checker.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { HistoryContext } from './context.js';
 import type { GrantState } from './election-table.js';
 
 interface Won {

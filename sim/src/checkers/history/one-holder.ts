@@ -1,6 +1,8 @@
 import type { ChangeEvent } from '@raftd/protocol';
-import type { CanonicalEntry, EntryReader } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { EntryReader } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 

@@ -1,5 +1,7 @@
-import type { CanonicalEntry, EntryReader } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { EntryReader } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import type { ElectionState, GrantState, WaitingState } from './election-table.js';
 import { at } from './sentence.js';

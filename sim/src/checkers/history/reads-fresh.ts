@@ -6,7 +6,8 @@ import type {
   SeenRecord,
   StormEvent,
 } from '../../harnesses/storm/events.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import type { KeyVersion } from './key-table.js';
 import { at } from './sentence.js';

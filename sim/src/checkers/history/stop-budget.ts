@@ -1,8 +1,10 @@
 import type { LeaseId } from '@raftd/protocol';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
 import type { LeadershipEnded, LeadershipWon, StormEvent } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry, EntryReader } from './canonical-log.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { EntryReader } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { ClientIncarnations } from './client-incarnations.js';
 import { at } from './sentence.js';

@@ -1,5 +1,5 @@
 import type { ByteString, LoggedCommand } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-log.js';
+import type { CanonicalEntry } from './canonical-entry.js';
 
 /** What a command to delete names: one key, or all from `start` to before `end`. */
 export interface DeletedKeys {

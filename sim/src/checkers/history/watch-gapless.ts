@@ -1,6 +1,7 @@
 import { type ByteString, type ChangeEvent, utf8ByteString } from '@raftd/protocol';
 import type { StormEvent, WatchSeen } from '../../harnesses/storm/events.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { describe, describeVersion, isSame } from './reads-fresh.js';
 import { at } from './sentence.js';

@@ -1,5 +1,6 @@
 import type { LeadershipWon } from '../../harnesses/storm/events.js';
-import type { HistoryContext, StormChecker } from './checker.js';
+import type { StormChecker } from './checker.js';
+import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 

@@ -11,16 +11,15 @@ import type { NodeTarget, StormCommand } from './command.js';
 import type { StormEvent } from './events.js';
 import type { FaultKind } from './fault-kind.js';
 import type { Listeners, NodeListener } from './listeners.js';
-import { isMember } from './members.js';
+import { isMember } from './node/identity.js';
 import { PeerNetwork } from './net/peer-network.js';
-import {
-  addressOf,
-  type ChangeOptions,
-  type CreateCore,
-  foundingConfiguration,
-  type NodeRule,
-  type NodeDependencies,
+import type {
+  ChangeOptions,
+  CreateCore,
+  NodeRule,
+  NodeDependencies,
 } from './node/node-dependencies.js';
+import { addressOf, foundingConfiguration } from './node/identity.js';
 import { createSharedCodec } from './node/shared-codec.js';
 import { StormNode } from './node/storm-node.js';
 import type { StormPlan } from './plan.js';

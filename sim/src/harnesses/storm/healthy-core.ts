@@ -1,7 +1,8 @@
 import type { Configuration } from '@raftd/raft';
 import { isQuorumOf, isVoterOf } from '../../kernel/quorums.js';
 import type { StormCluster } from './cluster.js';
-import { isMember, possibleConfigurations } from './members.js';
+import { possibleConfigurations } from './members.js';
+import { isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
 import type { LivenessPlan } from './plan.js';
 

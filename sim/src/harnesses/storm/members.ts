@@ -24,13 +24,6 @@ export function isIntact(cluster: StormCluster, { id, incarnation }: Configurati
   return node !== undefined && node.incarnation === incarnation && !node.isLost;
 }
 
-export function isMember(
-  configuration: Configuration,
-  { id, incarnation }: Pick<StormNode, 'id' | 'incarnation'>,
-): boolean {
-  return configuration.members.some((one) => one.id === id && one.incarnation === incarnation);
-}
-
 /** Those whose disks are lost: an operator sees to them before anything else. */
 export function lostVoters(cluster: StormCluster): readonly NodeId[] {
   const lost = possibleConfigurations(cluster).flatMap(({ members }) =>

@@ -2,8 +2,9 @@ import type { MemberChange } from '@raftd/protocol';
 import type { AdminRequest } from './administration.js';
 import type { StormCluster } from './cluster.js';
 import type { StormCommand } from './command.js';
-import { isExpendable, isMember, lostVoters, possibleConfigurations } from './members.js';
-import { addressOf } from './node/node-dependencies.js';
+import { isExpendable, lostVoters, possibleConfigurations } from './members.js';
+import { isMember } from './node/identity.js';
+import { addressOf } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
 
 type MembershipCommandType = 'join' | 'remove-member' | 'transfer' | 'check-states';

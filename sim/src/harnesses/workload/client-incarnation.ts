@@ -8,7 +8,7 @@ import {
   type Wire,
 } from '@raftd/client';
 import { RandomStream } from '../../kernel/random.js';
-import type { ClientHost } from './client-host.js';
+import type { HostServices } from './host-services.js';
 import { clientPorts } from './client-ports.js';
 import { CallLog } from './call-log.js';
 import { GrantHeld } from './grant-held.js';
@@ -42,7 +42,7 @@ export class ClientIncarnation implements Worker {
   readonly diary: CallLog;
   readonly dice: RandomStream;
   revisionSeen = 0;
-  readonly #host: ClientHost;
+  readonly #host: HostServices;
   readonly #ports: ClientPorts;
   readonly #running = new Set<Running>();
   readonly #resting = new Set<() => void>();
@@ -53,7 +53,7 @@ export class ClientIncarnation implements Worker {
   #isOver = false;
   #isWindingDown = false;
 
-  constructor(host: ClientHost, number: number) {
+  constructor(host: HostServices, number: number) {
     const { name, plan, numbering } = host;
     const life = `${name}.${number}`;
     this.name = name;

@@ -1,5 +1,5 @@
 import { type Leadership, RaftdError } from '@raftd/client';
-import type { ClientHost } from './client-host.js';
+import type { HostServices } from './host-services.js';
 import type { Holding } from './worker.js';
 
 /** Whether the process is still the one that won. */
@@ -10,12 +10,12 @@ interface Life {
 /** Records one leadership and the writes made under it. */
 export class GrantHeld implements Holding {
   readonly leadership: Leadership;
-  readonly #host: ClientHost;
+  readonly #host: HostServices;
   readonly #life: Life;
   readonly #onEnded: () => void;
   #isFenced = false;
 
-  constructor(host: ClientHost, life: Life, leadership: Leadership, onEnded: () => void) {
+  constructor(host: HostServices, life: Life, leadership: Leadership, onEnded: () => void) {
     this.#host = host;
     this.#life = life;
     this.leadership = leadership;

@@ -14,7 +14,7 @@ import type { DriverFault } from '../../../kernel/driver-fault.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { Landed } from '../command.js';
 import type { FaultKind } from '../fault-kind.js';
-import { incarnationOf } from '../node/node-dependencies.js';
+import { incarnationOf } from '../node/identity.js';
 import { DiskFault } from './disk-fault.js';
 import { type DiskContent, recover, type Recovered } from './recover.js';
 import { SnapshotDirectory } from './snapshot-directory.js';

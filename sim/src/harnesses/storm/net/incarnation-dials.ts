@@ -5,7 +5,7 @@ import { RandomStream } from '../../../kernel/random.js';
 import type { SnapshotFetched } from '../events.js';
 import { Dial } from './dial.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
-import type { PeerDials, PeerNetworkOptions } from './peer-network.js';
+import type { PeerDials, PeerNetworkOptions } from './peer-ports.js';
 import { SnapshotConnection } from './snapshot-connection.js';
 import type { Wire } from './wire.js';
 

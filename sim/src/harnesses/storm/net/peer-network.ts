@@ -1,33 +1,12 @@
-import type { PeerTransport } from '@raftd/server';
-import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
-import type { StormEvent } from '../events.js';
-import type { FaultKind } from '../fault-kind.js';
-import type { Listeners } from '../listeners.js';
-import type { StormPlan } from '../plan.js';
-import type { StormProfile } from '../profile.js';
-import { addressOf } from '../node/node-dependencies.js';
+import { addressOf } from '../node/identity.js';
 import { IncarnationDials } from './incarnation-dials.js';
 import { linkProfileOf, LinkConditions } from './link-conditions.js';
 import { Links } from './links.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
 import { RelayNetwork } from './relay-network.js';
 import { Wire } from './wire.js';
-
-export interface PeerNetworkOptions {
-  readonly agenda: EventQueue;
-  readonly plan: StormPlan;
-  readonly listeners: Listeners;
-  readonly seed: number;
-  readonly profile: StormProfile;
-  readonly observe: (event: StormEvent) => void;
-  readonly onFault: (kind: FaultKind) => void;
-}
-
-/** The way of one life of a node to all others. */
-export interface PeerDials extends PeerTransport {
-  start(): void;
-}
+import type { PeerNetworkOptions, PeerDials } from './peer-ports.js';
 
 /** The network between nodes, with one wire per direction. */
 export class PeerNetwork {

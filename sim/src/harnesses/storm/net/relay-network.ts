@@ -3,7 +3,7 @@ import { Cable } from '../../workload/cable.js';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
 import type { Listeners } from '../listeners.js';
-import { addressOf } from '../node/node-dependencies.js';
+import { addressOf } from '../node/identity.js';
 import type { StormPlan } from '../plan.js';
 import type { Links } from './links.js';
 import type { PeerEnd } from './peer-end.js';

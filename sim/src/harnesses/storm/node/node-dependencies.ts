@@ -1,5 +1,12 @@
 import type { CommandCodec } from '@raftd/protocol';
-import type { Configuration, LoadedState, LogIndex, NodeId, Raft, RaftOptions } from '@raftd/raft';
+import type {
+  Configuration,
+  ConfigurationMember,
+  LoadedState,
+  LogIndex,
+  Raft,
+  RaftOptions,
+} from '@raftd/raft';
 import type { ServerOptions } from '@raftd/server';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { CommittedLog } from '../../../kernel/committed-log.js';
@@ -9,7 +16,6 @@ import type { StormEvent } from '../events.js';
 import type { FaultKind } from '../fault-kind.js';
 import type { PeerNetwork } from '../net/peer-network.js';
 import type { StormProfile } from '../profile.js';
-import type { StormNode } from './storm-node.js';
 
 /** The core that a node runs; for cores broken on purpose. */
 export type CreateCore = (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
@@ -40,7 +46,7 @@ export interface NodeDependencies {
   readonly network: () => PeerNetwork;
   readonly administrators: () => Administrators;
   /** The last configuration that was committed anywhere has it, with the disk that it has. */
-  isMember(node: Pick<StormNode, 'id' | 'incarnation'>): boolean;
+  isMember(node: Pick<ConfigurationMember, 'id' | 'incarnation'>): boolean;
   /** The highest commit index that any node ever reached. */
   highestCommit(): LogIndex;
   observe(event: StormEvent): void;
@@ -49,23 +55,4 @@ export interface NodeDependencies {
   onDefect(sentence: string): void;
   /** A rule about single nodes does not hold. */
   onBroken(rule: NodeRule, sentence: string): void;
-}
-
-/** Where clients find a node. */
-export function addressOf(id: NodeId): string {
-  return `${id}:7400`;
-}
-
-/** Of a machine's disk, from 1: whoever has another one is another member. */
-export function incarnationOf(id: NodeId, disk: number): string {
-  return `${id}-${disk}`;
-}
-
-export function foundingConfiguration(ids: readonly NodeId[]): Configuration {
-  return {
-    members: ids.map((id) => {
-      const incarnation = incarnationOf(id, 1);
-      return { id, incarnation, address: addressOf(id), role: 'voter', replaces: undefined };
-    }),
-  };
 }

@@ -14,7 +14,8 @@ import { StormDisk } from '../disk/storm-disk.js';
 import type { NodeListener } from '../listeners.js';
 import type { PeerSide } from '../net/peer-end.js';
 import { type IncarnationHost, NodeIncarnation } from './node-incarnation.js';
-import { addressOf, type NodeDependencies } from './node-dependencies.js';
+import type { NodeDependencies } from './node-dependencies.js';
+import { addressOf } from './identity.js';
 import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
 
 /** Largest offset between two machines' monotonic clocks: they count from their own boots. */

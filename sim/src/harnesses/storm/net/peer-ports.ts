@@ -1,0 +1,22 @@
+import type { PeerTransport } from '@raftd/server';
+import type { EventQueue } from '../../../kernel/event-queue.js';
+import type { StormEvent } from '../events.js';
+import type { FaultKind } from '../fault-kind.js';
+import type { Listeners } from '../listeners.js';
+import type { StormPlan } from '../plan.js';
+import type { StormProfile } from '../profile.js';
+
+export interface PeerNetworkOptions {
+  readonly agenda: EventQueue;
+  readonly plan: StormPlan;
+  readonly listeners: Listeners;
+  readonly seed: number;
+  readonly profile: StormProfile;
+  readonly observe: (event: StormEvent) => void;
+  readonly onFault: (kind: FaultKind) => void;
+}
+
+/** The way of one life of a node to all others. */
+export interface PeerDials extends PeerTransport {
+  start(): void;
+}

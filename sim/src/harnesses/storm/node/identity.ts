@@ -1,0 +1,27 @@
+import type { Configuration, ConfigurationMember, NodeId } from '@raftd/raft';
+
+/** Where clients find a node. */
+export function addressOf(id: NodeId): string {
+  return `${id}:7400`;
+}
+
+/** Of a machine's disk, from 1: whoever has another one is another member. */
+export function incarnationOf(id: NodeId, disk: number): string {
+  return `${id}-${disk}`;
+}
+
+export function foundingConfiguration(ids: readonly NodeId[]): Configuration {
+  return {
+    members: ids.map((id) => {
+      const incarnation = incarnationOf(id, 1);
+      return { id, incarnation, address: addressOf(id), role: 'voter', replaces: undefined };
+    }),
+  };
+}
+
+export function isMember(
+  configuration: Configuration,
+  { id, incarnation }: Pick<ConfigurationMember, 'id' | 'incarnation'>,
+): boolean {
+  return configuration.members.some((one) => one.id === id && one.incarnation === incarnation);
+}
