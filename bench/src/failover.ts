@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 
 import type { LoadOptions } from './load/driver.js';
 import type { WritersAnswer, WritersRequest } from './load/failover-writers.js';
-import { type FailoverSummary, rounded } from './report.js';
+import type { FailoverSummary } from './report.js';
+import { rounded } from './rounded.js';
 import type { System } from './systems/system.js';
 
 const WRITERS: string = fileURLToPath(new URL('./load/failover-writers.js', import.meta.url));

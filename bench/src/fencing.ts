@@ -4,7 +4,7 @@ import { startPostgres, startRedis } from '@raftd/scripts';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 
-import { rounded } from './report.js';
+import { rounded } from './rounded.js';
 
 /** Median latency of one write at a time, without and with the guard. */
 export interface FencingRow {

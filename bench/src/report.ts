@@ -1,3 +1,4 @@
+import { rounded } from './rounded.js';
 import type { FencingRow } from './fencing.js';
 import type { GrowthSummary } from './growth/growth.js';
 import type { HandOverRow } from './handover/handover.js';
@@ -72,8 +73,4 @@ export function describeRow(row: Row): string {
     `p50 ${row.p50Ms.toFixed(2)} ms`.padStart(14),
     `p99 ${row.p99Ms.toFixed(2)} ms`.padStart(14),
   ].join('  ');
-}
-
-export function rounded(value: number): number {
-  return Math.round(value * 1000) / 1000;
 }

@@ -3,7 +3,8 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { rounded, type SyncCount } from './report.js';
+import type { SyncCount } from './report.js';
+import { rounded } from './rounded.js';
 import type { System, SystemOptions } from './systems/system.js';
 import { load } from './throughput.js';
 

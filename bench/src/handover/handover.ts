@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 import { startCluster } from '@raftd/scripts';
 
-import { rounded } from '../report.js';
+import { rounded } from '../rounded.js';
 import type { CandidatesAnswer, CandidatesOptions } from './candidates.js';
 
 const CANDIDATES = fileURLToPath(new URL('./candidates.js', import.meta.url));

@@ -5,7 +5,7 @@ import type { Case } from './guard.js';
 import { A, B, put, read } from './guard.js';
 import { MemoryLevel } from './memory-level.js';
 
-/** Restarts and leader changes. The K numbers are listed in test/README.md. */
+/** Restarts and leader changes. The K numbers are listed in docs/internals/known-faults.md. */
 export const FAILURE_CASES: readonly Case[] = [
   {
     name: 'K-083: the maximum outlives a restart of the guard',

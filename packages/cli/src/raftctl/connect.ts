@@ -1,15 +1,25 @@
 import { type Client, type ConnectOptions, connect, RaftdError } from '@raftd/client';
 
 import { printable } from './printable.js';
-import type { GlobalOptions } from './session.js';
 
-type Where = Pick<GlobalOptions, 'endpoints' | 'endpointsGiven' | 'timeoutMs' | 'explainsWait'>;
+export interface ConnectionOptions {
+  readonly endpoints: string;
+  /** False: `endpoints` is the default. */
+  readonly endpointsGiven: boolean;
+  /** Applies to each call, but not to streams or queue waits. */
+  readonly timeoutMs: number;
+  /** Print early why connecting takes long. Default: only if stderr is a terminal. */
+  readonly explainsWait?: boolean;
+}
 
 /** The wait before the probe in `explainWait`, and its time limit. */
 const PROBE_MS = 500;
 
 /** Every command connects here, so all report an unreachable cluster in the same way. */
-export async function connectTo(globals: Where, options: ConnectOptions): Promise<Client> {
+export async function connectTo(
+  globals: ConnectionOptions,
+  options: ConnectOptions,
+): Promise<Client> {
   const { endpoints, timeoutMs } = globals;
   const settled = new AbortController();
   const probe = setTimeout(() => {
@@ -47,7 +57,7 @@ function reasonsOf({ attempts }: RaftdError): string {
     .join('; ');
 }
 
-function unreachable(error: RaftdError, { endpointsGiven }: Where): RaftdError {
+function unreachable(error: RaftdError, { endpointsGiven }: ConnectionOptions): RaftdError {
   const { attempts, cause, details } = error;
   const why = attempts.length === 0 ? '' : `; ${reasonsOf(error)}`;
   const where = endpointsGiven

@@ -1,4 +1,4 @@
-import type { OutputFormat, Sink } from './output.js';
+import type { OutputFormat, Sink } from './sink.js';
 import { type Cell, GrowingTable } from './table.js';
 
 const BEGIN = '{"records":[';

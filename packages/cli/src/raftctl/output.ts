@@ -2,8 +2,9 @@ import { shownBytes } from './bytes.js';
 import { LongList } from './long-list.js';
 import { printable, printableLines } from './printable.js';
 import { type Cell, type Table, table } from './table.js';
+import type { OutputFormat, Sink } from './sink.js';
 
-export type OutputFormat = 'table' | 'json';
+export type { OutputFormat, Sink };
 
 /** Writes results to stdout as a table or JSON. Each call rejects if the write fails. */
 export interface Output {
@@ -21,11 +22,6 @@ export interface Output {
   bytes(json: unknown, bytes: Uint8Array): Promise<void>;
   /** Prints a long list page by page. */
   list(headings: readonly string[]): LongList;
-}
-
-export interface Sink {
-  readonly isTTY?: boolean;
-  write(chunk: string | Uint8Array): Promise<void>;
 }
 
 /** All results go through this, so that control characters cannot reach a terminal. */

@@ -2,22 +2,15 @@ import type { Client } from '@raftd/client';
 
 import { codeOfSignal, onSignals, STOP_SIGNALS } from '../signals.js';
 import { aborted } from './aborted.js';
-import { connectTo } from './connect.js';
+import { type ConnectionOptions, connectTo } from './connect.js';
 import { Interrupted } from './exit.js';
 import { type Output, type OutputFormat, outputTo } from './output.js';
 import type { StandardOutput } from './standard-output.js';
 
 /** The options that all commands share. */
-export interface GlobalOptions {
-  readonly endpoints: string;
-  /** False: `endpoints` is the default. */
-  readonly endpointsGiven: boolean;
+export interface GlobalOptions extends ConnectionOptions {
   readonly output: OutputFormat;
   readonly stdout: StandardOutput;
-  /** Applies to each call, but not to streams or queue waits. */
-  readonly timeoutMs: number;
-  /** Print early why connecting takes long. Default: only if stderr is a terminal. */
-  readonly explainsWait?: boolean;
 }
 
 export interface Session {
