@@ -52,7 +52,7 @@ const STEPS: readonly Step[] = [
   {
     name: 'unused',
     // The second run finds package sources that only tests use.
-    commands: [[KNIP], [KNIP, '--production', '--workspace', 'packages/*']],
+    commands: [[KNIP], [KNIP, '--production']],
     hint: 'unused files and undeclared dependencies; see knip.json',
   },
   {
