@@ -1,6 +1,6 @@
 import type { PeerReport, StateCheck } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
-import type { PeerTransport, StateMachine, Storage } from '../ports.js';
+import type { PeerTransport, Ports, StateMachine, Storage } from '../ports.js';
 
 const REPORT_EVERY_MS = 1_000;
 
@@ -35,14 +35,7 @@ export class PeerReports {
   #dueMs: number | undefined = 0;
   #stopped = false;
 
-  constructor(
-    self: NodeId,
-    ports: {
-      readonly machine: StateMachine;
-      readonly storage: Storage;
-      readonly peers: PeerTransport;
-    },
-  ) {
+  constructor(self: NodeId, ports: Pick<Ports, 'machine' | 'storage' | 'peers'>) {
     this.#self = self;
     this.#machine = ports.machine;
     this.#storage = ports.storage;

@@ -1,7 +1,7 @@
 import type { StateCheck } from '@raftd/protocol';
 import { isQuorum, type LogIndex, type Membership, type NodeId } from '@raftd/raft';
 import { NodeFault } from '../faults.js';
-import type { Checksum, StateMachine, Timers } from '../ports.js';
+import type { Checksum, Ports, StateMachine, Timers } from '../ports.js';
 import type { StateSnapshot } from '../snapshots/snapshot-ports.js';
 
 /** The number of recent checksums to keep. */
@@ -27,14 +27,7 @@ export class StateChecks {
   readonly #others = new Map<NodeId, StateCheck>();
   #state: StateSnapshot | undefined;
 
-  constructor(
-    ports: {
-      readonly machine: StateMachine;
-      readonly timers: Timers;
-      readonly checksum: Checksum;
-    },
-    handlers: CheckHandlers,
-  ) {
+  constructor(ports: Pick<Ports, 'machine' | 'timers' | 'checksum'>, handlers: CheckHandlers) {
     this.#machine = ports.machine;
     this.#timers = ports.timers;
     this.#checksum = ports.checksum;

@@ -1,6 +1,6 @@
 import { type ClientRequest, errorBody, type ErrorBody } from '@raftd/protocol';
 import type { Snapshot } from '@raftd/raft';
-import type { Checksum, StateMachine } from '../ports.js';
+import type { Checksum, Ports, StateMachine } from '../ports.js';
 import type { Connection } from '../requests/connections.js';
 import { limitReached } from '../requests/error-bodies.js';
 import { freezeState } from './frozen-state.js';
@@ -38,7 +38,7 @@ export class Backups {
   #lastId = 0;
 
   constructor(
-    ports: { readonly machine: StateMachine; readonly checksum: Checksum },
+    ports: Pick<Ports, 'machine' | 'checksum'>,
     openMax: number,
     snapshotPoint: () => Snapshot | undefined,
   ) {

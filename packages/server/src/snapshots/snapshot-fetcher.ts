@@ -1,6 +1,6 @@
 import type { MemberAddress } from '@raftd/protocol';
 import type { Snapshot, SnapshotFetch } from '@raftd/raft';
-import type { Clock, Logger, PeerTransport, SnapshotResult, Storage } from '../ports.js';
+import type { Clock, Logger, PeerTransport, Ports, SnapshotResult, Storage } from '../ports.js';
 import type { SnapshotWriter } from './snapshot-ports.js';
 
 interface Fetching {
@@ -32,12 +32,7 @@ export class SnapshotFetcher {
   #retryAtMs = 0;
 
   constructor(
-    ports: {
-      readonly storage: Storage;
-      readonly peers: PeerTransport;
-      readonly clock: Clock;
-      readonly log: Logger;
-    },
+    ports: Pick<Ports, 'storage' | 'peers' | 'clock' | 'log'>,
     addressOf: (id: MemberAddress['id']) => string | undefined,
     onFetched: (snapshot: Snapshot) => void,
   ) {

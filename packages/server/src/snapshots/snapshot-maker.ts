@@ -1,6 +1,6 @@
 import type { Snapshot } from '@raftd/raft';
 import type { ServerLimits } from '../options.js';
-import type { Logger, StateMachine, Storage, Timers } from '../ports.js';
+import type { Logger, Ports, StateMachine, Storage, Timers } from '../ports.js';
 import { freezeState } from './frozen-state.js';
 import type { SnapshotWriter, StateSnapshot } from './snapshot-ports.js';
 
@@ -50,12 +50,7 @@ export class SnapshotMaker {
   #isDamaged = false;
 
   constructor(
-    ports: {
-      readonly machine: StateMachine;
-      readonly storage: Storage;
-      readonly timers: Timers;
-      readonly log: Logger;
-    },
+    ports: Pick<Ports, 'machine' | 'storage' | 'timers' | 'log'>,
     limits: ServerLimits,
     replica: CompactedLog,
   ) {

@@ -1,6 +1,6 @@
 import type { Snapshot } from '@raftd/raft';
 import { NodeFault } from '../faults.js';
-import type { Logger, StateMachine, Storage } from '../ports.js';
+import type { Logger, Ports, StateMachine, Storage } from '../ports.js';
 import type { SnapshotReader, StateRestore } from './snapshot-ports.js';
 
 interface Restoring {
@@ -26,10 +26,7 @@ export class SnapshotRestorer {
   readonly #handlers: RestorerHandlers;
   #restoring: Restoring | undefined;
 
-  constructor(
-    ports: { readonly machine: StateMachine; readonly storage: Storage; readonly log: Logger },
-    handlers: RestorerHandlers,
-  ) {
+  constructor(ports: Pick<Ports, 'machine' | 'storage' | 'log'>, handlers: RestorerHandlers) {
     this.#machine = ports.machine;
     this.#storage = ports.storage;
     this.#log = ports.log;
