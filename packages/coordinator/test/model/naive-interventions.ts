@@ -1,5 +1,5 @@
 import type { ClientCommand } from '../../src/index.js';
-import type { NaiveCampaign, NaiveModel } from './naive-model.js';
+import type { NaiveCampaign, NaiveState } from './naive-state.js';
 
 type Intervention = Extract<
   ClientCommand,
@@ -7,7 +7,7 @@ type Intervention = Extract<
 >;
 
 /** Models the operator commands. */
-export function intervene(model: NaiveModel, command: Intervention): string {
+export function intervene(model: NaiveState, command: Intervention): string {
   const { election } = command;
   const holders = model.holders(election);
   const leader = holders[0]?.token;
@@ -54,7 +54,7 @@ export function intervene(model: NaiveModel, command: Intervention): string {
 }
 
 function endByWord(
-  model: NaiveModel,
+  model: NaiveState,
   election: string,
   holders: readonly NaiveCampaign[],
   word: string | undefined,
@@ -83,6 +83,6 @@ function endByWord(
   return `intervention ${waitMs} ${Math.max(0, overlapMs)}`;
 }
 
-function endOf(model: NaiveModel, holder: NaiveCampaign): number {
+function endOf(model: NaiveState, holder: NaiveCampaign): number {
   return holder.endsAtMs ?? model.lease(holder.lease)?.expiresAtMs ?? model.nowMs;
 }

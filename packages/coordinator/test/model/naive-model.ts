@@ -1,38 +1,12 @@
 import type { ClientCommand, Stamp, SystemCommand } from '../../src/index.js';
 import { NaiveHistory, type NaiveReign } from './naive-history.js';
 import { intervene } from './naive-interventions.js';
-import { configure, type NaiveSettings } from './naive-settings.js';
+import { configure } from './naive-settings.js';
 import { reclaim } from './naive-reclaim.js';
 import { NaiveSessions } from './naive-sessions.js';
+import type { NaiveCampaign, NaiveLease, NaiveSettings } from './naive-state.js';
 
 type Command<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
-
-export interface NaiveLease {
-  readonly id: string;
-  readonly owner: string;
-  readonly ttlMs: number;
-  expiresAtMs: number;
-  readonly graceMs: number | undefined;
-  renewals: number;
-  attempt: number;
-  ending: boolean;
-  readonly usedIds: string[];
-}
-
-export interface NaiveCampaign {
-  readonly id: string;
-  readonly election: string;
-  readonly lease: string;
-  /** Undefined while queued. */
-  token: bigint | undefined;
-  endsAtMs: number | undefined;
-  /** The operator action that is ending the grant. */
-  word: string | undefined;
-  /** The sequence number of the last transfer to this campaign. The highest goes first. */
-  preferred: number;
-  readonly shared: boolean;
-  readonly priority: number;
-}
 
 /** The model's result for one entry: the reply as text, and the situations that occurred. */
 export interface NaiveOutcome {

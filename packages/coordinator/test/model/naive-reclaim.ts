@@ -1,9 +1,9 @@
 import type { ClientCommand, Stamp } from '../../src/index.js';
-import type { NaiveModel } from './naive-model.js';
+import type { NaiveState } from './naive-state.js';
 
 /** Models `reclaim`: the owner replaces its grant with a new campaign on a valid lease. */
 export function reclaim(
-  model: NaiveModel,
+  model: NaiveState,
   stamp: Stamp,
   command: Extract<ClientCommand, { type: 'reclaim' }>,
 ): string {

@@ -1,13 +1,8 @@
 import type { ClientCommand } from '../../src/index.js';
-import type { NaiveModel } from './naive-model.js';
-
-export interface NaiveSettings {
-  readonly permits: number;
-  readonly lockDelayMs: number;
-}
+import type { NaiveState } from './naive-state.js';
 
 export function configure(
-  model: NaiveModel,
+  model: NaiveState,
   command: Extract<ClientCommand, { type: 'election-configure' }>,
 ): string {
   const { election } = command;

@@ -1,7 +1,13 @@
-import type { RenewalResult } from '../../src/index.js';
+import type { ClientCommand, CommandResult, RenewalResult } from '../../src/index.js';
 import { lease } from '../support.js';
 import type { NaiveModel } from './naive-model.js';
-import type { World } from './world.js';
+
+interface World {
+  readonly nowMs: number;
+  readonly lastResult: CommandResult | undefined;
+  run(model: NaiveModel, client: number, command: ClientCommand): unknown;
+  count(what: string): void;
+}
 
 /** The lease's owner, and an independent client that renews the same lease. */
 export const RENEWERS = ['own', 'foreign'] as const;

@@ -1,0 +1,54 @@
+import type { NaiveHistory } from './naive-history.js';
+
+export interface NaiveLease {
+  readonly id: string;
+  readonly owner: string;
+  readonly ttlMs: number;
+  expiresAtMs: number;
+  readonly graceMs: number | undefined;
+  renewals: number;
+  attempt: number;
+  ending: boolean;
+  readonly usedIds: string[];
+}
+
+export interface NaiveCampaign {
+  readonly id: string;
+  readonly election: string;
+  readonly lease: string;
+  /** Undefined while queued. */
+  token: bigint | undefined;
+  endsAtMs: number | undefined;
+  /** The operator action that is ending the grant. */
+  word: string | undefined;
+  /** The sequence number of the last transfer to this campaign. The highest goes first. */
+  preferred: number;
+  readonly shared: boolean;
+  readonly priority: number;
+}
+
+export interface NaiveSettings {
+  readonly permits: number;
+  readonly lockDelayMs: number;
+}
+
+/** The part of `NaiveModel` that the command handlers in other files use. */
+export interface NaiveState {
+  nowMs: number;
+  transfers: number;
+  lastToken: bigint;
+  happened: string[];
+  campaigns: NaiveCampaign[];
+  history: NaiveHistory;
+  paused: Set<string>;
+  settings: Map<string, NaiveSettings>;
+  vacantSinceMs: Map<string, number>;
+  holders(election: string): NaiveCampaign[];
+  queue(election: string): NaiveCampaign[];
+  settingsOf(election: string): NaiveSettings;
+  lease(id: string): NaiveLease | undefined;
+  refuseId(lease: NaiveLease, election: string, id: string): string | undefined;
+  endIfReleased(lease: NaiveLease): void;
+  drop(gone: readonly NaiveCampaign[], how: { released: boolean }): number;
+  promote(elections: readonly string[]): number;
+}
