@@ -1,22 +1,22 @@
 import { crc32 } from 'node:zlib';
 import type { ReplyBody } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 import { TinyMachine } from './tiny-machine.js';
-import { VirtualTime } from './virtual-time.js';
 
 type Part = Extract<ReplyBody, { readonly type: 'backup-part' }>;
 
 const KEYS = 5;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 let client: TestClient;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3);
   leader = cluster.start();
   time.advance(100);

@@ -1,15 +1,15 @@
 import type { ErrorBody } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { addressOf, TestCluster, type TestNode } from './test-cluster.js';
+import { addressOf, START_WALL_MS, TestCluster, type TestNode } from './test-cluster.js';
 import { TestDisk } from './test-disk.js';
-import { VirtualTime } from './virtual-time.js';
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3);
 });
 
@@ -139,7 +139,10 @@ describe('a member', () => {
     peerHandlers.onRefused('n1' as NodeId, unknownPeer as ErrorBody);
     expect(cluster.node('n2').faults).toEqual([]);
 
-    const cutOff = survivorOf([own ?? ''], time.wallMs() + 1).server.peerHandlers.onHello(hello);
+    const cutOff = survivorOf(
+      [own ?? ''],
+      START_WALL_MS + time.nowMs + 1,
+    ).server.peerHandlers.onHello(hello);
     peerHandlers.onRefused('n1' as NodeId, cutOff as ErrorBody);
     expect(cluster.node('n2').faults, 'it has served since before').toEqual([]);
 

@@ -1,20 +1,20 @@
 import { utf8ByteString } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 import { SESSION_TTL_MS } from './tiny-machine.js';
-import { VirtualTime } from './virtual-time.js';
 
 const EVERYTHING = { type: 'range', start: utf8ByteString(''), end: undefined } as const;
 const WRITES = 5_000;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
 /** Writes a long log, lets more than a session TTL pass, then restarts all nodes. */
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3);
   leader = cluster.start();
   const client = cluster.client(leader);

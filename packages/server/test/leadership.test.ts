@@ -1,9 +1,9 @@
 import type { Message, NodeId } from '@raftd/raft';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ClusterClock } from '../src/replica/cluster-clock.js';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 describe('cluster time', () => {
   test('starts at the given time and follows the clock', () => {
@@ -31,11 +31,11 @@ describe('cluster time', () => {
 });
 
 describe('leadership', () => {
-  let time: VirtualTime;
+  let time: Scheduler;
   let cluster: TestCluster;
 
   beforeEach(() => {
-    time = new VirtualTime();
+    time = new Scheduler(1_000);
     cluster = new TestCluster(time, 3);
   });
 

@@ -1,19 +1,19 @@
 import { type ErrorCode, errorBody, type MemberChange, type ReplyBody } from '@raftd/protocol';
 import type { LogIndex, NodeId, Term } from '@raftd/raft';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp } from './test-client.js';
 import { addressOf, TestCluster, type TestNode } from './test-cluster.js';
 import { TestDisk } from './test-disk.js';
-import { VirtualTime } from './virtual-time.js';
 
 type Members = Extract<ReplyBody, { readonly type: 'members' }>;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { featureLevel: 2 });
   leader = cluster.start();
   time.advance(200);
@@ -32,7 +32,7 @@ function refusalOf(change: MemberChange): ErrorCode | undefined {
 }
 
 function joining(id: string, options: { rejoin?: boolean; incarnation?: string } = {}) {
-  const { rejoin = false, incarnation = `life-of-${id}` } = options;
+  const { rejoin = false, incarnation = `incarnation-of-${id}` } = options;
   return { type: 'join', id: id as NodeId, address: addressOf(id), incarnation, rejoin } as const;
 }
 

@@ -1,22 +1,22 @@
 import { type ClientCommand, commandCodec, type LeaseId, utf8ByteString } from '@raftd/protocol';
 import { DEFAULT_LIMITS } from '@raftd/raft';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 const MIB = 1024 * 1024;
 const lease = 'l' as LeaseId;
 
-let time: VirtualTime;
+let time: Scheduler;
 let leader: TestNode;
 let client: TestClient;
 let sequence: number;
 
 /** A leader at its limit of uncommitted bytes, with stalled follower disks. */
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   const cluster = new TestCluster(time, 3, {
     limits: { ...DEFAULT_SERVER_LIMITS, proposalTimeoutMs: 100_000 },
   });

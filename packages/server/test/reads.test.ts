@@ -1,14 +1,14 @@
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
 function start(reads: 'quorum' | 'lease'): void {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { reads });
   leader = cluster.start();
   // A lease needs one answered heartbeat with its promise written.

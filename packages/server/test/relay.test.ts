@@ -1,8 +1,8 @@
 import { errorBody } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { expect, test, vi } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
 import { TestCluster } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 const socket = () => ({
   send: vi.fn(),
@@ -12,7 +12,7 @@ const socket = () => ({
 });
 
 function startRelay() {
-  const time = new VirtualTime();
+  const time = new Scheduler(1_000);
   const cluster = new TestCluster(time, 3, { limits: { ...DEFAULT_SERVER_LIMITS, relaysMax: 1 } });
   const leader = cluster.start();
   const [follower] = cluster.others(leader);

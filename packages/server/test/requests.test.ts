@@ -1,16 +1,16 @@
 import { type ClientRequest, commandCodec, type LoggedCommand } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '../src/index.js';
 import { putRequest, stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
 function start(limits: Partial<ServerLimits> = {}): void {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { limits: { ...DEFAULT_SERVER_LIMITS, ...limits } });
   leader = cluster.start();
 }

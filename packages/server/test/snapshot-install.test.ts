@@ -1,13 +1,13 @@
 import { utf8ByteString } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 const EVERYTHING = { type: 'range', start: utf8ByteString(''), end: undefined } as const;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 let away: TestNode;
@@ -15,7 +15,7 @@ let sequence: number;
 
 /** Isolates a follower until the others have compacted the entries that it needs. */
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, {
     limits: { ...DEFAULT_SERVER_LIMITS, snapshotLogBytesMin: 5_000, snapshotLogBytesMax: 5_000 },
     raftLimits: { logTailBytesMax: 1 },
@@ -50,8 +50,8 @@ function hasAll(node: TestNode): boolean {
 /** Heals the network and lets some parts arrive. */
 function fetchSome(parts: number): void {
   cluster.heal();
-  const before = cluster.network.parts.length;
-  time.until('some parts are here', () => cluster.network.parts.length >= before + parts);
+  const before = cluster.snapshotParts.length;
+  time.until('some parts are here', () => cluster.snapshotParts.length >= before + parts);
 }
 
 describe('a follower that needs compacted entries', () => {
@@ -75,19 +75,19 @@ describe('a follower that needs compacted entries', () => {
     time.advance(100);
     const before = away.disk.snapshots.received?.parts.length ?? 0;
     expect(before).toBeGreaterThanOrEqual(15);
-    const sent = cluster.network.parts.length;
+    const sent = cluster.snapshotParts.length;
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));
-    expect(cluster.network.parts[sent]?.part).toBe(before);
+    expect(cluster.snapshotParts[sent]?.part).toBe(before);
   });
 
   test('resumes the download after a restart', () => {
     fetchSome(20);
     const restarted = cluster.restart(away.id);
     const before = away.disk.snapshots.received?.parts.length ?? 0;
-    const sent = cluster.network.parts.length;
+    const sent = cluster.snapshotParts.length;
     time.until('it has caught up', () => hasAll(restarted));
-    expect(cluster.network.parts[sent]?.part).toBe(before);
+    expect(cluster.snapshotParts[sent]?.part).toBe(before);
   });
 
   test('finishes its download even if the leader has a newer snapshot', () => {
@@ -108,10 +108,10 @@ describe('a follower that needs compacted entries', () => {
     write(leader, 40);
     time.advance(500);
     expect(leader.disk.start?.snapshot.index).not.toBe(before);
-    const sent = cluster.network.parts.length;
+    const sent = cluster.snapshotParts.length;
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));
-    expect(cluster.network.parts[sent]?.part).toBe(0);
+    expect(cluster.snapshotParts[sent]?.part).toBe(0);
   });
 
   test("gets a new snapshot if the leader's file is damaged", () => {
@@ -128,7 +128,7 @@ describe('a follower that needs compacted entries', () => {
     cluster.isolate(leader.id);
     const next = cluster.awaitLeader(leader.id);
     time.until('it has caught up', () => hasAll(away));
-    expect(cluster.network.parts.at(-1)?.from).toBe(next.id);
+    expect(cluster.snapshotParts.at(-1)?.from).toBe(next.id);
   });
 
   test('aborts its own snapshot in progress', () => {
@@ -155,7 +155,7 @@ describe('a follower that needs compacted entries', () => {
     away.disk.snapshots.failing = true;
     cluster.heal();
     time.advance(2_000);
-    expect(cluster.network.parts.length).toBeLessThan(10);
+    expect(cluster.snapshotParts.length).toBeLessThan(10);
     expect(away.faults).toEqual([]);
     away.disk.snapshots.failing = false;
     time.until('it has caught up', () => hasAll(away), 12_000);
@@ -308,9 +308,9 @@ describe('a stopping node', () => {
 
   test('cancels its download, and the sender closes the file', () => {
     fetchSome(10);
-    const sent = cluster.network.parts.length;
+    const sent = cluster.snapshotParts.length;
     stop(away);
-    expect(cluster.network.parts.length).toBeLessThan(sent + 5);
+    expect(cluster.snapshotParts.length).toBeLessThan(sent + 5);
     expect(leader.disk.snapshots.openFiles.size).toBe(0);
   });
 

@@ -1,23 +1,23 @@
 import { type ClientCommand, commandCodec, type LeaseId, utf8ByteString } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 /** The approximate log size of one put. */
 const VALUE_BYTES = 1_000;
 const MIN = 20_000;
 const MAX = 70_000;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 let client: TestClient;
 let sequence: number;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, {
     limits: { ...DEFAULT_SERVER_LIMITS, snapshotLogBytesMin: MIN, snapshotLogBytesMax: MAX },
     raftLimits: { logTailBytesMax: 1 },

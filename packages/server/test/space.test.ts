@@ -1,8 +1,8 @@
 import { type ClientCommand, commandCodec, type LeaseId, utf8ByteString } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, expect, test } from 'vitest';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 const MIB = 1024 * 1024;
 const PLENTY = 10_000 * MIB;
@@ -17,14 +17,14 @@ const put: ClientCommand = {
   guards: [],
 };
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 let client: TestClient;
 let sequence: number;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3);
   leader = cluster.start();
   for (const { disk } of cluster.nodes.values()) disk.free = PLENTY;

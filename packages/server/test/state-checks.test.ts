@@ -1,18 +1,18 @@
 import type { NodeId } from '@raftd/raft';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { PeerAnnouncements } from '../src/membership/peer-announcements.js';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 const HOUR_MS = 60 * 60 * 1000;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { featureLevel: 2 });
   leader = cluster.start();
   time.advance(200);

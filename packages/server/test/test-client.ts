@@ -22,7 +22,7 @@ export class TestClient {
   /** If false, all output accumulates in `buffered`. */
   reads = true;
   /** The peak of `buffered`. */
-  bufferedMost = 0;
+  bufferedPeak = 0;
   readonly handlers: ClientHandlers;
   #requestId = 0;
 
@@ -91,7 +91,7 @@ export class TestClient {
   #onFrame(frame: ServerToClientFrame): void {
     this.frames.push(frame);
     if (!this.reads) this.buffered += encodeServerFrame(frame).length;
-    this.bufferedMost = Math.max(this.bufferedMost, this.buffered);
+    this.bufferedPeak = Math.max(this.bufferedPeak, this.buffered);
     if (frame.type !== 'replies') return;
     for (const reply of frame.replies) this.#onReply(reply);
   }

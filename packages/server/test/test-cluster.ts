@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { ErrorBody, MemberAddress, PeerHello } from '@raftd/protocol';
 import { type NodeId, Raft, type RaftLimits } from '@raftd/raft';
+import { Network, type Scheduler, VirtualPeers, VirtualProcess } from '@raftd/testing/internal';
 import {
   createServer,
   DEFAULT_SERVER_LIMITS,
@@ -10,16 +11,19 @@ import {
 } from '../src/index.js';
 import { TestClient } from './test-client.js';
 import { TestDisk } from './test-disk.js';
-import { TestNetwork, TestPeers } from './test-network.js';
+import { TestFetch } from './test-fetch.js';
 import { TinyMachine } from './tiny-machine.js';
-import { VirtualProcess, type VirtualTime } from './virtual-time.js';
+
+export const START_WALL_MS = 1_700_000_000_000;
 
 export interface TestNode {
   readonly id: NodeId;
   readonly server: Server;
   readonly machine: TinyMachine;
   readonly disk: TestDisk;
-  readonly peers: TestPeers;
+  readonly peers: VirtualPeers;
+  /** Set `frozenAtMs` to stop the monotonic clock while timers still fire. */
+  readonly clock: { frozenAtMs?: number };
   /** Fatal errors. The first one stops the node. */
   readonly faults: Error[];
 }
@@ -33,14 +37,18 @@ export interface Overrides extends Partial<ServerOptions> {
 export class TestCluster {
   /** The latest process of each node, by id. */
   readonly nodes = new Map<string, TestNode>();
-  readonly network = new TestNetwork();
-  readonly #time: VirtualTime;
+  readonly network: Network;
+  readonly snapshotParts: { readonly from: NodeId; readonly part: number }[] = [];
+  readonly #listeners = new Map<string, VirtualPeers>();
+  readonly #time: Scheduler;
   readonly #ids: readonly NodeId[];
   readonly #overrides: Overrides;
   #seed = 1;
+  #isConnected = false;
 
-  constructor(time: VirtualTime, size: number, overrides: Overrides = {}) {
+  constructor(time: Scheduler, size: number, overrides: Overrides = {}) {
     this.#time = time;
+    this.network = new Network(time);
     this.#overrides = overrides;
     this.#ids = Array.from({ length: size }, (_, at) => `n${at + 1}` as NodeId);
   }
@@ -84,12 +92,16 @@ export class TestCluster {
     this.kill(id);
     const options = { ...this.#options(id, disk), ...this.#overrides, ...overrides };
     const process = new VirtualProcess(this.#time);
-    const peers = new TestPeers(this.network, ownAddress(options), process);
+    const peers = this.#listen(ownAddress(options), process, () => server);
+    const clock: TestNode['clock'] = {};
     const machine = new TinyMachine();
     const faults: Error[] = [];
     const { raftLimits } = options;
     const ports: Ports = {
-      clock: process,
+      clock: {
+        monotonicMs: () => clock.frozenAtMs ?? this.#time.nowMs,
+        wallMs: () => START_WALL_MS + this.#time.nowMs,
+      },
       timers: process,
       random: () => this.#random(),
       storage: disk,
@@ -99,7 +111,7 @@ export class TestCluster {
       checksum: crc32,
       fatal: (error) => {
         faults.push(error);
-        process.end();
+        process.kill();
       },
       createRaft: (given, loaded, nowMs) => {
         const limits = { ...given.limits, ...raftLimits };
@@ -107,10 +119,8 @@ export class TestCluster {
       },
     };
     const server = createServer(options, ports);
-    const node: TestNode = { id, server, machine, disk, peers, faults };
+    const node: TestNode = { id, server, machine, disk, peers, clock, faults };
     this.nodes.set(id, node);
-    peers.handlers = server.peerHandlers;
-    this.network.listen(peers);
     peers.setPeers(options.members);
     server.start();
     return node;
@@ -120,16 +130,17 @@ export class TestCluster {
     return this.startNode(id as NodeId, overrides, this.node(id).disk);
   }
 
-  /** As by SIGKILL: what was in flight is lost. */
+  /** Simulates SIGKILL. Disk writes in flight are lost. */
   kill(id: string): void {
     const node = this.nodes.get(id);
-    node?.peers.end();
+    node?.peers.process.kill();
     node?.disk.crash();
   }
 
   /** Lets the nodes dial each other. */
   introduceAll(): void {
-    this.network.startDialling();
+    this.#isConnected = true;
+    for (const peers of this.#listeners.values()) peers.process.run(() => peers.dialAll());
     this.#time.advance(10);
   }
 
@@ -143,7 +154,7 @@ export class TestCluster {
     return this.node(target).server.peerHandlers.onHello({ ...hello, ...changed });
   }
 
-  /** Nothing passes between `id` and the others, either way. */
+  /** Drops all messages to and from the node. */
   isolate(id: string): void {
     for (const other of this.nodes.keys()) {
       if (other === id) continue;
@@ -165,6 +176,32 @@ export class TestCluster {
     return new TestClient(node.server, clusterId);
   }
 
+  /** Creates a transport, and kills any earlier process at its address. */
+  #listen(self: MemberAddress, process: VirtualProcess, server: () => Server): VirtualPeers {
+    const { network } = this;
+    const peers: VirtualPeers = new VirtualPeers({
+      self,
+      process,
+      network,
+      redialMs: 20,
+      handlers: () => server().peerHandlers,
+      find: ({ address }) => (this.#isConnected ? this.#listeners.get(address) : undefined),
+      fetchSnapshot: (options) => {
+        const fetch = new TestFetch(network, peers, this.#listeners.get(options.from.address), {
+          ...options,
+          onPart: (part, bytes, done) => {
+            this.snapshotParts.push({ from: options.from.id, part });
+            options.onPart(part, bytes, done);
+          },
+        });
+        return { cancel: () => fetch.end(undefined) };
+      },
+    });
+    this.#listeners.get(self.address)?.process.kill();
+    this.#listeners.set(self.address, peers);
+    return peers;
+  }
+
   #options(id: NodeId, disk: TestDisk): ServerOptions {
     const { hardState, start, entries, identity } = disk;
     return {
@@ -172,7 +209,7 @@ export class TestCluster {
       clusterName: 'test',
       address: addressOf(id),
       members: this.#ids.map((member) => ({ id: member, address: addressOf(member) })),
-      incarnation: `life-of-${id}`,
+      incarnation: `incarnation-of-${id}`,
       identity,
       loaded: { hardState, start, entries: [...entries] },
       reads: 'quorum',
@@ -185,7 +222,7 @@ export class TestCluster {
     };
   }
 
-  /** A small generator; the draws of all nodes come from one repeatable stream. */
+  /** One deterministic random stream, shared by all nodes. */
   #random(): number {
     this.#seed = (this.#seed * 48_271) % 2_147_483_647;
     return this.#seed / 2_147_483_647;

@@ -1,16 +1,15 @@
 import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite } from '@raftd/raft';
 import { NO_TERM } from '@raftd/raft';
+import type { Scheduler } from '@raftd/testing/internal';
 import type { Storage } from '../src/index.js';
 import { TestSnapshots } from './test-snapshots.js';
-import type { VirtualTime } from './virtual-time.js';
 
-/** Completes a disk call later: `land` applies the change, then `done` is called. */
-export type Later = (done: (error: Error | undefined) => void, land: () => void) => void;
+export type Later = (done: (error: Error | undefined) => void, apply: () => void) => void;
 
-/** A disk that keeps what was written, after `delayMs`, and outlives the processes that use it. */
+/** An in-memory disk that completes operations after `delayMs` and survives restarts. */
 export class TestDisk implements Storage {
   delayMs = 2;
-  /** Set by a test: writes of the log fail. */
+  /** Makes log writes fail. */
   failing = false;
   /** The reported free space, or undefined if unknown. */
   free: number | undefined;
@@ -19,14 +18,14 @@ export class TestDisk implements Storage {
   start: LogStart | undefined;
   readonly entries: Entry[] = [];
   readonly snapshots: TestSnapshots;
-  readonly #time: VirtualTime;
+  readonly #time: Scheduler;
   #generation = 0;
   #frozen = false;
   #stalled: (() => void)[] = [];
 
-  constructor(time: VirtualTime) {
+  constructor(time: Scheduler) {
     this.#time = time;
-    this.snapshots = new TestSnapshots((done, land) => this.#later(done, land));
+    this.snapshots = new TestSnapshots((done, apply) => this.#later(done, apply));
   }
 
   /** A frozen disk defers all operations until it is unfrozen. */
@@ -34,7 +33,7 @@ export class TestDisk implements Storage {
     this.#frozen = frozen;
     const stalled = this.#stalled;
     this.#stalled = [];
-    for (const go of stalled) this.#time.after(0, go);
+    for (const complete of stalled) this.#time.after(0, complete);
   }
 
   /** Discards the operations in flight. */
@@ -81,17 +80,17 @@ export class TestDisk implements Storage {
     this.entries.push(...entries);
   }
 
-  readonly #later: Later = (done, land) => {
+  readonly #later: Later = (done, apply) => {
     const generation = this.#generation;
-    const go = (): void => {
+    const complete = (): void => {
       if (generation !== this.#generation) return;
       if (this.#frozen) {
-        this.#stalled.push(go);
+        this.#stalled.push(complete);
         return;
       }
-      land();
+      apply();
       done(undefined);
     };
-    this.#time.after(this.delayMs, go);
+    this.#time.after(this.delayMs, complete);
   };
 }

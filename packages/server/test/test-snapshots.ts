@@ -6,13 +6,13 @@ import type { Later } from './test-disk.js';
 interface File extends LogPosition {
   readonly parts: Uint8Array[];
   checksum: number;
-  /** Set by a test: it cannot be read any more. */
+  /** Makes reads fail. */
   isDamaged?: boolean;
 }
 
-/** The snapshot files of a `TestDisk`: they keep the rules that the real ones assert. */
+/** The snapshot files of a `TestDisk`, with the same preconditions as the real store. */
 export class TestSnapshots implements SnapshotStore {
-  /** Set by a test: no part can be written any more. */
+  /** Makes writes fail. */
   failing = false;
   finished: File[] = [];
   /** The partial download. */
@@ -73,7 +73,7 @@ export class TestSnapshots implements SnapshotStore {
   }
 }
 
-/** One call in flight at a time, and none after the end. */
+/** Allows one call at a time, and none after closing. */
 class Turn {
   #isBusy = false;
   isOver = false;

@@ -31,11 +31,11 @@ export class TinyMachine implements StateMachine {
   initialized = false;
   /** The result of `needsTime()`. */
   wantsTime = false;
-  /** Set by a test: the next apply throws. */
+  /** Makes `apply` throw. */
   broken = false;
   /** Overrides the reported state size. */
   size: number | undefined;
-  /** Set by a test: no client's command may be logged. */
+  /** If set, every client command is rejected before it is logged. */
   refusal: Refusal | undefined;
   appliedIndex = 0;
   /** Snapshots that were taken and not released. */

@@ -1,17 +1,17 @@
 import type { NodeId } from '@raftd/raft';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 let others: readonly [TestNode, TestNode];
 let client: TestClient;
 
 beforeEach(() => {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3);
   leader = cluster.start();
   others = cluster.others(leader) as [TestNode, TestNode];
@@ -131,7 +131,7 @@ describe('a stopping leader', () => {
   test('stops after a failed transfer, even with a frozen clock', () => {
     freezeFollowers(true);
     client.put('a', stamp(1));
-    leader.peers.process.standsAtMs = time.monotonicMs();
+    leader.clock.frozenAtMs = time.nowMs;
     const stopping = stop();
     time.advance(1_000);
     expect(stopping.done).toBe(true);

@@ -5,21 +5,21 @@ import {
   type Query,
   utf8ByteString,
 } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '../src/index.js';
 import { putRequest, stamp, type TestClient, type Unnumbered } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 const MIB = 1024 * 1024;
 
-let time: VirtualTime;
+let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
 /** A leader with a key that holds a mebibyte. */
 function start(reads: 'quorum' | 'lease', limits: Partial<ServerLimits> = {}): void {
-  time = new VirtualTime();
+  time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { reads, limits: { ...DEFAULT_SERVER_LIMITS, ...limits } });
   leader = cluster.start();
   time.advance(200);
@@ -75,8 +75,8 @@ describe.each([
   });
 
   test('uses bounded memory while its client does not read', () => {
-    expect(client.bufferedMost).toBeGreaterThan(MIB);
-    expect(client.bufferedMost).toBeLessThan(DEFAULT_SERVER_LIMITS.connectionBufferedBytesMax);
+    expect(client.bufferedPeak).toBeGreaterThan(MIB);
+    expect(client.bufferedPeak).toBeLessThan(DEFAULT_SERVER_LIMITS.connectionBufferedBytesMax);
     expect(client.closedWith).toBeUndefined();
   });
 
@@ -106,7 +106,7 @@ describe('150 transactions at once that read a mebibyte each', () => {
       time.advance(50);
     }
     for (const request of requests) expect(client.replyTo(request)?.type).toBe('command');
-    expect(client.bufferedMost).toBeLessThan(DEFAULT_SERVER_LIMITS.watchBufferedBytesMax);
+    expect(client.bufferedPeak).toBeLessThan(DEFAULT_SERVER_LIMITS.watchBufferedBytesMax);
     expect(client.closedWith).toBeUndefined();
   });
 
@@ -213,7 +213,7 @@ describe('a client that does not read is closed', () => {
     client.send(...Array.from({ length: 1_000 }, () => backup));
     time.settle();
     expect(client.closedWith?.code).toBe('SLOW_CONSUMER');
-    expect(client.bufferedMost).toBeLessThan(6 * MIB);
+    expect(client.bufferedPeak).toBeLessThan(6 * MIB);
   });
 
   test('though all it sends is invalid', () => {
@@ -227,7 +227,7 @@ describe('a client that does not read is closed', () => {
       time.settle();
     }
     expect(client.closedWith?.code).toBe('SLOW_CONSUMER');
-    expect(client.bufferedMost).toBeLessThan(2 * MIB);
+    expect(client.bufferedPeak).toBeLessThan(2 * MIB);
   });
 
   test('even if it gets only progress notifications', () => {

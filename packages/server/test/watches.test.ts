@@ -8,6 +8,7 @@ import {
   type WatchTarget,
   type WatchView,
 } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '../src/index.js';
 import {
@@ -18,7 +19,6 @@ import {
 } from '../src/watches/watches.js';
 import { stamp } from './test-client.js';
 import { TestCluster } from './test-cluster.js';
-import { VirtualTime } from './virtual-time.js';
 
 class Owner implements WatchOwner {
   readonly watches: Map<number, Watch> = new Map();
@@ -371,7 +371,7 @@ describe('a watch', () => {
 
 describe('a watch of a node', () => {
   test('follows what is written anywhere, and is resumed after a restart', () => {
-    const time = new VirtualTime();
+    const time = new Scheduler(1_000);
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();
     const [follower] = cluster.others(leader);
@@ -394,7 +394,7 @@ describe('a watch of a node', () => {
   });
 
   test('ends, resumable, once the node has had no leader for two election time-outs', () => {
-    const time = new VirtualTime();
+    const time = new Scheduler(1_000);
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();
     const client = cluster.client(leader);
@@ -409,7 +409,7 @@ describe('a watch of a node', () => {
   });
 
   test('ends, resumable, on a node whose messages do not reach the leader', () => {
-    const time = new VirtualTime();
+    const time = new Scheduler(1_000);
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();
     const [mute] = cluster.others(leader);

@@ -1,36 +1,35 @@
 import { type Client, type ConnectOptions, connectWith } from '@raftd/client';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
-import type { Life } from './life.js';
-import { Network } from './network.js';
+import type { VirtualProcess } from './runtime/process.js';
+import { Network } from './runtime/network.js';
 import { randomStream } from './random.js';
 import { TestNode } from './test-node.js';
-import { VirtualTime } from './virtual-time.js';
+import { AutoClock } from './auto-clock.js';
 import { WorkerProcess } from './worker-process.js';
 
 export interface TestClusterOptions {
-  /** 1 to 9; default 3. */
+  /** The number of nodes, from 1 to 9. Default: 3. */
   readonly nodes?: number | undefined;
-  /** Same seed, same order of events. Default 1. */
+  /** The same seed gives the same order of events. Default: 1. */
   readonly seed?: number | undefined;
-  /** Virtual time that the whole test may take, ms; default 2 minutes. */
+  /** The limit on virtual time for the whole test. Default: 2 minutes. */
   readonly limitMs?: number | undefined;
 }
 
-/** Who a fault is done to: a client, or a node by its name. */
+/** The target of a fault: a client or a node id. */
 export type Party = Client | string;
 
 const TWO_MINUTES_MS = 120_000;
 const NODES_MAX = 9;
 const PORT = 7400;
-/** There and back, at the slowest. */
-const GOODBYE_MS = 5;
+const ROUND_TRIP_MAX_MS = 5;
 
-/** Nodes and clients as they ship, in this process, on a clock and a network of their own. */
+/** Runs real servers and clients in this process, with virtual time and a virtual network. */
 export class TestCluster {
-  /** `n1`, `n2`, … */
+  /** The node ids: `n1`, `n2` and so on. */
   readonly nodes: readonly string[];
-  readonly #time: VirtualTime;
+  readonly #time: AutoClock;
   readonly #network: Network;
   readonly #members: readonly MemberAddress[];
   readonly #byId = new Map<string, TestNode>();
@@ -46,31 +45,32 @@ export class TestCluster {
     this.nodes = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
     this.#members = this.nodes.map((id) => ({ id: id as NodeId, address: `${id}:${PORT}` }));
     this.#random = (name) => randomStream(seed, name);
-    this.#time = new VirtualTime({
+    this.#time = new AutoClock({
       limitMs,
-      explainLimit: () => new Error(this.#describeLimit(limitMs)),
+      limitError: () => new Error(this.#describeLimit(limitMs)),
       onFailure,
     });
-    this.#network = new Network(this.#time, this.#random('network'));
-    for (const { id } of this.#members) {
-      const node = new TestNode(id, {
+    const jitter = this.#random('network');
+    this.#network = new Network(this.#time.scheduler, () => 1 + Math.floor(2 * jitter()));
+    for (const member of this.#members) {
+      const node = new TestNode(member, {
         time: this.#time,
         network: this.#network,
         members: this.#members,
         random: this.#random,
         find: (other) => this.#byId.get(other),
       });
-      this.#byId.set(id, node);
+      this.#byId.set(node.id, node);
       node.start();
     }
   }
 
-  /** Virtual time since the cluster began, ms. */
+  /** Virtual time since the cluster started. */
   get nowMs(): number {
     return this.#time.nowMs;
   }
 
-  /** Who leads and is heard by a majority; waits until somebody is. */
+  /** Waits for a leader that can reach a majority, and returns its id. */
   async leader(): Promise<string> {
     let leader: string | undefined;
     await this.#time.until(() => {
@@ -80,7 +80,7 @@ export class TestCluster {
     return leader ?? '';
   }
 
-  /** A client in a process of its own. `close()` it, or leave it to the end of the cluster. */
+  /** Connects a client in its own virtual process. Closing the client is optional. */
   async connect(options: ConnectOptions = {}): Promise<Client> {
     this.#connects += 1;
     const worker = new WorkerProcess(`client-${this.#connects}`, {
@@ -90,19 +90,19 @@ export class TestCluster {
       nodeAt: (address) => this.#nodeAt(address),
     });
     const addresses = this.#members.map(({ address }) => address);
-    // There are no threads here: a worker stands still as a whole, when it is frozen.
-    const served = { ...options, keepAlive: 'main' } as const;
-    const client = await connectWith(worker.ports(options.logger), addresses, served);
+    // Virtual processes have no threads, so freezing a client also stops its renewals.
+    const withoutThread = { ...options, keepAlive: 'main' } as const;
+    const client = await connectWith(worker.ports(options.logger), addresses, withoutThread);
     this.#workers.set(client, worker);
     return client;
   }
 
-  /** Lets so much time pass. A worker may sleep by it. */
+  /** Resolves after `ms` of virtual time. Workers can use it to sleep. */
   advance(ms: number): Promise<void> {
     return this.#time.advance(ms);
   }
 
-  /** Lets time pass until this holds; looked at between any two events. */
+  /** Resolves once the condition holds. It is checked between events. */
   until(condition: () => boolean): Promise<void> {
     return this.#time.until(condition);
   }
@@ -112,30 +112,30 @@ export class TestCluster {
     this.#workerOf(client).clockOffsetMs += ms;
   }
 
-  /** As SIGSTOP does: its timers and its input wait, and nothing leaves. */
+  /** Simulates SIGSTOP: timers and input are queued, and nothing is sent. */
   freeze(party: Party): void {
-    this.#lifeOf(party)?.freeze();
+    this.#processOf(party)?.freeze();
   }
 
-  /** As SIGCONT does: what waited comes next. */
+  /** Simulates SIGCONT: queued timers and input run next. */
   thaw(party: Party): void {
-    this.#lifeOf(party)?.thaw();
+    this.#processOf(party)?.thaw();
   }
 
-  /** As SIGKILL does. A node keeps its disk; what a client still owes never settles. */
+  /** Simulates SIGKILL. A node keeps its disk. A client's pending calls never settle. */
   stop(party: Party): void {
     if (typeof party === 'string') this.#nodeOf(party).stop();
-    else this.#workerOf(party).life.end();
+    else this.#workerOf(party).process.kill();
   }
 
-  /** A stopped node comes back, on its disk. */
+  /** Restarts a stopped node with its existing data. */
   start(node: string): void {
     this.#nodeOf(node).start();
   }
 
   /**
-   * From now on only those of one side reach each other; all who are not named are a side, too.
-   * It replaces the partition before.
+   * Splits the network, replacing any earlier partition. Only parties on the same side can
+   * communicate. Unlisted parties form one more side.
    */
   partition(...sides: readonly (readonly Party[])[]): void {
     this.#network.partition(sides.map((side) => side.map((party) => this.#nameOf(party))));
@@ -151,28 +151,29 @@ export class TestCluster {
   }
 
   /**
-   * From now on this share of its commands, from 0 to 1, ends that way, by the seed: half of them
-   * with 0.5, and of the repetitions half again.
+   * Drops each later command reply, as `loseNextReply` does, with probability `share` (0 to 1).
+   * This includes replies to retries. The seed determines which are dropped.
    */
   loseReplies(client: Client, share: number): void {
-    if (!(share >= 0 && share <= 1)) throw new RangeError(`a share is from 0 to 1, not ${share}`);
+    if (!(share >= 0 && share <= 1))
+      throw new RangeError(`share must be from 0 to 1, not ${share}`);
     this.#workerOf(client).loseReplies(share);
   }
 
-  /** Replies that were really lost so far: a fault that never came proves nothing. */
+  /** The number of replies dropped so far. Use it to assert that the fault occurred. */
   get repliesLost(): number {
     return [...this.#workers.values()].reduce((sum, worker) => sum + worker.repliesLost, 0);
   }
 
   /**
-   * Ends all nodes, then time. Clients hear that nobody is there, and may be closed before or
-   * after; what they still wait for never settles.
+   * Stops all nodes and the clock. Clients see their connections close, and their pending calls
+   * never settle. They can be closed before or after the cluster.
    */
   async close(): Promise<void> {
     this.heal();
     for (const node of this.#byId.values()) node.stop();
-    // Where time has ended already, there is nobody to tell.
-    await this.advance(GOODBYE_MS).catch(() => undefined);
+    // Delivers the disconnects. This rejects if the clock has already stopped.
+    await this.advance(ROUND_TRIP_MAX_MS).catch(() => undefined);
     this.#time.end(new Error('the test cluster is closed'));
   }
 
@@ -181,14 +182,14 @@ export class TestCluster {
   }
 
   #findLeader(): string | undefined {
-    const awake = [...this.#byId.values()].filter(({ life }) => life?.state === 'running');
-    const leader = awake
+    const running = [...this.#byId.values()].filter(({ process }) => process?.state === 'running');
+    const leader = running
       .flatMap(({ server }) => server?.status() ?? [])
       .filter(({ role }) => role === 'leader')
       .toSorted((one, other) => other.term - one.term)[0];
     if (leader === undefined) return undefined;
-    const hearing = awake.filter(({ id }) => this.#network.reaches(leader.id, id));
-    return 2 * hearing.length > leader.members.length ? leader.id : undefined;
+    const reachable = running.filter(({ id }) => this.#network.reaches(leader.id, id));
+    return 2 * reachable.length > leader.members.length ? leader.id : undefined;
   }
 
   #nodeAt(address: string): TestNode {
@@ -197,18 +198,19 @@ export class TestCluster {
 
   #nodeOf(id: string): TestNode {
     const node = this.#byId.get(id);
-    if (node === undefined) throw new TypeError(`no node ${id}, only ${this.nodes.join(', ')}`);
+    if (node === undefined)
+      throw new TypeError(`unknown node ${id}; the nodes are ${this.nodes.join(', ')}`);
     return node;
   }
 
   #workerOf(client: Client): WorkerProcess {
     const worker = this.#workers.get(client);
-    if (worker === undefined) throw new TypeError('this client is of another cluster');
+    if (worker === undefined) throw new TypeError('this client belongs to another cluster');
     return worker;
   }
 
-  #lifeOf(party: Party): Life | undefined {
-    return typeof party === 'string' ? this.#nodeOf(party).life : this.#workerOf(party).life;
+  #processOf(party: Party): VirtualProcess | undefined {
+    return typeof party === 'string' ? this.#nodeOf(party).process : this.#workerOf(party).process;
   }
 
   #nameOf(party: Party): string {
@@ -217,14 +219,16 @@ export class TestCluster {
 
   #describeLimit(limitMs: number): string {
     const parties = [
-      ...[...this.#byId.values()].map(({ id, life }) => [id, life?.state ?? 'stopped'] as const),
-      ...[...this.#workers.values()].map(({ name, life }) => [name, life.state] as const),
+      ...[...this.#byId.values()].map(
+        ({ id, process }) => [id, process?.state ?? 'stopped'] as const,
+      ),
+      ...[...this.#workers.values()].map(({ name, process }) => [name, process.state] as const),
     ];
     const states = parties.map(([name, state]) => `${name} ${state}`).join(', ');
-    const network = this.#network.isWhole ? 'whole' : 'partitioned';
+    const network = this.#network.isPartitioned ? 'partitioned' : 'connected';
     return (
-      `${limitMs} ms of virtual time have passed and the test has not ended: it waits for what ` +
-      `never comes, or needs a higher limitMs (${states}; the network is ${network})`
+      `${limitMs} ms of virtual time have passed and the test has not finished: it is stuck ` +
+      `or needs a higher limitMs (${states}; the network is ${network})`
     );
   }
 }

@@ -1,4 +1,3 @@
-/** Spreads the names of streams; nothing more is asked of it. */
 function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (const character of text) {
@@ -8,8 +7,8 @@ function hashOf(text: string): number {
 }
 
 /**
- * A stream of draws in [0, 1) that depends on seed and name alone (mulberry32): one more draw of
- * one node moves nothing at the others.
+ * Returns a generator (mulberry32) of numbers in [0, 1). Each name has its own stream, so an extra
+ * draw on one node does not affect the others.
  */
 export function randomStream(seed: number, name: string): () => number {
   let state = hashOf(`${seed}/${name}`);

@@ -2,16 +2,15 @@ import { TestCluster, type TestClusterOptions } from './cluster.js';
 
 export interface StartOptions extends TestClusterOptions {
   /**
-   * Told when time has come to its end: the limit was reached, or something inside threw. By
-   * default that error is thrown where nobody can catch it, so that the test runner reports it.
+   * Called if the time limit is reached or the cluster fails internally. By default the error is
+   * thrown as an uncaught exception, which the test runner reports.
    */
   readonly onFailure?: ((error: Error) => void) | undefined;
 }
 
 /**
- * A cluster that lasts until it is closed, for hooks that share one between tests. Resolves once
- * a node leads. What is awaited and never comes, only the test runner can end: prefer
- * `withTestCluster`.
+ * Starts a cluster and waits for a leader. Use it to share a cluster between tests, and close it
+ * afterwards. Otherwise prefer `withTestCluster`, which also rejects when a test hangs.
  */
 export async function startTestCluster(options: StartOptions = {}): Promise<TestCluster> {
   const cluster = new TestCluster(options, options.onFailure ?? throwUncaught);
@@ -20,8 +19,8 @@ export async function startTestCluster(options: StartOptions = {}): Promise<Test
 }
 
 /**
- * Runs a test with a cluster of its own, and closes it. Rejects as the test does, or at the limit
- * of virtual time, whatever the test waits for then.
+ * Runs a test against a new cluster, then closes the cluster. Rejects if the test rejects or the
+ * virtual time limit is reached.
  */
 export async function withTestCluster<Result>(
   options: TestClusterOptions,
@@ -29,7 +28,7 @@ export async function withTestCluster<Result>(
 ): Promise<Result> {
   await using cluster = await startTestCluster({ ...options, onFailure: () => undefined });
   const result = test(cluster);
-  // What never holds is waited for until time ends: that rejects.
+  // This condition never holds, so the wait rejects when the clock fails.
   await Promise.race([result, cluster.until(() => false)]);
   return await result;
 }

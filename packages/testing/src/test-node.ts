@@ -14,46 +14,48 @@ import {
   type Storage,
 } from '@raftd/server';
 import { MemoryStore } from '@raftd/storage';
-import type { Listener } from './client-cable.js';
-import { Life } from './life.js';
-import type { Network } from './network.js';
-import { type Peer, PeerLink } from './peer-link.js';
-import { clockOf, SILENT } from './surroundings.js';
-import type { VirtualTime } from './virtual-time.js';
+import type { Listener } from './client-connection.js';
+import { VirtualProcess } from './runtime/process.js';
+import type { Network } from './runtime/network.js';
+import { VirtualPeers } from './runtime/peers.js';
+import { clockOf, SILENT } from './ports.js';
+import type { AutoClock } from './auto-clock.js';
 
-/** What a cluster lends to each of its nodes. */
-export interface NodeSurroundings {
-  readonly time: VirtualTime;
+export interface NodeDependencies {
+  readonly time: AutoClock;
   readonly network: Network;
   readonly members: readonly MemberAddress[];
   readonly random: (name: string) => () => number;
   readonly find: (id: NodeId) => TestNode | undefined;
 }
 
-/** The log is kept whole, in memory: no snapshot is ever due, and no peer has to fetch one. */
+/** A snapshot threshold that is never reached, so the whole log stays in memory. */
 const NEVER_BYTES = 2 ** 40;
+const REDIAL_MS = 100;
 
-/** One machine: what its disk holds survives each life of its process. */
+/** A server with an in-memory disk that survives restarts. */
 export class TestNode {
   readonly id: NodeId;
-  readonly #around: NodeSurroundings;
+  readonly #dependencies: NodeDependencies;
+  readonly #address: string;
   #store: MemoryStore;
-  #lives = 0;
-  #running: { readonly server: Server; readonly peer: Peer } | undefined;
+  #starts = 0;
+  #running: { readonly server: Server; readonly peers: VirtualPeers } | undefined;
 
-  constructor(id: NodeId, around: NodeSurroundings) {
+  constructor({ id, address }: MemberAddress, dependencies: NodeDependencies) {
     this.id = id;
-    this.#around = around;
+    this.#address = address;
+    this.#dependencies = dependencies;
     this.#store = new MemoryStore(`${id}-disk`);
   }
 
-  /** Undefined while it is down. */
-  get life(): Life | undefined {
-    return this.peer?.life;
+  /** Undefined while the node is down. */
+  get process(): VirtualProcess | undefined {
+    return this.peers?.process;
   }
 
-  get peer(): Peer | undefined {
-    return this.#running?.peer;
+  get peers(): VirtualPeers | undefined {
+    return this.#running?.peers;
   }
 
   get server(): Server | undefined {
@@ -63,42 +65,37 @@ export class TestNode {
   get listener(): Listener | undefined {
     const running = this.#running;
     if (running === undefined) return undefined;
-    const { server, peer } = running;
-    return { life: peer.life, accept: (connection) => server.acceptClient(connection) };
+    const { server, peers } = running;
+    return { process: peers.process, accept: (connection) => server.acceptClient(connection) };
   }
 
-  /** Without effect if it is up. */
+  /** Does nothing if the node is running. */
   start(): void {
     if (this.#running !== undefined) return;
-    this.#lives += 1;
+    this.#starts += 1;
     this.#store = new MemoryStore(`${this.id}-disk`, this.#store);
-    const life = new Life(this.#around.time);
-    // Each needs the other; nothing is sent before both are there.
-    const links = new Map<NodeId, PeerLink>();
-    const peers = this.#peers(links, () => peer);
-    const server = createServer(this.#options(), this.#ports(life, peers));
-    const keeps = (id: NodeId): boolean => links.has(id);
-    const peer: Peer = { id: this.id, life, handlers: server.peerHandlers, keeps };
-    this.#running = { server, peer };
-    // At once: a server that is reached before it has started takes itself for a new one.
+    const process = new VirtualProcess(this.#dependencies.time);
+    const peers = this.#transport(process, () => server);
+    const server: Server = createServer(this.#options(), this.#ports(process, peers));
+    this.#running = { server, peers };
+    // Start synchronously: a server that is contacted before `start` answers as a new node.
     server.start();
-    peers.setPeers(this.#around.members);
+    peers.setPeers(this.#dependencies.members);
   }
 
-  /** As kill -9 does. */
   stop(): void {
-    const life = this.life;
+    const process = this.process;
     this.#running = undefined;
-    life?.end();
+    process?.kill();
   }
 
   #options(): ServerOptions {
-    const { members } = this.#around;
+    const { members } = this.#dependencies;
     const { incarnation, cluster, hardState, start, entries } = this.#store.loaded();
     return {
       id: this.id,
       clusterName: 'test',
-      address: members.find(({ id }) => id === this.id)?.address ?? '',
+      address: this.#address,
       members,
       incarnation,
       identity: cluster,
@@ -117,16 +114,13 @@ export class TestNode {
     };
   }
 
-  #ports(life: Life, peers: PeerTransport): Ports {
-    const { time, random } = this.#around;
+  #ports(process: VirtualProcess, peers: PeerTransport): Ports {
+    const { time, random } = this.#dependencies;
     return {
       clock: clockOf(time),
-      timers: {
-        after: (delayMs, callback) => life.after(delayMs, callback),
-        defer: (callback) => life.defer(callback),
-      },
-      random: random(`${this.id}/${this.#lives}`),
-      storage: this.#storage(life),
+      timers: process,
+      random: random(`${this.id}/${this.#starts}`),
+      storage: this.#storage(process),
       peers,
       machine: new Coordinator({ codec: commandCodec, snapshotCodec }),
       log: SILENT,
@@ -135,48 +129,37 @@ export class TestNode {
     };
   }
 
-  /** What was written is there at once; the process hears of it if it still lives. */
-  #storage(life: Life): Storage {
+  /** Writes take effect immediately. Their callbacks run only while the process runs. */
+  #storage(process: VirtualProcess): Storage {
     const store = this.#store;
     return {
-      append: (write, done) => store.append(write, (error) => life.enter(() => done(error))),
+      append: (write, done) => store.append(write, (error) => process.run(() => done(error))),
       saveIdentity: (identity, done) => {
-        store.saveIdentity(identity, (error) => life.enter(() => done(error)));
+        store.saveIdentity(identity, (error) => process.run(() => done(error)));
       },
       snapshots: store.snapshots,
-      freeBytes: (done) => life.defer(() => done(undefined)),
+      freeBytes: (done) => process.defer(() => done(undefined)),
     };
   }
 
-  #peers(links: Map<NodeId, PeerLink>, self: () => Peer): PeerTransport {
-    const { network, find } = this.#around;
-    return {
-      send: (message) => links.get(message.to)?.send(message),
-      report: (report) => {
-        for (const link of links.values()) link.report(report);
-      },
-      setPeers: (members) => {
-        const others = new Set(members.map(({ id }) => id).filter((id) => id !== this.id));
-        for (const [id, link] of links) {
-          if (!others.has(id) && links.delete(id)) link.close();
-        }
-        for (const to of others) {
-          if (links.has(to)) continue;
-          const from = self();
-          const link = new PeerLink({ from, to, network, find: (id) => find(id)?.peer });
-          links.set(to, link);
-          link.dial();
-        }
-      },
+  #transport(process: VirtualProcess, server: () => Server): VirtualPeers {
+    const { network, find } = this.#dependencies;
+    return new VirtualPeers({
+      self: { id: this.id, address: this.#address },
+      process,
+      network,
+      redialMs: REDIAL_MS,
+      handlers: () => server().peerHandlers,
+      find: ({ id }) => find(id)?.peers,
       fetchSnapshot: () => {
-        throw new Error('assertion failed: every log is whole');
+        throw new Error('assertion failed: test nodes never compact their logs');
       },
-    };
+    });
   }
 
-  /** One that was removed goes; any other fault is a bug, and the test's to hear of. */
+  /** A removed node just stops. Any other fatal error fails the test. */
   #onFatal(error: Error | NodeFault): void {
     this.stop();
-    if (!('code' in error) || error.code !== 'REMOVED') this.#around.time.fail(error);
+    if (!('code' in error) || error.code !== 'REMOVED') this.#dependencies.time.fail(error);
   }
 }

@@ -1,16 +1,16 @@
 import type { ClientPorts, DialOptions, Logger } from '@raftd/client';
 import type { ServerToClientFrame } from '@raftd/protocol';
-import { ClientCable, type Listener } from './client-cable.js';
-import { Life } from './life.js';
-import type { Network } from './network.js';
-import { clockOf, SILENT } from './surroundings.js';
-import type { VirtualTime } from './virtual-time.js';
+import { VirtualConnection, type Listener } from './client-connection.js';
+import { VirtualProcess } from './runtime/process.js';
+import type { Network } from './runtime/network.js';
+import { clockOf, SILENT } from './ports.js';
+import type { AutoClock } from './auto-clock.js';
 
-export interface WorkerSurroundings {
-  readonly time: VirtualTime;
+export interface WorkerDependencies {
+  readonly time: AutoClock;
   readonly network: Network;
   readonly random: (name: string) => () => number;
-  /** The node at an address, and who listens there: nobody while it is down. */
+  /** Resolves an address. `listener` is undefined while the node is down. */
   readonly nodeAt: (address: string) => {
     readonly id: string;
     readonly listener: Listener | undefined;
@@ -20,21 +20,21 @@ export interface WorkerSurroundings {
 /** The process in which one client runs. */
 export class WorkerProcess {
   readonly name: string;
-  readonly life: Life;
+  readonly process: VirtualProcess;
   clockOffsetMs = 0;
-  readonly #around: WorkerSurroundings;
+  readonly #dependencies: WorkerDependencies;
   readonly #drawLoss: () => number;
-  /** Of so many commands the reply is still to be lost. */
+  /** How many of the next replies to drop. */
   #repliesToLose = 0;
-  /** Of those after them, by chance. */
+  /** The probability of dropping any other reply. */
   #lossShare = 0;
   #repliesLost = 0;
 
-  constructor(name: string, around: WorkerSurroundings) {
+  constructor(name: string, dependencies: WorkerDependencies) {
     this.name = name;
-    this.life = new Life(around.time);
-    this.#around = around;
-    this.#drawLoss = around.random(`${name}/losses`);
+    this.process = new VirtualProcess(dependencies.time);
+    this.#dependencies = dependencies;
+    this.#drawLoss = dependencies.random(`${name}/losses`);
   }
 
   get repliesLost(): number {
@@ -50,17 +50,14 @@ export class WorkerProcess {
   }
 
   ports(log: Logger = SILENT): ClientPorts {
-    const { life } = this;
-    const { time, random } = this.#around;
+    const { process } = this;
+    const { time, random } = this.#dependencies;
     const draw = random(`${this.name}/ids`);
     const clock = clockOf(time);
     let ids = 0;
     return {
       clock: { ...clock, wallMs: () => clock.wallMs() + this.clockOffsetMs },
-      timers: {
-        after: (delayMs, callback) => life.after(delayMs, callback),
-        defer: (callback) => life.defer(callback),
-      },
+      timers: process,
       random: random(this.name),
       randomId: () => {
         ids += 1;
@@ -68,35 +65,35 @@ export class WorkerProcess {
       },
       dial: (dial) => this.#dial(dial),
       log,
-      // What `onStuck: 'exit'` does to the process.
-      endProcess: () => life.end(),
+      // Called for `onStuck: 'exit'`.
+      endProcess: () => process.kill(),
     };
   }
 
-  #dial(dial: DialOptions): ClientCable {
-    const { network, nodeAt } = this.#around;
-    return new ClientCable({
+  #dial(dial: DialOptions): VirtualConnection {
+    const { network, nodeAt } = this.#dependencies;
+    return new VirtualConnection({
       client: this.name,
-      life: this.life,
+      process: this.process,
       node: nodeAt(dial.address).id,
       listener: () => nodeAt(dial.address).listener,
       network,
       dial,
-      loses: (frame) => this.#loses(frame),
+      shouldDrop: (frame) => this.#shouldDrop(frame),
     });
   }
 
-  /** Renewals are the client's own business: it is the test's commands that count. */
-  #loses(frame: ServerToClientFrame): boolean {
+  /** Ignores renewals, so that the fault affects the test's own commands. */
+  #shouldDrop(frame: ServerToClientFrame): boolean {
     if (frame.type !== 'replies') return false;
-    const answers = frame.replies.filter(
+    const replies = frame.replies.filter(
       ({ body }) => body.type === 'command' && body.result.type !== 'lease-renew',
     );
-    if (answers.length === 0) return false;
+    if (replies.length === 0) return false;
     const isNext = this.#repliesToLose > 0;
     if (isNext) this.#repliesToLose -= 1;
     const isLost = isNext || (this.#lossShare > 0 && this.#drawLoss() < this.#lossShare);
-    if (isLost) this.#repliesLost += answers.length;
+    if (isLost) this.#repliesLost += replies.length;
     return isLost;
   }
 }

@@ -94,7 +94,7 @@ test('a node that is removed goes down, and the others go on', () =>
     const { nodes } = await client.status();
     const reachable = nodes.filter((node) => node.reachable).map(({ address }) => address);
     expect(reachable).toEqual(['n1:7400', 'n2:7400', 'n3:7400']);
-    // Two of the three that are left are a majority: the one that is gone counts no more.
+    // The removed node no longer counts, so two of the remaining three are a majority.
     cluster.stop(await cluster.leader());
     expect(['n1', 'n2', 'n3']).toContain(await cluster.leader());
     await client.put('key', 'value');

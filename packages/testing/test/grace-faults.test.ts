@@ -6,7 +6,7 @@ const SEEDS = Number(process.env['RAFTD_SEEDS'] ?? 4);
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const FAULTS = 40;
 
-/** A generator of its own: the cluster's must not depend on what the test draws. */
+/** A separate generator, so that the test's draws do not affect the cluster. */
 function drawing(seed: number): (below: number) => number {
   let state = (seed * 2_654_435_761) >>> 0;
   return (below) => {
@@ -20,7 +20,7 @@ interface Reign {
   readonly leadership: Leadership;
 }
 
-/** Leads whenever it can. */
+/** Campaigns in a loop. */
 async function contend(client: Client, reigns: Reign[]): Promise<void> {
   const options = { candidate: 'worker', ttlMs: 3_000, graceMs: 400 };
   await client.election('billing').run(options, async (leadership) => {
@@ -29,7 +29,7 @@ async function contend(client: Client, reigns: Reign[]): Promise<void> {
   });
 }
 
-/** Half of the time whoever led last, otherwise anybody. */
+/** Injects a fault, half of the time into the latest leader. */
 async function strike(
   cluster: TestCluster,
   { workers, last }: { readonly workers: readonly Client[]; readonly last: Client | undefined },
@@ -47,7 +47,7 @@ async function strike(
       cluster.partition([worker]);
       break;
     case 2:
-      // Together with one node, which may still take itself for the leader.
+      // The isolated node may still consider itself the leader.
       cluster.partition([worker, node]);
       break;
     case 3:

@@ -5,9 +5,9 @@ import { type TestCluster, withTestCluster } from '../src/index.js';
 const TTL_MS = 10_000;
 const GRACE_MS = 1_000;
 const OPTIONS = { ttlMs: TTL_MS, graceMs: GRACE_MS };
-/** A renewal may be as old when its connection is gone. */
+/** The maximum age of the last renewal when a connection closes. */
 const RENEWED_EVERY_MS = 3_000;
-/** From a grant to whoever hears of it, at the slowest. */
+/** The maximum delay until a client learns of its grant. */
 const TOLD_AFTER_MS = 5;
 
 interface HandOver {
@@ -15,10 +15,7 @@ interface HandOver {
   readonly tookMs: number;
 }
 
-/**
- * Waits for the next grant, millisecond by millisecond: by the time it was made, whoever led before
- * must have ceased to believe in his own.
- */
+/** Waits for the next grant, and checks that the previous holder had stopped by then. */
 async function succeed(cluster: TestCluster, last: Leadership, client: Client): Promise<HandOver> {
   const sinceMs = cluster.nowMs;
   let heldAtMs = sinceMs;
@@ -65,7 +62,7 @@ test.for(['frozen', 'cut off'] as const)(
       const first = await lead(cluster, a);
       if (fault === 'frozen') cluster.freeze(a);
       else cluster.partition([a]);
-      // Nobody closes its connection: there is no sign that it is gone.
+      // The connection stays open, so the grace period does not start.
       const { tookMs } = await succeed(cluster, first, b);
       expect(tookMs).toBeGreaterThan(TTL_MS - RENEWED_EVERY_MS);
       cluster.thaw(a);

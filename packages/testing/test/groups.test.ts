@@ -107,7 +107,7 @@ test('leaving a barrier can be repeated, also after an abort and after not waiti
     expect(isOut).toBe(false);
     await second[Symbol.asyncDispose]();
     await Promise.all([again, first.leave(), second.leave()]);
-    // Another round under the same ids is none of their business.
+    // A later round with the same ids does not affect them.
     await parties[0].group('pair').join({ id: 'party-0' });
     await Promise.all([first.leave(), second.leave()]);
   }));

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { type TestCluster, withTestCluster } from '../src/index.js';
 
 interface Parties {
-  /** Whose process runs the work. */
+  /** The client that runs the body. */
   readonly own: Client;
   readonly other: Client;
   readonly leadership: Leadership;
 }
 
-/** However a grant ends under work that goes on. */
+/** The ways in which a grant can end while its body is running. */
 const ENDS: Readonly<Record<string, (parties: Parties) => Promise<unknown>>> = {
   'evicted by an operator': ({ other, leadership }) =>
     other.election('billing').evict({ expectToken: leadership.token }),
@@ -30,7 +30,7 @@ const ENDS: Readonly<Record<string, (parties: Parties) => Promise<unknown>>> = {
   'resigned by work that goes on all the same': ({ leadership }) => leadership.resign(),
 };
 
-/** A client whose log tells when its process would have ended. */
+/** Connects a client and records when its kill switch fires. */
 async function mortal(cluster: TestCluster): Promise<{ client: Client; endedAtMs: () => number }> {
   let endedAtMs = Number.POSITIVE_INFINITY;
   const ignore = (): void => undefined;
@@ -56,7 +56,7 @@ test.each(CASES)(
       const options = { candidate: 'a', ttlMs: 5_000, onStuck: 'exit' } as const;
       const running = own.election('billing').run({ ...options, signal: stop.signal }, (won) => {
         leadership = won;
-        return new Promise(() => undefined); // whatever it is told
+        return new Promise(() => undefined); // ignores the abort
       });
       running.catch(() => undefined);
       await cluster.until(() => leadership !== undefined);

@@ -39,7 +39,7 @@ test('a leader that has yet to apply a grant does not deny it (K-008)', async ()
     cluster.stop(first);
     const second = await cluster.leader();
     const third = cluster.nodes.find((node) => node !== first && node !== second) ?? '';
-    // Elected, but its first entry is not committed yet; in some runs the grant is not either.
+    // The new leader has not committed its first entry. In some runs the grant is uncommitted too.
     cluster.freeze(third);
     const known = await client.showLease(granted.id, { consistency: 'stale' });
     if (known === undefined) unaware += 1;
@@ -84,7 +84,7 @@ test('a TTL counts to the millisecond: lost here before it, passed on there afte
     await b.election('billing').campaign({ candidate: 'b' });
     const heldMs = lostAtMs - sentAtMs;
     const waitedMs = cluster.nowMs - sentAtMs;
-    // Whole seconds would make it one second here, or two there.
+    // The TTL is not rounded to whole seconds.
     expect(heldMs).toBeGreaterThan(1_500);
     expect(heldMs).toBeLessThan(ttlMs);
     expect(waitedMs).toBeGreaterThanOrEqual(ttlMs);
@@ -120,7 +120,7 @@ test('ten thousand leases outlive a flood of writes: they are renewed together (
       await Promise.all([...writes, cluster.advance(200)]);
     }
     expect(leases.filter(({ held }) => !held)).toEqual([]);
-    // A thousand in each command, every quarter of the TTL.
+    // Each command renews 1,000 leases, every quarter of the TTL.
     expect(client.metrics().renewals.acknowledged - before).toBeLessThan(100);
   }));
 
@@ -140,6 +140,6 @@ test('with nothing configured, no change of leader gives a dead holder more time
       changes += 1;
     }
     expect(changes).toBeGreaterThan(2);
-    // Each costs the leaderless time, and at most 250 ms.
+    // Each leader change adds the leaderless time plus at most 250 ms.
     expect(cluster.nowMs - stoppedAtMs).toBeLessThan(ttlMs + changes * 1_250 + 2_000);
   }));

@@ -5,7 +5,7 @@ import { withTestCluster } from '../src/index.js';
 import { contradictions, findingsOf } from './lost-replies/claims.js';
 import { storm } from './lost-replies/storm.js';
 
-/** Ten seeds from this one on; another number, another ten thousand. */
+/** The first of ten seeds. */
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const SEEDS = Array.from({ length: 10 }, (_, at) => FIRST_SEED + at);
 const LOSSES = 1_000;

@@ -11,7 +11,7 @@ interface Turn {
   readonly token: bigint;
 }
 
-/** Leads until its signal aborts, and takes its time to stop. Never two turns of one at once. */
+/** Leads until aborted and is slow to stop. Its bodies must never overlap. */
 class Worker {
   readonly #cluster: TestCluster;
   readonly #turns: Turn[];
@@ -35,14 +35,14 @@ class Worker {
   }
 }
 
-/** `a` leads and `b` waits; then `a` is frozen for so long, and the test goes on for a while. */
+/** Freezes the leader `a` for `ms` while `b` is queued. */
 function freezeFor(ms: number, { reclaim }: { readonly reclaim: boolean }): Promise<Turn[]> {
   return withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const turns: Turn[] = [];
     new Worker(cluster, turns).start(a, 'a', reclaim);
     await cluster.until(() => turns.length === 1);
-    // Before its first renewal: the lease has just begun.
+    // Freeze before the first renewal.
     cluster.freeze(a);
     new Worker(cluster, turns).start(b, 'b', reclaim);
     await cluster.advance(ms);
@@ -58,7 +58,7 @@ test('a worker that wakes while its lease is still there leads on, with a greate
   const turns = await freezeFor(0.9 * TTL_MS, { reclaim: true });
   expect(candidates(turns)).toEqual(['a', 'a']);
   const [before, after] = turns;
-  // One more, not two: nobody was granted in between.
+  // Consecutive tokens show that there was no grant in between.
   expect(after?.token).toBe((before?.token ?? 0n) + 1n);
 });
 
@@ -106,7 +106,7 @@ test('however long a leader is frozen or cut off, no two hold the election at on
         const isFrozen = draw() < 0.5;
         if (isFrozen) cluster.freeze(client);
         else cluster.partition([client]);
-        // Around the end of the lease: some are back in time, some are not.
+        // Thaw near the lease's expiry, sometimes before and sometimes after.
         const backMs = cluster.nowMs + (0.7 + 0.5 * draw()) * TTL_MS;
         await cluster.until(() => {
           const holders = held.filter(({ leadership }) => leadership.held);

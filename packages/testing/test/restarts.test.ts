@@ -7,7 +7,7 @@ function powerOff(cluster: TestCluster): void {
   for (const node of cluster.nodes) cluster.start(node);
 }
 
-/** One of every kind that a client or an operator can have logged. */
+/** Issues every kind of command. */
 async function writeAll(client: Client): Promise<void> {
   for (const key of ['a', 'b', 'c', 'd']) await client.put(key, key);
   await client.delete('a');
@@ -29,7 +29,6 @@ async function writeAll(client: Client): Promise<void> {
   await client.checkState();
 }
 
-/** What anybody can see of the state. */
 async function read(client: Client): Promise<unknown> {
   const { records } = await client.rangeAll({ prefix: '' });
   return {

@@ -4,7 +4,7 @@ import { type Carelessness, settleWith } from './settlement/careless.js';
 import { settle } from './settlement/settle.js';
 import { type Job, type Outcome, strike } from './settlement/strike.js';
 
-/** Another number, other moments. */
+/** The seed determines when faults occur. */
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const SEEDS = Array.from({ length: 40 }, (_, at) => FIRST_SEED + at);
 
@@ -22,7 +22,7 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
     for (const seed of SEEDS) outcomes.push({ seed, ...(await strike(settle, seed)) });
     const faulty = outcomes.filter(({ faults }) => faults.length > 0);
     expect(faulty, 'RAFTD_SEED=SEED repeats it as the first').toEqual([]);
-    // Strikes that never came in the midst of the work would prove nothing.
+    // Check that faults actually interrupted the work.
     const takenOver = outcomes.filter(({ leaders }) => leaders > 2);
     expect(takenOver.length).toBeGreaterThan(SEEDS.length / 2);
   });

@@ -12,7 +12,7 @@ test('who has read that a lock is free does not overwrite who took it since (K-0
     expect([read?.valueText, vacant]).toEqual(['free', undefined]);
     await b.put('lock', 'b');
     const winner = await b.election('billing').campaign({ candidate: 'b', ttlMs: TTL_MS });
-    // Whatever else it learns meanwhile makes its decision no fresher.
+    // A later response does not make the earlier read any fresher.
     await a.status();
     await a.get('lock');
     const taking = await a.txn({
@@ -38,7 +38,7 @@ test('a client away for longer than its session lives is told so, and starts ane
     put.catch(() => undefined);
     await cluster.advance(5);
     cluster.freeze(a);
-    // While leases live, time passes in the log.
+    // Cluster time advances regularly only while a lease exists.
     await b.lease();
     await cluster.advance(11 * 60_000);
     cluster.thaw(a);
@@ -61,7 +61,7 @@ test('two workers of one name take turns, and each old one is fenced for good (K
     const old = await a.election('billing').campaign(options);
     const succeeding = b.election('billing').campaign(options);
     await cluster.advance(20_000);
-    // Its namesake waits in line: sharing a name fences nobody.
+    // A queued candidate with the same name does not fence the leader.
     await old.guard.put('charge', 'old');
     cluster.freeze(a);
     const next = await succeeding;

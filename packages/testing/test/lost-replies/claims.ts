@@ -1,37 +1,36 @@
 import type { Client, ElectionRecord, PastLeader } from '@raftd/client';
 
-/** What a client knows of one command of its own. */
+/** The outcome of a command as its client saw it. */
 export type Outcome = 'acknowledged' | 'unknown' | 'rejected';
 
-/** A write that leaves a receipt: a key that nobody else writes, so that its version counts. */
+/** A write with a unique receipt key, whose version shows how often it was applied. */
 export interface Write {
   readonly receipt: string;
-  /** Raised in the same transaction. */
+  /** Incremented in the same transaction. */
   readonly counter: string | undefined;
   readonly outcome: Outcome;
 }
 
-/** Where a candidate stands, or a grant that it had. `token` undefined: it waits in line. */
+/** A campaign. `token` is undefined while it is queued. */
 export interface Stand {
   readonly election: string;
   readonly candidate: string;
   readonly token: bigint | undefined;
 }
 
-/** All that the clients of one cluster say. */
 export interface Claims {
   readonly writes: readonly Write[];
-  /** Every grant that a client was told of. */
+  /** Every grant that a client received. */
   readonly wins: readonly Stand[];
-  /** As of now; whoever is not named here has given up or given back. */
+  /** The campaigns that are still active. */
   readonly standing: readonly Stand[];
 }
 
-/** What the cluster says: it alone knows what was applied. */
+/** The state read from the cluster. */
 export interface Findings {
   readonly versions: ReadonlyMap<string, number>;
   readonly elections: readonly ElectionRecord[];
-  /** Every grant there was, in any order. */
+  /** All grants, in any order. */
   readonly grants: readonly PastLeader[];
 }
 
@@ -50,7 +49,7 @@ export async function findingsOf(client: Client, elections: readonly string[]): 
   return { versions, elections: records, grants };
 }
 
-/** Every sentence is one fault; none: each command was applied exactly once, and nobody haunts. */
+/** Lists the discrepancies, such as commands applied twice and orphaned campaigns. */
 export function contradictions(claims: Claims, findings: Findings): readonly string[] {
   return [
     ...claims.writes.flatMap((write) => wrongReceipt(write, findings)),
@@ -66,7 +65,7 @@ function wrongReceipt({ receipt, outcome }: Write, { versions }: Findings): read
   return fits[outcome] ? [] : [`${receipt} is ${outcome} and was applied ${version} times`];
 }
 
-/** Acknowledged, and of the unknown those that left a receipt. */
+/** A counter must equal the acknowledged writes plus the unknown ones that left a receipt. */
 function wrongCounters({ writes }: Claims, { versions }: Findings): readonly string[] {
   const expected = new Map<string, number>();
   for (const { counter, receipt } of writes) {
@@ -90,7 +89,7 @@ function wrongElections({ standing }: Claims, { elections }: Findings): readonly
   ];
 }
 
-/** Tokens are numbered without a gap: a campaign that was applied twice would have cost another. */
+/** Tokens are consecutive, so a campaign that was applied twice uses an extra one. */
 function wrongGrants({ wins }: Claims, { grants }: Findings): readonly string[] {
   const tokens = grants.map(({ token }) => token as bigint);
   const count = new Set(tokens).size;
@@ -112,7 +111,7 @@ function describeStand({ election, candidate, token }: Stand): string {
   return `${candidate} ${token === undefined ? 'waits' : `leads with ${token}`} in ${election}`;
 }
 
-/** As lists: of two alike, one is left. */
+/** Multiset difference. */
 function without(all: readonly string[], some: readonly string[]): readonly string[] {
   const rest = [...some];
   return all.filter((one) => {

@@ -5,25 +5,24 @@ import { ELECTIONS, Worker } from './worker.js';
 
 export interface StormOptions {
   readonly seed: number;
-  /** Ends once so many replies were lost. */
+  /** The run ends after this many lost replies. */
   readonly losses: number;
   readonly repeatsItself?: boolean;
 }
 
 export interface StormResult {
   readonly lost: number;
-  /** What clients and cluster say of each other that cannot both be true. */
+  /** Discrepancies between the clients and the cluster. */
   readonly faults: readonly string[];
-  /** The same for the same seed, as all of it. */
   readonly claims: Claims;
 }
 
 const WORKERS = 8;
 const LIMIT_MS = 24 * 3_600_000;
-/** Longer than any lease: whoever gave up, and could not say so, is gone by then. */
+/** Longer than any TTL, so that abandoned campaigns expire. */
 const SETTLING_MS = 8_000;
 
-/** Clients at work while nodes come and go and replies are lost; then all is compared. */
+/** Runs clients under node faults and lost replies, then compares them with the cluster. */
 export function storm({ seed, losses, repeatsItself }: StormOptions): Promise<StormResult> {
   return withTestCluster({ nodes: 3, seed, limitMs: LIMIT_MS }, async (cluster) => {
     const workers: Worker[] = [];
@@ -55,7 +54,7 @@ export function storm({ seed, losses, repeatsItself }: StormOptions): Promise<St
   });
 }
 
-/** One thing at a time: the cluster changes its leader, and a majority comes back each time. */
+/** Injects one fault at a time, and restores a majority after each. */
 async function trouble(
   cluster: TestCluster,
   draw: () => number,
@@ -71,7 +70,7 @@ async function trouble(
       await cluster.advance(below(1_000));
       cluster.start(leader);
     } else if (kind === 1) {
-      // What it has answered arrives late, and the retry comes before it.
+      // Its replies arrive after the clients have retried.
       cluster.freeze(leader);
       await cluster.advance(below(2_000));
       cluster.thaw(leader);

@@ -11,7 +11,7 @@ import type { Claims, Outcome, Stand, Write } from './claims.js';
 
 export const ELECTIONS = ['red', 'green', 'blue'] as const;
 
-/** Of the replies to commands; those to repetitions may be lost as well. */
+/** The share of command replies to drop, including replies to retries. */
 const LOSS_SHARE = 0.5;
 const TTL_MS = 3_000;
 const PATIENCE_MS = 2_000;
@@ -20,7 +20,7 @@ export interface WorkerOptions {
   readonly name: string;
   /** In [0, 1). */
   readonly draw: () => number;
-  /** Planted fault: what has no answer in time is asked for anew, as another request. */
+  /** A deliberate bug: resends a timed-out command as a new request. */
   readonly repeatsItself?: boolean | undefined;
 }
 
@@ -30,12 +30,12 @@ async function connect(cluster: TestCluster): Promise<Client> {
   return client;
 }
 
-/** One client and its user, who does one thing after the other and remembers what he was told. */
+/** Runs random operations in sequence on one client and records their outcomes. */
 export class Worker implements Claims {
   readonly writes: Write[] = [];
   readonly wins: Stand[] = [];
   readonly standing: Stand[] = [];
-  /** What was claimed to be withdrawn and stood there all the same. */
+  /** Campaigns that still existed after a confirmed withdrawal. */
   readonly ghosts: string[] = [];
   readonly #cluster: TestCluster;
   readonly #options: WorkerOptions;
@@ -52,7 +52,6 @@ export class Worker implements Claims {
     return new Worker(cluster, await connect(cluster), options);
   }
 
-  /** One thing of those that clients do. */
   async act(): Promise<void> {
     const kind = this.#below(20);
     if (kind < 7) await this.#write();
@@ -61,7 +60,7 @@ export class Worker implements Claims {
     else await this.#startAnew();
   }
 
-  /** Stands in one more election, and stays there. */
+  /** Starts a campaign that is never withdrawn. */
   standForGood(): void {
     const election = this.#pick(ELECTIONS);
     const candidate = this.#name();
@@ -87,7 +86,7 @@ export class Worker implements Claims {
     const counter = `counter/${this.#options.name}`;
     const receipt = `receipt/${this.#name()}`;
     const then = [counter, receipt].map((key) => ({ type: 'put', key, value: '' }) as const);
-    // Asked again, it would not hold any more.
+    // This comparison fails if the transaction runs twice.
     const isNew = { key: receipt, target: 'version', operator: '=', operand: 0 } as const;
     const outcome = await this.#send(async (call) => {
       return (await this.#client.txn({ compare: [isNew], then }, call)).succeeded;
@@ -101,7 +100,7 @@ export class Worker implements Claims {
     return again ? this.#outcomeOf(send) : outcome;
   }
 
-  /** Some are in a hurry, some change their mind: then nobody knows what became of it. */
+  /** Some calls time out or are aborted, which leaves their outcome unknown. */
   async #outcomeOf(send: (call: CallOptions) => Promise<boolean>): Promise<Outcome> {
     const timeoutMs = this.#pick([5, 50, 10_000, 10_000]);
     const mind = new AbortController();
@@ -115,7 +114,7 @@ export class Worker implements Claims {
     }
   }
 
-  /** As an election or as a lock; with patience, without, or with a change of mind. */
+  /** Campaigns or locks, sometimes with a wait limit or an abort. */
   async #lead(): Promise<void> {
     const election = this.#pick(ELECTIONS);
     const candidate = this.#name();
@@ -132,19 +131,19 @@ export class Worker implements Claims {
       await this.#write({ election, token: won.token });
       await this.#cluster.advance(this.#below(50));
       await won.resign();
-      // After a loss it says nothing of the cluster.
+      // After a loss, resigning does not confirm a withdrawal.
       if (won.state === 'resigned') await this.#expectGone(election, candidate, 'resigned');
     } catch (error) {
       if (mind.signal.aborted) return;
       if (!(error instanceof RaftdError)) throw error;
-      // Only this says that the withdrawal is committed.
+      // Only this error guarantees a committed withdrawal.
       if (error.code === 'TIMEOUT' && error.class === 'rejected') {
         await this.#expectGone(election, candidate, 'withdrawn');
       }
     }
   }
 
-  /** Its client is closed while it campaigns: what is under way then must come to nothing. */
+  /** Closes the client during a campaign, which must leave nothing behind. */
   async #startAnew(): Promise<void> {
     const election = this.#pick(ELECTIONS);
     const campaigning = this.#client
@@ -179,7 +178,7 @@ export class Worker implements Claims {
     act();
   }
 
-  /** Never the same again. */
+  /** Returns a unique name. */
   #name(): string {
     this.#deeds += 1;
     return `${this.#options.name}-${this.#deeds}`;

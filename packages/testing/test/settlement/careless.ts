@@ -1,13 +1,13 @@
 import type { Client, TxnOperation } from '@raftd/client';
 
-/** What the example does not do: the comparison has to find it. */
+/** Deliberate bugs that the check must detect. */
 export type Carelessness =
-  /** The work is guarded, but the checkpoint follows in a write of its own. */
+  /** The work is guarded, but the checkpoint is a separate write. */
   | 'checkpoint-apart'
-  /** One write for both, but whoever thinks that he leads may make it. */
+  /** The work and the checkpoint are one write, but it has no guard. */
   | 'without-guard';
 
-/** The same job, done as people do it who trust in leading. */
+/** The settlement job with one deliberate bug. */
 export function settleWith(carelessness: Carelessness) {
   return async (client: Client, candidate: string, day: string): Promise<void> => {
     await client.election('settlement').run({ candidate, ttlMs: 5_000 }, async (leadership) => {

@@ -5,24 +5,24 @@ import { randomStream } from '../../src/random.js';
 export type Job = (client: Client, candidate: string, day: string) => Promise<void>;
 
 export interface Outcome {
-  /** Every sentence is one payment that was not settled exactly once. */
+  /** One message per payment that was not settled exactly once. */
   readonly faults: readonly string[];
-  /** How many leaders settled something: from 2 on, one has taken over from another. */
+  /** The number of leaders that settled a payment. */
   readonly leaders: number;
 }
 
 const DAYS = ['2026-01-01', '2026-01-02'];
-/** The last two in the order of their bytes; by the code units of strings it is the other one. */
+/** The last two sort differently by UTF-8 bytes than by UTF-16 code units. */
 const MERCHANTS = ['ada', 'bob', 'cem', 'dora', 'eve', 'finn', '\uff5e', '\u{1f600}'];
 const CENTS = 500;
 const WORKERS = 3;
 const STRIKES = 6;
-/** There and back to a quorum takes a few ms: somewhere in the first payments of a leader. */
+/** A commit takes a few ms, so the fault hits during a leader's first payments. */
 const STRIKE_WITHIN_MS = 40;
-/** Longer than the lease of the job: some come back in time, others find a successor. */
+/** Longer than the TTL, so that some workers return to find a successor. */
 const AWAY_MS = 12_000;
 
-/** Workers do the job, and whoever leads is killed, frozen or cut off, at any moment of it. */
+/** Runs the job while its leaders are killed, frozen or partitioned at random times. */
 export function strike(job: Job, seed: number): Promise<Outcome> {
   return withTestCluster({ seed, limitMs: 3_600_000 }, async (cluster) => {
     const observer = await cluster.connect();
@@ -42,7 +42,7 @@ export function strike(job: Job, seed: number): Promise<Outcome> {
   });
 }
 
-/** Workers by the name under which they are candidates; who dies is replaced. */
+/** Workers by candidate name. Killed workers are replaced. */
 class Crew {
   readonly #cluster: TestCluster;
   readonly #job: Job;
@@ -67,7 +67,7 @@ class Crew {
     this.#hired += 1;
     const name = `worker-${this.#hired}`;
     this.#working.set(name, client);
-    // Every other one begins with the later day: the earlier one is then settled after it.
+    // Every second worker settles the days in reverse order.
     void this.#work(name, client, this.#hired % 2 === 0 ? DAYS : DAYS.toReversed());
   }
 
@@ -77,7 +77,7 @@ class Crew {
     await this.hire();
   }
 
-  /** As a supervisor does: what fails is started again. */
+  /** Restarts the job after a failure, as a supervisor would. */
   async #work(name: string, client: Client, days: readonly string[]): Promise<void> {
     for (const day of days) {
       for (let isDone = false; !isDone; ) {

@@ -1,0 +1,5 @@
+// Shared with the server and client tests. Not part of the public API.
+export { Network } from './runtime/network.js';
+export { VirtualPeers } from './runtime/peers.js';
+export { VirtualProcess } from './runtime/process.js';
+export { Scheduler } from './runtime/scheduler.js';

@@ -1,0 +1,15 @@
+import type { Logger } from '@raftd/server';
+import type { AutoClock } from './auto-clock.js';
+
+/** Tokens derive from the wall clock, so a fixed start makes them repeatable. */
+const START_WALL_MS = Date.UTC(2026, 0, 1);
+
+const ignore = (): void => undefined;
+
+/** Tests see failures as rejected calls, so logs are discarded. */
+export const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+
+/** All virtual processes share these clocks. */
+export function clockOf(time: AutoClock): { monotonicMs(): number; wallMs(): number } {
+  return { monotonicMs: () => time.nowMs, wallMs: () => START_WALL_MS + time.nowMs };
+}

@@ -1,0 +1,52 @@
+import type { Scheduler } from './scheduler.js';
+
+/** Delivers messages between named hosts, in order per direction, unless they are partitioned. */
+export class Network {
+  readonly #scheduler: Scheduler;
+  readonly #latencyMs: () => number;
+  /** Each host's side of the partition. Unlisted hosts share one side. */
+  readonly #sides = new Map<string, number>();
+  /** Blocked routes, as `from>to`. */
+  readonly #cuts = new Set<string>();
+  readonly #lastArrivalMs = new Map<string, number>();
+
+  constructor(scheduler: Scheduler, latencyMs: () => number = () => 1) {
+    this.#scheduler = scheduler;
+    this.#latencyMs = latencyMs;
+  }
+
+  get isPartitioned(): boolean {
+    return this.#sides.size > 0 || this.#cuts.size > 0;
+  }
+
+  partition(sides: readonly (readonly string[])[]): void {
+    this.heal();
+    for (const [side, names] of sides.entries()) {
+      for (const name of names) this.#sides.set(name, side);
+    }
+  }
+
+  /** Blocks one direction only. */
+  cut(from: string, to: string): void {
+    this.#cuts.add(`${from}>${to}`);
+  }
+
+  heal(): void {
+    this.#sides.clear();
+    this.#cuts.clear();
+  }
+
+  reaches(from: string, to: string): boolean {
+    return this.#sides.get(from) === this.#sides.get(to) && !this.#cuts.has(`${from}>${to}`);
+  }
+
+  /** Schedules a delivery, tagged with `to`. Reachability is checked on arrival. */
+  send(from: string, to: string, onArrival: () => void, onLoss?: () => void): void {
+    const { nowMs } = this.#scheduler;
+    const route = `${from}>${to}`;
+    const arrivalMs = Math.max(nowMs + this.#latencyMs(), this.#lastArrivalMs.get(route) ?? 0);
+    this.#lastArrivalMs.set(route, arrivalMs);
+    const deliver = (): void => (this.reaches(from, to) ? onArrival() : onLoss?.());
+    this.#scheduler.after(arrivalMs - nowMs, deliver, to);
+  }
+}
