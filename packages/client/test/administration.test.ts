@@ -17,7 +17,7 @@ let client: Client;
 let members: ConfigurationMember[];
 let checks: Record<string, StateCheck[]>;
 
-/** Answers of each node to what operators ask, in the order in which it is asked. */
+/** Scripts a node's replies to administrative requests. */
 type Serve = (request: ClientRequest, node: FakeNode) => ReplyBody | undefined;
 let serve: Serve;
 
@@ -53,7 +53,7 @@ function usual(request: ClientRequest, node: FakeNode): ReplyBody | undefined {
   if (request.type === 'state-check' && !request.begin) {
     return { type: 'state-checks', checks: checks[node.id] ?? [] };
   }
-  if (cluster.leader !== node) return refusal('NOT_LEADER', node.truth());
+  if (cluster.leader !== node) return refusal('NOT_LEADER', node.actualLeader());
   if (request.type === 'state-check') return { type: 'state-checks', checks: [] };
   const cluster_ = { clusterId: 'cluster', members: [] };
   const configuration = { members };

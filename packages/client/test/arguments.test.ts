@@ -18,7 +18,7 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1] });
 });
 
-/** What a caller without types may hand over. */
+/** Bypasses the type checker, as a JavaScript caller would. */
 function untyped<T>(value: unknown): T {
   return value as T;
 }

@@ -16,7 +16,7 @@ beforeEach(async () => {
 
 const enter = (party: Client) => watchOutcome(party.barrier('b', { parties: 2 }).enter());
 
-/** The watch cannot be resumed: what happened meanwhile is gone. */
+/** Disconnects the client and compacts the history, so that its watch cannot resume. */
 async function cutOff(): Promise<void> {
   cluster.state.compactedBelow = 1_000;
   cluster.node(1).dropConnections();
@@ -29,7 +29,7 @@ it('who was cut off while it waited at a barrier does not wait for those who hav
   expect([entering.now.state, cluster.state.keys.size]).toEqual(['pending', 1]);
   await cutOff();
   expect(errorOf(entering)).toMatchObject({ code: 'OUTCOME_UNKNOWN', class: 'indeterminate' });
-  // Nor does anybody wait for it.
+  // It also leaves the barrier.
   await world.advance(1_000);
   expect(cluster.state.leases.size).toBe(0);
 });
@@ -38,9 +38,7 @@ it('who was cut off and finds all others there is in with them', async () => {
   const entering = enter(client);
   await world.advance(100);
   const [own] = cluster.state.keys.values();
-  if (own === undefined) throw new Error('it is not there');
-  const other = { ...own, key: 'b/other' as typeof own.key };
-  cluster.state.keys.set(other.key, other);
+  cluster.state.silently(() => cluster.state.put('b/other', own.lease));
   await world.advance(1_000);
   expect(entering.now.state).toBe('pending');
   await cutOff();

@@ -19,13 +19,13 @@ beforeEach(async () => {
   other = await cluster.connect({ to: [1], silenceMs: 1_000 });
 });
 
-const queue = () => cluster.state.elections.get('e')?.queue ?? [];
-const leader = () => cluster.state.elections.get('e')?.leader;
+const queue = () => cluster.state.election('e')?.queue ?? [];
+const leader = () => cluster.state.election('e')?.leader;
 const campaigns = () => cluster.state.applied.filter(({ type }) => type === 'campaign');
 const wait = (candidate: string, options: object = {}) =>
   watchOutcome(client.election('e').campaign({ candidate, ttlMs: TTL, ...options }));
 
-/** Somebody else leads, so that a campaign of `client` waits. */
+/** Lets another client lead, so that `client` has to queue. */
 async function occupied() {
   return lead(world, other, { candidate: 'other' });
 }
@@ -120,8 +120,9 @@ describe('a campaign', () => {
     await occupied();
     const waiting = wait('b');
     await world.advance(20);
-    const election = cluster.state.elections.get('e');
-    if (election !== undefined) election.leader = undefined;
+    cluster.state.execute({ type: 'election-pause', election: 'e', reason: 'test' });
+    cluster.state.evict('e', { now: true });
+    expect([leader(), queue().length]).toEqual([undefined, 1]);
     await world.advance(30_000);
     expect(waiting.now.state).toBe('pending');
   });
@@ -132,7 +133,7 @@ describe('a campaign', () => {
     expect(first.held).toBe(false);
     const again = wait('a');
     await world.advance(20);
-    // The old entry still stands in the cluster, under the old lease.
+    // The old grant still exists under the old lease.
     expect(leader()?.holder).toBe(first.holder);
     expect(again.now.state).toBe('pending');
     cluster.state.endLease(first.lease, 'lease-expired');
@@ -368,6 +369,8 @@ describe('a campaign', () => {
     const waiting = wait('b', { ttlMs: 2_000 });
     await world.advance(20);
     world.block(5_000);
+    // A delayed renewal keeps the lease alive in the cluster only.
+    cluster.state.renewAll(1);
     const promoted = queue()[0]?.campaignId;
     cluster.state.endLease(first.lease, 'lease-expired');
     expect(leader()?.holder).toBe(promoted);

@@ -24,7 +24,7 @@ describe('a client', () => {
 
   it('settles every call when it closes, and refuses those that come later', async () => {
     const client = await cluster.connect({ to: [1] });
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     const sent = watchOutcome(client.put('k', 'v'));
     const read = watchOutcome(client.get('k'));
     await world.settle();
@@ -94,7 +94,7 @@ describe('a client', () => {
     for (const node of cluster.nodes) node.kill();
     await world.advance(5_000);
     expect(told).toEqual(['ready', 'reconnecting']);
-    // Nobody calls: it looks for a node all the same.
+    // The client reconnects even without a pending call.
     for (const node of cluster.nodes) node.down = false;
     await world.advance(5_000);
     expect(told).toEqual(['ready', 'reconnecting', 'ready']);
@@ -122,7 +122,7 @@ describe('a client', () => {
     const client = await cluster.connect({ to: [1] });
     client.unref();
     for (const node of cluster.nodes) node.kill();
-    /** What is on the wire is a timer of this world, too, but not for long. */
+    /** Frames in flight also count as timers, so let them arrive first. */
     const refTimers = async (): Promise<number> => {
       let least = Number.POSITIVE_INFINITY;
       for (let step = 0; step < 10; step += 1) {
@@ -137,7 +137,7 @@ describe('a client', () => {
       client.group('g').observe(),
     ].map((observed) => watchOutcome<unknown>(observed.next()));
     expect(await refTimers()).toBe(0);
-    // A call is waited for, and only as long as it takes.
+    // A pending call keeps the process alive until it settles.
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));
     expect(await refTimers()).toBe(1);
     await world.advance(1_000);
@@ -145,13 +145,13 @@ describe('a client', () => {
     expect(await refTimers()).toBe(0);
     for (const node of cluster.nodes) node.down = false;
     await world.advance(5_000);
-    // Of all elections there is nothing to tell: there is none.
+    // No election exists, so the observer of all elections has nothing to yield.
     expect(observing.map(({ now }) => now.state)).toEqual(['pending', 'resolved', 'resolved']);
   });
 
   it('asks every node for its status, also those that do not answer', async () => {
     const client = await cluster.connect({ to: [1] });
-    cluster.node(3).frozen = true;
+    cluster.node(3).freeze();
     const status = watchOutcome(client.status());
     await world.advance(2_000);
     const { cluster: id, leader, nodes } = valueOf(status);

@@ -11,7 +11,7 @@ interface Held {
 
 const ttlMs = 10_000;
 
-/** Everything that can be had and held. */
+/** Every kind of handle that a client can acquire. */
 const ASKED: Readonly<Record<string, (client: Client) => Promise<Held>>> = {
   'a lease': (client) => client.lease({ ttlMs }),
   'a lease of one who is healthy': (client) => client.lease({ ttlMs, health: () => true }),
@@ -23,7 +23,7 @@ const ASKED: Readonly<Record<string, (client: Client) => Promise<Held>>> = {
 
 it.each(Object.entries(ASKED))('%s asked for is not held after close()', async (_, ask) => {
   const ends = new Set<string>();
-  // The cluster answers each step after 2 ms: every one of them is met, and what comes between.
+  // Each step takes 2 ms, so this closes the client at and between all steps.
   for (let afterMs = 0; afterMs <= 12; afterMs += 0.5) {
     const world = new World();
     const cluster = new FakeCluster(world);
@@ -39,7 +39,7 @@ it.each(Object.entries(ASKED))('%s asked for is not held after close()', async (
       expect([held, signal.aborted]).toEqual([false, true]);
     } else {
       expect(errorOf(asking).code).toBe('CLIENT_CLOSED');
-      // Nobody has to wait until it expires.
+      // The lease is revoked, not left to expire.
       expect(cluster.state.leases.size).toBe(0);
     }
     expect(world.liveTimers.ref).toBe(0);
@@ -71,7 +71,7 @@ it('calls around close() succeed or reject with CLIENT_CLOSED, though their sess
       const calls = [client.put('k', 'v'), client.get('k'), client.grantLease({ ttlMs })];
       return calls.map((one) => watchOutcome<unknown>(one));
     };
-    // Both sessions are open: there is something to end.
+    // Open both sessions.
     const first = call();
     await world.advance(10);
     first.forEach(valueOf);
@@ -79,7 +79,7 @@ it('calls around close() succeed or reject with CLIENT_CLOSED, though their sess
     await world.advance(afterMs);
     const closing = watchOutcome(client.close());
     const during = call();
-    // Some leave in one frame with what ends the sessions, right behind it.
+    // Some calls follow `session-close` in the same frame.
     for (let turn = 0; turn < 20; turn += 1) {
       await Promise.resolve();
       during.push(...call());

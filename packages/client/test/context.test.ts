@@ -14,7 +14,7 @@ beforeEach(async () => {
   client = await new FakeCluster(world).connect({ to: [1] });
 });
 
-/** What an adapter sees that nobody handed anything to. */
+/** Reads the token from the async context alone. */
 async function adapter(): Promise<bigint | undefined> {
   await new Promise<void>((resolve) => world.after(50, resolve));
   return currentToken();

@@ -6,7 +6,7 @@ import { lead } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** More than one session's window holds. */
+/** Exceeds the session window. */
 const CROWD = 1_100;
 const OVERLOADED = { code: 'OVERLOADED', message: 'the log is full', details: {} } as const;
 
@@ -23,7 +23,7 @@ beforeEach(async () => {
 const isGrant = (request: ClientRequest): boolean =>
   request.type === 'command' && request.logged.command.type === 'lease-grant';
 
-/** As the server does: for what is new there is no room, but nobody loses a lease over it. */
+/** Like an overloaded server, rejects new work but still serves existing leases. */
 function overload(): void {
   for (const node of cluster.nodes) {
     node.script = (request, usual) =>

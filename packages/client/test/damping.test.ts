@@ -23,7 +23,7 @@ const statesOf = (leadership: Leadership): string[] => {
   return seen;
 };
 
-/** The connection breaks so many times, and is back at once each time. */
+/** Breaks the connection repeatedly. The client can reconnect immediately. */
 async function flap(times: number, everyMs: number): Promise<void> {
   for (let time = 0; time < times; time += 1) {
     cluster.node(1).dropConnections();
@@ -43,7 +43,7 @@ describe('doubt that comes and goes', () => {
     const calm = watchOutcome(leadership.untilHeld());
     await world.advance(TTL - 2_000 - 100);
     expect([leadership.state, calm.now.state]).toEqual(['suspect', 'pending']);
-    // What it took to connect again: no renewal is due before.
+    // Long enough to reconnect, but not for a scheduled renewal.
     await world.advance(400);
     valueOf(calm);
     leadership.assertHeld();
@@ -56,7 +56,7 @@ describe('doubt that comes and goes', () => {
     await flap(3, 500);
     expect(leadership.state).toBe('suspect');
     const waiting = watchOutcome(leadership.untilHeld());
-    // No renewal is due meanwhile that could be what tells.
+    // No renewal is due, so a renewal cannot cause the notification.
     const renewals = cluster.commands('lease-renew').length;
     for (let waitedMs = 0; leadership.state === 'suspect'; waitedMs += 10) {
       expect([waiting.now.state, seen.at(-1)]).toEqual(['pending', 'suspect']);
@@ -85,7 +85,7 @@ describe('doubt that comes and goes', () => {
   it('never holds a lease for longer: the deadline is that of the last renewal', async () => {
     const leadership = await lead(world, client);
     await flap(5, 2_000);
-    for (const node of cluster.nodes) node.frozen = true;
+    for (const node of cluster.nodes) node.freeze();
     const { remainingMs } = leadership;
     expect(remainingMs).toBeLessThanOrEqual(holdMs(TTL) - stopBudgetMs(TTL));
     await world.advance(remainingMs - 1);

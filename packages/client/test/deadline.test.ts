@@ -4,7 +4,7 @@ import { elapsedMs, Timekeeper } from '../src/timekeeper.js';
 
 const HOUR = 3_600_000;
 
-/** Two clocks at a test's hand; `read` moves both. */
+/** Manually controlled monotonic and wall clocks. */
 class Clocks {
   monotonic = 0;
   wall = 0;

@@ -17,7 +17,7 @@ beforeEach(async () => {
 
 function freeze(frozen: boolean): void {
   for (const node of cluster.nodes) {
-    if (frozen) node.frozen = true;
+    if (frozen) node.freeze();
     else node.thaw();
   }
 }
@@ -49,7 +49,7 @@ describe('the events of a leadership', () => {
     freeze(true);
     await world.advance(TTL * 0.6);
     cluster.state.endLease(leadership.lease, 'lease-expired');
-    // The connection, the answers to the renewals and a new leadership all come at once.
+    // The client reconnects, gets its renewal replies and wins again in quick succession.
     freeze(false);
     const campaigning = watchOutcome(client.election('e').campaign({ candidate: 'a', ttlMs: TTL }));
     await world.advance(2 * TTL);
@@ -92,9 +92,6 @@ describe('the events of a leadership', () => {
     expect(seen).toEqual(['lost']);
     await world.settle();
     const errors = world.logged.filter(({ level }) => level === 'error');
-    expect(errors.map(({ message }) => message)).toEqual([
-      'a listener failed',
-      'a listener failed',
-    ]);
+    expect(errors.map(({ event }) => event)).toEqual(['listener_failed', 'listener_failed']);
   });
 });

@@ -16,13 +16,13 @@ import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** One call of a method with something wrong, and the name by which that is refused. */
+/** An invalid call and the field that its error must name. */
 type Wrong = readonly [field: string, call: () => unknown];
 
-/** Each method that takes anything, with every way to be wrong that types would have kept out. */
+/** The invalid calls of each method. */
 type Wrongs = Readonly<Record<string, readonly Wrong[]>>;
 
-/** What a caller without types may hand over: it fits wherever something is wanted. */
+/** Bypasses the type checker, as a JavaScript caller would. */
 type Untyped = never;
 
 const each = (field: string, wrong: readonly unknown[], call: (wrong: Untyped) => unknown) =>
@@ -34,7 +34,7 @@ const names = (field: string, call: (wrong: Untyped) => unknown) => each(field, 
 const NO_KEYS = [{ id: 'x' }, null, 5, 'a\ud800', ['a'], undefined];
 const keys = (field: string, call: (wrong: Untyped) => unknown) => each(field, NO_KEYS, call);
 
-/** `rest`: what the options need beside. */
+/** `rest` holds the other required options. */
 const options = (call: (wrong: Untyped) => unknown, rest = {}): readonly Wrong[] => [
   ...each('options', [null, 5, 'x', () => 1], call),
   ...each('signal', [null, 5, {}, 'x'], (signal) => call({ ...rest, signal } as Untyped)),
@@ -90,7 +90,7 @@ const OF_CLIENT: Wrongs = {
     ...keys('value', (no) => client.put('k', no)),
     ...options((no) => client.put('k', 'v', no)),
     ...waits((no) => client.put('k', 'v', no)),
-    // The key would stand without a lease: neither a leadership nor a lock is one.
+    // A leadership or lock is not a lease. Accepting one would store the key without a lease.
     ...each('lease', [null, 5, {}, '', [], { id: 5 }], (no) => client.put('k', 'v', { lease: no })),
     ['lease', () => client.put('k', 'v', { lease: leadership as Untyped })],
     ['lease', () => client.put('k', 'v', { lease: lock as Untyped })],
@@ -333,7 +333,7 @@ const TABLES: readonly (readonly [{ readonly prototype: object }, Wrongs])[] = [
   ],
 ];
 
-/** These take nothing. */
+/** Methods without arguments. */
 const PLAIN = new Set(['constructor', 'metrics', 'unref', 'close']);
 
 function methodsOf(prototype: object): readonly string[] {
@@ -342,7 +342,7 @@ function methodsOf(prototype: object): readonly string[] {
   return methods.map(([name]) => name).filter((name) => !PLAIN.has(name));
 }
 
-/** Iterables ask for nothing before they are read. */
+/** Iterables send no request until they are read. */
 async function outcomeOf(call: () => unknown): Promise<unknown> {
   const returned = call();
   const isIterable = typeof returned === 'object' && returned && Symbol.asyncIterator in returned;
@@ -351,7 +351,7 @@ async function outcomeOf(call: () => unknown): Promise<unknown> {
     : returned;
 }
 
-/** Renewals go on meanwhile. */
+/** Counts requests other than renewals. */
 function askedSoFar(): number {
   const renewals = cluster.commands('lease-renew').length;
   return cluster.received.length - renewals;
@@ -380,7 +380,7 @@ const METHODS = TABLES.flatMap(([{ prototype }, wrongs]) =>
 it.each(METHODS)('%s names what is wrong, and sends nothing', async (_, wrongs) => {
   expect(wrongs.length).toBeGreaterThan(0);
   for (const wrong of wrongs) await expectRefused(wrong);
-  // None of it cost what this client holds.
+  // The invalid calls did not affect existing handles.
   expect([leadership.held, lock.held, lease.held, entered.signal.aborted]).toEqual([
     true,
     true,

@@ -66,8 +66,8 @@ const faults: fc.Arbitrary<Fault> = fc.oneof(
 );
 
 /**
- * A suspend and a step back between two readings of the clocks show on neither: the token alone
- * covers that (README), so that no schedule has both.
+ * Neither clock shows a suspend combined with a backward wall clock step. Only the fencing token
+ * protects against that, so no schedule contains both.
  */
 const schedules = fc
   .array(faults, { minLength: 5, maxLength: 25 })
@@ -79,7 +79,7 @@ const schedules = fc
 
 const rate = fc.constantFrom(0.99, 1, 1.01);
 
-/** What happened over all runs: a zero would mean that the property was never put to the test. */
+/** Totals over all runs. A zero means that the case was never exercised. */
 const seen = { grants: 0, losses: 0, handovers: 0, held: 0, suspects: 0, overtaken: 0 };
 
 class Trial {
@@ -104,10 +104,10 @@ class Trial {
     }
   }
 
-  /** C4: nobody believes to lead once the state machine has ended the grant. */
+  /** Asserts that no client holds a grant that the coordinator has ended. */
   check(): void {
     this.cluster.state.expire();
-    const holder = this.cluster.state.elections.get('e')?.leader?.holder;
+    const holder = this.cluster.state.election('e')?.leader?.holder;
     if (holder !== undefined && holder !== this.#lastHolder) {
       if (this.#lastHolder !== undefined) seen.handovers += 1;
       this.#lastHolder = holder;
@@ -128,7 +128,7 @@ class Trial {
     }
   }
 
-  /** Somebody else renews the same leases, once or for a while. */
+  /** Renews the leases from another session. */
   async renewForeign(ahead: number, times: number): Promise<void> {
     for (let time = 0; time < times; time += 1) {
       this.cluster.state.renewAll(ahead);
@@ -142,7 +142,7 @@ class Trial {
       case 'pass':
         return this.pass(fault.ms);
       case 'freeze':
-        cluster.node(fault.node).frozen = true;
+        cluster.node(fault.node).freeze();
         return;
       case 'thaw':
         return cluster.node(fault.node).thaw();

@@ -9,7 +9,7 @@ import { World } from './harness/world.js';
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
-/** What the next examinations find. */
+/** The current health check. */
 let health: HealthCheck;
 
 beforeEach(async () => {
@@ -20,7 +20,7 @@ beforeEach(async () => {
 });
 
 const asked: HealthCheck = (options) => health(options);
-const leader = () => cluster.state.elections.get('e')?.leader;
+const leader = () => cluster.state.election('e')?.leader;
 const renewals = () => cluster.commands('lease-renew').length;
 
 describe('health', () => {
@@ -42,7 +42,7 @@ describe('health', () => {
       await world.advance(TTL);
       const before = renewals();
       health = trouble;
-      // A quarter until the next examination, a quarter to answer it.
+      // A quarter of the TTL until the next check, and a quarter for it to time out.
       await world.advance(TTL / 2 + 10);
       expect(leadership.held).toBe(false);
       expect(leadership.signal.reason).toMatchObject({

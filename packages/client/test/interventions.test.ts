@@ -8,7 +8,7 @@ import { World } from './harness/world.js';
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
-/** What the state machine was asked to do, and what it answers. */
+/** The commands received. */
 let asked: ClientCommand[];
 let result: CommandResult;
 

@@ -12,7 +12,7 @@ import { World } from './harness/world.js';
 
 const TTL = 12_000;
 
-/** A keep-alive whose commands stop at this path until the test answers them. */
+/** A keep-alive loop whose commands the test answers manually. */
 class Path {
   readonly world = new World();
   readonly ports: CorePorts;

@@ -42,12 +42,12 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
   it('carries a grant over a main thread that stands still for two TTLs', async () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);
-    main.standStill();
+    main.stall();
     await world.advance(2 * TTL);
-    // In the very turn in which the work ends: no timer, no message has run.
+    // Checked synchronously, before any timer or message is handled.
     expect(leadership.state).toBe('leading');
     expect(leadership.remainingMs).toBeGreaterThan(STOP - TTL / 2);
-    main.goOn();
+    main.resume();
     await world.advance(TTL);
     expect(leadership.state).toBe('leading');
   });
@@ -55,7 +55,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
   it('renews for blockedMaxMs after the last sign of life, and no longer', async () => {
     const client = await main.connect({ blockedMaxMs: 3_000 });
     const leadership = await lead(world, client);
-    main.standStill();
+    main.stall();
     await world.advance(3_000);
     const renewals = cluster.commands('lease-renew').length;
     expect(renewals).toBeGreaterThan(0);
@@ -68,7 +68,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);
     cluster.node(1).answerDelayMs = 1_000;
-    main.standStill();
+    main.stall();
     let sentAtMs = 0;
     for (let turn = 0; turn < 200; turn += 1) {
       await world.advance(50);
@@ -94,9 +94,9 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     const client = await main.connect({ blockedMaxMs: 10 * TTL });
     const leadership = await lead(world, client);
     await world.advance(TTL);
-    main.standStill();
-    cluster.state.markEnding('e');
-    // The lease goes on, the successor is let in when it would have ended without more renewals.
+    main.stall();
+    cluster.state.evict('e');
+    // The lease is still renewed, but the grant ends at the deadline it had when evicted.
     await world.advance(STOP + 1);
     expect(leadership.held).toBe(false);
   });
@@ -105,7 +105,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     const client = await main.connect();
     const leadership = await lead(world, client);
     for (const connection of cluster.node(1).connections) connection.watches.clear();
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     await world.advance(TTL / 4 + 300);
     expect(leadership.signal.reason).toMatchObject({ reason: 'revoked' });
   });
@@ -131,7 +131,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     const granting = watchOutcome(client.lease());
     await world.advance(3 * TTL);
     expect(valueOf(granting).held).toBe(true);
-    expect(world.logged.at(-1)?.message).toMatch(/the main thread renews from now on/);
+    expect(world.logged.at(-1)?.event).toBe('keep_alive_ended');
   });
 
   it('rule 18: ends the process whose main thread stands still with work past its lease', async () => {
@@ -139,7 +139,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     const options = { candidate: 'a', ttlMs: TTL, onStuck: 'exit' } as const;
     watchOutcome(client.election('e').run(options, () => new Promise(() => undefined)));
     await world.advance(20);
-    main.standStill();
+    main.stall();
     await world.advance(holdMs(TTL) - 20);
     expect(main.killedAtMs).toEqual([]);
     await world.advance(1_100);

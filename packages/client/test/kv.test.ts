@@ -41,7 +41,7 @@ const page = (keys: readonly string[], cursor: string | undefined): ReplyBody =>
   result: { type: 'range', revision: 9 as Revision, records: keys.map(record), cursor },
 });
 
-/** Answers the pages of a range; `undefined`: the cursor is gone. */
+/** Serves the pages of a range. `undefined` stands for an expired cursor. */
 function servePages(...pages: (ReplyBody | undefined)[]): ClientRequest[] {
   const asked: ClientRequest[] = [];
   cluster.node(1).script = (request, usual) => {

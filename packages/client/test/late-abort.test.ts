@@ -5,7 +5,7 @@ import { TTL } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** Runs a body whose signal aborts so many microtasks after the answer that grants it. */
+/** Runs a body whose signal aborts `ticks` microtasks after the grant arrives. */
 async function heldAtBegin(kind: 'lock' | 'election', ticks: number): Promise<boolean | undefined> {
   const world = new World();
   const cluster = new FakeCluster(world);
@@ -43,7 +43,7 @@ it.each(['lock', 'election'] as const)(
   async (kind) => {
     const begun: (boolean | undefined)[] = [];
     for (let ticks = 0; ticks < 40; ticks += 1) begun.push(await heldAtBegin(kind, ticks));
-    // From an abort before the grant is known to one after the body has begun.
+    // Covers aborts both before the grant and after the body starts.
     expect(new Set(begun)).toEqual(new Set([undefined, true]));
   },
 );

@@ -20,7 +20,7 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1], silenceMs: 1_000 });
 });
 
-const leader = () => cluster.state.elections.get('e')?.leader;
+const leader = () => cluster.state.election('e')?.leader;
 
 function codeOf(call: () => void): string {
   try {
@@ -33,7 +33,7 @@ function codeOf(call: () => void): string {
 }
 
 function isolate(): void {
-  for (const node of cluster.nodes) node.frozen = true;
+  for (const node of cluster.nodes) node.freeze();
 }
 
 async function resign(leadership: Leadership): Promise<void> {
@@ -104,7 +104,7 @@ describe('a leadership', () => {
   it('a late renewal cannot revive it, nor an answer that comes after the deadline', async () => {
     const leadership = await lead(world, client);
     await world.advance(2_000);
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.node(2).down = true;
     cluster.node(3).down = true;
     await world.advance(STOP);
@@ -123,7 +123,7 @@ describe('a leadership', () => {
     await world.advance(leadership.remainingMs - 1);
     expect(events).toEqual([]);
     await world.advance(2);
-    // The state has changed before anybody hears of it.
+    // The state changes before listeners run.
     expect(events).toEqual(['lost']);
     expect(leadership.signal.reason).toMatchObject({
       code: 'LEADERSHIP_LOST',
@@ -187,11 +187,11 @@ describe('a leadership', () => {
 
   it('ends at once when the server marks it as ending, and lets the successor in', async () => {
     const leadership = await lead(world, client);
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     cluster.publish();
     await world.advance(5);
     expect(leadership.signal.reason).toMatchObject({ reason: 'revoked' });
-    // Not under running work: the acknowledgement is the caller's resignation.
+    // The grant is not released until the caller resigns.
     expect(leader()?.holder).toBe(leadership.holder);
     await resign(leadership);
     expect(leader()).toBeUndefined();
@@ -202,10 +202,7 @@ describe('a leadership', () => {
     async (how) => {
       const leadership = await lead(world, client);
       for (const connection of cluster.node(1).connections) connection.watches.clear();
-      const election = cluster.state.elections.get('e');
-      if (election?.leader !== undefined) {
-        election.leader = how === 'gone' ? undefined : { ...election.leader, ending: true };
-      }
+      cluster.state.silently(() => cluster.state.evict('e', { now: how === 'gone' }));
       await world.advance(2_800);
       expect(leadership.signal.reason).toMatchObject({ reason: 'revoked' });
     },
@@ -217,7 +214,7 @@ describe('a leadership', () => {
     const campaigning = client.election('e').campaign({ candidate: 'b', ttlMs: 6_000 });
     const waiting = watchOutcome(campaigning);
     await world.advance(20);
-    // The renewal is applied while it still waits; its answer is held back past the grant.
+    // The renewal is applied while the campaign is queued, and its reply arrives after the grant.
     const late: (() => void)[] = [];
     cluster.node(1).script = (request, usual, connection) => {
       const body = usual();
@@ -251,8 +248,7 @@ describe('a leadership', () => {
     };
     const waiting = watchOutcome(client.election('e').campaign({ candidate: 'b', ttlMs: 4_000 }));
     await world.advance(100);
-    const election = cluster.state.elections.get('e');
-    if (election?.leader !== undefined) election.leader = { ...election.leader, ending: true };
+    cluster.state.silently(() => cluster.state.evict('e'));
     await world.advance(1_050);
     cluster.node(1).script = undefined;
     expect(late.length).toBeGreaterThan(1);
@@ -266,8 +262,7 @@ describe('a leadership', () => {
     const put = watchOutcome(leadership.guard.put('cursor', '1'));
     await world.advance(5);
     expect(valueOf(put).version).toBe(1);
-    const election = cluster.state.elections.get('e');
-    if (election !== undefined) election.leader = undefined;
+    cluster.state.silently(() => cluster.state.evict('e', { now: true }));
     const refused = watchOutcome(leadership.guard.put('cursor', '2'));
     await world.advance(5);
     expect(errorOf(refused)).toMatchObject({ code: 'FENCED', class: 'rejected', retryable: false });

@@ -26,7 +26,7 @@ async function grant(options: LeaseOptions = {}): Promise<Lease> {
   return valueOf(granting);
 }
 
-/** When the grant of this lease left, in true time. */
+/** The send time from which the lease's deadline is counted. */
 const sentAt = (lease: Lease): number => world.nowMs + lease.remainingMs - STOP;
 
 describe('a lease', () => {
@@ -74,7 +74,7 @@ describe('a lease', () => {
   it('K-056, K-060: is lost by the local clock alone, before the TTL has passed', async () => {
     const lease = await grant();
     const sent = sentAt(lease);
-    for (const node of cluster.nodes) node.frozen = true;
+    for (const node of cluster.nodes) node.freeze();
     const before = sent + STOP - world.nowMs;
     await world.advance(before - 1);
     expect(lease.held).toBe(true);
@@ -89,7 +89,7 @@ describe('a lease', () => {
     const lease = await grant();
     await world.advance(2_800);
     const lastSent = (cluster.commands('lease-renew').at(-1)?.atMs ?? 0) - 1;
-    for (const node of cluster.nodes) node.frozen = true;
+    for (const node of cluster.nodes) node.freeze();
     await world.advance(lastSent + STOP - world.nowMs - 1);
     expect(lease.held).toBe(true);
     await world.advance(2);
@@ -98,11 +98,11 @@ describe('a lease', () => {
 
   it('a late answer counts by the send time of its own attempt', async () => {
     const lease = await grant();
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.node(2).down = true;
     cluster.node(3).down = true;
     await world.advance(2_800);
-    // The first attempt left between 2,250 and 2,750 ms; its answer comes at 6,000.
+    // The first attempt is sent between 2,250 and 2,750 ms and answered at 6,000 ms.
     const grantSent = sentAt(lease);
     await world.advance(6_000 - (world.nowMs - grantSent));
     const calls = cluster.commands('lease-renew').length;
@@ -116,7 +116,7 @@ describe('a lease', () => {
 
   it('K-057, K-065: an attempt that hangs is followed by another, at another node', async () => {
     const lease = await grant();
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.elect(2);
     await world.advance(6_000);
     expect(lease.held).toBe(true);
@@ -133,7 +133,7 @@ describe('a lease', () => {
     while (cluster.commands('lease-renew').length < 2) await world.advance(10);
     const [overtaken, above] = cluster.commands('lease-renew').map(({ atMs }) => atMs);
     expect((above ?? 0) - (overtaken ?? 0)).toBe(402);
-    // Answered, yet nothing moved.
+    // The reply did not extend the deadline.
     expect(sentAt(lease)).toBeCloseTo(counted, 6);
     expect(cluster.state.leases.get(lease.id)?.attempt).toBe(4);
     await world.advance(410);
@@ -152,7 +152,7 @@ describe('a lease', () => {
     };
     await world.advance(counted + STOP - world.nowMs + 1);
     expect(lease.signal.reason).toMatchObject({ reason: 'expired' });
-    // Never a tight loop.
+    // Retries back off.
     expect(cluster.commands('lease-renew').length).toBeLessThan(60);
   });
 
@@ -176,7 +176,7 @@ describe('a lease', () => {
     const lease = await grant();
     await world.advance(1_000);
     const before = lease.remainingMs;
-    // The answer to a renewal waits while the loop is blocked: it counts once it is read.
+    // A renewal reply counts only once the event loop has read it.
     world.block(3_000);
     expect(lease.remainingMs).toBeCloseTo(before - 3_000, 6);
     world.block(before - 3_000);
@@ -208,14 +208,13 @@ describe('a lease', () => {
 
   it('is lost when somebody else revoked it, though it still lives', async () => {
     const lease = await grant();
-    const record = cluster.state.leases.get(lease.id);
-    if (record !== undefined) record.ending = true;
+    cluster.state.editLease(lease.id, { ending: true });
     await world.advance(2_800);
     expect(lease.signal.reason).toMatchObject({ reason: 'revoked' });
   });
 
   it('K-054: that took longer to grant than it is worth is given back', async () => {
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.node(2).down = true;
     cluster.node(3).down = true;
     const granting = watchOutcome(client.lease({ ttlMs: 2_000, timeoutMs: 20_000 }));
@@ -229,7 +228,7 @@ describe('a lease', () => {
 
   it('K-055: revoked is over at once, whatever answers still come', async () => {
     const lease = await grant();
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     await world.advance(2_800);
     const revoking = watchOutcome(lease.revoke());
     expect(lease.held).toBe(false);
@@ -299,9 +298,7 @@ describe('a lease', () => {
 
   it('warns when its TTL may not outlive a Raft fail-over', async () => {
     await grant({ ttlMs: 2_000 });
-    expect(world.logged.map(({ message }) => message)).toContain(
-      'a lease with this TTL may expire during a Raft failover',
-    );
+    expect(world.logged).toContainEqual({ level: 'warn', event: 'short_ttl' });
   });
 
   it('is lost when its client closes', async () => {

@@ -18,14 +18,14 @@ beforeEach(async () => {
   stop = new AbortController();
 });
 
-const holder = () => cluster.state.elections.get('nightly')?.leader;
+const holder = () => cluster.state.election('nightly')?.leader;
 
 function run<T>(body: (lock: HeldLock) => Promise<T> | T, options: LockRunOptions = {}) {
   const all = { ttlMs: TTL, signal: stop.signal, ...options };
   return watchOutcome(client.lock('nightly').run(all, body));
 }
 
-/** What a job does that takes `ms` to come to a halt once it is told to stop. */
+/** A job that takes `ms` to stop after its signal aborts. */
 function stopsWithin(ms: number, { signal }: HeldLock): Promise<void> {
   return new Promise((resolve) => {
     signal.addEventListener('abort', () => world.after(ms, resolve), { once: true });
@@ -34,7 +34,7 @@ function stopsWithin(ms: number, { signal }: HeldLock): Promise<void> {
 
 /** An operator ends the grant: the successor waits for the holder. */
 function evict(): void {
-  cluster.state.markEnding('nightly');
+  cluster.state.evict('nightly');
   cluster.publish();
 }
 

@@ -18,12 +18,12 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1], silenceMs: 1_000, label: 'host-a' });
 });
 
-const queue = () => cluster.state.elections.get('nightly')?.queue ?? [];
-const holder = () => cluster.state.elections.get('nightly')?.leader;
+const queue = () => cluster.state.election('nightly')?.queue ?? [];
+const holder = () => cluster.state.election('nightly')?.leader;
 const acquire = (options: LockOptions = {}) =>
   watchOutcome(client.lock('nightly').acquire({ ttlMs: TTL, ...options }));
 
-/** The lock where nobody else has it. */
+/** Acquires a free lock. */
 async function held(options: LockOptions = {}): Promise<HeldLock> {
   const acquiring = acquire(options);
   await world.advance(20);

@@ -21,7 +21,7 @@ describe('rule 8: an event loop that stood still', () => {
     leadership.on('state', (state) => seen.push(state));
     await world.advance(TTL / 20);
     world.block(TTL * 0.35);
-    // Nothing has run yet: whoever asks first finds it so.
+    // The getter detects the stall before any timer runs.
     expect(leadership.state).toBe('suspect');
     expect(() => leadership.assertHeld()).toThrow(
       expect.objectContaining({ code: 'LEADERSHIP_SUSPECT' }),

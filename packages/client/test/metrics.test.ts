@@ -34,7 +34,7 @@ it('show what is held, how long it took, and how its renewals go', async () => {
   expect(acquired).toBe(1);
   expect(acquireMs).toBeGreaterThanOrEqual(5_000);
   expect(acquireMs).toBeLessThan(5_020);
-  // There and back in the harness: 2 ms.
+  // A round trip takes 2 ms in the harness.
   expect(renewals).toMatchObject({ missed: 0, roundTripMs: 2, roundTripMaxMs: 2 });
   expect(renewals.acknowledged).toBeGreaterThan(0);
 });
@@ -76,8 +76,7 @@ it('count doubt, missed acknowledgements and losses by their reason', async () =
   expect(suspectMs).toBeLessThan(TTL / 2);
   expect(renewals.missed).toBeGreaterThan(0);
   expect(ended).toEqual({});
-  const election = cluster.state.elections.get('e');
-  if (election !== undefined) election.leader = undefined;
+  cluster.state.silently(() => cluster.state.evict('e', { now: true }));
   watchOutcome(leadership.guard.put('cursor', '1'));
   await world.advance(10);
   expect(client.metrics()).toMatchObject({

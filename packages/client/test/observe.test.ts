@@ -104,7 +104,7 @@ describe('an observer', () => {
     cluster.node(1).script = undefined;
     cluster.state.compactedBelow = 1;
     await world.advance(10_000);
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     cluster.publish();
     await world.advance(10);
     expect(valueOf(waiting).value?.leader?.ending).toBe(true);
@@ -114,7 +114,7 @@ describe('an observer', () => {
     await lead(world, other);
     const views = client.election('e').observe();
     await next(views);
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     cluster.publish();
     const outcome = watchOutcome(views.next());
     await world.advance(10);

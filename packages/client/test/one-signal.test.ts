@@ -6,7 +6,7 @@ import { FakeCluster } from './harness/cluster.js';
 import { watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** Node.js warns of a leak from 11 on. */
+/** Node.js warns about more than 10 listeners. */
 const COUNT = 20;
 
 let world: World;

@@ -6,8 +6,8 @@ import { lead } from './harness/lead.js';
 import { watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-// From the moment at which the word is applied the successor waits only for the lease as it stood:
-// a handle of the same client must be over before the word leaves (found by the storm, L4).
+// Once the command is applied, renewals no longer delay the successor. The client must therefore
+// end its own handle before it sends the command.
 it.each([
   ['revokes its lease', (client: Client, { lease }: Leadership) => client.revokeLease(lease)],
   [

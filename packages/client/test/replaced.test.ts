@@ -17,13 +17,13 @@ beforeEach(async () => {
   client = await cluster.connect();
 });
 
-/** A backup was restored, or a new cluster forced: the same addresses, another cluster. */
+/** Puts a new cluster at the same addresses, as a restore does. */
 function replace(): void {
   cluster.clusterId = 'anew';
   for (const node of cluster.nodes) node.dropConnections();
 }
 
-/** The whole cluster is down, but for one address, which belongs to another one meanwhile. */
+/** Stops the cluster and gives one of its addresses to another cluster. */
 function loseAllButOne(): void {
   cluster.node(1).formerCluster = 'another';
   cluster.node(1).dropConnections();
@@ -53,7 +53,7 @@ describe('the client of a cluster that was replaced', () => {
     });
     await world.advance(100);
     for (const observing of observed) {
-      // Some tell of the present state first.
+      // Some iterators yield the current state first.
       const reading = async (): Promise<void> => {
         for await (const view of observing) void view;
       };

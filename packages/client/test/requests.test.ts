@@ -1,6 +1,7 @@
 import type { ReplyBody } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { FakeCluster } from './harness/cluster.js';
+import { lead } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
@@ -60,7 +61,7 @@ describe('a call', () => {
     const put = watchOutcome(client.put('k', 'v'));
     await world.advance(1_000);
     expect(valueOf(put).version).toBe(1);
-    // It may ask around, but takes nobody for the leader on the word of an older term.
+    // The client may probe other nodes, but ignores a redirect from an older term.
     const commands = cluster.received.filter(({ request }) => request.type === 'command');
     expect(new Set(commands.map(({ node }) => node.id))).toEqual(new Set(['n1']));
   });
@@ -79,7 +80,7 @@ describe('a call', () => {
 
   it('K-065: leaves a node that is silent for another one, over a new connection', async () => {
     const client = await cluster.connect({ to: [1], silenceMs: 1_000 });
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     const put = watchOutcome(client.put('k', 'v'));
     await world.advance(500);
     cluster.elect(2);
@@ -117,7 +118,7 @@ describe('a call', () => {
     let runFirstCopy: (() => ReplyBody) | undefined;
     cluster.node(1).script = (_request, usual) => {
       runFirstCopy = usual;
-      // A leader without room asks no session: it refuses a write before it is proposed.
+      // The leader checks the quota before proposing, so deduplication does not apply.
       cluster.node(1).script = () => refusal('QUOTA_EXCEEDED');
       cluster.node(1).dropConnections();
       return undefined;
@@ -141,7 +142,7 @@ describe('a call', () => {
 
   it('that only reads is never indeterminate', async () => {
     const client = await cluster.connect({ to: [1] });
-    for (const node of cluster.nodes) node.frozen = true;
+    for (const node of cluster.nodes) node.freeze();
     const get = watchOutcome(client.get('k', { timeoutMs: 3_000 }));
     await world.advance(3_000);
     expect(errorOf(get)).toMatchObject({ code: 'UNAVAILABLE', class: 'rejected' });
@@ -213,7 +214,7 @@ describe('a call', () => {
 
   it('waits for the window, and the queue for it is bounded', async () => {
     const client = await cluster.connect({ to: [1], waitingMax: 10 });
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     const puts = Array.from({ length: 1_035 }, () => watchOutcome(client.put('k', 'v')));
     await world.advance(5);
     expect(errorOf(puts[1_034] ?? { now: { state: 'pending' } }).code).toBe('TOO_MANY_REQUESTS');
@@ -225,7 +226,7 @@ describe('a call', () => {
 
   it('is refused where too many bytes are pending, but never what keeps leases', async () => {
     const client = await cluster.connect({ to: [1], pendingBytesMax: 1_000, waitingMax: 2 });
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     const puts = Array.from({ length: 3 }, () => watchOutcome(client.put('k', 'v'.repeat(400))));
     await world.settle();
     expect(errorOf(puts[2] ?? { now: { state: 'pending' } }).code).toBe('TOO_MANY_REQUESTS');
@@ -318,7 +319,7 @@ const refusedFor = (what: string): ReplyBody => ({
 });
 const NO_ROOM = refusedFor('sessionsMax');
 
-/** Cluster time under which the last such command's session was opened. */
+/** The session open time of the last command of this type. */
 function openedAt(type: string): number | undefined {
   const commands = cluster.received.flatMap(({ request }) =>
     request.type === 'command' && request.logged.command.type === type ? [request] : [],
@@ -332,9 +333,7 @@ describe('a session', () => {
     const first = watchOutcome(client.put('k', 'v'));
     await world.advance(10);
     valueOf(first);
-    for (const key of cluster.state.replies.keys()) {
-      cluster.state.expiredSessions.add(key.split('/')[0] ?? '');
-    }
+    cluster.state.expireSessions();
     const refused = watchOutcome(client.put('k', 'w'));
     await world.advance(10);
     expect(errorOf(refused)).toMatchObject({
@@ -352,9 +351,7 @@ describe('a session', () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = (_request, usual) => {
       usual();
-      for (const key of cluster.state.replies.keys()) {
-        cluster.state.expiredSessions.add(key.split('/')[0] ?? '');
-      }
+      cluster.state.expireSessions();
       cluster.node(1).script = undefined;
       cluster.node(1).dropConnections();
       return undefined;
@@ -378,7 +375,7 @@ describe('a session', () => {
     const client = await cluster.connect({ to: [1] });
     let runFirstCopy: (() => ReplyBody) | undefined;
     cluster.node(1).script = (_request, usual) => {
-      // It is in the log of a leader that is cut off, and will be decided much later.
+      // The first copy is in a partitioned leader's log and commits much later.
       runFirstCopy = usual;
       cluster.node(1).script = () => NO_ROOM;
       cluster.node(1).dropConnections();
@@ -456,7 +453,7 @@ describe('a session', () => {
     expect(valueOf(put).version).toBe(1);
     expect(openedAt('put')).toBe(5_000);
     expect(cluster.commands('put')[0]?.atMs).toBeGreaterThan(nowMs);
-    // Nobody wants a time any more.
+    // No call needs the cluster time any more, so dialing stops.
     const after = cluster.nodes.map((node) => node.dials);
     await world.advance(60_000);
     expect(cluster.nodes.map((node) => node.dials)).toEqual(after);
@@ -473,6 +470,7 @@ describe('a session', () => {
   });
 
   it('is never opened twice with a time under which it has expired', async () => {
+    await world.advance(60_000);
     const client = await cluster.connect({ to: [1] });
     for (const node of cluster.nodes) {
       node.clusterTime = () => 1_000;
@@ -501,17 +499,16 @@ describe('a session', () => {
     await world.advance(10);
     valueOf(granting);
     const opened = openedAt('lease-grant') ?? 0;
-    for (const key of cluster.state.replies.keys()) {
-      cluster.state.expiredSessions.add(key.split('/')[0] ?? '');
-    }
+    cluster.state.expireSessions();
     const refused = watchOutcome(client.fenceAdvance('r', 'e', 1n));
     await world.advance(10);
     expect(errorOf(refused).code).toBe('SESSION_EXPIRED');
     await world.advance(20 * 60_000);
-    const again = watchOutcome(client.fenceAdvance('r', 'e', 1n));
+    const { token } = await lead(world, await cluster.connect({ to: [1] }));
+    const again = watchOutcome(client.fenceAdvance('r', 'e', token));
     await world.advance(20);
     valueOf(again);
-    // The cluster would open none with a time of ten minutes ago.
+    // The cluster rejects an open time that is ten minutes old.
     expect((openedAt('fence-advance') ?? 0) - opened).toBeGreaterThan(11 * 60_000);
   });
 

@@ -21,14 +21,14 @@ beforeEach(async () => {
   log = [];
 });
 
-const leader = () => cluster.state.elections.get('e')?.leader;
+const leader = () => cluster.state.election('e')?.leader;
 
 function run(body: RunBody, options: Partial<RunOptions> = {}) {
   const all = { candidate: 'a', ttlMs: TTL, signal: stop.signal, ...options };
   return watchOutcome(client.election('e').run(all, body));
 }
 
-/** Works until told to stop, and notes by token when it began and ended. */
+/** Runs until aborted, and logs its start and stop with the token. */
 const work: RunBody = async (leadership) => {
   log.push(`start ${leadership.token}`);
   await aborted(leadership);
@@ -89,7 +89,7 @@ describe('run', () => {
     await world.advance(20);
     valueOf(running);
     expect(log).toEqual([]);
-    expect(cluster.state.elections.get('e')?.queue).toEqual([]);
+    expect(cluster.state.election('e')?.queue).toEqual([]);
   });
 
   it('rule 7: on loss the state changes, then the signal, then the body ends, then it releases', async () => {
@@ -105,10 +105,10 @@ describe('run', () => {
       });
     });
     await world.advance(20);
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     cluster.publish();
     await world.advance(400);
-    // Ended by somebody else: its successor waits for this acknowledgement or the expiry.
+    // After an eviction, the successor waits for this withdrawal or for expiry.
     expect(cluster.commands('withdraw')).toHaveLength(0);
     await world.advance(200);
     expect(log.slice(0, 2)).toEqual(['signal, state lost', 'body ends, withdrawn 0']);
@@ -148,7 +148,7 @@ describe('run', () => {
     stop.abort();
     await world.advance(250);
     expect(written).toEqual(['1', '2', '3']);
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     cluster.publish();
     await world.advance(200);
     expect(written).toEqual(['1', '2', '3']);
@@ -207,7 +207,7 @@ describe('run', () => {
   });
 
   it.each<[string, RunBody]>([
-    // Below what a TTL leaves, but never there by the time that the body begins.
+    // Within the TTL, but more than remains when the body starts.
     ['asks for nearly all of its TTL', (leadership) => leadership.assertHeld(8_601)],
     [
       'is evicted as soon as it begins',
@@ -247,7 +247,7 @@ describe('run', () => {
   it('leaves leadership to expire when the body ignores the abort, and says so', async () => {
     const running = run(() => new Promise(() => undefined), { stuckAfterMs: 5_000 });
     await world.advance(20);
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     cluster.publish();
     await world.advance(4_900);
     expect(running.now.state).toBe('pending');

@@ -8,7 +8,6 @@ import { World } from './harness/world.js';
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
-/** What the cluster has, and how often it was told so. */
 let permits: number;
 let configured: ClientCommand[];
 
@@ -99,7 +98,7 @@ describe('a semaphore', () => {
   });
 
   it('waits no longer than it is told to, also where nobody answers for its permits', async () => {
-    for (const node of cluster.nodes) node.frozen = true;
+    for (const node of cluster.nodes) node.freeze();
     const waiting = watchOutcome(client.semaphore('e', { permits: 2 }).acquire({ waitMs: 500 }));
     await world.advance(490);
     expect(waiting.now.state).toBe('pending');
@@ -117,6 +116,6 @@ describe('a semaphore', () => {
     const waiting = watchOutcome(client.lock('e').acquire({ onQueued }));
     await world.advance(50);
     expect(waiting.now).toEqual({ state: 'rejected', error: own });
-    expect(cluster.state.elections.get('e')?.queue).toEqual([]);
+    expect(cluster.state.election('e')?.queue).toEqual([]);
   });
 });

@@ -12,7 +12,6 @@ const PARTS = 30;
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
-/** Parts asked for and not read yet, at most. */
 let ahead: number;
 let read: SnapshotPart[];
 
@@ -55,7 +54,7 @@ function partOf(part: number): ReplyBody {
 
 const bytesOf = (part: number): Buffer => Buffer.from(`part ${part}`);
 
-/** Reads on while time passes; resolves to what ended it. */
+/** Reads the snapshot while time advances, and returns the outcome. */
 async function readAll(stopAfter = Number.POSITIVE_INFINITY): Promise<unknown> {
   let ended: unknown = 'reading';
   const reading = async (): Promise<void> => {

@@ -3,9 +3,9 @@ import type { Client } from '../src/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
-import { World } from './harness/world.js';
+import { CLIENT_HOST, World } from './harness/world.js';
 
-/** Longer than any silence that a client bears, and far below a quarter of the TTL. */
+/** Longer than the silence timeout and well below a quarter of the TTL. */
 const BLOCK_MS = 1_800;
 
 let world: World;
@@ -18,11 +18,11 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1] });
 });
 
-/** A call has left, and is answered while this process stands still. */
+/** Sends a call whose reply arrives while the client is blocked. */
 async function blockWithCall(ms = BLOCK_MS): Promise<void> {
   watchOutcome(client.put('k', 'v'));
   await world.settle();
-  await world.blockBesideOthers(ms);
+  await world.blockClients(ms);
 }
 
 describe('a process that stood still reads what came meanwhile before it judges, so that', () => {
@@ -47,7 +47,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
   it('a call that had not even left counts its silence from when it did', async () => {
     const dialled = cluster.nodes.map(({ dials }) => dials);
     const put = watchOutcome(client.put('k', 'v'));
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     await world.advance(1_000);
     valueOf(put);
     expect(cluster.nodes.map(({ dials }) => dials)).toEqual(dialled);
@@ -56,7 +56,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
   it('a call that was answered in time has its answer, though its time is over', async () => {
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));
     await world.settle();
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     expect(valueOf(put).version).toBe(1);
   });
 
@@ -64,7 +64,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
     const acquiring = watchOutcome(client.lock('l').acquire({ ttlMs: TTL, waitMs: 1_000 }));
     await world.advance(3);
     expect(acquiring.now.state).toBe('pending');
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     await world.advance(5);
     expect(valueOf(acquiring).held).toBe(true);
   });
@@ -73,12 +73,14 @@ describe('a process that stood still reads what came meanwhile before it judges,
     let checks = 0;
     const health = (): Promise<boolean> => {
       checks += 1;
-      return new Promise((resolve) => world.deliver(1, () => resolve(true)));
+      return new Promise((resolve) =>
+        world.network.send('service', CLIENT_HOST, () => resolve(true)),
+      );
     };
     const leadership = await lead(world, client, { health, healthTimeoutMs: 1_000 });
     const before = checks;
     while (checks === before) await world.advance(0.5);
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     await world.advance(10);
     expect(leadership.held).toBe(true);
   });
@@ -87,7 +89,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
     const leadership = await lead(world, client, { onSuspect: 'abort' });
     const renewals = cluster.commands('lease-renew').length;
     while (cluster.commands('lease-renew').length === renewals) await world.advance(1);
-    await world.blockBesideOthers(TTL * 0.24);
+    await world.blockClients(TTL * 0.24);
     await world.advance(10);
     expect(leadership.held).toBe(true);
   });
@@ -95,7 +97,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
   it('a node that has welcomed it is not dialled again', async () => {
     const { dials } = cluster.node(2);
     const connecting = watchOutcome(cluster.connect({ to: [2], connectTimeoutMs: 1_000 }));
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     await world.advance(20);
     valueOf(connecting);
     expect(cluster.node(2).dials).toBe(dials + 1);
@@ -107,7 +109,7 @@ describe('a process that stood still', () => {
     const leadership = await lead(world, client);
     const renewals = cluster.commands('lease-renew').length;
     while (cluster.commands('lease-renew').length === renewals) await world.advance(1);
-    await world.blockBesideOthers(TTL * 0.7);
+    await world.blockClients(TTL * 0.7);
     expect(cluster.state.leases.size).toBe(1);
     expect(leadership.held).toBe(false);
   });
@@ -115,18 +117,18 @@ describe('a process that stood still', () => {
   it('leaves a node that said nothing meanwhile at once', async () => {
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: BLOCK_MS + 500 }));
     await world.settle();
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.elect(2);
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     await world.advance(400);
     valueOf(put);
   });
 
   it('tells a call that had no answer that its time is over', async () => {
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));
     await world.settle();
-    await world.blockBesideOthers(BLOCK_MS);
+    await world.blockClients(BLOCK_MS);
     expect(errorOf(put).code).toBe('OUTCOME_UNKNOWN');
   });
 });

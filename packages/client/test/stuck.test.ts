@@ -20,7 +20,7 @@ beforeEach(async () => {
   stop = new AbortController();
 });
 
-/** Runs under onStuck exit, unless told otherwise. */
+/** Defaults to `onStuck: 'exit'`. */
 function run(body: () => Promise<void>, options: Partial<RunOptions> = {}) {
   const { signal } = stop;
   const all: RunOptions = { candidate: 'a', ttlMs: TTL, signal, onStuck: 'exit', ...options };
@@ -30,7 +30,7 @@ function run(body: () => Promise<void>, options: Partial<RunOptions> = {}) {
 const forever = (): Promise<void> => new Promise(() => undefined);
 
 function isolate(): void {
-  for (const node of cluster.nodes) node.frozen = true;
+  for (const node of cluster.nodes) node.freeze();
 }
 
 describe('rule 18: onStuck exit', () => {
@@ -42,7 +42,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toEqual([]);
     await world.advance(20);
     expect(world.exits).toHaveLength(1);
-    // Granted within the first 20 ms: before anybody else could have it.
+    // The grant came within 20 ms, so this is before a successor could lead.
     expect(world.exits[0]).toBeLessThan(20 + TTL);
   });
 
@@ -78,11 +78,11 @@ describe('rule 18: onStuck exit', () => {
   it('ends it in time also where a renewal tells of the eviction before the push does', async () => {
     run(forever);
     await world.advance(20);
-    const passesAtMs = [...cluster.state.leases.values()][0]?.expiresAtMs ?? 0;
+    const passesAtMs = world.nowMs + [...cluster.state.leases.values()][0].remainingMs;
     await world.advance(2_000);
-    // As from a node that lags behind the leader.
+    // Simulates a node that lags behind the leader.
     for (const node of cluster.nodes) for (const one of node.connections) one.watches.clear();
-    cluster.state.markEnding('e');
+    cluster.state.evict('e');
     await world.advance(3 * TTL);
     expect(world.exits).toHaveLength(1);
     expect(world.exits[0]).toBeLessThanOrEqual(passesAtMs);

@@ -28,7 +28,7 @@ beforeEach(async () => {
 
 afterEach(() => unsubscribe());
 
-/** Notes the start, the settled end and the error of each operation of one channel. */
+/** Records the start, end and error events of one channel. */
 function subscribe(name: string): () => void {
   const note = (event: string) => (message: unknown) => {
     const { operation, serverAddress, serverPort } = message as TracedOperation;

@@ -36,7 +36,7 @@ async function read(watch: Subscription<WatchEvent>, count: number): Promise<str
   return seen;
 }
 
-/** Every node has as many watches as it takes. */
+/** Rejects new watches, as a node at its watch limit does. */
 function refuseWatches(): { count: number } {
   const refused = { count: 0 };
   for (const node of cluster.nodes) {
@@ -95,11 +95,11 @@ describe('a watch', () => {
         },
       },
     );
-    // Both leave in one frame, and so do the answers.
+    // Both requests share a frame, and so do the replies.
     const reading = watchOutcome(client.get('a'));
     await world.advance(10);
     expect(valueOf(reading)).toBeUndefined();
-    expect(world.logged).toContainEqual({ level: 'error', message: 'a listener failed' });
+    expect(world.logged).toContainEqual({ level: 'error', event: 'listener_failed' });
     await put('a');
     expect(await read(opening, 1)).toEqual(['1 put a']);
   });
@@ -131,7 +131,7 @@ describe('a watch', () => {
     const [connection] = cluster.node(1).connections;
     connection?.endWatches({ code: 'WATCH_INTERRUPTED', message: 'no leader', details: {} });
     await world.advance(500);
-    // Not at the node that is cut off from its leader, but at another one.
+    // The watch moves away from the partitioned node.
     expect(cluster.node(1).connections.every(({ watches }) => watches.size === 0)).toBe(true);
     await put('b');
     expect(await read(watch, 2)).toEqual(['1 put a', '2 put b']);
@@ -230,16 +230,14 @@ describe('a watch', () => {
   it('finds out by itself that an idle connection is dead', async () => {
     const watch = client.watch({ prefix: '' });
     await world.advance(5);
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.elect(2);
-    cluster.state.history.push({ revision: 1 as Revision, events: [putEvent('a', 1)] });
-    cluster.state.revision = 1;
+    cluster.state.put('a');
     const next = watchOutcome(watch.next());
     await world.advance(10_000);
     expect(valueOf(next).value).toMatchObject({ revision: 1 });
   });
 
-  // Storm seed 0x74b87deb: it stood still for ever.
   it('goes elsewhere when a connection falls silent that is used no more but for it', async () => {
     const first = client.watch({ prefix: '' });
     const second = client.watch({ prefix: '' });
@@ -248,10 +246,9 @@ describe('a watch', () => {
     const [one] = connection?.watches.keys() ?? [];
     connection?.endWatch(one ?? 0, { code: 'WATCH_INTERRUPTED', message: 'end', details: {} });
     await world.advance(500);
-    cluster.node(1).frozen = true;
+    cluster.node(1).freeze();
     cluster.elect(2);
-    cluster.state.history.push({ revision: 1 as Revision, events: [putEvent('a', 1)] });
-    cluster.state.revision = 1;
+    cluster.state.put('a');
     const shown = [watchOutcome(first.next()), watchOutcome(second.next())];
     await world.advance(10_000);
     for (const next of shown) expect(valueOf(next).value).toMatchObject({ revision: 1 });

@@ -18,7 +18,7 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1], silenceMs: 1_000 });
 });
 
-/** From now on the only node there is has no room for another watch. */
+/** Rejects new watches, as a node at its watch limit does. */
 function refuseWatches(): void {
   for (const node of cluster.nodes) {
     node.script = (request, usual) =>
@@ -26,7 +26,7 @@ function refuseWatches(): void {
   }
 }
 
-/** How often a node was asked for pushes, or instead of them. */
+/** Counts watch requests and the polls that replace them. */
 function asked(): number {
   return cluster.received.filter(({ request }) => {
     return request.type === 'watch' || request.type === 'query';
@@ -59,7 +59,7 @@ it('a leader without pushes asks less and less, and gets them once there is room
   expect(asked()).toBeLessThan(20);
   for (const node of cluster.nodes) node.script = undefined;
   await world.advance(10_000);
-  cluster.state.markEnding('e');
+  cluster.state.evict('e');
   cluster.publish();
   await world.advance(5);
   expect(leadership.signal.reason).toMatchObject({ reason: 'revoked' });

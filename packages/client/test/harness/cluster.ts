@@ -8,32 +8,30 @@ import type {
   WatchTarget,
 } from '@raftd/protocol';
 import { decodeClientFrame, DEFAULT_WIRE_LIMITS, encodeClientFrame } from '@raftd/protocol';
+import { VirtualProcess } from '@raftd/testing/internal';
 import type { Client } from '../../src/client.js';
 import { type ConnectOptions, connectWith } from '../../src/connect.js';
 import type { DialOptions, Wire } from '../../src/ports.js';
-import { FakeState } from './state.js';
-import type { World } from './world.js';
+import { TestCoordinator } from './coordinator.js';
+import { CLIENT_HOST, type World } from './world.js';
 
-const LATENCY_MS = 1;
-
-/** A cluster as a client sees it: nodes over one state, with faults at a test's command. */
+/** Scriptable nodes that share one real coordinator. */
 export class FakeCluster {
   readonly world: World;
-  readonly state: FakeState;
+  readonly state: TestCoordinator;
   readonly nodes: FakeNode[];
   term = 1;
   leader: FakeNode | undefined;
   clusterId = 'cluster';
-  clusterTimeMs = 1_000;
   /** Every request that reached a node, in order. */
   readonly received: { readonly node: FakeNode; readonly request: ClientRequest }[] = [];
   frames = 0;
-  /** Who is in it, where not all nodes are. */
+  /** The member ids. Default: all nodes. */
   memberIds: readonly string[] | undefined;
 
   constructor(world: World, size = 3) {
     this.world = world;
-    this.state = new FakeState(() => world.nowMs);
+    this.state = new TestCoordinator(() => world.nowMs);
     this.nodes = Array.from({ length: size }, (_, index) => new FakeNode(this, index + 1));
     this.leader = this.nodes[0];
   }
@@ -72,7 +70,7 @@ export class FakeCluster {
     return node.accept(options);
   }
 
-  /** Another node leads from now on, in a new term. */
+  /** Makes the node the leader of a new term. */
   elect(number: number): void {
     this.term += 1;
     this.leader = this.node(number);
@@ -85,20 +83,20 @@ export class FakeCluster {
 
   readonly #commands: { type: string; payload: Uint8Array; atMs: number }[] = [];
 
-  note(node: FakeNode, request: ClientRequest): void {
+  record(node: FakeNode, request: ClientRequest): void {
     this.received.push({ node, request });
     if (request.type !== 'command') return;
     const { payload, logged } = request;
     this.#commands.push({ type: logged.command.type, payload, atMs: this.world.nowMs });
   }
 
-  /** Tells every watch what has happened since it was last told. */
+  /** Sends new changes to all watches. */
   publish(): void {
     for (const node of this.nodes) for (const connection of node.connections) connection.push();
   }
 }
 
-/** What a node does with a request instead of the usual; undefined: nothing, not even an answer. */
+/** Overrides a node's request handling. Returning undefined sends no reply. */
 export type Script = (
   request: ClientRequest,
   usual: () => ReplyBody,
@@ -112,51 +110,52 @@ export class FakeNode {
   connections: FakeConnection[] = [];
   /** Refuses connections. */
   down = false;
-  /** Takes everything, answers nothing, until it thaws (SIGSTOP, a cut link that stays up). */
-  frozen = false;
-  /** Answers leave this long after what they tell was done. */
+  /** The delay between handling a request and sending the reply. */
   answerDelayMs = 0;
-  /** It was left over from this cluster, which has no leader any more. */
+  /** If set, the node still belongs to this old, leaderless cluster. */
   formerCluster: string | undefined;
-  /** What it says of the leader, where that is not the truth. */
-  hint: ReturnType<FakeNode['truth']> | undefined;
+  /** Overrides the leader that the node reports. */
+  hint: ReturnType<FakeNode['actualLeader']> | undefined;
   script: Script | undefined;
-  /** What it tells of the cluster's time; undefined while it has not caught up. */
+  /** The cluster time that the node reports, or undefined if it has not caught up. */
   clusterTime: () => number | undefined;
   dials = 0;
-  #inbox: (() => void)[] = [];
+  readonly #process: VirtualProcess;
 
   constructor(cluster: FakeCluster, number: number) {
     this.cluster = cluster;
     this.id = `n${number}` as MemberAddress['id'];
     this.address = `node${number}:740${number}`;
-    this.clusterTime = () => cluster.clusterTimeMs + cluster.world.nowMs;
+    this.clusterTime = () => cluster.state.timeMs;
+    this.#process = new VirtualProcess(cluster.world.scheduler);
   }
 
   accept(options: DialOptions): FakeConnection {
     this.dials += 1;
     const connection = new FakeConnection(this, options);
-    this.later(() => connection.welcome());
+    this.receive(() => connection.welcome());
     return connection;
   }
 
   /** Runs when the message arrives and the node is not frozen. */
-  later(work: () => void): void {
-    const run = (): void => {
-      if (this.frozen) this.#inbox.push(run);
-      else work();
-    };
-    this.cluster.world.after(LATENCY_MS, run);
+  receive(work: () => void): void {
+    this.cluster.world.network.send(CLIENT_HOST, this.id, () => this.#process.run(work));
+  }
+
+  sendToClient(work: () => void): void {
+    this.cluster.world.network.send(this.id, CLIENT_HOST, work);
+  }
+
+  /** Queues all input until `thaw`, while connections stay open. */
+  freeze(): void {
+    this.#process.freeze();
   }
 
   thaw(): void {
-    this.frozen = false;
-    const inbox = this.#inbox;
-    this.#inbox = [];
-    for (const run of inbox) run();
+    this.#process.thaw();
   }
 
-  /** kill -9: every connection breaks, nothing more is answered. */
+  /** Breaks all connections and refuses new ones. */
   kill(): void {
     this.down = true;
     this.dropConnections();
@@ -166,14 +165,14 @@ export class FakeNode {
     for (const connection of [...this.connections]) connection.break('connection reset');
   }
 
-  truth(): { term: never; id: MemberAddress['id']; address: string } | undefined {
+  actualLeader(): { term: never; id: MemberAddress['id']; address: string } | undefined {
     const { leader, term } = this.cluster;
     if (this.formerCluster !== undefined) return undefined;
     return leader && { term: term as never, id: leader.id, address: leader.address };
   }
 
   answer(request: ClientRequest, connection: FakeConnection): ReplyBody | undefined {
-    this.cluster.note(this, request);
+    this.cluster.record(this, request);
     const usual = (): ReplyBody => this.#usual(request);
     return this.script === undefined ? usual() : this.script(request, usual, connection);
   }
@@ -191,7 +190,7 @@ export class FakeNode {
       case 'query': {
         const refusal = request.consistency === 'stale' ? undefined : this.#notLeader();
         if (refusal !== undefined) return { type: 'error', error: refusal };
-        return { type: 'query', result: state.query(request.query) };
+        return { type: 'query', result: state.machine.query(request.query) };
       }
       case 'watch':
         return { type: 'watching', revision: (state.revision + 1) as Revision };
@@ -207,7 +206,7 @@ export class FakeNode {
             address: this.address,
             role: leads ? 'leader' : 'follower',
             term: this.cluster.term as never,
-            leader: this.hint ?? this.truth(),
+            leader: this.hint ?? this.actualLeader(),
             commitIndex: 1,
             appliedIndex: 1,
             revision: state.revision as Revision,
@@ -234,7 +233,7 @@ export class FakeNode {
   #notLeader(): ErrorBody | undefined {
     const { leader } = this.cluster;
     if (leader === this && this.hint === undefined) return undefined;
-    const hint = this.hint ?? this.truth();
+    const hint = this.hint ?? this.actualLeader();
     if (hint === undefined) {
       return { code: 'UNAVAILABLE', message: 'no leader is known here', details: {} };
     }
@@ -272,7 +271,7 @@ export class FakeConnection implements Wire {
         type: 'welcome',
         clusterId: node.formerCluster ?? cluster.clusterId,
         nodeId: node.id,
-        leader: node.hint ?? node.truth(),
+        leader: node.hint ?? node.actualLeader(),
         members: cluster.members,
         clusterTimeMs: node.clusterTime(),
         featureLevel: 1,
@@ -284,18 +283,18 @@ export class FakeConnection implements Wire {
     if (!this.#open) return;
     this.node.cluster.frames += 1;
     assertReadable(requests);
-    this.node.later(() => this.#onRequests(requests));
+    this.node.receive(() => this.#onRequests(requests));
   }
 
   close(): void {
-    this.#leave();
+    this.#detach();
   }
 
   break(message: string): void {
     if (!this.#open) return;
-    this.#leave();
+    this.#detach();
     const error: ErrorBody = { code: 'UNAVAILABLE', message, details: {} };
-    this.node.cluster.world.deliver(LATENCY_MS, () => this.#options.handlers.onClose(error));
+    this.node.sendToClient(() => this.#options.handlers.onClose(error));
   }
 
   endWatches(error: ErrorBody): void {
@@ -313,7 +312,6 @@ export class FakeConnection implements Wire {
     for (const watch of this.watches.values()) this.#pushTo(watch);
   }
 
-  /** Sends a frame of the test's own making. */
   sendEvents(
     watchId: number,
     changes: readonly { revision: number; events: readonly ChangeEvent[]; more: boolean }[],
@@ -324,7 +322,7 @@ export class FakeConnection implements Wire {
     );
   }
 
-  /** Answers one request later than the node would. */
+  /** Sends a reply that a script held back. */
   reply(requestId: number, body: ReplyBody): void {
     this.#deliver(() => this.#options.handlers.onReplies([{ requestId, body }]));
   }
@@ -346,7 +344,7 @@ export class FakeConnection implements Wire {
     if (request.type !== 'watch' || this.node.script !== undefined) return undefined;
     const { watchId, target, fromRevision } = request;
     const { state } = this.node.cluster;
-    this.node.cluster.note(this.node, request);
+    this.node.cluster.record(this.node, request);
     if (fromRevision !== undefined && fromRevision < state.compactedBelow) {
       const details = { revision: state.compactedBelow };
       return { type: 'error', error: { code: 'COMPACTED', message: 'compacted', details } };
@@ -357,40 +355,38 @@ export class FakeConnection implements Wire {
   }
 
   #pushTo(watch: FakeWatch): void {
-    const news = this.node.cluster.state.history.filter(({ revision }) => revision >= watch.next);
+    const unsent = this.node.cluster.state.history.filter(({ revision }) => revision >= watch.next);
     watch.next = Math.max(watch.next, this.node.cluster.state.revision + 1);
-    const changes = news
+    const changes = unsent
       .map(({ revision, events }) => ({
         revision,
-        events: events.filter((event) => concerns(event, watch.target)),
+        events: events.filter((event) => matchesTarget(event, watch.target)),
         more: false,
       }))
       .filter(({ events }) => events.length > 0);
     if (changes.length > 0) this.sendEvents(watch.watchId, changes);
   }
 
-  /** A frozen node sends nothing, a broken connection carries nothing. */
+  /** Drops the frame if the connection closes before it arrives. */
   #deliver(work: () => void, delayMs = 0): void {
-    const { world } = this.node.cluster;
-    world.deliver(LATENCY_MS + delayMs, () => {
-      if (this.#open) work();
-    });
+    if (delayMs > 0) this.node.cluster.world.after(delayMs, () => this.#deliver(work));
+    else this.node.sendToClient(() => this.#open && work());
   }
 
-  #leave(): void {
+  #detach(): void {
     this.#open = false;
     this.node.connections = this.node.connections.filter((other) => other !== this);
   }
 }
 
-/** A node closes a connection over a frame that it cannot read: no caller may bring that about. */
+/** A real node closes the connection on an invalid frame, so the client must never send one. */
 function assertReadable(requests: readonly ClientRequest[]): void {
   const bytes = encodeClientFrame({ type: 'requests', requests });
   const decoded = decodeClientFrame(bytes, DEFAULT_WIRE_LIMITS);
   if (!decoded.ok) throw new Error(`no node can read this frame: ${decoded.error.message}`);
 }
 
-function concerns(event: ChangeEvent, target: WatchTarget): boolean {
+function matchesTarget(event: ChangeEvent, target: WatchTarget): boolean {
   switch (target.type) {
     case 'range': {
       const key =

@@ -6,7 +6,7 @@ import type { World } from './world.js';
 
 export const TTL = 10_000;
 
-/** Campaigns where nobody leads, and wins. */
+/** Wins a vacant election. */
 export async function lead(
   world: World,
   client: Client,

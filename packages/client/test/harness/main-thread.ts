@@ -1,21 +1,22 @@
+import { VirtualProcess } from '@raftd/testing/internal';
 import type { Client } from '../../src/client.js';
 import { type ConnectOptions, connectWith } from '../../src/connect.js';
 import { KeepAliveWorker } from '../../src/keep-alive-thread/worker.js';
 import type { ClientPorts, DialHandlers, StartKeeper } from '../../src/ports.js';
 import type { FakeCluster } from './cluster.js';
 
-/** A main thread that can stand still while the keeper beside it, and the clocks, go on. */
+/** A main thread that can stall while the keep-alive worker keeps running. */
 export class MainThread {
   readonly #cluster: FakeCluster;
-  #waiting: (() => void)[] = [];
-  #still = false;
-  /** Ends the keeper, as a crash of its thread does. */
+  readonly #process: VirtualProcess;
+  /** Simulates a crash of the keep-alive worker. */
   crashKeeper: (() => void) | undefined;
   canKill = true;
   readonly killedAtMs: number[] = [];
 
   constructor(cluster: FakeCluster) {
     this.#cluster = cluster;
+    this.#process = new VirtualProcess(cluster.world.scheduler);
   }
 
   async connect(options: ConnectOptions = {}): Promise<Client> {
@@ -26,60 +27,52 @@ export class MainThread {
     return connecting;
   }
 
-  /** Timers, sockets and the keeper's reports wait, until `goOn()`. */
-  standStill(): void {
-    this.#still = true;
+  /** Queues timers, socket input and worker reports until `resume()`. */
+  stall(): void {
+    this.#process.freeze();
   }
 
-  goOn(): void {
-    this.#still = false;
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const callback of waiting) callback();
-  }
-
-  #enter(callback: () => void): void {
-    if (this.#still) this.#waiting.push(callback);
-    else callback();
+  resume(): void {
+    this.#process.thaw();
   }
 
   #ports(): ClientPorts {
     const { world } = this.#cluster;
     const ports = world.ports((options) => {
-      return this.#cluster.dial({ ...options, handlers: this.#entered(options.handlers) });
+      return this.#cluster.dial({ ...options, handlers: this.#onMainThread(options.handlers) });
     });
     return {
       ...ports,
       timers: {
         after: (delayMs, callback, options) =>
-          ports.timers.after(delayMs, () => this.#enter(callback), options),
-        defer: (callback) => ports.timers.defer(() => this.#enter(callback)),
+          ports.timers.after(delayMs, () => this.#process.run(callback), options),
+        defer: (callback) => ports.timers.defer(() => this.#process.run(callback)),
       },
       startKeeper: this.#startKeeper,
     };
   }
 
-  #entered(handlers: DialHandlers): DialHandlers {
+  #onMainThread(handlers: DialHandlers): DialHandlers {
     return {
-      onWelcome: (welcome) => this.#enter(() => handlers.onWelcome(welcome)),
-      onReplies: (replies) => this.#enter(() => handlers.onReplies(replies)),
-      onEvents: (frame) => this.#enter(() => handlers.onEvents(frame)),
-      onWatchEnded: (frame) => this.#enter(() => handlers.onWatchEnded(frame)),
-      onClose: (error) => this.#enter(() => handlers.onClose(error)),
+      onWelcome: (welcome) => this.#process.run(() => handlers.onWelcome(welcome)),
+      onReplies: (replies) => this.#process.run(() => handlers.onReplies(replies)),
+      onEvents: (frame) => this.#process.run(() => handlers.onEvents(frame)),
+      onWatchEnded: (frame) => this.#process.run(() => handlers.onWatchEnded(frame)),
+      onClose: (error) => this.#process.run(() => handlers.onClose(error)),
     };
   }
 
-  /** As between two threads: everything said is copied, and heard in a later turn. */
+  /** As between real threads, messages arrive in a later turn and reports are cloned. */
   readonly #startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     const { world } = this.#cluster;
     let running = true;
-    const later = (work: () => void): void => world.defer(() => running && work());
+    const later = (work: () => void): void => world.scheduler.defer(() => running && work());
     const keeper = new KeepAliveWorker(
       {
         ...world.ports((options) => this.#cluster.dial(options)),
         report: (report) => {
           const copy = structuredClone(report);
-          later(() => this.#enter(() => onReport(copy)));
+          later(() => this.#process.run(() => onReport(copy)));
         },
         killProcess: this.canKill ? () => this.killedAtMs.push(world.nowMs) : undefined,
       },
@@ -87,7 +80,7 @@ export class MainThread {
     );
     this.crashKeeper = () => {
       running = false;
-      this.#enter(() => onEnd(new Error('out of memory')));
+      this.#process.run(() => onEnd(new Error('out of memory')));
     };
     return {
       post: (order) => later(() => keeper.onOrder(order)),

@@ -5,7 +5,7 @@ export type Outcome<T> =
   | { readonly state: 'resolved'; readonly value: T }
   | { readonly state: 'rejected'; readonly error: unknown };
 
-/** Follows a promise so that a test can look at it without waiting, and nothing goes unhandled. */
+/** Exposes a promise's state synchronously and handles its rejection. */
 export function watchOutcome<T>(promise: Promise<T>): { readonly now: Outcome<T> } {
   const seen: { now: Outcome<T> } = { now: { state: 'pending' } };
   promise.then(

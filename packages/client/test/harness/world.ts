@@ -1,68 +1,55 @@
+import { Network, Scheduler } from '@raftd/testing/internal';
 import type { ClientPorts, Logger } from '../../src/ports.js';
 
-/** A client's own timer, what comes to it from elsewhere, or anything that happens elsewhere. */
-type Kind = 'timer' | 'input' | 'elsewhere';
+export const START_WALL_MS = Date.UTC(2026, 0, 1);
+/** The network host of all clients. It also tags the events that deliver their input. */
+export const CLIENT_HOST = 'client';
 
-interface Timer {
-  readonly kind: Kind;
-  readonly atMs: number;
-  readonly order: number;
-  readonly callback: () => void;
-  readonly ref: boolean;
-}
+const isClientTimer = (tag?: string): boolean => tag === 'timer' || tag === 'unref-timer';
+const isClientInput = (tag?: string): boolean => tag === CLIENT_HOST;
+const isRemote = (tag?: string): boolean => !isClientTimer(tag) && !isClientInput(tag);
 
-/** Virtual time on two clocks, and everything that is due in order. No test waits for real time. */
+/** Provides client ports on the shared scheduler, and lets promises run between events. */
 export class World {
-  /** True time since the start; the monotonic clock shows it. */
-  nowMs = 0;
-  /** What the wall clock is ahead of 2026-01-01 plus true time; step it as you like. */
+  readonly scheduler = new Scheduler();
+  readonly network = new Network(this.scheduler);
+  /** Change this to step the wall clock. */
   wallOffsetMs = 0;
-  /** What the monotonic clock did not count (a suspend). */
+  /** Time that the monotonic clock missed while suspended. */
   monotonicLagMs = 0;
-  /** How often, and when, a client's kill switch ended its process. */
+  /** The times at which a kill switch exited the process. */
   readonly exits: number[] = [];
-  readonly logged: { readonly level: string; readonly message: string }[] = [];
-  #timers: Timer[] = [];
-  #deferred: (() => void)[] = [];
-  #order = 0;
+  readonly logged: { readonly level: string; readonly event: string }[] = [];
   #random = 1;
   #ids = 0;
 
+  get nowMs(): number {
+    return this.scheduler.nowMs;
+  }
+
   get liveTimers(): { readonly ref: number; readonly all: number } {
-    return { ref: this.#timers.filter(({ ref }) => ref).length, all: this.#timers.length };
+    const { events } = this.scheduler;
+    return { ref: events.filter(({ tag }) => tag !== 'unref-timer').length, all: events.length };
   }
 
-  after(delayMs: number, callback: () => void, ref = true, kind: Kind = 'elsewhere'): () => void {
-    this.#order += 1;
-    const timer = { kind, atMs: this.nowMs + delayMs, order: this.#order, callback, ref };
-    this.#timers.push(timer);
-    return () => {
-      this.#timers = this.#timers.filter((other) => other !== timer);
-    };
+  after(delayMs: number, callback: () => void): () => void {
+    return this.scheduler.after(delayMs, callback);
   }
 
-  /** Something reaches a client's process. */
-  deliver(delayMs: number, input: () => void): void {
-    this.after(delayMs, input, true, 'input');
-  }
-
-  defer(callback: () => void): void {
-    this.#deferred.push(callback);
-  }
-
-  /** The ports of one client, apart from its dialling; `rate`: how fast its clocks run. */
+  /** Creates one client's ports. `rate` is the speed of its clocks. */
   ports(dial: ClientPorts['dial'], rate = 1): ClientPorts {
     return {
       clock: {
         monotonicMs: () => (this.nowMs - this.monotonicLagMs) * rate,
-        wallMs: () => 1_767_225_600_000 + this.nowMs * rate + this.wallOffsetMs,
+        wallMs: () => START_WALL_MS + this.nowMs * rate + this.wallOffsetMs,
       },
       timers: {
         after: (delayMs, callback, { ref }) => {
-          if (!(delayMs >= 0 && delayMs < 2 ** 31)) throw new RangeError(`a timer of ${delayMs}`);
-          return this.after(delayMs, callback, ref, 'timer');
+          if (!(delayMs >= 0 && delayMs < 2 ** 31))
+            throw new RangeError(`invalid delay ${delayMs}`);
+          return this.scheduler.after(delayMs, callback, ref ? 'timer' : 'unref-timer');
         },
-        defer: (callback) => this.defer(callback),
+        defer: (callback) => this.scheduler.defer(callback),
       },
       random: () => this.random(),
       randomId: () => {
@@ -75,87 +62,59 @@ export class World {
     };
   }
 
-  /** A plain sequence in [0, 1): the same in every run. */
+  /** A deterministic sequence in [0, 1). */
   random(): number {
     this.#random = (this.#random * 48_271) % 2_147_483_647;
     return this.#random / 2_147_483_647;
   }
 
-  /** Lets everything run that needs no time to pass. */
+  /** Runs promises and deferred callbacks without advancing time. */
   async settle(): Promise<void> {
-    for (let quiet = 0; quiet < 3; ) {
+    for (let idleTurns = 0; idleTurns < 3; ) {
       await new Promise((resolve) => setImmediate(resolve));
-      const due = this.#deferred;
-      this.#deferred = [];
-      for (const callback of due) callback();
-      quiet = due.length === 0 ? quiet + 1 : 0;
+      idleTurns = this.scheduler.runDeferred() ? 0 : idleTurns + 1;
     }
   }
 
-  /** Time passes, timer by timer, and what each sets off runs before the next. */
   async advance(ms: number): Promise<void> {
     const untilMs = this.nowMs + ms;
     await this.settle();
-    for (;;) {
-      const next = this.#take(untilMs);
-      if (next === undefined) break;
-      next();
-      await this.settle();
-    }
-    this.nowMs = untilMs;
+    while (this.scheduler.runNext(untilMs)) await this.settle();
+    this.scheduler.nowMs = untilMs;
   }
 
   /**
-   * As `block`, while all others go on. Afterwards the event loop comes round as that of Node.js
-   * does: first its timers, then what has arrived, then what was deferred.
+   * Blocks the clients while the nodes keep running. The clients then resume in the order of the
+   * Node.js event loop: timers, input, deferred callbacks.
    */
-  async blockBesideOthers(ms: number): Promise<void> {
+  async blockClients(ms: number): Promise<void> {
     const untilMs = this.nowMs + ms;
-    for (const kind of ['elsewhere', 'timer', 'input'] as const) {
-      for (let next = this.#take(untilMs, kind); next; next = this.#take(untilMs, kind)) {
-        next();
-        // Promises, and nothing else, go on between two of them.
+    for (const phase of [isRemote, isClientTimer, isClientInput]) {
+      while (this.scheduler.runNext(untilMs, phase)) {
         await new Promise<void>((resolve) => process.nextTick(resolve));
       }
-      this.nowMs = untilMs;
+      this.scheduler.nowMs = untilMs;
     }
     await this.settle();
   }
 
-  /** The event loop of this process stands still: clocks go on, no timer and no callback runs. */
+  /** Blocks the event loop: the clocks advance, but nothing runs. */
   block(ms: number): void {
-    this.nowMs += ms;
+    this.scheduler.stall(ms);
   }
 
-  /** The machine sleeps: only the wall clock notices. */
+  /** Suspends the machine: only the wall clock advances. */
   suspend(ms: number): void {
-    this.nowMs += ms;
+    this.block(ms);
     this.monotonicLagMs += ms;
   }
 
-  /** What is due next, at its time; undefined: nothing until then. */
-  #take(untilMs: number, kind?: Kind): (() => void) | undefined {
-    const next = this.#next(kind);
-    if (next === undefined || next.atMs > untilMs) return undefined;
-    this.nowMs = Math.max(this.nowMs, next.atMs);
-    this.#timers = this.#timers.filter((timer) => timer !== next);
-    return next.callback;
-  }
-
-  #next(kind: Kind | undefined): Timer | undefined {
-    let next: Timer | undefined;
-    for (const timer of this.#timers) {
-      if (kind !== undefined && timer.kind !== kind) continue;
-      if (next === undefined || timer.atMs < next.atMs) next = timer;
-      else if (timer.atMs === next.atMs && timer.order < next.order) next = timer;
-    }
-    return next;
-  }
-
   #logger(): Logger {
-    const at = (level: string) => (_details: object, message: string) => {
-      this.logged.push({ level, message });
-    };
+    const at =
+      (level: string) =>
+      ({ event }) => {
+        this.logged.push({ level, event });
+      };
     return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
   }
 }
