@@ -2,9 +2,7 @@ import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite } from '@raf
 import { NO_TERM } from '@raftd/raft';
 import type { Scheduler } from '@raftd/testing/internal';
 import type { Storage } from '../src/index.js';
-import { TestSnapshots } from './test-snapshots.js';
-
-export type Later = (done: (error: Error | undefined) => void, apply: () => void) => void;
+import { type Later, TestSnapshots } from './test-snapshots.js';
 
 /** An in-memory disk that completes operations after `delayMs` and survives restarts. */
 export class TestDisk implements Storage {

@@ -1,7 +1,9 @@
 import { crc32 } from 'node:zlib';
 import type { LogPosition, Snapshot } from '@raftd/raft';
 import type { SnapshotReader, SnapshotStore, SnapshotWriter } from '../src/index.js';
-import type { Later } from './test-disk.js';
+
+/** Completes a disk operation later, by calling `apply` and then `done`. */
+export type Later = (done: (error: Error | undefined) => void, apply: () => void) => void;
 
 interface File extends LogPosition {
   readonly parts: Uint8Array[];

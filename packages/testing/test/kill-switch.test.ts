@@ -19,37 +19,39 @@ const ENDS: Readonly<Record<string, (parties: Parties) => Promise<unknown>>> = {
     await other.election('billing').pause();
     await other.election('billing').resume();
   },
-  'ended by a stranger who revokes its lease': ({ other, leadership }) =>
+  'ended by another client that revokes its lease': ({ other, leadership }) =>
     other.revokeLease(leadership.lease),
-  'withdrawn by a stranger': ({ other, leadership }) =>
+  'withdrawn by another client': ({ other, leadership }) =>
     other.election('billing').withdraw(leadership.lease, leadership.holder),
   'ended by its own client, which revokes its lease by name': ({ own, leadership }) =>
     own.revokeLease(leadership.lease),
   'withdrawn by its own client by name': ({ own, leadership }) =>
     own.election('billing').withdraw(leadership.lease, leadership.holder),
-  'resigned by work that goes on all the same': ({ leadership }) => leadership.resign(),
+  'resigned by a body that keeps running': ({ leadership }) => leadership.resign(),
 };
 
 /** Connects a client and records when its kill switch fires. */
-async function mortal(cluster: TestCluster): Promise<{ client: Client; endedAtMs: () => number }> {
+async function connectWithKillSwitch(
+  cluster: TestCluster,
+): Promise<{ client: Client; endedAtMs: () => number }> {
   let endedAtMs = Number.POSITIVE_INFINITY;
   const ignore = (): void => undefined;
-  const error = (_details: object, message: string): void => {
-    if (message.includes('the process ends')) endedAtMs = Math.min(endedAtMs, cluster.nowMs);
+  const error = ({ event }): void => {
+    if (event === 'kill_switch') endedAtMs = Math.min(endedAtMs, cluster.nowMs);
   };
   const logger = { debug: ignore, info: ignore, warn: ignore, error };
   return { client: await cluster.connect({ logger }), endedAtMs: () => endedAtMs };
 }
 
 const CASES = Object.entries(ENDS).flatMap(([how, end]) =>
-  ['works on', 'winds up after an abort'].map((work) => [work, how, end] as const),
+  ['keeps working', 'cleans up after an abort'].map((work) => [work, how, end] as const),
 );
 
 test.each(CASES)(
   'a process that %s is gone before its successor leads, with the grant %s',
   (work, _how, end) =>
     withTestCluster({}, async (cluster) => {
-      const { client: own, endedAtMs } = await mortal(cluster);
+      const { client: own, endedAtMs } = await connectWithKillSwitch(cluster);
       const other = await cluster.connect();
       const stop = new AbortController();
       let leadership: Leadership | undefined;
@@ -61,7 +63,7 @@ test.each(CASES)(
       running.catch(() => undefined);
       await cluster.until(() => leadership !== undefined);
       const next = other.election('billing').campaign({ candidate: 'b', ttlMs: 5_000 });
-      if (work !== 'works on') stop.abort();
+      if (work !== 'keeps working') stop.abort();
       await cluster.advance(2_000);
       if (leadership === undefined) throw new Error('nobody leads');
       await end({ own, other, leadership });

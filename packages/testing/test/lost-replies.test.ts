@@ -32,7 +32,7 @@ describe('while 1,000 replies are lost, and nodes come and go', () => {
 
 describe('the comparison finds', () => {
   it('a client that repeats what was not answered as a new request', async () => {
-    const { faults } = await storm({ seed: FIRST_SEED, losses: 300, repeatsItself: true });
+    const { faults } = await storm({ seed: FIRST_SEED, losses: 300, resendsAsNew: true });
     expect(faults.filter((fault) => fault.endsWith('was applied 2 times'))).not.toEqual([]);
   });
 
@@ -48,8 +48,8 @@ describe('the comparison finds', () => {
       const lost = { election: 'red', candidate: 'lost', token: undefined };
       const claims = { writes: [], wins: [known], standing: [known, lost] };
       expect(contradictions(claims, findings)).toEqual([
-        'a ghost: forgotten waits in red',
-        'the cluster does not know that lost waits in red',
+        'orphaned campaign: forgotten waits in red',
+        'missing campaign: lost waits in red',
       ]);
     }));
 

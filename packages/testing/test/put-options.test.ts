@@ -60,7 +60,9 @@ test('an unknown option warns once, and the call goes ahead', () =>
     expect((await silent.get('k'))?.version).toBe(4);
     const message = expect.stringContaining('"traceId" is ignored');
     expect(warn.mock.calls).toMatchObject([[message, { code: 'RAFTD_IGNORED_OPTION' }]]);
-    expect(logger.warn.mock.calls).toEqual([[{ option: 'traceId' }, message]]);
+    expect(logger.warn.mock.calls).toEqual([
+      [{ event: 'option_ignored', option: 'traceId' }, message],
+    ]);
   }));
 
 test('a record is printed and serialized with its key and text', () =>

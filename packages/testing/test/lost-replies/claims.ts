@@ -12,7 +12,7 @@ export interface Write {
 }
 
 /** A campaign. `token` is undefined while it is queued. */
-export interface Stand {
+export interface Campaign {
   readonly election: string;
   readonly candidate: string;
   readonly token: bigint | undefined;
@@ -21,9 +21,9 @@ export interface Stand {
 export interface Claims {
   readonly writes: readonly Write[];
   /** Every grant that a client received. */
-  readonly wins: readonly Stand[];
+  readonly wins: readonly Campaign[];
   /** The campaigns that are still active. */
-  readonly standing: readonly Stand[];
+  readonly standing: readonly Campaign[];
 }
 
 /** The state read from the cluster. */
@@ -41,7 +41,7 @@ export async function findingsOf(client: Client, elections: readonly string[]): 
     const record = await client.election(name).show();
     if (record !== undefined) records.push(record);
     const history = await client.election(name).history();
-    if (history?.more === true) throw new Error(`the history of ${name} is not whole`);
+    if (history?.more === true) throw new Error(`the history of ${name} is truncated`);
     grants.push(...(history?.handOvers ?? []).flatMap(({ to }) => to ?? []));
   }
   const { records: keys } = await client.rangeAll({ start: '' });
@@ -74,18 +74,18 @@ function wrongCounters({ writes }: Claims, { versions }: Findings): readonly str
   }
   return [...expected]
     .filter(([counter, count]) => versions.get(counter) !== count)
-    .map(([counter, count]) => `${counter} stands at ${versions.get(counter)}, not at ${count}`);
+    .map(([counter, count]) => `${counter} is ${versions.get(counter)}, not ${count}`);
 }
 
 function wrongElections({ standing }: Claims, { elections }: Findings): readonly string[] {
-  const said = standing.map(describeStand);
+  const said = standing.map(describeCampaign);
   const found = elections.flatMap(({ election, leader, queue }) => [
-    ...(leader === undefined ? [] : [describeStand(leader)]),
-    ...queue.map(({ candidate }) => describeStand({ election, candidate, token: undefined })),
+    ...(leader === undefined ? [] : [describeCampaign(leader)]),
+    ...queue.map(({ candidate }) => describeCampaign({ election, candidate, token: undefined })),
   ]);
   return [
-    ...without(found, said).map((stand) => `a ghost: ${stand}`),
-    ...without(said, found).map((stand) => `the cluster does not know that ${stand}`),
+    ...without(found, said).map((campaign) => `orphaned campaign: ${campaign}`),
+    ...without(said, found).map((campaign) => `missing campaign: ${campaign}`),
   ];
 }
 
@@ -103,11 +103,11 @@ function wrongGrants({ wins }: Claims, { grants }: Findings): readonly string[] 
     ...(holders === grants.length ? [] : [`${holders} campaigns had ${grants.length} grants`]),
     ...wins
       .filter(({ candidate, token }) => !known.has(`${candidate} ${token}`))
-      .map((win) => `nobody granted that ${describeStand(win)}`),
+      .map((win) => `unknown grant: ${describeCampaign(win)}`),
   ];
 }
 
-function describeStand({ election, candidate, token }: Stand): string {
+function describeCampaign({ election, candidate, token }: Campaign): string {
   return `${candidate} ${token === undefined ? 'waits' : `leads with ${token}`} in ${election}`;
 }
 

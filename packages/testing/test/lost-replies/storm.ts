@@ -7,7 +7,7 @@ export interface StormOptions {
   readonly seed: number;
   /** The run ends after this many lost replies. */
   readonly losses: number;
-  readonly repeatsItself?: boolean;
+  readonly resendsAsNew?: boolean;
 }
 
 export interface StormResult {
@@ -23,22 +23,22 @@ const LIMIT_MS = 24 * 3_600_000;
 const SETTLING_MS = 8_000;
 
 /** Runs clients under node faults and lost replies, then compares them with the cluster. */
-export function storm({ seed, losses, repeatsItself }: StormOptions): Promise<StormResult> {
+export function storm({ seed, losses, resendsAsNew }: StormOptions): Promise<StormResult> {
   return withTestCluster({ nodes: 3, seed, limitMs: LIMIT_MS }, async (cluster) => {
     const workers: Worker[] = [];
     for (let number = 1; number <= WORKERS; number += 1) {
       const name = `w${number}`;
       const draw = randomStream(seed, name);
-      workers.push(await Worker.start(cluster, { name, draw, repeatsItself }));
+      workers.push(await Worker.start(cluster, { name, draw, resendsAsNew }));
     }
     const isOver = (): boolean => cluster.repliesLost >= losses;
     await Promise.all([
-      trouble(cluster, randomStream(seed, 'trouble'), isOver),
+      injectFaults(cluster, randomStream(seed, 'trouble'), isOver),
       ...workers.map(async (worker) => {
         while (!isOver()) await worker.act();
       }),
     ]);
-    for (const worker of workers) worker.standForGood();
+    for (const worker of workers) worker.campaignForever();
     await cluster.advance(SETTLING_MS);
     const observer = await cluster.connect();
     const claims: Claims = {
@@ -47,7 +47,7 @@ export function storm({ seed, losses, repeatsItself }: StormOptions): Promise<St
       standing: workers.flatMap((worker) => worker.standing),
     };
     const faults = [
-      ...workers.flatMap((worker) => worker.ghosts),
+      ...workers.flatMap((worker) => worker.orphans),
       ...contradictions(claims, await findingsOf(observer, ELECTIONS)),
     ];
     return { lost: cluster.repliesLost, faults, claims };
@@ -55,7 +55,7 @@ export function storm({ seed, losses, repeatsItself }: StormOptions): Promise<St
 }
 
 /** Injects one fault at a time, and restores a majority after each. */
-async function trouble(
+async function injectFaults(
   cluster: TestCluster,
   draw: () => number,
   isOver: () => boolean,

@@ -7,7 +7,7 @@ import {
 } from '@raftd/client';
 
 import type { TestCluster } from '../../src/index.js';
-import type { Claims, Outcome, Stand, Write } from './claims.js';
+import type { Claims, Outcome, Campaign, Write } from './claims.js';
 
 export const ELECTIONS = ['red', 'green', 'blue'] as const;
 
@@ -21,7 +21,7 @@ export interface WorkerOptions {
   /** In [0, 1). */
   readonly draw: () => number;
   /** A deliberate bug: resends a timed-out command as a new request. */
-  readonly repeatsItself?: boolean | undefined;
+  readonly resendsAsNew?: boolean | undefined;
 }
 
 async function connect(cluster: TestCluster): Promise<Client> {
@@ -33,10 +33,10 @@ async function connect(cluster: TestCluster): Promise<Client> {
 /** Runs random operations in sequence on one client and records their outcomes. */
 export class Worker implements Claims {
   readonly writes: Write[] = [];
-  readonly wins: Stand[] = [];
-  readonly standing: Stand[] = [];
+  readonly wins: Campaign[] = [];
+  readonly standing: Campaign[] = [];
   /** Campaigns that still existed after a confirmed withdrawal. */
-  readonly ghosts: string[] = [];
+  readonly orphans: string[] = [];
   readonly #cluster: TestCluster;
   readonly #options: WorkerOptions;
   #client: Client;
@@ -57,19 +57,19 @@ export class Worker implements Claims {
     if (kind < 7) await this.#write();
     else if (kind < 13) await this.#count();
     else if (kind < 19) await this.#lead();
-    else await this.#startAnew();
+    else await this.#restart();
   }
 
   /** Starts a campaign that is never withdrawn. */
-  standForGood(): void {
+  campaignForever(): void {
     const election = this.#pick(ELECTIONS);
     const candidate = this.#name();
-    const inLine: Stand = { election, candidate, token: undefined };
+    const inLine: Campaign = { election, candidate, token: undefined };
     this.standing.push(inLine);
     const won = this.#client.election(election).campaign({ candidate, ttlMs: TTL_MS });
     void won.then((leadership) => {
-      const stand = this.#noteWin(leadership);
-      this.standing.splice(this.standing.indexOf(inLine), 1, stand);
+      const campaign = this.#noteWin(leadership);
+      this.standing.splice(this.standing.indexOf(inLine), 1, campaign);
     });
   }
 
@@ -96,7 +96,7 @@ export class Worker implements Claims {
 
   async #send(send: (call: CallOptions) => Promise<boolean>): Promise<Outcome> {
     const outcome = await this.#outcomeOf(send);
-    const again = outcome === 'unknown' && this.#options.repeatsItself === true;
+    const again = outcome === 'unknown' && this.#options.resendsAsNew === true;
     return again ? this.#outcomeOf(send) : outcome;
   }
 
@@ -144,7 +144,7 @@ export class Worker implements Claims {
   }
 
   /** Closes the client during a campaign, which must leave nothing behind. */
-  async #startAnew(): Promise<void> {
+  async #restart(): Promise<void> {
     const election = this.#pick(ELECTIONS);
     const campaigning = this.#client
       .election(election)
@@ -163,11 +163,11 @@ export class Worker implements Claims {
     const record = await this.#client.election(election).show({ timeoutMs: 60_000 });
     const there = [record?.leader, ...(record?.queue ?? [])];
     if (there.some((one) => one?.candidate === candidate)) {
-      this.ghosts.push(`a ghost: ${candidate} has ${how} and is still in ${election}`);
+      this.orphans.push(`orphaned campaign: ${candidate} has ${how} and is still in ${election}`);
     }
   }
 
-  #noteWin({ election, candidate, token }: Leadership): Stand {
+  #noteWin({ election, candidate, token }: Leadership): Campaign {
     const win = { election, candidate, token };
     this.wins.push(win);
     return win;

@@ -31,23 +31,23 @@ export function strike(job: Job, seed: number): Promise<Outcome> {
         await observer.put(`payments/${day}/${merchant}`, String(CENTS));
       }
     }
-    const crew = new Crew(cluster, job);
-    for (let count = 0; count < WORKERS; count += 1) await crew.hire();
+    const pool = new WorkerPool(cluster, job);
+    for (let count = 0; count < WORKERS; count += 1) await pool.startWorker();
     const draw = randomStream(seed, 'strikes');
     for (let count = 0; count < STRIKES; count += 1) {
-      await strikeLeader(cluster, crew, observer, draw);
+      await strikeLeader(cluster, pool, observer, draw);
     }
-    await cluster.until(() => crew.isDone);
+    await cluster.until(() => pool.isDone);
     return outcomeOf(observer);
   });
 }
 
 /** Workers by candidate name. Killed workers are replaced. */
-class Crew {
+class WorkerPool {
   readonly #cluster: TestCluster;
   readonly #job: Job;
   readonly #working = new Map<string, Client>();
-  #hired = 0;
+  #started = 0;
 
   constructor(cluster: TestCluster, job: Job) {
     this.#cluster = cluster;
@@ -62,19 +62,19 @@ class Crew {
     return name === undefined ? undefined : this.#working.get(name);
   }
 
-  async hire(): Promise<void> {
+  async startWorker(): Promise<void> {
     const client = await this.#cluster.connect();
-    this.#hired += 1;
-    const name = `worker-${this.#hired}`;
+    this.#started += 1;
+    const name = `worker-${this.#started}`;
     this.#working.set(name, client);
     // Every second worker settles the days in reverse order.
-    void this.#work(name, client, this.#hired % 2 === 0 ? DAYS : DAYS.toReversed());
+    void this.#work(name, client, this.#started % 2 === 0 ? DAYS : DAYS.toReversed());
   }
 
   async kill(name: string, client: Client): Promise<void> {
     this.#cluster.stop(client);
     this.#working.delete(name);
-    await this.hire();
+    await this.startWorker();
   }
 
   /** Restarts the job after a failure, as a supervisor would. */
@@ -94,7 +94,7 @@ class Crew {
 
 async function strikeLeader(
   cluster: TestCluster,
-  crew: Crew,
+  pool: WorkerPool,
   observer: Client,
   draw: () => number,
 ): Promise<void> {
@@ -102,13 +102,13 @@ async function strikeLeader(
   let name: string | undefined;
   for await (const { leader } of observer.election('settlement').observe()) {
     name = leader?.candidate;
-    if (crew.find(name) !== undefined || crew.isDone) break;
+    if (pool.find(name) !== undefined || pool.isDone) break;
   }
   await cluster.advance(below(STRIKE_WITHIN_MS));
-  const client = crew.find(name);
+  const client = pool.find(name);
   if (name === undefined || client === undefined) return;
   const kind = below(3);
-  if (kind === 0) return crew.kill(name, client);
+  if (kind === 0) return pool.kill(name, client);
   if (kind === 1) cluster.freeze(client);
   else cluster.partition([client]);
   const comeBack = (): void => (kind === 1 ? cluster.thaw(client) : cluster.heal());
