@@ -97,7 +97,7 @@ describe('members', () => {
     { of: 'add', change: () => client.members.add(added), code: 'MEMBER_EXISTS' },
     { of: 'replace', change: () => client.members.replace('n3', added), code: 'MEMBER_EXISTS' },
     { of: 'remove', change: () => client.members.remove('n3'), code: 'MEMBER_UNKNOWN' },
-  ] as const)('$of: an answer that was lost is no reason to say it failed', async (given) => {
+  ] as const)('$of: succeeds even if the reply is lost', async (given) => {
     let attempts = 0;
     serve = (request, node) => {
       if (request.type !== 'member-change') return usual(request, node);
@@ -114,7 +114,7 @@ describe('members', () => {
     expect(attempts).toBe(2);
   });
 
-  it('a refusal stands where nothing was in doubt, or the members are not as asked', async () => {
+  it('a refusal is reported unless an earlier attempt made the change', async () => {
     serve = (request, node) => {
       return request.type === 'member-change' ? refusal('MEMBER_EXISTS') : usual(request, node);
     };
@@ -133,7 +133,7 @@ describe('members', () => {
     expect(errorOf(elsewhere).code).toBe('MEMBER_EXISTS');
   });
 
-  it('are not asked for what can never be: an address without a port, an empty name', async () => {
+  it('reject an address without a port and an empty name locally', async () => {
     await expect(client.members.add({ id: 'n4', address: 'node4' })).rejects.toThrow(/HOST:PORT/);
     await expect(client.members.remove('')).rejects.toThrow(/id/);
   });
@@ -157,8 +157,8 @@ describe('a client', () => {
   });
 });
 
-describe('a hand-over', () => {
-  it('is not repeated after a lost answer where somebody else leads by then', async () => {
+describe('a leadership transfer', () => {
+  it('is not repeated after a lost reply if the leader has changed', async () => {
     let transfers = 0;
     serve = (request, node) => {
       if (request.type !== 'transfer' || cluster.leader !== node) return usual(request, node);
@@ -173,7 +173,7 @@ describe('a hand-over', () => {
     expect(transfers).toBe(1);
   });
 
-  it('is tried again where nobody took over in time', async () => {
+  it('is retried if no node took over in time', async () => {
     let transfers = 0;
     serve = (request, node) => {
       if (request.type !== 'transfer' || cluster.leader !== node) return usual(request, node);
@@ -186,7 +186,7 @@ describe('a hand-over', () => {
     expect(valueOf(transferred)).toEqual({ leader: 'n3' });
   });
 
-  it('to whoever leads already is done; to no voter it is refused', async () => {
+  it('succeeds for the current leader and is refused for a non-voter', async () => {
     const already = watchOutcome(client.transferLeadership({ to: 'n1' }));
     const nobody = watchOutcome(client.transferLeadership({ to: 'n9' }));
     await world.advance(100);
@@ -199,7 +199,7 @@ describe('a hand-over', () => {
   });
 });
 
-describe('a check of the state', () => {
+describe('a state check', () => {
   it('waits until all nodes have the checksum at one entry, and shows who differs', async () => {
     const checked = watchOutcome(client.checkState());
     await world.advance(200);
@@ -212,7 +212,7 @@ describe('a check of the state', () => {
     expect(valueOf(checked).nodes.map(({ checksum }) => checksum)).toEqual([1, 1, 2]);
   });
 
-  it('compares those that answer, and says of the others why they do not', async () => {
+  it('compares the nodes that answer and reports errors for the others', async () => {
     cluster.node(3).kill();
     checks['n1'] = checks['n2'] = [atFive(1)];
     const checked = watchOutcome(client.checkState());
@@ -226,7 +226,7 @@ describe('a check of the state', () => {
     });
   });
 
-  it('leaves out an address of a machine that is no member any more', async () => {
+  it('skips the address of a removed member', async () => {
     members = members.filter((member) => member.id !== 'n3');
     cluster.memberIds = ['n1', 'n2'];
     cluster.node(3).kill();
@@ -237,7 +237,7 @@ describe('a check of the state', () => {
     expect(valueOf(checked).nodes.map(({ id }) => id)).toEqual(['n1', 'n2']);
   });
 
-  it('ends in time where a node never gets there', async () => {
+  it('times out if a node never reaches the index', async () => {
     checks['n1'] = checks['n2'] = [atFive(1)];
     const checked = watchOutcome(client.checkState({ timeoutMs: 1_000 }));
     await world.advance(1_500);

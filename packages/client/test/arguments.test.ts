@@ -35,7 +35,7 @@ async function expectRefused(call: Promise<unknown>, field: string, reason = '')
 const LIMIT = `from 1 to ${2n ** 53n - 1n}`;
 
 it.each([-1n, 0n, 2n ** 53n, 2n ** 63n, 2n ** 64n, undefined, null, 7, '', '0', '0x7', '7.0'])(
-  'token %s is none: the call is refused by the name and the limit of its field',
+  'invalid token %s is rejected with the field and its limit',
   async (token) => {
     const guard = { election: 'A', token: untyped<bigint>(token) };
     await expectRefused(client.put('g', 'x', { guard }), 'guard.token', LIMIT);
@@ -45,15 +45,12 @@ it.each([-1n, 0n, 2n ** 53n, 2n ** 63n, 2n ** 64n, undefined, null, 7, '', '0', 
   },
 );
 
-it.each([null, 5, 'A', [null]])(
-  'guard %j is no guard, and no way to write unguarded',
-  async (no) => {
-    await expectRefused(client.put('g', 'x', { guard: untyped<WriteGuard>(no) }), 'guard');
-  },
-);
+it.each([null, 5, 'A', [null]])('invalid guard %j is rejected, not ignored', async (no) => {
+  await expectRefused(client.put('g', 'x', { guard: untyped<WriteGuard>(no) }), 'guard');
+});
 
 it.each([0, -1, 40, 300.5, Number.NaN, 10_000])(
-  'a grace of %d ms, which no cluster can grant, is refused before anybody campaigns',
+  'an invalid grace period of %d ms is rejected before campaigning',
   async (graceMs) => {
     const lease = { ttlMs: 10_000, graceMs };
     await expectRefused(client.lease(lease), 'graceMs');
@@ -68,7 +65,7 @@ it.each([0, -1, 40, 300.5, Number.NaN, 10_000])(
 );
 
 it.each([-5, 3_000_000_000, Number.POSITIVE_INFINITY, Number.NaN, 'x', '5', null])(
-  'a duration of %j, which no timer counts, is refused before anybody campaigns',
+  'an invalid duration of %j is rejected before campaigning',
   async (no) => {
     const durationMs = untyped<number>(no);
     const body = (): undefined => undefined;
@@ -86,14 +83,14 @@ it.each([-5, 3_000_000_000, Number.POSITIVE_INFINITY, Number.NaN, 'x', '5', null
   },
 );
 
-it('a TTL that makes no sense is refused before anybody is asked for his health', async () => {
+it('an invalid TTL is rejected before the health check runs', async () => {
   for (const ttlMs of [10, -1, 1_000.5, Number.NaN]) {
     const options = { candidate: 'a', ttlMs, health: () => expect.unreachable() };
     await expectRefused(client.election('e').campaign(options), 'ttlMs');
   }
 });
 
-it('a client does not connect with a duration that no timer counts', async () => {
+it('connect rejects an invalid duration', async () => {
   const names = ['timeoutMs', 'callTimeoutMs', 'connectTimeoutMs', 'silenceMs', 'probeMs'];
   for (const field of [...names, 'releaseTimeoutMs']) {
     for (const durationMs of [0, 2 ** 31, Number.NaN]) {
@@ -103,14 +100,14 @@ it('a client does not connect with a duration that no timer counts', async () =>
 });
 
 it.each([{}, 5, [5], { endpoints: {} }, { endpoints: null }, { endpoints: [null] }])(
-  'a client connects to no %j',
+  'connect rejects the endpoints %j',
   async (target) => {
     const connecting = connect(untyped(target), {});
     await expectRefused(connecting, 'endpoints');
   },
 );
 
-it('a client does not connect with options that are none', async () => {
+it('connect rejects invalid options', async () => {
   await expectRefused(connect('n1:7401', untyped(null)), 'options');
   await expectRefused(connect('n1:7401', untyped({ signal: 5 })), 'signal');
   for (const field of ['label', 'waitingMax', 'pendingBytesMax']) {
@@ -125,28 +122,28 @@ it.each([
   { reclaim: 'x' },
   { metadata: { count: 1n } },
   { metadata: () => 1 },
-])('%o is refused by its name before anybody campaigns', async (wrong) => {
+])('%o is rejected by name before campaigning', async (wrong) => {
   const [field = ''] = Object.keys(wrong);
   const options = untyped<RunOptions>({ candidate: 'a', ...wrong });
   const running = client.election('e').run(options, () => undefined);
   await expectRefused(running, field);
 });
 
-it('metadata with a cycle is refused, of a member as well', async () => {
+it('circular metadata is rejected, also for a group member', async () => {
   const metadata: Record<string, unknown> = {};
   metadata['self'] = metadata;
   await expectRefused(client.lock('l').acquire({ metadata }), 'metadata', 'JSON');
   await expectRefused(client.group('g').join({ metadata }), 'metadata', 'JSON');
 });
 
-it('nobody campaigns for work that there is not', async () => {
+it('a missing body is rejected before campaigning', async () => {
   const body = untyped<() => undefined>(undefined);
   await expectRefused(client.election('e').run({ candidate: 'a' }, body), 'body');
   await expectRefused(client.lock('l').run({}, body), 'body');
   await expectRefused(client.semaphore('s', { permits: 2 }).run({}, body), 'body');
 });
 
-it('what cannot do without its options says so', async () => {
+it('missing required options are reported', async () => {
   const nothing = untyped<never>(undefined);
   const election = client.election('e');
   await expectRefused(
@@ -162,7 +159,7 @@ it('what cannot do without its options says so', async () => {
   expect(() => client.barrier('b', nothing)).toThrow('options must be an object');
 });
 
-it('a transaction of what there is not is refused by the name of its part', async () => {
+it('an invalid transaction is rejected with the name of the invalid part', async () => {
   const odd = [{ type: 'foo', key: 'a' }];
   await expectRefused(client.txn({ then: untyped(odd) }), 'then', 'foo');
   await expectRefused(client.txn({ else: untyped(odd) }), 'else', 'foo');

@@ -23,7 +23,7 @@ async function cutOff(): Promise<void> {
   await world.advance(1_000);
 }
 
-it('who was cut off while it waited at a barrier does not wait for those who have been and gone', async () => {
+it('a party that missed barrier events fails instead of waiting forever', async () => {
   const entering = enter(client);
   await world.advance(100);
   expect([entering.now.state, cluster.state.keys.size]).toEqual(['pending', 1]);
@@ -34,7 +34,7 @@ it('who was cut off while it waited at a barrier does not wait for those who hav
   expect(cluster.state.leases.size).toBe(0);
 });
 
-it('who was cut off and finds all others there is in with them', async () => {
+it('a party that reconnects enters if all others are present', async () => {
   const entering = enter(client);
   await world.advance(100);
   const [own] = cluster.state.keys.values();

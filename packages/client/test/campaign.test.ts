@@ -53,7 +53,7 @@ describe('a campaign', () => {
     expect(valueOf(waiting).token).toBeGreaterThan(first.token);
   });
 
-  it('has as many candidates beside it as there are, without a warning of leaks', async () => {
+  it('supports many concurrent candidates without a listener leak warning', async () => {
     const warnings: string[] = [];
     const onWarning = ({ name }: Error): void => void warnings.push(name);
     process.on('warning', onWarning);
@@ -65,7 +65,7 @@ describe('a campaign', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('watches only its own campaign: a hand-over wakes one waiter', async () => {
+  it('watches only its own campaign, so a leader change wakes one waiter', async () => {
     const first = await occupied();
     const waiting = [wait('b'), wait('c'), wait('d')];
     await world.advance(100);
@@ -89,7 +89,7 @@ describe('a campaign', () => {
     expect(valueOf(waiting).token).toBe(leader()?.token);
   });
 
-  it('asks where it stands after a reconnect', async () => {
+  it('queries its state after a reconnect', async () => {
     const first = await occupied();
     const waiting = wait('b', { ttlMs: 60_000 });
     await world.advance(20);
@@ -116,7 +116,7 @@ describe('a campaign', () => {
     expect(valueOf(waiting).token).toBe(leader()?.token);
   });
 
-  it('rule 14, K-045: is never inferred from the queue: alone in line is not leading', async () => {
+  it('K-045: does not infer leadership from being alone in the queue', async () => {
     await occupied();
     const waiting = wait('b');
     await world.advance(20);
@@ -157,7 +157,7 @@ describe('a campaign', () => {
     expect(campaigns()).toHaveLength(2);
   });
 
-  it('C23, K-044: stands anew, under another id and lease, when its lease did not last', async () => {
+  it('K-044: queues again with a new id and lease after its lease expires', async () => {
     const first = await occupied();
     const waiting = wait('b');
     await world.advance(20);
@@ -174,7 +174,7 @@ describe('a campaign', () => {
     expect(valueOf(waiting).holder).toBe(anew?.campaignId);
   });
 
-  it('C23: outlives an outage longer than its lease and every time limit', async () => {
+  it('outlives an outage longer than its lease and every time limit', async () => {
     await occupied();
     const waiting = wait('b');
     await world.advance(20);
@@ -188,7 +188,7 @@ describe('a campaign', () => {
     expect(cluster.state.leases.size).toBe(1);
   });
 
-  it('C23: is told to stop in an outage by its signal, its wait limit and its client', async () => {
+  it('can be stopped during an outage by its signal, wait limit or client', async () => {
     await occupied();
     const stop = new AbortController();
     const waiting = [
@@ -212,7 +212,7 @@ describe('a campaign', () => {
     expect(world.liveTimers.ref).toBeLessThan(5);
   });
 
-  it('that never stood in line tells why at once', async () => {
+  it('reports an error immediately if it was never queued', async () => {
     cluster.leader = undefined;
     const waiting = wait('b');
     await world.advance(10_100);
@@ -237,7 +237,7 @@ describe('a campaign', () => {
     ]);
   });
 
-  it('whose answer is gone asks where it stands: it was applied', async () => {
+  it('queries its state if it was applied but its reply was dropped', async () => {
     const first = await occupied();
     cluster.node(1).script = (request, usual) => {
       const body = usual();
@@ -314,7 +314,7 @@ describe('a campaign', () => {
     expect(cluster.state.leases.size).toBe(1);
   });
 
-  it('K-051: aborted while nobody knows whether it was created, withdraws all the same', async () => {
+  it('K-051: withdraws after an abort even if the outcome of its creation is unknown', async () => {
     const stop = new AbortController();
     cluster.node(1).script = (request, usual) => {
       const body = usual();
@@ -350,7 +350,7 @@ describe('a campaign', () => {
     expect(queue()).toHaveLength(0);
   });
 
-  it('K-050: close is a barrier: nothing is created after it, what stood is withdrawn', async () => {
+  it('K-050: is withdrawn by close, and none is created afterwards', async () => {
     await occupied();
     const waiting = wait('b');
     await world.advance(20);
@@ -364,7 +364,7 @@ describe('a campaign', () => {
     expect(campaigns()).toHaveLength(2);
   });
 
-  it('K-052: granted after its lease was lost, gives the grant back', async () => {
+  it('K-052: releases a grant that arrives after its lease was lost', async () => {
     const first = await occupied();
     const waiting = wait('b', { ttlMs: 2_000 });
     await world.advance(20);
@@ -381,7 +381,7 @@ describe('a campaign', () => {
     expect(cluster.state.withdrawn).toContain(promoted);
   });
 
-  it('has a wait limit where one is given', async () => {
+  it('honors a wait limit', async () => {
     await occupied();
     const waiting = wait('b', { timeoutMs: 5_000 });
     await world.advance(5_010);
@@ -389,7 +389,7 @@ describe('a campaign', () => {
     expect(queue()).toHaveLength(0);
   });
 
-  it('out of time, is rejected where the withdrawal is known and in doubt where it is not', async () => {
+  it('times out as rejected if the withdrawal is confirmed, otherwise as indeterminate', async () => {
     await occupied();
     const known = wait('b', { timeoutMs: 5_000 });
     await world.advance(5_010);
@@ -407,14 +407,14 @@ describe('a campaign', () => {
     expect(queue()).toHaveLength(1);
   });
 
-  it('out of time before anything could stand in line, did not happen', async () => {
+  it('times out as rejected if it could not have been queued', async () => {
     cluster.leader = undefined;
     const waiting = wait('b', { timeoutMs: 500 });
     await world.advance(510);
     expect(errorOf(waiting)).toMatchObject({ code: 'UNAVAILABLE', class: 'rejected' });
   });
 
-  it('out of time, takes back what an outage kept it from withdrawing', async () => {
+  it('withdraws after an outage during which it timed out', async () => {
     const first = await occupied();
     const waiting = wait('b', { timeoutMs: 60_000 });
     await world.advance(20);
@@ -428,7 +428,7 @@ describe('a campaign', () => {
     expect(first.held).toBe(false);
   });
 
-  it('K-078: has a random name for itself, whatever its label', async () => {
+  it('K-078: has a random id, independent of its label', async () => {
     const first = await lead(world, client, { candidate: 'node-10' });
     const waiting = wait('node-1');
     await world.advance(20);

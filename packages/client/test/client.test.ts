@@ -54,7 +54,7 @@ describe('a client', () => {
     expect(cluster.state.applied).toHaveLength(0);
   });
 
-  it('finds the cluster that has a leader, past nodes left over from one that has none', async () => {
+  it('skips leftover nodes of a leaderless cluster', async () => {
     const [one, two] = [cluster.node(1), cluster.node(2)];
     one.formerCluster = 'before';
     two.formerCluster = 'before';
@@ -80,7 +80,7 @@ describe('a client', () => {
     );
   });
 
-  it('tells how it is connected: now, at every change, and that it is closed at the end', async () => {
+  it('reports its current connection state, each change and its closing', async () => {
     const client = await cluster.connect({ to: [1] });
     const states = client.states();
     const told: (string | undefined)[] = [];

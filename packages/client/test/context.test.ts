@@ -20,7 +20,7 @@ async function adapter(): Promise<bigint | undefined> {
   return currentToken();
 }
 
-it('code that a body calls finds the token it runs under, each its own', async () => {
+it("code called from a body sees that body's token", async () => {
   const found: (readonly [bigint, bigint | undefined])[] = [];
   const running = ['a', 'b'].map((name) =>
     watchOutcome(
@@ -43,7 +43,7 @@ it('code that a body calls finds the token it runs under, each its own', async (
   for (const [token, seen] of found) expect(seen).toBe(token);
 });
 
-it('outside of any body there is none', () => {
+it('there is no token outside a body', () => {
   expect(currentLeadership()).toBeUndefined();
   expect(currentToken()).toBeUndefined();
 });

@@ -37,7 +37,7 @@ function crowd(): void {
   }
 }
 
-describe('beside a crowd of locks that an overloaded leader turns away', () => {
+describe('while an overloaded leader rejects many lock requests', () => {
   it('a leadership is renewed', async () => {
     const leadership = await lead(world, client, { ttlMs: 2_000 });
     overload();
@@ -46,7 +46,7 @@ describe('beside a crowd of locks that an overloaded leader turns away', () => {
     expect(leadership.held).toBe(true);
   });
 
-  it('a leadership is given back', async () => {
+  it('a leadership is released', async () => {
     const leadership = await lead(world, client);
     overload();
     crowd();
@@ -56,7 +56,7 @@ describe('beside a crowd of locks that an overloaded leader turns away', () => {
     valueOf(resigning);
   });
 
-  it('it is given back and renewed, though none of them is known not to have happened', async () => {
+  it('a leadership is renewed and released even if their outcomes are unknown', async () => {
     const leadership = await lead(world, client);
     const other = watchOutcome(client.election('other').campaign({ candidate: 'a', ttlMs: 3_000 }));
     await world.advance(10);
@@ -73,7 +73,7 @@ describe('beside a crowd of locks that an overloaded leader turns away', () => {
     expect(valueOf(other).held).toBe(true);
   });
 
-  it('each of them has its turn', async () => {
+  it('every request is eventually sent', async () => {
     overload();
     crowd();
     await world.advance(1_000);
@@ -87,7 +87,7 @@ describe('beside a crowd of locks that an overloaded leader turns away', () => {
   });
 });
 
-it('a lease that a busy leader grants in the end counts from then, not from the first try', async () => {
+it('a lease from a busy leader counts from the successful attempt', async () => {
   overload();
   const granting = watchOutcome(client.lease({ ttlMs: 3_000 }));
   await world.advance(5_000);

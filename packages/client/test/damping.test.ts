@@ -31,8 +31,8 @@ async function flap(times: number, everyMs: number): Promise<void> {
   }
 }
 
-describe('doubt that comes and goes', () => {
-  it('is one doubt from its third time on, until there was none for a TTL', async () => {
+describe('a flapping suspect state', () => {
+  it('stays suspect from the third time until one TTL passes without a fault', async () => {
     const leadership = await lead(world, client);
     const seen = statesOf(leadership);
     await flap(20, 2_000);
@@ -50,7 +50,7 @@ describe('doubt that comes and goes', () => {
     expect(seen.slice(5)).toEqual(['leading']);
   });
 
-  it('is over for all at once: the check, who waits, and who listens', async () => {
+  it('ends at the same time for checks, waiters and listeners', async () => {
     const leadership = await lead(world, client, { calmMs: 2_000 });
     const seen = statesOf(leadership);
     await flap(3, 500);
@@ -69,7 +69,7 @@ describe('doubt that comes and goes', () => {
     expect(cluster.commands('lease-renew')).toHaveLength(renewals);
   });
 
-  it('is as many doubts as there are, where they are rare or calmMs is 0', async () => {
+  it('is not damped if it is rare or calmMs is 0', async () => {
     const rare = statesOf(await lead(world, client));
     await flap(4, TTL + 1_000);
     expect(rare).toHaveLength(8);

@@ -49,8 +49,8 @@ describe('the deadline of a lease', () => {
   });
 });
 
-describe('time by two clocks', () => {
-  it('passes as the one shows that shows more: a suspend or a step can only shorten', () => {
+describe('elapsed time on two clocks', () => {
+  it('follows the faster clock, so a suspend or step can only shorten a lease', () => {
     const since = (monotonicMs: number, wallMs: number): number => {
       const clocks = new Clocks();
       return elapsedMs(clocks.read(0), clocks.read(monotonicMs, wallMs));
@@ -83,7 +83,7 @@ describe('time by two clocks', () => {
     expect(elapsedMs(sent, clocks.read(1_000, 1_000))).toBeLessThan(1_002);
   });
 
-  it('K-063: a pause between the two readings is never gained: at worst it counts twice', () => {
+  it('K-063: never undercounts a pause between the two readings', () => {
     let nowMs = 0;
     let pauseMs = 0;
     const time = new Timekeeper({

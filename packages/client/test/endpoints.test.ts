@@ -45,7 +45,7 @@ describe('endpoints', () => {
     expect(parseEndpoints(parsed)).toEqual(parsed);
   });
 
-  it('stop taking a load balancer for the leader once it has led to another node', () => {
+  it('stop treating a load balancer as the leader once it routes to another node', () => {
     const endpoints = new Endpoints(['balancer:80'], () => 0);
     endpoints.welcomed('balancer:80', welcome('n1', hint(3, 'n1')));
     endpoints.failed('balancer:80');
@@ -60,7 +60,7 @@ describe('endpoints', () => {
     expect(endpoints.leaderAddress()).toBe('n2:7400');
   });
 
-  it('do not go back to a leader that failed on the word of others, but on its own', () => {
+  it('return to a failed leader only when that node itself claims to lead', () => {
     const endpoints = new Endpoints(['n1:7400'], () => 0);
     endpoints.noteLeader(hint(9, 'n2'), undefined);
     endpoints.failed('n2:7400');
@@ -73,7 +73,7 @@ describe('endpoints', () => {
     expect(endpoints.leaderAddress()).toBe('n3:7400');
   });
 
-  it('take every address in turn, and those that members name on top', () => {
+  it('rotate through the configured and discovered addresses', () => {
     const endpoints = new Endpoints(['seed:1', 'n2:7400'], () => 0);
     expect([endpoints.next(), endpoints.next(), endpoints.next()]).toEqual([
       'seed:1',
@@ -84,13 +84,13 @@ describe('endpoints', () => {
     expect(endpoints.addresses).toEqual(['seed:1', 'n2:7400', 'n3:7400']);
   });
 
-  it('reach a node where it was reached before, not where it says it is', () => {
+  it("prefer a node's known working address to its advertised one", () => {
     const endpoints = new Endpoints(['localhost:17400'], () => 0);
     endpoints.welcomed('localhost:17400', welcome('n1', hint(3, 'n1')));
     expect(endpoints.leaderAddress()).toBe('localhost:17400');
   });
 
-  it('are not forgotten over the word of a node that knows of nobody yet', () => {
+  it('are kept when a node reports no members', () => {
     const endpoints = new Endpoints(['gone:7400'], () => 0);
     endpoints.welcomed('n1:7400', welcome('n1', hint(3, 'n1')));
     endpoints.welcomed('n9:7400', { ...welcome('n9', undefined), members: [] });
@@ -99,7 +99,7 @@ describe('endpoints', () => {
     expect(endpoints.addresses).toContain('n1:7400');
   });
 
-  it('reach another machine that took the name of one that is gone', () => {
+  it('reach a replacement node that reuses an id', () => {
     const endpoints = new Endpoints(['n1:7400'], () => 0);
     endpoints.welcomed('n3:7400', welcome('n3', hint(3, 'n3')));
     const moved = { ...hint(4, 'n3'), address: 'other:7400' };

@@ -23,7 +23,7 @@ function freeze(frozen: boolean): void {
 }
 
 describe('the events of a leadership', () => {
-  it('tell each change of state once, when it has changed: doubt, recovery, loss', async () => {
+  it('report each state change once: suspect, recovered, lost', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     leadership.on('state', (state) => seen.push(`${state}, is ${leadership.state}`));
@@ -58,7 +58,7 @@ describe('the events of a leadership', () => {
     expect([leadership.state, again.state]).toEqual(['lost', 'leading']);
   });
 
-  it('say nothing of a loss where leadership is resigned', async () => {
+  it('report no loss after a resignation', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     leadership.on('state', (state) => seen.push(state));
@@ -68,7 +68,7 @@ describe('the events of a leadership', () => {
     expect(seen).toEqual(['resigning', 'resigned']);
   });
 
-  it('stop for whoever no longer listens', async () => {
+  it('do not reach removed listeners', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     const stop = leadership.on('state', (state) => seen.push(state));

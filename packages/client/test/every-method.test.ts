@@ -367,7 +367,7 @@ async function expectRefused([field, call]: Wrong): Promise<void> {
   expect(askedSoFar()).toBe(before);
 }
 
-it.each(TABLES)('every method of %o is asked here what it refuses', ({ prototype }, wrongs) => {
+it.each(TABLES)('every method of %o has invalid-argument cases', ({ prototype }, wrongs) => {
   expect(Object.keys(wrongs).sort()).toEqual([...methodsOf(prototype)].sort());
 });
 
@@ -389,7 +389,7 @@ it.each(METHODS)('%s names what is wrong, and sends nothing', async (_, wrongs) 
   ]);
 });
 
-it('guarded writes refuse options that are none', async () => {
+it('guarded writes reject invalid options', async () => {
   const { guard } = leadership;
   const calls = [
     ...options((no) => guard.put('k', 'v', no)),
@@ -400,7 +400,7 @@ it('guarded writes refuse options that are none', async () => {
   for (const wrong of calls) await expectRefused(wrong);
 });
 
-it('a request that no frame can carry fails alone, not with all that leave beside it', async () => {
+it('an oversized request fails without affecting its batch', async () => {
   const ports = world.ports((dialOptions) => cluster.dial(dialOptions));
   const endpoints = new Endpoints([cluster.node(1).address], ports.random);
   const core = new ClientCore(ports, endpoints, DEFAULT_CORE_OPTIONS);
@@ -424,7 +424,7 @@ it('a request that no frame can carry fails alone, not with all that leave besid
   await settled(core.close());
 });
 
-it('long keys in many questions at once are as many frames as a node takes', async () => {
+it('concurrent queries with long keys are split into frames within the limit', async () => {
   const start = 'a'.repeat(4_096);
   const end = 'b'.repeat(4_096);
   const asked = Array.from({ length: 900 }, () => client.rangeAll({ start, end }));

@@ -17,7 +17,7 @@ function sent(sentAtMs: number, sentOver: Connection | undefined): Sending {
   return { firstSentAt: at(sentAtMs), sentOver };
 }
 
-describe('a grace counts', () => {
+describe('a grace period counts', () => {
   test('from the send of the grant, shortened as a TTL is', () => {
     const grace = new Grace(GRACE_MS, sent(100, connect()));
     expect(grace.remainingMs(at(100))).toBeCloseTo(holdMs(GRACE_MS), 6);
@@ -35,13 +35,13 @@ describe('a grace counts', () => {
     expect(grace.remainingMs(at(900))).toBeCloseTo(holdMs(GRACE_MS) - 800, 6);
   });
 
-  test('by the clock that shows more, as the TTL does', () => {
+  test('by the faster clock, as the TTL does', () => {
     const grace = new Grace(GRACE_MS, sent(100, connect()));
     expect(grace.remainingMs(at(110, 5_000))).toBeLessThan(0);
   });
 });
 
-describe('of several connections', () => {
+describe('with several connections', () => {
   test('the one that was silent for longest decides, until a later attempt is acknowledged', () => {
     const [old, next] = [connect(), connect()];
     const grace = new Grace(GRACE_MS, sent(0, old));
@@ -85,7 +85,7 @@ test('an attempt that waits to be sent counts from when it is', () => {
   expect(grace.remainingMs(at(5_300))).toBeCloseTo(holdMs(GRACE_MS) - 200, 6);
 });
 
-test('a grant that several connections carried lasts from its first send, whatever they answer', () => {
+test('a grant sent over several connections counts from its first send', () => {
   const grace = new Grace(GRACE_MS, sent(0, undefined));
   expect(grace.remainingMs(at(600))).toBeCloseTo(holdMs(GRACE_MS) - 600, 6);
   expect([...grace.connections]).toEqual([undefined]);

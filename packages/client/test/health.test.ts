@@ -23,8 +23,8 @@ const asked: HealthCheck = (options) => health(options);
 const leader = () => cluster.state.election('e')?.leader;
 const renewals = () => cluster.commands('lease-renew').length;
 
-describe('health', () => {
-  it('that is well changes nothing, also where it answers nothing but in time', async () => {
+describe('a health check', () => {
+  it('has no effect if it passes or returns nothing in time', async () => {
     health = () => undefined;
     const leadership = await lead(world, client, { health: asked });
     await world.advance(5 * TTL);
@@ -56,7 +56,7 @@ describe('health', () => {
     },
   );
 
-  it('that hangs is told to stop', async () => {
+  it('is aborted if it hangs', async () => {
     const leadership = await lead(world, client, { health: asked, healthTimeoutMs: 100 });
     const seen: string[] = [];
     health = ({ signal }) =>
@@ -71,7 +71,7 @@ describe('health', () => {
     expect(leadership.held).toBe(false);
   });
 
-  it('given up in order: signal, work, release; campaigns again once it is well', async () => {
+  it('that fails aborts, waits for the body, releases, and campaigns again once healthy', async () => {
     const log: string[] = [];
     const options = { candidate: 'a', ttlMs: TTL, health: asked };
     const running = client.election('e').run(options, async ({ signal, token }) => {
@@ -93,7 +93,7 @@ describe('health', () => {
     expect(log.at(-1)).toBe('start 102');
   });
 
-  it('is asked for a lock, a permit, a lease and a membership, too', async () => {
+  it('also applies to locks, permits, leases and memberships', async () => {
     const options = { ttlMs: TTL, health: asked };
     const lock = watchOutcome(client.lock('l').acquire(options));
     const permit = watchOutcome(client.semaphore('s').acquire(options));
@@ -120,7 +120,7 @@ describe('health', () => {
     expect(cluster.commands('lease-grant')).toHaveLength(leases);
   });
 
-  it('keeps a candidate out of the line, and one that does not wait gives up', async () => {
+  it('keeps an unhealthy candidate out of the queue, and fails one that does not wait', async () => {
     health = () => false;
     const options = { candidate: 'a', ttlMs: TTL, health: asked };
     const patient = watchOutcome(client.election('e').campaign({ ...options, timeoutMs: 4_000 }));

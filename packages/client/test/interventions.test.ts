@@ -26,7 +26,7 @@ beforeEach(async () => {
 });
 
 describe('an operator', () => {
-  it('ends the grant that he saw, and hears how long its successor waits', async () => {
+  it("evicts the expected grant and gets the successor's wait time", async () => {
     const options = { expectToken: 7n, reason: 'stuck' };
     const ended = watchOutcome(client.election('e').evict(options));
     await world.advance(10);
@@ -35,7 +35,7 @@ describe('an operator', () => {
     expect(asked).toEqual([command]);
   });
 
-  it('names who is next; without a token whoever leads is ended', async () => {
+  it('transfers to a named candidate, from any leader if no token is given', async () => {
     const moved = watchOutcome(client.election('e').transfer({ to: 'b', now: true }));
     await world.advance(10);
     valueOf(moved);
@@ -54,7 +54,7 @@ describe('an operator', () => {
     ]);
   });
 
-  it('who saw another grant is told which one is current', async () => {
+  it('gets the current token if the expected one is stale', async () => {
     const refusal = { code: 'FENCED', election: 'e', current: 8n as never } as const;
     result = { type: 'refused', refusal };
     const ended = watchOutcome(client.election('e').evict({ expectToken: 7n }));
@@ -62,7 +62,7 @@ describe('an operator', () => {
     expect(errorOf(ended)).toMatchObject({ code: 'FENCED', details: { current: '8' } });
   });
 
-  it('is told which argument is none before anything is sent', async () => {
+  it('gets argument errors before anything is sent', async () => {
     const election = client.election('e');
     const refused: readonly (readonly [string, { readonly now: Outcome<unknown> }])[] = [
       ['expectToken', watchOutcome(election.evict({ expectToken: 0n }))],

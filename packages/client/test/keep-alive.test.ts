@@ -97,7 +97,7 @@ const QUERY = { type: 'lease-list', limit: 1 } as const;
 const IGNORED: StartOptions = { resolve: () => undefined, reject: () => undefined };
 
 describe('renewals', () => {
-  it('are as few commands as the limit of one allows, each lease in one of them', async () => {
+  it('use the fewest commands that cover each lease once', async () => {
     const { renewalsMax } = DEFAULT_WIRE_LIMITS;
     const path = new Path();
     path.hold(2 * renewalsMax + 1);
@@ -111,7 +111,7 @@ describe('renewals', () => {
     expect(new Set(named).size).toBe(2 * renewalsMax + 1);
   });
 
-  it('are a round: due again after the last answer, or at once where one part failed', async () => {
+  it('are rescheduled after the last reply, or immediately if one command failed', async () => {
     const path = new Path();
     path.hold(DEFAULT_WIRE_LIMITS.renewalsMax + 1);
     await path.world.advance(3_400);
@@ -127,7 +127,7 @@ describe('renewals', () => {
     expect(path.sent).toHaveLength(6);
   });
 
-  it('part of which has no answer are followed by another round after a sixth of the TTL', async () => {
+  it('are repeated after a sixth of the TTL if a reply is missing', async () => {
     const path = new Path();
     path.hold(DEFAULT_WIRE_LIMITS.renewalsMax + 1);
     await path.world.advance(3_400);
@@ -136,7 +136,7 @@ describe('renewals', () => {
     expect(path.sent).toHaveLength(4);
   });
 
-  it('overtaken by a foreign one are sent again at once, alone, and above it', async () => {
+  it('overtaken by another session are resent alone with a higher attempt number', async () => {
     const path = new Path();
     path.hold(2);
     await path.world.advance(3_400);
@@ -156,7 +156,7 @@ describe('renewals', () => {
     expect(first?.attempt).toBe(1);
   });
 
-  it('overtaken again and again are not raced: each further round waits', async () => {
+  it('back off when overtaken repeatedly', async () => {
     const path = new Path();
     path.hold(1);
     await path.world.advance(3_400);

@@ -20,8 +20,8 @@ beforeEach(() => {
   main = new MainThread(cluster);
 });
 
-describe('rule 10: a keeper that renews beside the main thread', () => {
-  it('renews all by itself, and the grant is held as long as it does', async () => {
+describe('the keep-alive worker', () => {
+  it('keeps the grant alive by renewing it', async () => {
     const client = await main.connect();
     const leadership = await lead(world, client);
     await world.advance(10 * TTL);
@@ -29,7 +29,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(cluster.commands('lease-renew').length).toBeLessThan(60);
   });
 
-  it('is refused where a lease has a grace: that would hang on the wrong connection', async () => {
+  it('rejects a lease with a grace period, which would track the wrong connection', async () => {
     const client = await main.connect();
     const campaign = { candidate: 'a', ttlMs: TTL, graceMs: 300 };
     const outcome = watchOutcome(client.election('e').campaign(campaign));
@@ -39,7 +39,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(errorOf(outcome).message).toContain("keepAlive: 'worker'");
   });
 
-  it('carries a grant over a main thread that stands still for two TTLs', async () => {
+  it('keeps a grant while the main thread stalls for two TTLs', async () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);
     main.stall();
@@ -52,7 +52,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(leadership.state).toBe('leading');
   });
 
-  it('renews for blockedMaxMs after the last sign of life, and no longer', async () => {
+  it('renews for at most blockedMaxMs after the last heartbeat', async () => {
     const client = await main.connect({ blockedMaxMs: 3_000 });
     const leadership = await lead(world, client);
     main.stall();
@@ -82,7 +82,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(sentAtMs).toBeGreaterThan(0);
   });
 
-  it('a wall clock that leaps shortens what it renewed before, on the main thread too', async () => {
+  it('has its renewals shortened by a wall clock jump, also on the main thread', async () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);
     await world.advance(TTL);
@@ -90,7 +90,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(leadership.held).toBe(false);
   });
 
-  it('does not prolong a grant that somebody ends while the main thread stands still', async () => {
+  it('does not extend a grant that is evicted while the main thread stalls', async () => {
     const client = await main.connect({ blockedMaxMs: 10 * TTL });
     const leadership = await lead(world, client);
     await world.advance(TTL);
@@ -101,7 +101,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(leadership.held).toBe(false);
   });
 
-  it('a grant that somebody ends is lost at once where the main thread listens', async () => {
+  it('loses an evicted grant immediately if the main thread is running', async () => {
     const client = await main.connect();
     const leadership = await lead(world, client);
     for (const connection of cluster.node(1).connections) connection.watches.clear();
@@ -110,7 +110,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(leadership.signal.reason).toMatchObject({ reason: 'revoked' });
   });
 
-  it('its lost connection is doubt, until a renewal is acknowledged', async () => {
+  it('makes the grant suspect after a disconnect, until a renewal is acknowledged', async () => {
     const client = await main.connect();
     const leadership = await lead(world, client);
     const seen: string[] = [];
@@ -121,7 +121,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(seen).toEqual(['suspect', 'leading']);
   });
 
-  it('is replaced by the main thread where it crashes', async () => {
+  it('is replaced by the main thread if it crashes', async () => {
     const client = await main.connect();
     const leadership = await lead(world, client);
     await world.advance(TTL);
@@ -134,7 +134,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     expect(world.logged.at(-1)?.event).toBe('keep_alive_ended');
   });
 
-  it('rule 18: ends the process whose main thread stands still with work past its lease', async () => {
+  it('kills the process if the main thread stalls in a body beyond the lease', async () => {
     const client = await main.connect({ blockedMaxMs: 1_000 });
     const options = { candidate: 'a', ttlMs: TTL, onStuck: 'exit' } as const;
     watchOutcome(client.election('e').run(options, () => new Promise(() => undefined)));
@@ -182,7 +182,7 @@ describe('rule 10: a keeper that renews beside the main thread', () => {
     await expect(running).rejects.toThrow('--init');
   });
 
-  it('is refused where there is no thread to start', async () => {
+  it('is rejected if threads are unavailable', async () => {
     const ports = world.ports((options) => cluster.dial(options));
     const connecting = connectWith(ports, cluster.node(1).address, { keepAlive: 'worker' });
     const outcome = watchOutcome(connecting);

@@ -62,7 +62,7 @@ describe('keys and values', () => {
     expect(read).toMatchObject({ version: 1, createRevision: 1, modRevision: 1 });
   });
 
-  it('undefined is what a missing key reads as', async () => {
+  it('a missing key reads as undefined', async () => {
     expect(await done(client.get('none'))).toBeUndefined();
   });
 
@@ -84,7 +84,7 @@ describe('keys and values', () => {
     expect(lastCommand()).toMatchObject({ type: 'put', lease: 'l', guards });
   });
 
-  it('delete tells how many there were', async () => {
+  it('delete returns the number of deleted keys', async () => {
     await done(client.put('k', 'v'));
     expect(await done(client.delete('k'))).toEqual({ revision: 2, deleted: 1 });
     expect(await done(client.delete('k'))).toEqual({ revision: 2, deleted: 0 });
@@ -195,7 +195,7 @@ describe('a transaction', () => {
   });
 });
 
-describe('an answer of another kind than asked for', () => {
+describe('a reply of the wrong type', () => {
   it('is a typed error, not a crash', async () => {
     cluster.node(1).script = () => ({ type: 'unwatched' });
     const put = watchOutcome(client.put('k', 'v'));

@@ -39,7 +39,7 @@ async function heldAtBegin(kind: 'lock' | 'election', ticks: number): Promise<bo
 }
 
 it.each(['lock', 'election'] as const)(
-  'no body of %s.run() begins once its grant is over, whenever the abort came',
+  '%s.run() never starts a body after its grant has ended, whenever it is aborted',
   async (kind) => {
     const begun: (boolean | undefined)[] = [];
     for (let ticks = 0; ticks < 40; ticks += 1) begun.push(await heldAtBegin(kind, ticks));

@@ -73,7 +73,7 @@ describe('a leadership', () => {
     expect(leadership.state).toBe('lost');
   });
 
-  it('K-062: so does whoever only looks at the signal', async () => {
+  it('K-062: reading the signal also detects the loss after a blocked event loop', async () => {
     const leadership = await lead(world, client);
     world.block(TTL);
     expect(leadership.signal.aborted).toBe(true);
@@ -177,7 +177,7 @@ describe('a leadership', () => {
     expect(codeOf(() => leadership.assertHeld())).toBe('LEADERSHIP_LOST');
   });
 
-  it('onSuspect abort: doubt is loss', async () => {
+  it('onSuspect abort: is lost as soon as it is suspect', async () => {
     const leadership = await lead(world, client, { onSuspect: 'abort' });
     isolate();
     await world.advance(TTL / 2);
@@ -208,7 +208,7 @@ describe('a leadership', () => {
     },
   );
 
-  it('outlives a renewal that was applied before its grant and names none', async () => {
+  it('survives a renewal that was applied before the grant and does not list it', async () => {
     const other = await cluster.connect({ to: [1] });
     const first = await lead(world, other, { candidate: 'other' });
     const campaigning = client.election('e').campaign({ candidate: 'b', ttlMs: 6_000 });
@@ -269,7 +269,7 @@ describe('a leadership', () => {
     expect(leadership.signal.reason).toMatchObject({ reason: 'fenced' });
   });
 
-  it('rule 15, K-068: once lost its guard and its token are dead for ever', async () => {
+  it('K-068: never regains its guard or token once lost', async () => {
     const leadership = await lead(world, client);
     world.block(TTL);
     const queued = watchOutcome(leadership.guard.put('cursor', '1'));
@@ -282,7 +282,7 @@ describe('a leadership', () => {
     expect(again.token).toBeGreaterThan(leadership.token);
   });
 
-  it('resigns: here at once, in the cluster when it resolves; repeating it is harmless', async () => {
+  it('resigns locally at once and in the cluster on resolving, idempotently', async () => {
     const leadership = await lead(world, client);
     const resigning = watchOutcome(leadership.resign());
     expect(leadership.held).toBe(false);
@@ -369,7 +369,7 @@ describe('a leadership', () => {
     expect(successor.held).toBe(true);
   });
 
-  it('K-061: lost here, is not renewed any more', async () => {
+  it('K-061: is not renewed after a local loss', async () => {
     const leadership = await lead(world, client);
     world.wallOffsetMs += 3_600_000;
     expect(leadership.held).toBe(false);
@@ -377,7 +377,7 @@ describe('a leadership', () => {
     expect(cluster.commands('lease-renew')).toHaveLength(0);
   });
 
-  it('held when its client closes, is lost and left to expire: never released under work', async () => {
+  it('is lost and left to expire if its client closes while it is held', async () => {
     const leadership = await lead(world, client);
     const closed = watchOutcome(client.close());
     await world.advance(50);
@@ -386,7 +386,7 @@ describe('a leadership', () => {
     expect(leader()?.holder).toBe(leadership.holder);
   });
 
-  it('tells of every move of its deadline and its state', async () => {
+  it('reports every change of its deadline and state', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     const stop = leadership.onChange(() => seen.push(leadership.state));

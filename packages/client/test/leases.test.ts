@@ -125,7 +125,7 @@ describe('a lease', () => {
     expect(lease.held).toBe(true);
   });
 
-  it('counts nothing by its own renewals that a foreign one overtook, and goes above it', async () => {
+  it('ignores overtaken renewals and retries with a higher attempt number', async () => {
     const lease = await grant();
     const counted = sentAt(lease);
     cluster.state.renewAll(3);
@@ -156,7 +156,7 @@ describe('a lease', () => {
     expect(cluster.commands('lease-renew').length).toBeLessThan(60);
   });
 
-  it('an own attempt overtaken by a later one is no reason to renew again', async () => {
+  it('is not renewed again when it overtakes its own attempt', async () => {
     const lease = await grant();
     cluster.node(1).answerDelayMs = 2_500;
     await world.advance(30_000);
@@ -165,14 +165,14 @@ describe('a lease', () => {
     expect(length).toBeLessThan(30_000 / (TTL / 6) + 2);
   });
 
-  it('that nobody can renew any more, all numbers being used up, is lost', async () => {
+  it('is lost when its attempt numbers are exhausted', async () => {
     const lease = await grant();
     cluster.state.renewAll(Number.MAX_SAFE_INTEGER);
     await world.advance(2_800);
     expect(lease.signal.reason).toMatchObject({ reason: 'revoked' });
   });
 
-  it('K-058: says what remains when it is asked, whatever answers were not read yet', async () => {
+  it('K-058: reports its remaining time without counting unread replies', async () => {
     const lease = await grant();
     await world.advance(1_000);
     const before = lease.remainingMs;
@@ -185,7 +185,7 @@ describe('a lease', () => {
     expect([lease.remainingMs, lease.held]).toEqual([0, false]);
   });
 
-  it('K-064: outlives a blip, a leaderless time and refusals that say nothing of it', async () => {
+  it('K-064: survives a disconnect, a leaderless period and unrelated refusals', async () => {
     const lease = await grant();
     cluster.node(1).dropConnections();
     await world.advance(1_000);
@@ -206,14 +206,14 @@ describe('a lease', () => {
     expect(lease.signal.aborted).toBe(true);
   });
 
-  it('is lost when somebody else revoked it, though it still lives', async () => {
+  it('is lost when another session revokes it, before it expires', async () => {
     const lease = await grant();
     cluster.state.editLease(lease.id, { ending: true });
     await world.advance(2_800);
     expect(lease.signal.reason).toMatchObject({ reason: 'revoked' });
   });
 
-  it('K-054: that took longer to grant than it is worth is given back', async () => {
+  it('K-054: is revoked if the grant took longer than its usable time', async () => {
     cluster.node(1).freeze();
     cluster.node(2).down = true;
     cluster.node(3).down = true;
@@ -226,7 +226,7 @@ describe('a lease', () => {
     expect(cluster.commands('lease-revoke')).toHaveLength(1);
   });
 
-  it('K-055: revoked is over at once, whatever answers still come', async () => {
+  it('K-055: ends immediately when revoked, despite later replies', async () => {
     const lease = await grant();
     cluster.node(1).freeze();
     await world.advance(2_800);
@@ -251,7 +251,7 @@ describe('a lease', () => {
     expect(before).toBe(0);
   });
 
-  it('K-061: lost here is not renewed any more, so that others can have it', async () => {
+  it('K-061: is not renewed after a local loss', async () => {
     const lease = await grant();
     world.wallOffsetMs += 3_600_000;
     expect(lease.held).toBe(false);
@@ -274,7 +274,7 @@ describe('a lease', () => {
     expect(cluster.state.leases.size).toBe(0);
   });
 
-  it('K-066: outlives the longest timer that a run time can count', async () => {
+  it('K-066: supports a TTL above the longest Node.js timer', async () => {
     const lease = await grant({ ttlMs: 2 ** 33 });
     await world.advance(2 ** 31 * 1.1 + 1_000);
     expect(cluster.commands('lease-renew')).toHaveLength(1);
@@ -282,7 +282,7 @@ describe('a lease', () => {
     expect(lease.held).toBe(true);
   });
 
-  it('K-067: has one handle for its whole life', async () => {
+  it('K-067: keeps the same handle across renewals', async () => {
     const lease = await grant();
     const { signal } = lease;
     await world.advance(30_000);

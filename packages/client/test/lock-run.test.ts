@@ -39,14 +39,14 @@ function evict(): void {
 }
 
 describe('a job run under a lock', () => {
-  it('gives its value, and the lock is free by then', async () => {
+  it('resolves with its value after releasing the lock', async () => {
     const running = run((lock) => (holder()?.holder === lock.holder ? 'charged' : 'not mine'));
     await world.advance(20);
     expect(valueOf(running)).toBe('charged');
     expect(holder()).toBeUndefined();
   });
 
-  it('runs once: a loss ends it with an error and does not start it anew', async () => {
+  it('rejects after a loss and is not restarted', async () => {
     let jobs = 0;
     const running = run((lock) => {
       jobs += 1;
@@ -59,7 +59,7 @@ describe('a job run under a lock', () => {
     expect(jobs).toBe(1);
   });
 
-  it('rule 7: is not told over, nor its lock released, before it has come to a halt', async () => {
+  it('does not settle or release the lock before the body stops', async () => {
     const running = run((lock) => stopsWithin(5_000, lock));
     await world.advance(20);
     evict();
@@ -71,7 +71,7 @@ describe('a job run under a lock', () => {
     expect(cluster.commands('withdraw')).toHaveLength(1);
   });
 
-  it('aborted, keeps its lock until it has come to a halt, and rejects with the reason', async () => {
+  it('keeps the lock after an abort until it stops, then rejects with the reason', async () => {
     const running = run((lock) => stopsWithin(2 * TTL, lock));
     await world.advance(20);
     const lease = holder()?.lease;
@@ -126,7 +126,7 @@ describe('a job run under a lock', () => {
     expect(cluster.commands('withdraw')).toHaveLength(0);
   });
 
-  it('does not start where the lock was not acquired in time', async () => {
+  it('does not start if the lock was not acquired in time', async () => {
     run((lock) => stopsWithin(0, lock));
     await world.advance(20);
     let started = false;

@@ -65,7 +65,7 @@ describe('a lock', () => {
     expect(valueOf(second).token).toBeGreaterThan(first.token);
   });
 
-  it('shows people who holds it: the label of its client, or what acquire names', async () => {
+  it("shows its holder as the client's label or the one passed to acquire", async () => {
     await held();
     expect(holder()?.candidate).toBe('host-a');
     acquire({ candidate: 'job 7' });
@@ -86,7 +86,7 @@ describe('a lock', () => {
     expect(holder()).toBeUndefined();
   });
 
-  it('K-054: acquired for longer than it is worth, is given back and not returned', async () => {
+  it('K-054: is released, not returned, if acquiring took longer than its usable time', async () => {
     cluster.node(1).answerDelayMs = 2_000;
     const acquiring = acquire({ ttlMs: 1_000 });
     await world.advance(10_000);
@@ -122,7 +122,7 @@ describe('a lock', () => {
     expect(world.liveTimers.ref).toBe(0);
   });
 
-  it('K-076: that was lost says so by type; releasing it is no error', async () => {
+  it('K-076: reports a loss with a typed error and can still be released', async () => {
     const lock = await held();
     world.block(TTL);
     expect(() => lock.assertHeld()).toThrow('the grant of nightly is lost: expired');
@@ -156,7 +156,7 @@ describe('the wait for a lock', () => {
     expect(valueOf(acquiring).held).toBe(true);
   });
 
-  it('of 0 ms ends at once where another holds the lock, and leaves no place in line', async () => {
+  it('of 0 ms fails immediately if the lock is held, and leaves no queue entry', async () => {
     const lock = await held();
     const trying = acquire({ waitMs: 0 });
     await world.advance(20);
@@ -168,7 +168,7 @@ describe('the wait for a lock', () => {
     expect(cluster.node(1).connections[0]?.watches.size).toBe(1);
   });
 
-  it('of 0 ms ends also where nobody can tell how the one try went', async () => {
+  it('of 0 ms ends even if the outcome of its attempt is unknown', async () => {
     await held();
     cluster.node(1).script = (request, usual) => {
       if (request.type === 'query') return undefined;

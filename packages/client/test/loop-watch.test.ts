@@ -14,8 +14,8 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1], silenceMs: 1_000 });
 });
 
-describe('rule 8: an event loop that stood still', () => {
-  it('for a quarter of the TTL leaves the grant in doubt, until a renewal is acknowledged', async () => {
+describe('an event loop stall', () => {
+  it('of a quarter of the TTL makes the grant suspect until a renewal is acknowledged', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     leadership.on('state', (state) => seen.push(state));
@@ -31,7 +31,7 @@ describe('rule 8: an event loop that stood still', () => {
     expect(seen).toEqual(['suspect', 'leading']);
   });
 
-  it('is told of without anybody asking', async () => {
+  it('emits a state event', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     leadership.on('state', (state) => seen.push(state));
@@ -40,13 +40,13 @@ describe('rule 8: an event loop that stood still', () => {
     expect(seen).toEqual(['suspect']);
   });
 
-  it('for less than that is none of its business', async () => {
+  it('of less than a quarter of the TTL is ignored', async () => {
     const leadership = await lead(world, client);
     world.block(TTL * 0.2);
     expect(leadership.state).toBe('leading');
   });
 
-  it('for 5.8 s costs no grant of 10 s, whenever it comes', async () => {
+  it('of 5.8 s never loses a grant with a 10 s TTL', async () => {
     const leadership = await lead(world, client);
     for (let round = 0; round < 60; round += 1) {
       await world.advance(5_000 + round * 47);
@@ -55,7 +55,7 @@ describe('rule 8: an event loop that stood still', () => {
     }
   });
 
-  it('under onSuspect abort has lost its grant', async () => {
+  it('loses the grant under onSuspect abort', async () => {
     const leadership = await lead(world, client, { onSuspect: 'abort' });
     world.block(TTL * 0.35);
     expect(leadership.signal.reason).toMatchObject({ reason: 'suspect' });

@@ -39,7 +39,7 @@ it('show what is held, how long it took, and how its renewals go', async () => {
   expect(renewals.acknowledged).toBeGreaterThan(0);
 });
 
-it('show for how long each campaign waits, its place in line, and how long that line is', async () => {
+it("show each campaign's wait time, queue position and queue length", async () => {
   const other = await cluster.connect({ to: [1] });
   const first = await lead(world, other, { candidate: 'other' });
   const ahead = watchOutcome(other.election('e').campaign({ candidate: 'b' }));
@@ -64,7 +64,7 @@ it('show for how long each campaign waits, its place in line, and how long that 
   expect(client.metrics()).toMatchObject({ campaigns: [], leaderships: [campaign] });
 });
 
-it('count doubt, missed acknowledgements and losses by their reason', async () => {
+it('count suspect periods, missed acknowledgements and losses by reason', async () => {
   const leadership = await lead(world, client);
   cluster.node(1).script = (request, usual) => (request.type === 'command' ? undefined : usual());
   await world.advance(TTL * 0.6);
@@ -86,7 +86,7 @@ it('count doubt, missed acknowledgements and losses by their reason', async () =
   });
 });
 
-it('show the longest time that the event loop stood still, and the loss it led to', async () => {
+it('show the longest event loop stall and the resulting loss', async () => {
   await lead(world, client);
   world.block(2 * TTL);
   expect(client.metrics().leaderships).toEqual([]);
@@ -96,7 +96,7 @@ it('show the longest time that the event loop stood still, and the loss it led t
   expect(loopLagMaxMs).toBeGreaterThan(1.9 * TTL);
 });
 
-it('tell of renewals also where another thread sends them', async () => {
+it('include renewals sent by the keep-alive worker', async () => {
   client = await new MainThread(cluster).connect();
   await lead(world, client);
   await world.advance(TTL);

@@ -32,16 +32,16 @@ const end = (lease: string): void => {
 };
 
 describe('an observer', () => {
-  it('K-035: hears at once that nobody ever led', async () => {
+  it('K-035: immediately yields a vacant election', async () => {
     expect(await next(client.election('e').observe())).toBe('vacant -');
   });
 
-  it('hears at once who leads', async () => {
+  it('immediately yields the current leader', async () => {
     await lead(world, other);
     expect(await next(client.election('e').observe())).toBe('a 101');
   });
 
-  it('K-035, K-042, C14: hears every hand-over and every vacancy, in token order', async () => {
+  it('K-035, K-042: yields every leader change and vacancy in token order', async () => {
     const views = client.election('e').observe();
     const first = await lead(world, other);
     const waiting = watchOutcome(other.election('e').campaign({ candidate: 'b' }));
@@ -57,7 +57,7 @@ describe('an observer', () => {
     ]);
   });
 
-  it('K-034: cut off, hears what it missed in order and ends with what holds', async () => {
+  it('K-034: yields missed changes in order after a reconnect', async () => {
     const views = client.election('e').observe();
     expect(await next(views)).toBe('vacant -');
     cluster.node(1).connections[0]?.break('cut');
@@ -72,7 +72,7 @@ describe('an observer', () => {
     ]);
   });
 
-  it('K-041: takes a fresh snapshot where the window has moved on', async () => {
+  it('K-041: takes a fresh snapshot after compaction', async () => {
     const views = client.election('e').observe();
     expect(await next(views)).toBe('vacant -');
     await lead(world, other);
@@ -84,7 +84,7 @@ describe('an observer', () => {
     expect(await next(views)).toBe('vacant -');
   });
 
-  it('waits for room at a full node, also where it has to begin with a fresh snapshot', async () => {
+  it('waits for watch capacity, also after a fresh snapshot', async () => {
     const views = client.election('e').observe();
     expect(await next(views)).toBe('vacant -');
     cluster.node(1).connections[0]?.break('cut');
@@ -110,7 +110,7 @@ describe('an observer', () => {
     expect(valueOf(waiting).value?.leader?.ending).toBe(true);
   });
 
-  it('tells that a grant is ending', async () => {
+  it('reports that a grant is ending', async () => {
     await lead(world, other);
     const views = client.election('e').observe();
     await next(views);
@@ -131,7 +131,7 @@ describe('an observer', () => {
     expect(waiting.now).toEqual({ state: 'rejected', error: stop.signal.reason });
   });
 
-  it('is told that no snapshot could be had', async () => {
+  it('fails if it cannot get a snapshot', async () => {
     cluster.leader = undefined;
     const views = client.election('e').observe();
     const outcome = watchOutcome(views.next());

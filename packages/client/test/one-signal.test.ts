@@ -43,7 +43,7 @@ const USES: Readonly<Record<string, (name: string, signal: AbortSignal) => Promi
   status: (_, signal) => client.status({ signal }),
 };
 
-describe('one signal for many', () => {
+describe('a shared abort signal', () => {
   it.each(Object.entries(USES))(
     '%s has one listener at most, and none in the end',
     async (_, use) => {
@@ -72,7 +72,7 @@ describe('one signal for many', () => {
     expect(listeners()).toBe(0);
   });
 
-  it('tells all of them, also after one that throws, but none that was taken back', () => {
+  it('calls every remaining listener, even if one throws', () => {
     const told: string[] = [];
     let abort: () => void = () => undefined;
     const addEventListener = (_: string, listener: () => void): void => void (abort = listener);

@@ -32,7 +32,7 @@ function loseAllButOne(): void {
 }
 
 describe('the client of a cluster that was replaced', () => {
-  it('ends whatever waits with WRONG_CLUSTER, which says what to do', async () => {
+  it('rejects pending calls with WRONG_CLUSTER and advice', async () => {
     const rival = await cluster.connect();
     await lead(world, rival);
     const options = { candidate: 'b', ttlMs: 2 * MINUTE };
@@ -96,7 +96,7 @@ describe('the client of a cluster that was replaced', () => {
     expect(errorOf(running).code).toBe('WRONG_CLUSTER');
   });
 
-  it('refuses what begins later, and closes by itself without a rest', async () => {
+  it('rejects later calls and closes itself completely', async () => {
     replace();
     const first = watchOutcome(client.get('a'));
     await world.advance(10_000);
@@ -116,7 +116,7 @@ describe('the client of a cluster that was replaced', () => {
     expect(world.liveTimers.all).toBe(0);
   });
 
-  it('says of a write that it may have reached the old one that this is in doubt', async () => {
+  it('reports a write that may have reached the old cluster as indeterminate', async () => {
     for (const node of cluster.nodes) node.script = () => undefined;
     const put = watchOutcome(client.put('a', 'b', { timeoutMs: MINUTE }));
     await world.advance(10);
@@ -135,7 +135,7 @@ describe('the client of a cluster that was replaced', () => {
     expect(errorOf(running).code).toBe('WRONG_CLUSTER');
   });
 
-  it('knows it by a single survivor, too, once none of the others was there for long', async () => {
+  it('detects the replacement from a single node once the others stay unreachable', async () => {
     loseAllButOne();
     const watching = watchOutcome(client.watch({ key: 'a' }).next());
     await world.advance(9 * MINUTE);
@@ -145,7 +145,7 @@ describe('the client of a cluster that was replaced', () => {
   });
 });
 
-describe('the client of a cluster that is away', () => {
+describe('the client of an unreachable cluster', () => {
   it('waits for it, though one endpoint belongs to another cluster meanwhile', async () => {
     const watching = watchOutcome(client.watch({ key: 'a' }).next());
     await world.advance(100);
@@ -159,7 +159,7 @@ describe('the client of a cluster that is away', () => {
     expect(valueOf(watching).value).toMatchObject({ type: 'put' });
   });
 
-  it('waits for it however long where the other cluster never was its own', async () => {
+  it('waits indefinitely if the other cluster is unrelated', async () => {
     cluster.memberIds = ['n2', 'n3'];
     cluster.node(1).formerCluster = 'another';
     cluster.elect(2);

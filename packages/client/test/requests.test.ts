@@ -34,7 +34,7 @@ describe('a call', () => {
     expect(cluster.frames).toBe(1);
   });
 
-  it('K-024, K-027: keeps its very bytes over nodes and connections and is applied once', async () => {
+  it('K-024, K-027: is retried with identical bytes and applied once', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = (_request, usual) => {
       usual();
@@ -113,7 +113,7 @@ describe('a call', () => {
     expect(errorOf(put)).toMatchObject({ code: 'OUTCOME_UNKNOWN', class: 'indeterminate' });
   });
 
-  it('that a node turns away, while an earlier copy may still run: indeterminate', async () => {
+  it('is indeterminate if refused while an earlier attempt may still apply', async () => {
     const client = await cluster.connect({ to: [1] });
     let runFirstCopy: (() => ReplyBody) | undefined;
     cluster.node(1).script = (_request, usual) => {
@@ -131,7 +131,7 @@ describe('a call', () => {
     expect(cluster.state.keys.get('k')?.version).toBe(1);
   });
 
-  it('that a node turns away the first time did not happen', async () => {
+  it('is rejected if its first attempt is refused', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = () => refusal('QUOTA_EXCEEDED');
     const put = watchOutcome(client.put('k', 'v'));
@@ -173,7 +173,7 @@ describe('a call', () => {
     expect(again.now).toEqual({ state: 'rejected', error: reason });
   });
 
-  it('is tried again at a leader that has too much at hand', async () => {
+  it('is retried at an overloaded leader', async () => {
     const client = await cluster.connect({ to: [1] });
     let refusals = 2;
     cluster.node(1).script = (_request, usual) => {
@@ -186,7 +186,7 @@ describe('a call', () => {
     expect(cluster.commands('put')).toHaveLength(3);
   });
 
-  it('that stays refused so is told the real cause at its deadline', async () => {
+  it('reports the overload as the cause at its deadline', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = () => refusal('OVERLOADED');
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));
@@ -224,7 +224,7 @@ describe('a call', () => {
     expect(puts.slice(0, 1_034).every(({ now }) => now.state === 'resolved')).toBe(true);
   });
 
-  it('is refused where too many bytes are pending, but never what keeps leases', async () => {
+  it('is refused if too many bytes are pending, unless it maintains a lease', async () => {
     const client = await cluster.connect({ to: [1], pendingBytesMax: 1_000, waitingMax: 2 });
     cluster.node(1).freeze();
     const puts = Array.from({ length: 3 }, () => watchOutcome(client.put('k', 'v'.repeat(400))));
@@ -241,7 +241,7 @@ describe('a call', () => {
     valueOf(again);
   });
 
-  it('waits with a bounded number of others, whatever it is about', async () => {
+  it('is subject to a queue limit, whatever its type', async () => {
     const client = await cluster.connect({ to: [1], waitingMax: 3 });
     cluster.leader = undefined;
     for (const node of cluster.nodes) node.dropConnections();
@@ -264,7 +264,7 @@ describe('a call', () => {
     expect(new Set(codes.slice(3))).toEqual(new Set(['TOO_MANY_REQUESTS']));
   });
 
-  it('that keeps or gives back what is held is not refused for others, and goes first', async () => {
+  it('that renews or releases bypasses the queue limit and goes first', async () => {
     const client = await cluster.connect({ to: [1], waitingMax: 3, callTimeoutMs: 60_000 });
     const granting = watchOutcome(client.lease({ ttlMs: 30_000 }));
     const other = watchOutcome(client.lease({ ttlMs: 30_000 }));
@@ -362,7 +362,7 @@ describe('a session', () => {
     expect(cluster.state.applied).toHaveLength(1);
   });
 
-  it('that found no room, under a sole attempt: rejected, and it may be tried again', async () => {
+  it('refused for capacity on the first attempt: rejected and retryable', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = () => NO_ROOM;
     const put = watchOutcome(client.put('k', 'v'));
@@ -371,7 +371,7 @@ describe('a session', () => {
     expect(errorOf(put)).toMatchObject(rejected);
   });
 
-  it('that found no room, while an earlier copy may still run: indeterminate', async () => {
+  it('refused for capacity while an earlier attempt may still apply: indeterminate', async () => {
     const client = await cluster.connect({ to: [1] });
     let runFirstCopy: (() => ReplyBody) | undefined;
     cluster.node(1).script = (_request, usual) => {
@@ -392,7 +392,7 @@ describe('a session', () => {
     expect(cluster.state.keys.get('k')?.version).toBe(1);
   });
 
-  it('full of something else is remembered: rejected, however many copies there are', async () => {
+  it('caches other capacity refusals, so they are rejected even after retries', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = () => {
       cluster.node(1).script = () => refusedFor('keysPerLeaseMax');
@@ -459,7 +459,7 @@ describe('a session', () => {
     expect(cluster.nodes.map((node) => node.dials)).toEqual(after);
   });
 
-  it('reads without one: what a session is for waits alone', async () => {
+  it('is not needed for reads, which proceed while writes wait', async () => {
     for (const node of cluster.nodes) node.clusterTime = () => undefined;
     const client = await cluster.connect({ to: [1] });
     const put = watchOutcome(client.put('k', 'v'));
@@ -469,7 +469,7 @@ describe('a session', () => {
     expect(put.now.state).toBe('pending');
   });
 
-  it('is never opened twice with a time under which it has expired', async () => {
+  it('does not reuse an open time that was refused as expired', async () => {
     // Cluster time passes 60,000 ms between the two writes.
     await world.advance(58_000);
     const client = await cluster.connect({ to: [1] });
@@ -494,7 +494,7 @@ describe('a session', () => {
     expect(openedAt('put')).toBe(60_000);
   });
 
-  it('is not kept by renewals where they are all it has had: they open none', async () => {
+  it('is not opened or kept alive by renewals alone', async () => {
     const client = await cluster.connect({ to: [1] });
     const granting = watchOutcome(client.lease({ ttlMs: 60_000 }));
     await world.advance(10);

@@ -76,7 +76,7 @@ describe('run', () => {
     expect(log.at(-1)).toMatch(/^start/);
   });
 
-  it('C17, K-071: a candidate that never led starts nothing and stops nothing', async () => {
+  it('K-071: a candidate that never led starts nothing and stops nothing', async () => {
     const other = await cluster.connect({ to: [1] });
     const campaigning = watchOutcome(
       other.election('e').campaign({ candidate: 'other', ttlMs: TTL }),
@@ -92,7 +92,7 @@ describe('run', () => {
     expect(cluster.state.election('e')?.queue).toEqual([]);
   });
 
-  it('rule 7: on loss the state changes, then the signal, then the body ends, then it releases', async () => {
+  it('on loss the state changes, then the signal, then the body ends, then it releases', async () => {
     run(async (leadership) => {
       await new Promise<void>((resolve) => {
         leadership.signal.addEventListener('abort', () => {
@@ -176,7 +176,7 @@ describe('run', () => {
   });
 
   it.each(['assertHeld', 'throwIfAborted', 'AbortError'])(
-    'takes a body that ends by %s after a loss for ended by the loss',
+    'treats a body that ends by %s after a loss as stopped by the loss',
     async (how) => {
       run(async (leadership) => {
         log.push(`start ${leadership.token}`);
@@ -191,7 +191,7 @@ describe('run', () => {
     },
   );
 
-  it('campaigns again when the body gave up because of doubt', async () => {
+  it('campaigns again if the body stopped because the leadership was suspect', async () => {
     let bodies = 0;
     run(async (leadership) => {
       bodies += 1;
@@ -229,7 +229,7 @@ describe('run', () => {
     expect(cluster.commands('campaign').length).toBeLessThan(60);
   });
 
-  it('rejects where its body asks for more time than the TTL can ever give', async () => {
+  it('rejects if the body asks for more time than the TTL allows', async () => {
     const running = run((leadership) => leadership.assertHeld(9_000));
     await world.advance(50);
     const refusal = { code: 'INVALID_ARGUMENT', details: { field: 'minRemainingMs' } };

@@ -38,7 +38,7 @@ beforeEach(async () => {
 });
 
 describe('a semaphore', () => {
-  it('sees to its permits once, and then asks for shared grants', async () => {
+  it('configures its permits once, then requests shared grants', async () => {
     const semaphore = client.semaphore('e', { permits: 2 });
     const first = watchOutcome(semaphore.acquire());
     await world.advance(50);
@@ -54,7 +54,7 @@ describe('a semaphore', () => {
     ]);
   });
 
-  it('logs nothing where the cluster has them already, or nobody names any', async () => {
+  it('skips configuration if the permits match or are not given', async () => {
     permits = 2;
     for (const semaphore of [client.semaphore('e', { permits: 2 }), client.semaphore('e')]) {
       const running = watchOutcome(semaphore.run({}, () => 'done'));
@@ -64,7 +64,7 @@ describe('a semaphore', () => {
     expect(configured).toEqual([]);
   });
 
-  it('of no permits at all, and a priority below 0, are refused before anything is sent', async () => {
+  it('rejects zero permits and a negative priority locally', async () => {
     for (const none of [0, 1.5, -1]) {
       expect(() => client.semaphore('e', { permits: none })).toThrow(/permits/);
     }
@@ -80,7 +80,7 @@ describe('a semaphore', () => {
     expect(cluster.received).toHaveLength(0);
   });
 
-  it('leaves the permits as they are for who asks for what is refused', async () => {
+  it('does not change the permits for an invalid request', async () => {
     const semaphore = client.semaphore('e', { permits: 2 });
     const all = [{ ttlMs: 10 }, { priority: -1 }, { graceMs: 1 }, { waitMs: -1 }];
     for (const options of all) {
@@ -97,7 +97,7 @@ describe('a semaphore', () => {
     expect(configured).toEqual([]);
   });
 
-  it('waits no longer than it is told to, also where nobody answers for its permits', async () => {
+  it('honors its wait limit even if configuring the permits hangs', async () => {
     for (const node of cluster.nodes) node.freeze();
     const waiting = watchOutcome(client.semaphore('e', { permits: 2 }).acquire({ waitMs: 500 }));
     await world.advance(490);

@@ -27,14 +27,14 @@ describe('a session', () => {
     expect(session.stamp()).toMatchObject({ sequence: 1_025, mark: 1_025 });
   });
 
-  it('keeps half of its window from leases and campaigns, for what releases them', () => {
+  it('reserves half of its window for releases', () => {
     const session = open();
     for (let n = 0; n < SESSION_WINDOW / 2; n += 1) session.stamp('half');
     expect(session.hasRoom('half')).toBe(false);
     expect(session.hasRoom('all')).toBe(true);
   });
 
-  it('has no place in its window for what needs none, and a sequence of its own for each', () => {
+  it('numbers commands that bypass the window separately', () => {
     const session = open();
     for (let n = 0; n < SESSION_WINDOW; n += 1) session.stamp();
     expect(session.hasRoom('none')).toBe(true);

@@ -76,7 +76,7 @@ async function readAll(stopAfter = Number.POSITIVE_INFINITY): Promise<unknown> {
 }
 
 describe('a snapshot', () => {
-  it('comes in order, a few parts ahead of its reader, and says what it is of', async () => {
+  it('streams in order with bounded read-ahead, and reports its position', async () => {
     expect(await readAll()).toBeUndefined();
     expect(read.map(({ part }) => part)).toEqual(Array.from({ length: PARTS }, (_, part) => part));
     expect(Buffer.concat(read.map(({ bytes }) => bytes)).toString()).toContain('part 28part 29');
@@ -86,13 +86,13 @@ describe('a snapshot', () => {
     expect(ahead).toBeLessThan(12);
   });
 
-  it('begins at the node that leads, whoever that is by then', async () => {
+  it('starts at the current leader', async () => {
     cluster.elect(3);
     expect(await readAll()).toBeUndefined();
     expect(read[0]?.source.node).toBe('n3');
   });
 
-  it('ends with SNAPSHOT_GONE where its node is lost, and another call begins anew', async () => {
+  it('fails with SNAPSHOT_GONE if its node is lost, and the next call starts over', async () => {
     cluster.node(1).script = (request, usual, connection) => {
       if (request.type !== 'backup') return usual();
       if (request.part < 12) return partOf(request.part);
@@ -109,7 +109,7 @@ describe('a snapshot', () => {
     expect(read[0]?.source.node).toBe('n2');
   });
 
-  it('that is not read to its end is let go by the node: its connection closes', async () => {
+  it('closes its connection if it is not read to the end', async () => {
     expect(await readAll(3)).toBeUndefined();
     await world.advance(100);
     expect(cluster.node(1).connections).toHaveLength(0);

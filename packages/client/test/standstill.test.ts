@@ -25,8 +25,8 @@ async function blockWithCall(ms = BLOCK_MS): Promise<void> {
   await world.blockClients(ms);
 }
 
-describe('a process that stood still reads what came meanwhile before it judges, so that', () => {
-  it('a connection that was answering is not left, and nothing is in doubt', async () => {
+describe('after a stall the client reads pending input before it checks timeouts, so', () => {
+  it('a responsive connection is kept and nothing becomes suspect', async () => {
     const leadership = await lead(world, client, { onSuspect: 'abort' });
     const { dials } = cluster.node(1);
     await blockWithCall();
@@ -35,7 +35,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
     expect(cluster.nodes.map((node) => node.dials)).toEqual([dials, 0, 0]);
   });
 
-  it('several such blocks in a row hold no work back', async () => {
+  it('repeated stalls do not delay work', async () => {
     const leadership = await lead(world, client);
     for (let block = 0; block < 3; block += 1) {
       await blockWithCall();
@@ -44,7 +44,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
     leadership.assertHeld();
   });
 
-  it('a call that had not even left counts its silence from when it did', async () => {
+  it('the silence timeout of an unsent call starts when it is sent', async () => {
     const dialled = cluster.nodes.map(({ dials }) => dials);
     const put = watchOutcome(client.put('k', 'v'));
     await world.blockClients(BLOCK_MS);
@@ -53,7 +53,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
     expect(cluster.nodes.map(({ dials }) => dials)).toEqual(dialled);
   });
 
-  it('a call that was answered in time has its answer, though its time is over', async () => {
+  it('a call that was answered in time resolves despite its deadline', async () => {
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));
     await world.settle();
     await world.blockClients(BLOCK_MS);
@@ -85,7 +85,7 @@ describe('a process that stood still reads what came meanwhile before it judges,
     expect(leadership.held).toBe(true);
   });
 
-  it('a renewal that was acknowledged meanwhile leaves no doubt over half a TTL', async () => {
+  it('a renewal acknowledged during the stall prevents the suspect state', async () => {
     const leadership = await lead(world, client, { onSuspect: 'abort' });
     const renewals = cluster.commands('lease-renew').length;
     while (cluster.commands('lease-renew').length === renewals) await world.advance(1);
@@ -104,8 +104,8 @@ describe('a process that stood still reads what came meanwhile before it judges,
   });
 });
 
-describe('a process that stood still', () => {
-  it('has lost what was over by its own clocks, whatever was acknowledged meanwhile', async () => {
+describe('after a stall the client', () => {
+  it('loses leases that expired by its own clocks, despite pending acknowledgements', async () => {
     const leadership = await lead(world, client);
     const renewals = cluster.commands('lease-renew').length;
     while (cluster.commands('lease-renew').length === renewals) await world.advance(1);
@@ -114,7 +114,7 @@ describe('a process that stood still', () => {
     expect(leadership.held).toBe(false);
   });
 
-  it('leaves a node that said nothing meanwhile at once', async () => {
+  it('immediately leaves a node that stayed silent', async () => {
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: BLOCK_MS + 500 }));
     await world.settle();
     cluster.node(1).freeze();
@@ -124,7 +124,7 @@ describe('a process that stood still', () => {
     valueOf(put);
   });
 
-  it('tells a call that had no answer that its time is over', async () => {
+  it('times out an unanswered call', async () => {
     cluster.node(1).freeze();
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));
     await world.settle();

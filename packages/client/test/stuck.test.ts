@@ -33,8 +33,8 @@ function isolate(): void {
   for (const node of cluster.nodes) node.freeze();
 }
 
-describe('rule 18: onStuck exit', () => {
-  it('ends the process when the lease may be another’s and the body still works', async () => {
+describe('onStuck exit', () => {
+  it('exits if the body still runs when the lease may have expired', async () => {
     run(forever);
     await world.advance(20);
     isolate();
@@ -54,7 +54,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toEqual([]);
   });
 
-  it('leaves a body alone that winds up under a lease that is still renewed', async () => {
+  it("does not exit while a stopping body's lease is still renewed", async () => {
     const running = run(() => new Promise((resolve) => world.after(2 * TTL, resolve)));
     await world.advance(20);
     stop.abort();
@@ -64,7 +64,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toEqual([]);
   });
 
-  it('ends it also after the body was given up as stuck, once its lease has run out', async () => {
+  it('exits at lease expiry even after the body was reported as stuck', async () => {
     const running = run(forever, { stuckAfterMs: 15_000 });
     await world.advance(20);
     stop.abort();
@@ -75,7 +75,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toHaveLength(1);
   });
 
-  it('ends it in time also where a renewal tells of the eviction before the push does', async () => {
+  it('exits in time if a renewal reports the eviction before the watch does', async () => {
     run(forever);
     await world.advance(20);
     const passesAtMs = world.nowMs + [...cluster.state.leases.values()][0].remainingMs;
@@ -88,7 +88,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits[0]).toBeLessThanOrEqual(passesAtMs);
   });
 
-  it('ends it soon after a suspend that only the wall clock shows', async () => {
+  it('exits soon after a suspend that only the wall clock shows', async () => {
     run(forever);
     await world.advance(20);
     world.wallOffsetMs += 3_600_000;
@@ -96,7 +96,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toHaveLength(1);
   });
 
-  it('waits exitAfterMs more where it is told to', async () => {
+  it('delays the exit by exitAfterMs', async () => {
     run(forever, { exitAfterMs: 5_000 });
     await world.advance(20);
     isolate();
@@ -106,7 +106,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toHaveLength(1);
   });
 
-  it('is for whoever asks for it: by default the lease is left to expire', async () => {
+  it('is off by default, so the lease is left to expire', async () => {
     run(forever, { onStuck: undefined });
     await world.advance(20);
     isolate();
@@ -114,7 +114,7 @@ describe('rule 18: onStuck exit', () => {
     expect(world.exits).toEqual([]);
   });
 
-  it('is refused where there is no process to end, before anybody campaigns', async () => {
+  it('is rejected before campaigning if the process cannot be ended', async () => {
     const ports = { ...world.ports((options) => cluster.dial(options)), endProcess: undefined };
     const connecting = watchOutcome(connectWith(ports, cluster.node(1).address));
     await world.advance(20);

@@ -47,7 +47,7 @@ function subscribe(name: string): () => void {
   return () => tracing.unsubscribe(subscribers);
 }
 
-it('tells of connecting and of each command, with the node it goes to', async () => {
+it('traces connecting and each command with its target node', async () => {
   const put = watchOutcome(client.put('k', 'v'));
   await world.advance(10);
   valueOf(put);
@@ -59,7 +59,7 @@ it('tells of connecting and of each command, with the node it goes to', async ()
   ]);
 });
 
-it('tells of an election from the campaign to the win, and of its end', async () => {
+it('traces an election from the campaign to the win and its end', async () => {
   const leadership = await lead(world, client);
   void leadership.resign();
   await world.advance(20);
@@ -76,7 +76,7 @@ it('tells of an election from the campaign to the win, and of its end', async ()
   ]);
 });
 
-it('tells of errors, which reach the caller as they are', async () => {
+it('traces errors and passes them to the caller unchanged', async () => {
   const refused = watchOutcome(client.revokeLease('none'));
   await world.advance(10);
   expect(errorOf(refused).code).toBe('LEASE_NOT_FOUND');
@@ -86,7 +86,7 @@ it('tells of errors, which reach the caller as they are', async () => {
   ]);
 });
 
-it('makes nothing of it where nobody listens', async () => {
+it('does nothing without subscribers', async () => {
   unsubscribe();
   seen = [];
   const put = watchOutcome(client.put('k', 'v'));

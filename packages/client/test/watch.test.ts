@@ -63,7 +63,7 @@ const putEvent = (key: string, revision: number): ChangeEvent => ({
 });
 
 describe('a watch', () => {
-  it('tells every change in its scope from the next one on', async () => {
+  it('yields every later change in its range', async () => {
     await put('a/0');
     const watch = client.watch({ prefix: 'a/' });
     await world.advance(5);
@@ -73,7 +73,7 @@ describe('a watch', () => {
     expect(await read(watch, 2)).toEqual(['2 put a/1', '4 put a/2']);
   });
 
-  it('tells once from which revision on it stands, over all reconnects', async () => {
+  it('reports its start revision once, across reconnects', async () => {
     await put('a');
     const opened: number[] = [];
     const watch = client.watch({ prefix: '' }, { onOpened: (from) => opened.push(from) });
@@ -86,7 +86,7 @@ describe('a watch', () => {
     expect(opened).toEqual([2]);
   });
 
-  it('whose onOpened throws costs nobody an answer', async () => {
+  it('does not affect other replies if onOpened throws', async () => {
     const opening = client.watch(
       { prefix: '' },
       {
@@ -104,7 +104,7 @@ describe('a watch', () => {
     expect(await read(opening, 1)).toEqual(['1 put a']);
   });
 
-  it('begins where it is told to', async () => {
+  it('starts at the given revision', async () => {
     await put('a');
     await put('b');
     await put('a');
@@ -112,7 +112,7 @@ describe('a watch', () => {
     expect(await read(watch, 2)).toEqual(['1 put a', '3 put a']);
   });
 
-  it('C13: resumes by revision at another node: nothing is lost, nothing told twice', async () => {
+  it('resumes at another node without gaps or duplicates', async () => {
     const watch = client.watch({ prefix: '' });
     await world.advance(5);
     await put('a');
@@ -124,7 +124,7 @@ describe('a watch', () => {
     expect(await read(watch, 2)).toEqual(['2 put b', '3 put c']);
   });
 
-  it('resumes after a node ended it, from the revision after the last one told', async () => {
+  it('resumes after the last delivered revision if a node ends it', async () => {
     const watch = client.watch({ prefix: '' });
     await world.advance(5);
     await put('a');
@@ -141,7 +141,7 @@ describe('a watch', () => {
     expect(watches).toEqual([undefined, 2]);
   });
 
-  it('that has worked waits, ever longer, for room at a node that has none, and misses nothing', async () => {
+  it('backs off while resuming at a full node and misses nothing', async () => {
     const watch = client.watch({ prefix: '' });
     await world.advance(5);
     await put('a');
@@ -157,7 +157,7 @@ describe('a watch', () => {
     expect(await read(watch, 1)).toEqual(['2 put b']);
   });
 
-  it('that finds no room from the beginning says so within the time of a call', async () => {
+  it('fails within the call timeout if no node has capacity to open it', async () => {
     refuseWatches();
     const next = watchOutcome(client.watch({ prefix: '' }).next());
     await world.advance(5_000);
@@ -166,7 +166,7 @@ describe('a watch', () => {
     expect(errorOf(next).code).toBe('TOO_MANY_WATCHES');
   });
 
-  it('K-036, K-041: ends with COMPACTED where the window has moved on, it never jumps', async () => {
+  it('K-036, K-041: fails with COMPACTED instead of skipping revisions', async () => {
     const watch = client.watch({ prefix: '' });
     await world.advance(5);
     await put('a');
@@ -181,7 +181,7 @@ describe('a watch', () => {
     expect(valueOf(after).done).toBe(true);
   });
 
-  it('delivers a revision that spans frames whole, and forgets half a one at a break', async () => {
+  it('reassembles a revision that spans frames, and drops a partial one on disconnect', async () => {
     const watch = client.watch({ prefix: '' }, { fromRevision: 5 });
     await world.advance(5);
     const half = [{ revision: 5, events: [putEvent('a', 5)], more: true }];
@@ -203,7 +203,7 @@ describe('a watch', () => {
     expect(await read(watch, 1)).toEqual(['5 put b']);
   });
 
-  it('K-038, K-043: hears nothing below its start, and nothing of an older opening', async () => {
+  it('K-038, K-043: ignores events below its start revision or from an earlier subscription', async () => {
     const watch = client.watch({ prefix: '' }, { fromRevision: 5 });
     await world.advance(5);
     const [connection] = cluster.node(1).connections;
@@ -238,7 +238,7 @@ describe('a watch', () => {
     expect(valueOf(next).value).toMatchObject({ revision: 1 });
   });
 
-  it('goes elsewhere when a connection falls silent that is used no more but for it', async () => {
+  it('moves to another node when a connection that only it uses goes silent', async () => {
     const first = client.watch({ prefix: '' });
     const second = client.watch({ prefix: '' });
     await world.advance(5);

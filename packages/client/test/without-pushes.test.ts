@@ -33,7 +33,7 @@ function asked(): number {
   }).length;
 }
 
-it('a candidate without pushes asks less and less, hears its place once, and wins', async () => {
+it('a candidate without a watch polls with backoff, reports its position once and wins', async () => {
   const other = await cluster.connect({ to: [1] });
   const first = await lead(world, other);
   refuseWatches();
@@ -52,7 +52,7 @@ it('a candidate without pushes asks less and less, hears its place once, and win
   expect(valueOf(waiting).held).toBe(true);
 });
 
-it('a leader without pushes asks less and less, and gets them once there is room', async () => {
+it('a leader without a watch retries with backoff until there is capacity', async () => {
   refuseWatches();
   const leadership = await lead(world, client);
   await world.advance(1_000);

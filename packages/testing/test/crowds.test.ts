@@ -6,7 +6,7 @@ const PREFIXES = 30;
 const PREFIX_BYTES = 4_000;
 const OBSERVERS = 1_100;
 
-test('all leaders are told, however much belongs to them, in as many answers as it takes', () =>
+test('all leaders are listed, even if their records span several replies', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const client = await cluster.connect();
     const names = Array.from({ length: ELECTIONS }, (_, number) => `shard/${number + 10}`);

@@ -31,7 +31,7 @@ test('a frozen leader finds its leadership lost, and the cluster refuses what it
     expect((await b.get('cursor'))?.valueText).toBe('b');
   }));
 
-test('nothing leaves a frozen client, and what it waited for comes after the thaw', () =>
+test('a frozen client sends nothing and receives its replies after the thaw', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     cluster.freeze(a);

@@ -70,7 +70,7 @@ async function strike(
 }
 
 test.for(Array.from({ length: SEEDS }, (_, at) => FIRST_SEED + at))(
-  'whatever happens to workers, nodes and links, no two leaderships with a grace overlap: seed %i',
+  'leaderships with a grace period never overlap under random faults: seed %i',
   { timeout: 120_000 },
   (seed) =>
     withTestCluster({ seed, limitMs: 1_000_000 }, async (cluster) => {

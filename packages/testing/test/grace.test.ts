@@ -70,7 +70,7 @@ test.for(['frozen', 'cut off'] as const)(
     }),
 );
 
-test('a grace that began goes on under the next Raft leader', () =>
+test('a running grace period continues under the next Raft leader', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const first = await lead(cluster, a);
@@ -81,7 +81,7 @@ test('a grace that began goes on under the next Raft leader', () =>
     expect(tookMs).toBeLessThan(TTL_MS / 2);
   }));
 
-test('when the Raft leader dies with the worker, the TTL decides: nobody else saw it go', () =>
+test('the TTL applies if the Raft leader dies together with the worker', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const first = await lead(cluster, a);

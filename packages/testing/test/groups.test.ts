@@ -10,7 +10,7 @@ async function clients(cluster: TestCluster, count: number): Promise<readonly Cl
   return Promise.all(Array.from({ length: count }, () => cluster.connect()));
 }
 
-test('a group knows its members in the order they joined, with what they say, and who died', () =>
+test('a group lists its members in join order with metadata, and drops dead ones', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b, observer] = (await clients(cluster, 3)) as [Client, Client, Client];
     await b.group('workers').join({ id: 'b', ttlMs: TTL_MS, metadata: { port: 1 } });
@@ -31,7 +31,7 @@ test('a group knows its members in the order they joined, with what they say, an
     await states.return();
   }));
 
-test('groups are separate where one name begins with the other and a slash', () =>
+test('a group is separate from one whose name extends it with a slash', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = (await clients(cluster, 2)) as [Client, Client];
     const states = a.group('step').observe();
@@ -66,7 +66,7 @@ test('an id is taken for as long as its member lives, and a refused one leaves n
     while ((await a.listLeases()).leases.length > 1) await cluster.advance(50);
   }));
 
-test('nobody begins before all parties are in, and nobody is done before all are out', () =>
+test('a barrier waits for all parties to enter, and for all to leave', () =>
   withTestCluster({ seed: 7 }, async (cluster) => {
     const happened: string[] = [];
     const parties = await clients(cluster, 3);
@@ -112,7 +112,7 @@ test('leaving a barrier can be repeated, also after an abort and after not waiti
     await Promise.all([first.leave(), second.leave()]);
   }));
 
-test('who comes to a barrier as another gives up is never let in alone', () =>
+test('a party never enters a barrier alone when another times out concurrently', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = (await clients(cluster, 2)) as [Client, Client];
     const outcomes = new Set<string>();
@@ -138,7 +138,7 @@ test('who comes to a barrier as another gives up is never let in alone', () =>
     expect([...outcomes].sort()).toEqual(['in,in', 'out,out']);
   }));
 
-test('who gives up at a barrier, or dies there, is not counted on', () =>
+test('a party that times out or dies does not count toward a barrier', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b, c] = (await clients(cluster, 3)) as [Client, Client, Client];
     const pair = { parties: 2 };

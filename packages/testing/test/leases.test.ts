@@ -7,7 +7,7 @@ async function ended(cluster: TestCluster, client: Client, lease: string): Promi
   return cluster.nowMs;
 }
 
-test('what the cluster does not take, it refuses itself: field and limit reach the caller', () =>
+test('a refusal from the cluster reports the field and limit', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const election = client.election('e');
@@ -56,7 +56,7 @@ test('a leader that has yet to apply a grant does not deny it (K-008)', async ()
   expect(unaware).toBeGreaterThan(0);
 });
 
-test('a leader that stood still for longer than a TTL ends no lease renewed since (K-001)', () =>
+test('K-001: a leader that stalled beyond a TTL does not expire renewed leases', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const [lease, leader] = [await client.lease({ ttlMs: 3_000 }), await cluster.leader()];
@@ -69,7 +69,7 @@ test('a leader that stood still for longer than a TTL ends no lease renewed sinc
     expect(await client.showLease(lease.id)).toMatchObject({ ttlMs: 3_000 });
   }));
 
-test('a TTL counts to the millisecond: lost here before it, passed on there after it (K-011)', () =>
+test('K-011: a lease is lost locally before its exact TTL and reassigned after it', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const ttlMs = 1_999;
@@ -91,7 +91,7 @@ test('a TTL counts to the millisecond: lost here before it, passed on there afte
     expect(waitedMs).toBeLessThan(ttlMs + 500);
   }));
 
-test('leases end in time under a leader whose clock had stood still (K-014)', () =>
+test('K-014: leases expire on time under a leader that had stalled', () =>
   withTestCluster({}, async (cluster) => {
     const [client, worker] = [await cluster.connect(), await cluster.connect()];
     const leader = await cluster.leader();
@@ -124,7 +124,7 @@ test('ten thousand leases outlive a flood of writes: they are renewed together (
     expect(client.metrics().renewals.acknowledged - before).toBeLessThan(100);
   }));
 
-test('with nothing configured, no change of leader gives a dead holder more time (K-088)', () =>
+test("K-088: by default, a leader change does not reset a dead holder's TTL", () =>
   withTestCluster({}, async (cluster) => {
     const [client, worker] = [await cluster.connect(), await cluster.connect()];
     const { id, ttlMs } = await worker.lease();

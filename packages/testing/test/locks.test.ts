@@ -43,7 +43,7 @@ test('a permit whose holder died is free again, also after a restart of all node
     expect(await holders(b, 'exports')).toEqual(['b']);
   }));
 
-test('raising the permits wakes who waits; each waiter knew its place in line (K-022)', () =>
+test('K-022: raising the permits wakes waiters, which know their queue positions', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const client = await cluster.connect();
     const places: number[] = [];
@@ -58,7 +58,7 @@ test('raising the permits wakes who waits; each waiter knew its place in line (K
     expect(await holders(client, 'exports')).toEqual(['a', 'b', 'c']);
   }));
 
-test('the more urgent candidate is next, and a lock delay outlasts a frozen holder', () =>
+test('the higher priority wins next, and a lock delay outlasts a frozen holder', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const election = b.election('billing');
@@ -77,7 +77,7 @@ test('the more urgent candidate is next, and a lock delay outlasts a frozen hold
     expect((await usual).candidate).toBe('usual');
   }));
 
-test('a worker that forgets its guard is refused where the keys are bound to its election', () =>
+test('an unguarded write to keys bound to an election is refused', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const billing = client.election('billing');
@@ -90,7 +90,7 @@ test('a worker that forgets its guard is refused where the keys are bound to its
     await client.put('paid/ada', 'b');
   }));
 
-test('observers are told of who holds a lock alone, not of those who share it', () =>
+test('observers see exclusive holders, not shared ones', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const client = await cluster.connect();
     const told: string[] = [];

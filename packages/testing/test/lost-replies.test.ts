@@ -10,9 +10,9 @@ const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const SEEDS = Array.from({ length: 10 }, (_, at) => FIRST_SEED + at);
 const LOSSES = 1_000;
 
-describe('while 1,000 replies are lost, and nodes come and go', () => {
+describe('with 1,000 lost replies and node faults', () => {
   it.for(SEEDS)(
-    'K-024, K-027, K-050, K-051, K-053: all is applied once and nobody haunts an election, seed %i',
+    'K-024, K-027, K-050, K-051, K-053: every command applies once and no campaign is orphaned, seed %i',
     { timeout: 120_000 },
     async (seed) => {
       const { lost, faults } = await storm({ seed, losses: LOSSES });
@@ -21,7 +21,7 @@ describe('while 1,000 replies are lost, and nodes come and go', () => {
     },
   );
 
-  it('the same seed brings the same, to the last word of every client', async () => {
+  it('the same seed gives the same client outcomes', async () => {
     const [one, other] = [
       await storm({ seed: 7, losses: 100 }),
       await storm({ seed: 7, losses: 100 }),
@@ -31,12 +31,12 @@ describe('while 1,000 replies are lost, and nodes come and go', () => {
 });
 
 describe('the comparison finds', () => {
-  it('a client that repeats what was not answered as a new request', async () => {
+  it('a client that resends an unanswered command as a new request', async () => {
     const { faults } = await storm({ seed: FIRST_SEED, losses: 300, resendsAsNew: true });
     expect(faults.filter((fault) => fault.endsWith('was applied 2 times'))).not.toEqual([]);
   });
 
-  it('a candidate that nobody owns up to, and one that the cluster has lost', () =>
+  it('an orphaned campaign and a missing one', () =>
     withTestCluster({}, async (cluster) => {
       const client = await cluster.connect();
       const election = client.election('red');

@@ -3,7 +3,7 @@ import { withTestCluster } from '../src/index.js';
 
 const TTL_MS = 5_000;
 
-test('a leader goes on from the checkpoint of the one before, which is a key to look at', () =>
+test('a leader resumes from the previous checkpoint, which is stored as a key', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const first = await a.election('job').campaign({ candidate: 'a', ttlMs: TTL_MS });
@@ -53,7 +53,7 @@ test('a body that is told to stop leaves a last checkpoint to the next leader', 
     expect((await next.resume()).last).toBe(2);
   }));
 
-test('a checkpoint under way when the grant is lost may stand, and its error says so', () =>
+test('a checkpoint in flight at a loss reports an unknown outcome', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const first = await a.election('job').campaign({ candidate: 'a', ttlMs: TTL_MS });
@@ -85,7 +85,7 @@ test('a step whose outcome was unknown is not done again by the same leader', ()
     expect(await client.get('work')).toMatchObject({ version: 2 });
   }));
 
-test('the caller may give a call up, and what is no checkpoint is refused before it is sent', () =>
+test('a checkpoint can be aborted, and an invalid one is rejected locally', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const leadership = await client.election('job').campaign({ candidate: 'a' });

@@ -54,7 +54,7 @@ function freezeFor(ms: number, { reclaim }: { readonly reclaim: boolean }): Prom
 
 const candidates = (turns: readonly Turn[]): string[] => turns.map(({ candidate }) => candidate);
 
-test('a worker that wakes while its lease is still there leads on, with a greater token', async () => {
+test('a worker that wakes before its lease expires reclaims with a higher token', async () => {
   const turns = await freezeFor(0.9 * TTL_MS, { reclaim: true });
   expect(candidates(turns)).toEqual(['a', 'a']);
   const [before, after] = turns;
@@ -62,11 +62,11 @@ test('a worker that wakes while its lease is still there leads on, with a greate
   expect(after?.token).toBe((before?.token ?? 0n) + 1n);
 });
 
-test('without reclaim it goes to the end of the line', async () => {
+test('without reclaim the worker goes to the end of the queue', async () => {
   expect(candidates(await freezeFor(0.9 * TTL_MS, { reclaim: false }))).toEqual(['a', 'b']);
 });
 
-test('a worker whose lease has ended meanwhile does so, too', async () => {
+test('a worker whose lease has expired goes to the end of the queue', async () => {
   expect(candidates(await freezeFor(1.5 * TTL_MS, { reclaim: true }))).toEqual(['a', 'b']);
 });
 
@@ -127,7 +127,7 @@ test('however long a leader is frozen or cut off, no two hold the election at on
   expect(reclaimed).toBeGreaterThan(3);
 });
 
-test('a worker that is told to stop while it is in doubt leaves its place at once', () =>
+test('a worker that is stopped while suspect withdraws immediately', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const stop = new AbortController();

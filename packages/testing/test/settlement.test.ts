@@ -17,7 +17,7 @@ async function firstFault(job: Job): Promise<string | undefined> {
 }
 
 describe('a settlement whose leaders are killed, frozen and cut off', () => {
-  it('settles each payment exactly once, every leader going on where the last stopped', async () => {
+  it('settles each payment exactly once, with each leader resuming from the checkpoint', async () => {
     const outcomes: (Outcome & { readonly seed: number })[] = [];
     for (const seed of SEEDS) outcomes.push({ seed, ...(await strike(settle, seed)) });
     const faulty = outcomes.filter(({ faults }) => faults.length > 0);
@@ -28,7 +28,7 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
   });
 
   it.for<Carelessness>(['checkpoint-apart', 'without-guard'])(
-    'is found out where it is careless: %s',
+    'fails the check with the bug %s',
     async (carelessness) => {
       expect(await firstFault(settleWith(carelessness))).toBeDefined();
     },

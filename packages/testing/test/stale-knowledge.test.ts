@@ -3,7 +3,7 @@ import { withTestCluster } from '../src/index.js';
 
 const TTL_MS = 5_000;
 
-test('who has read that a lock is free does not overwrite who took it since (K-021)', () =>
+test('K-021: a stale read of a free lock cannot overwrite its new holder', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     await a.put('lock', 'free');
@@ -29,7 +29,7 @@ test('who has read that a lock is free does not overwrite who took it since (K-0
     await winner.guard.put('paid/ada', 'b');
   }));
 
-test('a client away for longer than its session lives is told so, and starts anew (K-049)', () =>
+test('K-049: a client whose session expired gets an error and opens a new one', () =>
   withTestCluster({ limitMs: 15 * 60_000 }, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const before = await a.election('billing').campaign({ candidate: 'a', ttlMs: TTL_MS });

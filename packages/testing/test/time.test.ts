@@ -27,14 +27,14 @@ async function race(cluster: TestCluster): Promise<readonly string[]> {
   return story;
 }
 
-test('the same seed gives the same order of events, another one another', async () => {
+test('the seed determines the order of events', async () => {
   const story = await withTestCluster({ seed: 7 }, race);
   expect(story).toHaveLength(30);
   expect(await withTestCluster({ seed: 7 }, race)).toEqual(story);
   expect(await withTestCluster({ seed: 8 }, race)).not.toEqual(story);
 });
 
-test('two clusters side by side know nothing of each other', async () => {
+test('two clusters are independent', async () => {
   const alone = await withTestCluster({ seed: 7 }, race);
   const both = await Promise.all([
     withTestCluster({ seed: 7 }, race),
@@ -43,7 +43,7 @@ test('two clusters side by side know nothing of each other', async () => {
   expect(both[0]).toEqual(alone);
 });
 
-test('a test that waits for what never comes is told so, and of the state of things', async () => {
+test('a stuck test fails with the state of every process', async () => {
   const stuck = withTestCluster({ limitMs: 20_000 }, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     await a.election('billing').campaign({ candidate: 'a', ttlMs: 5_000 });
@@ -53,7 +53,7 @@ test('a test that waits for what never comes is told so, and of the state of thi
   await expect(stuck).rejects.toThrow(/20000 ms of virtual time .*n3 frozen, client-1 running/);
 });
 
-test('time comes to its limit also where nothing can happen any more', async () => {
+test('the time limit applies even with no pending events', async () => {
   const stuck = withTestCluster({ limitMs: 2_000 }, async (cluster) => {
     for (const node of cluster.nodes) cluster.stop(node);
     await cluster.leader();
@@ -61,7 +61,7 @@ test('time comes to its limit also where nothing can happen any more', async () 
   await expect(stuck).rejects.toThrow(/n1 stopped, n2 stopped, n3 stopped/);
 });
 
-test('a cluster of hooks tells of its failure, and may be closed before its clients', async () => {
+test('startTestCluster reports failures and can close before its clients', async () => {
   const failures: Error[] = [];
   const onFailure = (error: Error): void => void failures.push(error);
   const cluster = await startTestCluster({ nodes: 1, limitMs: 5_000, onFailure });
@@ -78,7 +78,7 @@ test('a cluster of hooks tells of its failure, and may be closed before its clie
   await expect(other.advance(1)).rejects.toThrow('closed');
 });
 
-test('a worker that sleeps when its test ends is neither woken nor heard of', async () => {
+test('a worker that is asleep when its test ends never resumes', async () => {
   let isSettled = false;
   const settle = (): void => {
     isSettled = true;
@@ -90,7 +90,7 @@ test('a worker that sleeps when its test ends is neither woken nor heard of', as
   expect(isSettled).toBe(false);
 });
 
-test('a failure that nobody listens for is thrown for the test runner to see', async () => {
+test('a failure without a handler is thrown as an uncaught exception', async () => {
   const runners = process.rawListeners('uncaughtException');
   process.removeAllListeners('uncaughtException');
   try {
@@ -102,7 +102,7 @@ test('a failure that nobody listens for is thrown for the test runner to see', a
   }
 });
 
-test('what a test throws is what its cluster rejects with', async () => {
+test('withTestCluster rejects with the error that the test throws', async () => {
   const failing = withTestCluster({ nodes: 1 }, async (cluster) => {
     await cluster.until(() => {
       throw new Error('of a condition');

@@ -15,7 +15,7 @@ async function describeNext(views: Subscription<ElectionView>): Promise<string> 
   return `${election} ${leader?.candidate ?? 'vacant'}`;
 }
 
-test('one observer hears the leaders of all elections with a prefix, and what happens next', () =>
+test('one observer yields the leaders and changes of all elections under a prefix', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const lead = (name: string, candidate: string): Promise<Leadership> =>
@@ -52,7 +52,7 @@ test('an observer of more elections than one page holds misses none of them', ()
     await views.return();
   }));
 
-test('an observer that was cut off hears what differs from what it knew, and no more', () =>
+test('a reconnected observer yields only what changed', () =>
   withTestCluster({}, async (cluster) => {
     const [observer, worker] = [await cluster.connect(), await cluster.connect()];
     const first = await worker.election('a').campaign({ candidate: 'w1', ttlMs: TTL_MS });
@@ -67,7 +67,7 @@ test('an observer that was cut off hears what differs from what it knew, and no 
     await views.return();
   }));
 
-test('every watch that an event concerns has it once, however many there are (K-039)', () =>
+test('K-039: every matching watch receives an event exactly once', () =>
   withTestCluster({}, async (cluster) => {
     const [client, other] = [await cluster.connect(), await cluster.connect()];
     const scopes = [{ key: 'jobs/1' }, { prefix: 'jobs/' }, { prefix: 'jobs/' }, { prefix: '' }];
@@ -89,7 +89,7 @@ test('every watch that an event concerns has it once, however many there are (K-
     }
   }));
 
-test('a watch shows what it was asked for, and says how far it is while others are written', () =>
+test('a watch yields only matching changes, and reports progress for others', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     await client.put('jobs/1', 'old');
