@@ -202,6 +202,10 @@ importers:
       croner:
         specifier: 11.2.0
         version: 11.2.0
+    devDependencies:
+      '@raftd/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
 
   packages/coordinator:
     dependencies:
