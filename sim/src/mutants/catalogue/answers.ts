@@ -8,7 +8,7 @@ const TXN = 'packages/coordinator/src/keys/txn.ts';
 export const ANSWER_BUGS: readonly Mutant[] = [
   {
     id: 'P100',
-    title: 'compares the revision of a key’s creation where that of its last change is asked',
+    title: 'compares the create revision instead of the mod revision',
     class: 'a',
     edits: [
       {
@@ -23,7 +23,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P101',
-    title: 'takes “greater” for “greater or equal” in comparisons',
+    title: 'evaluates > as >=',
     class: 'a',
     edits: [
       { file: COMPARES, anchor: 'return difference > 0;', replacement: 'return difference >= 0;' },
@@ -49,7 +49,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P103',
-    title: 'answers nothing of the steps of a transaction’s other branch',
+    title: 'omits the results of the else branch of a transaction',
     class: 'a',
     edits: [
       {
@@ -64,7 +64,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P104',
-    title: 'says that a range is gone where the limit of one entry left keys of it',
+    title: 'reports a partial range delete as complete',
     class: 'b',
     edits: [
       {

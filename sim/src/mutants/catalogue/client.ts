@@ -54,7 +54,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'N12',
-    title: 'asserts its leadership by what timers told, without reading the clocks',
+    title: 'checks leadership by timers without reading the clocks',
     seenIn: 'jepsen-io/etcd',
     class: 'a',
     edits: [
@@ -74,7 +74,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P60',
-    title: 'counts a grant that it hears of as a renewal of its lease',
+    title: 'treats a grant notification as a lease renewal',
     class: 'b',
     edits: [
       {
@@ -132,7 +132,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P64',
-    title: 'says of a command that timed out that it did not happen',
+    title: 'reports a timed-out command as rejected',
     class: 'a',
     edits: [
       {
@@ -146,7 +146,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P65',
-    title: 'forgets its doubts about a command that one node answered with "outcome unknown"',
+    title: 'forgets that an earlier attempt had an unknown outcome',
     class: 'a',
     edits: [
       {
@@ -217,7 +217,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P71',
-    title: 'measures what it holds by the wall clock alone',
+    title: 'measures its lease by the wall clock alone',
     class: 'b',
     edits: [
       {
@@ -285,7 +285,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P78',
-    title: 'resumes a watch that has shown nothing yet from the present, not from where it stood',
+    title: 'resumes a watch with no events yet from the current revision',
     class: 'b',
     edits: [
       {
@@ -300,7 +300,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P79',
-    title: 'says that a lease is lost when it may end, which leaves no time to stop',
+    title: 'reports a lost lease too late for work to stop',
     class: 'a',
     edits: [
       {
@@ -315,7 +315,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P94',
-    title: 'holds a lease with a grace for its whole TTL, whatever became of the connection',
+    title: 'ignores the grace period when its connection closes',
     class: 'b',
     edits: [
       {

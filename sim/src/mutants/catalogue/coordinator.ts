@@ -43,7 +43,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P21',
-    title: 'runs a late duplicate of a request that was answered for good (mark ignored)',
+    title: 'runs a late duplicate from below the session watermark',
     class: 'b',
     edits: [
       {
@@ -117,7 +117,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P23',
-    title: 'takes renewals that follow quickly for duplicates and moves nothing',
+    title: 'ignores renewals in quick succession as duplicates',
     class: 'a',
     edits: [
       {
@@ -214,7 +214,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P27',
-    title: 'grants a candidate although somebody still holds',
+    title: 'grants an election that is still held',
     class: 'a',
     edits: [
       {
@@ -310,7 +310,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'N10a',
-    title: "ends a holder's grant at once on a stranger's withdrawal",
+    title: 'ends a grant immediately when a non-owner withdraws it',
     class: 'b',
     edits: [
       {
@@ -324,7 +324,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'N10b',
-    title: "ends a holder's lease at once on a stranger's revocation",
+    title: 'ends a lease immediately when a non-owner revokes it',
     class: 'a',
     edits: [
       {
@@ -338,7 +338,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P31',
-    title: 'leaves an election alone whose holder was revoked and never let go',
+    title: 'keeps the grant of a revoked holder that never releases it',
     class: 'b',
     edits: [
       {
@@ -359,7 +359,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P32',
-    title: 'lets a late campaign stand that was withdrawn since (no mark, no tombstone)',
+    title: 'accepts a late campaign that was already withdrawn',
     class: 'b',
     edits: [
       {
@@ -379,7 +379,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P36',
-    title: 'looks for leases that have run out an hour late',
+    title: 'checks for expired leases an hour late',
     class: 'a',
     edits: [
       {

@@ -11,7 +11,7 @@ const CLIENT_REQUESTS = 'packages/client/src/calls/requests.ts';
 export const DIRECTED_BUGS: readonly Mutant[] = [
   {
     id: 'M20',
-    title: 'believes acknowledgements of an earlier term',
+    title: 'accepts acknowledgements from an earlier term',
     class: 'a',
     edits: [
       {
@@ -32,7 +32,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M38',
-    title: 'has one election time-out for its whole life',
+    title: 'never draws a new election timeout',
     class: 'a',
     edits: [
       {

@@ -25,7 +25,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P34',
-    title: 'takes every comparison of a transaction for true',
+    title: 'treats every transaction comparison as true',
     class: 'a',
     edits: [
       {
@@ -53,7 +53,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P37',
-    title: 'puts a key with a lease that never learns of it, so that the key outlives the lease',
+    title: 'does not attach a key to its lease, so the key outlives it',
     class: 'a',
     edits: [
       {
@@ -67,7 +67,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P38',
-    title: 'shows how often a lease was renewed as the number of its last renewal',
+    title: 'reports the last renewal sequence as the renewal count',
     class: 'a',
     edits: [
       {
@@ -82,7 +82,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P39',
-    title: 'shows the whole time of a lease as what remains of it',
+    title: 'reports the full TTL as the remaining time',
     class: 'a',
     edits: [
       {
@@ -96,7 +96,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P80',
-    title: 'pins the living keys for the next pages of a range, not a copy of them',
+    title: 'reads later pages of a range from live keys instead of a copy',
     class: 'a',
     edits: [
       {

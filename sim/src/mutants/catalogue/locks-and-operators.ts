@@ -25,7 +25,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P141',
-    title: 'grants a lock to one who wants it alone beside those who share it',
+    title: 'grants an exclusive lock beside shared holders',
     class: 'a',
     edits: [
       {
@@ -39,7 +39,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P142',
-    title: 'lets those who share a lock overtake one who waits to have it alone',
+    title: 'lets shared requests overtake a waiting exclusive request',
     class: 'a',
     edits: [
       {
@@ -53,7 +53,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P143',
-    title: 'asks for a permit without seeing to it that the cluster knows how many there are',
+    title: 'requests a permit without setting the permit count',
     class: 'a',
     edits: [
       {
@@ -67,7 +67,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P144',
-    title: 'takes a lock that is wanted alone for one to share',
+    title: 'requests an exclusive lock as shared',
     class: 'a',
     edits: [
       {
@@ -95,7 +95,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P146',
-    title: 'ends a lock delay with the first entry that looks at it',
+    title: 'ends a lock delay early',
     class: 'a',
     edits: [
       {
@@ -110,7 +110,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P147',
-    title: 'lets nobody wait for a holder that an operator has evicted',
+    title: 'does not wait for an evicted holder to stop',
     class: 'a',
     edits: [
       {
@@ -124,7 +124,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P148',
-    title: 'evicts whoever holds it now, not whom the operator saw',
+    title: 'evicts the current holder instead of the named one',
     class: 'b',
     edits: [
       {
@@ -141,7 +141,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P149',
-    title: 'hands a leadership to whoever is next, not to whom the operator named',
+    title: 'transfers to the next candidate instead of the named one',
     class: 'a',
     edits: [
       {
@@ -155,7 +155,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P150',
-    title: 'gives whoever lost a leadership that of whoever has it now',
+    title: 'lets a former leader reclaim the grant of another client',
     class: 'a',
     edits: [
       {
@@ -190,7 +190,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P153',
-    title: 'says of a checkpoint that was under way when its leader lost that it does not stand',
+    title: 'reports an in-flight checkpoint as not written when leadership is lost',
     class: 'b',
     edits: [
       {

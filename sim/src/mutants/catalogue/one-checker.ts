@@ -4,7 +4,7 @@ import type { Mutant } from '../bug.js';
 export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   {
     id: 'P09',
-    title: 'takes it for granted as a new leader that everybody has the first entry',
+    title: 'assumes as a new leader that all followers have the first entry',
     class: 'a',
     edits: [
       {
@@ -19,7 +19,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P16',
-    title: 'stamps entries behind the entry before, once the leader has changed',
+    title: 'lets entry timestamps decrease after a leader change',
     class: 'a',
     edits: [
       {
@@ -39,7 +39,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P17',
-    title: 'asks for votes in the very step in which it ceases to lead',
+    title: 'requests votes in the step in which it steps down',
     class: 'a',
     edits: [
       {
@@ -81,7 +81,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P74',
-    title: 'says of a refusal that nobody knows whether it happened',
+    title: 'reports a rejection as an unknown outcome',
     class: 'a',
     edits: [
       {
@@ -96,7 +96,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'D06',
-    title: 'guards a resource by no maximum: it takes every token',
+    title: 'accepts every token at a resource',
     class: 'a',
     edits: [
       {
@@ -112,7 +112,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P75',
-    title: 'numbers its sessions anew in each process, and goes on in those of a former one',
+    title: 'reuses the session ids of a previous process',
     class: 'a',
     edits: [
       {

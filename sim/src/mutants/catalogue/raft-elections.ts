@@ -126,7 +126,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M08',
-    title: 'grants a vote in the very term that it leads',
+    title: 'grants a vote in the term that it leads',
     seenIn: 'daos-stack/raft',
     class: 'b',
     edits: [
@@ -200,7 +200,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M11',
-    title: 'takes half of the cluster for a quorum',
+    title: 'treats half of the cluster as a quorum',
     seenIn: 'hydro-project/hydro#3192',
     class: 'a',
     edits: [
@@ -215,7 +215,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M12',
-    title: 'takes half of an even cluster for a quorum',
+    title: 'treats half of an even-sized cluster as a quorum',
     class: 'a',
     edits: [
       {
@@ -229,7 +229,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P02',
-    title: 'takes pre-votes for votes',
+    title: 'counts pre-votes as votes',
     class: 'a',
     edits: [
       {
@@ -267,7 +267,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P04',
-    title: 'takes a refused vote for a grant',
+    title: 'counts a rejected vote as granted',
     class: 'a',
     edits: [
       {
@@ -310,7 +310,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M35',
-    title: 'enters the term that a pre-vote request speaks of',
+    title: 'adopts the term of a pre-vote request',
     seenIn: 'hashicorp/raft#605',
     class: 'a',
     edits: [
@@ -332,7 +332,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M37',
-    title: 'starts its election timer anew with every message, whoever sent it',
+    title: 'resets its election timer on every message',
     seenIn: 'ktoso/akka-raft#43',
     class: 'a',
     edits: [
@@ -354,7 +354,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M10a',
-    title: 'takes the longer log for the more up-to-date one',
+    title: 'treats the longer log as more up to date',
     seenIn: 'hydro-project/hydro#3192',
     class: 'b',
     edits: [

@@ -61,7 +61,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P110',
-    title: 'lets in who answers for a member that was there before, on another disk',
+    title: 'accepts replies from a former incarnation of a member',
     class: 'b',
     edits: [
       {
@@ -151,7 +151,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P116',
-    title: 'takes itself for the voter that had its name on a disk that is lost',
+    title: 'acts as the voter that it was before losing its disk',
     seenIn: 'this core, until schedules of bare cores found it',
     class: 'b',
     edits: [
@@ -167,7 +167,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P117',
-    title: 'leaves a joint configuration to whoever asks for the next change',
+    title: 'stays in a joint configuration until the next change',
     class: 'a',
     edits: [
       {
@@ -183,7 +183,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P118',
-    title: 'takes commands while it hands over',
+    title: 'accepts commands during a leadership transfer',
     seenIn: 'hashicorp/raft#581',
     class: 'a',
     edits: [
@@ -198,7 +198,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P119',
-    title: 'takes reads while it hands over',
+    title: 'accepts reads during a leadership transfer',
     class: 'a',
     edits: [
       {
@@ -212,7 +212,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P120',
-    title: 'keeps its lease while it hands over',
+    title: 'keeps its lease during a leadership transfer',
     seenIn: 'etcd-io/raft, whose lease does not look at transfers',
     class: 'a',
     edits: [
@@ -227,7 +227,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P121',
-    title: 'campaigns when it is called, though its log is not that of the call',
+    title: 'campaigns on a transfer request that does not match its log',
     seenIn: 'databendlabs/openraft#1805',
     class: 'b',
     edits: [

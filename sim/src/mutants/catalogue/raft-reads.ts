@@ -29,7 +29,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M36',
-    title: 'serves lease reads as an isolated leader, for no quorum check ends it',
+    title: 'serves lease reads as an isolated leader',
     seenIn: 'Consul 2014',
     class: 'b',
     edits: [
@@ -72,7 +72,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P13',
-    title: 'votes for whoever asks, whatever it hears and promised',
+    title: 'votes despite a live leader or a lease promise',
     class: 'b',
     edits: [
       {
@@ -121,7 +121,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P15',
-    title: 'counts as leader on the longest election time-out instead of the shortest',
+    title: 'bases its leader lease on the longest election timeout',
     class: 'b',
     edits: [
       {
@@ -137,7 +137,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P10',
-    title: 'takes any answer for one to the latest round (context reused)',
+    title: 'counts any reply toward the latest read round',
     class: 'a',
     edits: [
       {
@@ -181,7 +181,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P91',
-    title: 'counts its lease as if all clocks ran alike',
+    title: 'ignores clock drift in its leader lease',
     class: 'a',
     edits: [
       {
@@ -195,7 +195,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P93',
-    title: 'asks whether its lease holds by the time of its last input, not of the reply',
+    title: 'checks its lease at the time of its last input, not of the reply',
     class: 'b',
     edits: [
       {

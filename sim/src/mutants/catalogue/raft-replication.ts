@@ -47,7 +47,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M16',
-    title: 'appends wherever its log is long enough, whatever the term before',
+    title: 'appends without checking the previous term',
     class: 'b',
     edits: [
       {
@@ -61,7 +61,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M17',
-    title: 'commits what a heartbeat names, matched or not',
+    title: 'accepts the commit index of a heartbeat without a matching log',
     class: 'b',
     edits: [
       {
@@ -114,7 +114,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M19',
-    title: 'sets match back by a late acknowledgement',
+    title: 'lowers the match index on a late acknowledgement',
     seenIn: 'bakwc/PySyncObj#167, zhebrak/raftos#25',
     class: 'a',
     edits: [
@@ -158,7 +158,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M23',
-    title: 'sends empty retries for ever where an append was lost',
+    title: 'retries a lost append with no entries, forever',
     seenIn: 'willemt/raft',
     class: 'a',
     edits: [
@@ -207,7 +207,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M26',
-    title: 'takes the completion of a write for entries that were rewritten since',
+    title: 'applies a write completion to entries that were since overwritten',
     class: 'b',
     edits: [
       {
@@ -238,7 +238,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P05',
-    title: 'cuts its disk one entry lower than its memory, and writes that entry again',
+    title: 'truncates one entry too many on disk and rewrites it',
     class: 'b',
     edits: [
       {
@@ -275,7 +275,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P07',
-    title: 'takes an acknowledgement for one of its whole log',
+    title: 'treats any acknowledgement as covering its whole log',
     class: 'a',
     edits: [
       {
@@ -289,7 +289,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P08',
-    title: 'hands the last applied entry out once more',
+    title: 'applies the last entry twice',
     class: 'a',
     edits: [
       {
@@ -303,7 +303,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P19',
-    title: 'keeps for ever the first goal that its leader told, and never knows that it lags',
+    title: 'never updates its catch-up target, so it cannot detect lag',
     class: 'b',
     edits: [
       {
@@ -321,7 +321,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P92',
-    title: 'keeps an append in its window that was acknowledged to its very end',
+    title: 'keeps a fully acknowledged append in its window',
     class: 'a',
     edits: [
       {

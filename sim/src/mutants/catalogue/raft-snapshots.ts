@@ -26,7 +26,7 @@ export const SNAPSHOT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M31a',
-    title: 'puts the members of the present into a snapshot, not those as of its end',
+    title: 'stores the current configuration in a snapshot of an earlier index',
     seenIn: 'canonical/raft#250',
     class: 'a',
     edits: [
@@ -55,7 +55,7 @@ export const SNAPSHOT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P122',
-    title: 'acknowledges a snapshot before its log begins with it on disk',
+    title: 'acknowledges a snapshot before its installation is durable',
     seenIn: 'vesoft-inc/nebula#795',
     class: 'a',
     edits: [

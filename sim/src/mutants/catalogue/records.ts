@@ -4,7 +4,7 @@ import type { Mutant } from '../bug.js';
 export const RECORD_BUGS: readonly Mutant[] = [
   {
     id: 'P82',
-    title: 'lets a resource go from the election it is bound to to another with a newer token',
+    title: 'rebinds a resource to another election with a newer token',
     class: 'b',
     edits: [
       {

@@ -14,7 +14,7 @@ const IN_FORCE = 'const { index, term } = this.#configuredAt;';
 export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   {
     id: 'N07',
-    title: 'begins its fencing tokens anew after a restore',
+    title: 'restarts fencing tokens after a restore',
     class: 'a',
     edits: [
       {
@@ -70,7 +70,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P132',
-    title: 'takes a fetched snapshot for what was sent, without comparing',
+    title: 'does not verify a downloaded snapshot',
     class: 'a',
     edits: [
       {
@@ -86,7 +86,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P133',
-    title: 'lets its log begin with a snapshot that is not durable yet',
+    title: 'compacts its log before the snapshot is durable',
     class: 'a',
     edits: [
       {
@@ -117,7 +117,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P136',
-    title: 'goes on with its watches over a restore as if nothing had been skipped',
+    title: 'continues watches across a restore without reporting the gap',
     class: 'a',
     edits: [
       {
@@ -132,7 +132,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P137',
-    title: 'says of undecided commands that they did not happen, when it is told to stop',
+    title: 'reports undecided commands as rejected when it shuts down',
     class: 'b',
     edits: [
       {

@@ -12,7 +12,7 @@ const WATCHES = 'packages/server/src/watches/watches.ts';
 export const SERVER_BUGS: readonly Mutant[] = [
   {
     id: 'P40',
-    title: 'sends what speaks of a write beside the write, not behind it',
+    title: 'sends messages before the write that they depend on completes',
     class: 'a',
     edits: [
       {
@@ -99,7 +99,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P44',
-    title: 'answers a leader that was deposed with the result of whatever took its place',
+    title: 'answers an overwritten proposal with the result of its replacement',
     class: 'b',
     edits: [
       {
@@ -119,7 +119,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P45',
-    title: 'says of undecided commands that they did not happen, when it steps down',
+    title: 'reports undecided commands as rejected when it steps down',
     class: 'b',
     edits: [
       {
@@ -217,7 +217,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P54',
-    title: 'shows elections and leases at once as leader, and checks no quorum',
+    title: 'answers election and lease queries without a quorum check',
     class: 'b',
     edits: [
       {
@@ -242,7 +242,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P81',
-    title: 'takes a tick of its loop for a stall, and discards most of it',
+    title: 'treats a normal tick as a stall and discards most of its time',
     class: 'a',
     edits: [
       {
@@ -272,7 +272,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'N03',
-    title: 'lets cluster time start anew with each leader, so that leases outlive it',
+    title: 'restarts cluster time with each leader',
     seenIn: 'etcd-io/etcd#13491, etcd-io/etcd#17132',
     class: 'b',
     edits: [

@@ -19,7 +19,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M27',
-    title: 'takes a torn last record for a whole one',
+    title: 'treats a torn last record as complete',
     class: 'b',
     edits: [
       {
@@ -66,7 +66,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   },
   {
     id: 'D07',
-    title: 'starts although the record of who owns its disk does not add up',
+    title: 'starts with a corrupt identity record',
     class: 'a',
     edits: [
       {
@@ -82,7 +82,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   },
   {
     id: 'D02',
-    title: 'takes the last batch for torn and cuts it, although it was acknowledged',
+    title: 'discards an acknowledged last batch as torn',
     class: 'a',
     edits: [
       {
@@ -116,7 +116,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   },
   {
     id: 'D04',
-    title: 'goes on after a failed write as if it had not failed',
+    title: 'ignores a failed write',
     seenIn: 'the fsync errors of PostgreSQL, 2018',
     class: 'a',
     edits: [
@@ -133,7 +133,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   },
   {
     id: 'D05',
-    title: 'takes a write that found no space for a written one',
+    title: 'treats a write to a full disk as successful',
     class: 'a',
     edits: [
       {
