@@ -56,14 +56,16 @@ export default tseslint.config(
       '@typescript-eslint/no-non-null-assertion': 'error',
       '@typescript-eslint/no-explicit-any': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
-      '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_' }],
+      '@typescript-eslint/no-unused-vars': [
+        'error',
+        { argsIgnorePattern: '^_', ignoreUsingDeclarations: true },
+      ],
       '@typescript-eslint/no-unnecessary-type-assertion': 'error',
       '@typescript-eslint/require-array-sort-compare': 'error',
       'no-constant-condition': ['error', { checkLoops: false }],
       'no-duplicate-imports': ['error', { allowSeparateTypeImports: true }],
       'prefer-const': 'error',
       eqeqeq: 'error',
-      '@typescript-eslint/no-import-type-side-effects': 'error',
       '@stylistic/max-len': ['error', { code: 100, ignorePattern: TEST_TITLE.source }],
       'max-lines': ['error', 600],
       'no-restricted-imports': ['error', ...UNPREFIXED],
@@ -74,7 +76,13 @@ export default tseslint.config(
     },
   },
   { files: ['*.config.ts'], rules: { 'no-restricted-syntax': 'off' } },
-  { files: ['**/src/**/*.ts'], rules: { 'max-lines-per-function': ['error', 70] } },
+  {
+    files: ['**/src/**/*.ts'],
+    rules: {
+      '@typescript-eslint/no-import-type-side-effects': 'error',
+      'max-lines-per-function': ['error', 70],
+    },
+  },
   {
     files: ['{packages,sim,test}/**/*.ts'],
     ignores: ['packages/cli/**'],

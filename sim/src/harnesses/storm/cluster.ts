@@ -11,7 +11,6 @@ import type { NodeTarget, StormCommand } from './command.js';
 import type { StormEvent } from './events.js';
 import type { FaultKind } from './fault-kind.js';
 import type { Listeners, NodeListener } from './listeners.js';
-import { isMember } from './node/identity.js';
 import { PeerNetwork } from './net/peer-network.js';
 import type {
   ChangeOptions,
@@ -19,7 +18,7 @@ import type {
   NodeRule,
   NodeDependencies,
 } from './node/node-dependencies.js';
-import { addressOf, foundingConfiguration } from './node/identity.js';
+import { addressOf, foundingConfiguration, isMember } from './node/identity.js';
 import { createSharedCodec } from './node/shared-codec.js';
 import { StormNode } from './node/storm-node.js';
 import type { StormPlan } from './plan.js';

@@ -3,8 +3,7 @@ import type { AdminRequest } from './administration.js';
 import type { StormCluster } from './cluster.js';
 import type { StormCommand } from './command.js';
 import { isExpendable, lostVoters, possibleConfigurations } from './members.js';
-import { isMember } from './node/identity.js';
-import { addressOf } from './node/identity.js';
+import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
 
 type MembershipCommandType = 'join' | 'remove-member' | 'transfer' | 'check-states';
