@@ -6,7 +6,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('R-011: what a node draws hangs on nothing that it could share with another', () => {
+test('R-011: nodes do not share a random sequence', () => {
   vi.useFakeTimers({ now: 0 });
   vi.spyOn(Math, 'random').mockReturnValue(0.5);
   const drawn = Array.from({ length: 1000 }, systemRandom);

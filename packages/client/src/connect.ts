@@ -124,7 +124,7 @@ function checkValues(options: ConnectOptions): void {
   if (label !== undefined) checkName('label', label);
   for (const [field, limit] of Object.entries({ waitingMax, pendingBytesMax })) {
     if (limit === undefined || (typeof limit === 'number' && limit >= 0)) continue;
-    throw invalidArgument(field, 'must be a number from 0');
+    throw invalidArgument(field, 'must be a number of at least 0');
   }
   const { timeoutMs, callTimeoutMs, connectTimeoutMs, silenceMs } = options;
   const { probeMs, releaseTimeoutMs } = options;

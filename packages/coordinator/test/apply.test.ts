@@ -43,7 +43,7 @@ test('a non-integer time stops the node', () => {
   expect(() => coordinator.apply(2, 0.5, new Uint8Array())).toThrow('not an integer');
 });
 
-test('bytes that the codec does not know stop the node before anything moved (K-028)', () => {
+test('an undecodable entry stops the node before any state changes (K-028)', () => {
   const { coordinator } = new TestLog();
   const before = coordinator.stateHash();
   expect(() => coordinator.apply(2, 5000, new Uint8Array([9, 9, 9, 9]))).toThrow('no command');

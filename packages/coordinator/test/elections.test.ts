@@ -79,7 +79,7 @@ test('the lease of the holder expires and its successor is granted in the same e
   ]);
 });
 
-test('one in the middle of the queue goes: the next moves up and waits (K-017, K-020)', () => {
+test('when a queued candidate leaves, the next moves up and keeps waiting (K-017, K-020)', () => {
   const log = threeCandidates();
   log.revoke('b', 'b');
   expect(log.events).toMatchObject([{ type: 'left', campaignId: 'b', reason: 'lease-revoked' }]);

@@ -168,7 +168,7 @@ describe('expiry', () => {
     expect(log.showLease('l')?.remainingMs).toBe(1000);
   });
 
-  test('is tried until it is applied (K-006)', () => {
+  test('is retried until it is applied (K-006)', () => {
     const log = new TestLog();
     log.grantLease('l', 1000);
     log.pass(1000);

@@ -143,7 +143,7 @@ test('the reply to a granted campaign is kept and counted with its metadata', ()
   expect(codeOf(log.stamped(stamp(1), command))).toBe('REPLY_DROPPED');
 });
 
-test('an unknown session that may have been forgotten is never a new client (K-025)', () => {
+test('a session that may have expired is not reopened (K-025)', () => {
   const log = new TestLog();
   log.stamped(stamp(5), putCommand('a'));
   log.pass(TTL_MS).tick();
@@ -200,7 +200,7 @@ test('an early expiry, or one of an unknown session, changes nothing', () => {
   expect(codeOf(log.stamped(stamp(2), putCommand('a')))).toBe('put');
 });
 
-test('close ends a session for good, also for requests still on their way (K-050)', () => {
+test('closing a session also rejects its in-flight requests (K-050)', () => {
   const log = new TestLog();
   log.stamped(stamp(1), putCommand('a'));
   expect(log.stamped(stamp(2), { type: 'session-close' })).toEqual({ type: 'done' });

@@ -119,7 +119,7 @@ describe('shared grants', () => {
 });
 
 describe('permits', () => {
-  test('end with their lease, also where the machine was restored since (K-019)', () => {
+  test('end with their lease, also after a restore (K-019)', () => {
     const log = withLeases(['a', 'b']);
     log.configure('e', { permits: 1 });
     share(log, 'a', 'b');
@@ -138,7 +138,7 @@ describe('permits', () => {
     });
   });
 
-  test('that are raised wake who waits in the same entry (K-022)', () => {
+  test('grant waiting candidates in the entry that raises them (K-022)', () => {
     const log = withLeases(['a', 'b', 'c', 'd']);
     log.configure('e', { permits: 1 });
     share(log, 'a', 'b', 'c', 'd');

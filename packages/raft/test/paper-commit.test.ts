@@ -63,7 +63,7 @@ test('R-023, §3.6.2: only entries of the own term are committed by counting (Fi
   expect(leader.commitIndex).toBe(3);
 });
 
-test('R-019: old entries commit only behind one that the next election must respect', () => {
+test('R-019: entries of earlier terms commit only with an entry of the current term', () => {
   const hundred = Array.from({ length: 100 }, () => 1);
   const cluster = new Cluster(THREE, {
     disks: {
@@ -92,7 +92,7 @@ test('R-019: old entries commit only behind one that the next election must resp
   expect(cluster.node('b').role).not.toBe('leader');
 });
 
-test('R-024: a leader counts itself up to what its disk holds, and no quorum needs it', () => {
+test('R-024: a leader counts only its durable entries, and a quorum can exclude it', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.hangDisk('a');
@@ -135,13 +135,13 @@ test('§3.5: a follower commits up to what the request proves it holds, not beyo
   expect(node.commitIndex).toBe(2);
 });
 
-test('R-083: a heartbeat whose match is beyond the log is not believed', () => {
+test('R-083: a heartbeat with a match index beyond the log is ignored', () => {
   const node = new TestNode('b', THREE, { disk: { entries: entriesOf(1) } });
   node.step(heartbeat('a>b', 1, 1, { commit: 9 }), 10);
   expect(node.commitIndex).toBe(0);
 });
 
-test('R-021: the leader’s bound is remembered until more is proved and durable', () => {
+test('R-021: the leader’s commit index applies once the entries match and are durable', () => {
   const node = new TestNode('b', THREE);
   node.step(append('a>b', 1, '0/0', entriesOf(1, 1)), 10);
   node.persist(10);
@@ -152,7 +152,7 @@ test('R-021: the leader’s bound is remembered until more is proved and durable
   expect(node.applied.map(({ index }) => index)).toEqual([1, 2, 3]);
 });
 
-test('R-021: a bound ahead of the log counts when the entries come', () => {
+test('R-021: a commit index ahead of the log applies when the entries arrive', () => {
   const node = new TestNode('b', THREE);
   node.step(append('a>b', 1, '0/0', entriesOf(1), 3), 10);
   expect(node.commitIndex).toBe(1);

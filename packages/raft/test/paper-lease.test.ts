@@ -222,7 +222,7 @@ test('a leader with a valid lease votes for no other node', () => {
   expect(only(leader.take(), 'pre-vote-response').map(({ granted }) => granted)).toEqual([false]);
 });
 
-test('R-061: nothing but the monotonic time handed in moves a lease', () => {
+test('R-061: a lease depends only on the supplied monotonic time', () => {
   const cluster = new Cluster(THREE, { settings: LEASE });
   const leader = cluster.elect('a');
   const before = leader.raft.leaseReadIndex(cluster.nowMs);

@@ -45,7 +45,7 @@ test('§4.2.1: a learner gets the log, counts for nothing and never campaigns', 
   expect([learner.role, learner.term]).toEqual(['follower', 1]);
 });
 
-test('R-040: an empty newcomer that nobody has heard of yet does not campaign', () => {
+test('R-040: a new node with an empty log does not campaign', () => {
   const newcomer = new Cluster(THREE).join('d');
   newcomer.raft.electionTimeout(1000);
   expect(newcomer.role).toBe('follower');
@@ -188,7 +188,7 @@ test('R-037, R-042: it leads until the others hold its removal, then another one
   expect(cluster.leaders()).not.toEqual(['a']);
 });
 
-test('§4.2.2, R-043: one that only an uncommitted entry has removed may still have to lead', () => {
+test('§4.2.2, R-043: a node with an uncommitted removal may still have to lead', () => {
   const cluster = new Cluster(['a', 'b']);
   cluster.elect('a');
   cluster.cutOneWay('a', 'b');
@@ -274,7 +274,7 @@ test('R-010: what only the removed voter had yet to acknowledge is committed wit
   expect(cluster.node('a').commitIndex).toBe(3);
 });
 
-test('R-044: a joint change that loses its leader, known in part, still finds the next one', () => {
+test('R-044: a leader is elected after a partly replicated joint change', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.stop('b');

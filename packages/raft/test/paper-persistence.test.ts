@@ -61,7 +61,7 @@ test('S3: a refusal carries a term only once that term is durable', () => {
   ]);
 });
 
-test('R-004: the log a campaign speaks of is in the write that releases it', () => {
+test('R-004: vote requests are sent only after the log they describe is durable', () => {
   const node = new TestNode('a', THREE);
   node.step(append('b>a', 1, '0/0', entriesOf(1)), 10);
   node.step(append('b>a', 1, '1/1', [entryOf(2, 1)]), 20);
@@ -129,7 +129,7 @@ test('a completion that does not name the write in flight is dropped', () => {
   expect(node.raft.state.persistence.durableIndex).toBe(2);
 });
 
-test('R-074: a completion of what was overwritten meanwhile claims nothing of it', () => {
+test('R-074: the completed write of overwritten entries acknowledges nothing', () => {
   const disk = { hardState: hardStateOf(2), entries: entriesOf(1, 1, 1, 1) };
   const node = new TestNode('b', THREE, { disk });
   node.step(append('a>b', 2, '4/1', [entryOf(5, 2)]), 10);

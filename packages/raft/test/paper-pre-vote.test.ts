@@ -88,7 +88,7 @@ test('a lone voter needs no pre-vote', () => {
   expect(node.role).toBe('candidate');
 });
 
-test('R-003: a grant of a pre-vote counts in no election, an older one nowhere', () => {
+test('R-003: pre-votes and outdated votes do not count in an election', () => {
   const node = new TestNode('a', ['a', 'b', 'c', 'd', 'e']);
   node.raft.electionTimeout(300);
   node.step(preVoteAnswer('b>a', 1, true), 300);
@@ -112,7 +112,7 @@ test('R-003: a vote or pre-vote that arrives after the election is won starts no
   expect(leader.term).toBe(1);
 });
 
-test('R-006: a refusal carries the refuser’s term; the asker adopts it, then asks on', () => {
+test('R-006: a candidate adopts the term of a rejection and retries', () => {
   const cluster = new Cluster(THREE, {
     disks: {
       a: { hardState: hardStateOf(4), entries: entriesOf(1, 4, 4) },

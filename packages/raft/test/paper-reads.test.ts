@@ -96,7 +96,7 @@ test('R-056, R-060: late, repeated or foreign answers to earlier rounds confirm 
   expect(leader.confirmed.map((one) => one.readId)).not.toContain(second);
 });
 
-test('R-056: the deposed leader of the report answers nothing from its old rounds', () => {
+test('R-056: a deposed leader serves no read from earlier rounds', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   const old = cluster.node('a');

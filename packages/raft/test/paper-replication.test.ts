@@ -178,7 +178,7 @@ test('R-016: a rejection counts only if it answers the last request; match stays
   expect(progress()).toBe('probe match 2 next 3');
 });
 
-test('R-016: a hint above what the leader holds moves nothing upwards', () => {
+test('R-016: a hint beyond the leader’s log does not advance the next index', () => {
   const { leader, cluster } = freshLeader(1, 1, 3);
   leader.step(rejected('b>a', 4, 3, '99/99'), cluster.nowMs);
   const { role } = leader.raft.state;

@@ -52,7 +52,7 @@ test('§5.1: a log that begins after a snapshot is replicated, committed and res
   expect(node.applied.map(({ index }) => index)).toEqual([7, 8]);
 });
 
-test('§5.3, R-022: a follower that lacks what is gone installs the snapshot, with no new proposal', () => {
+test('§5.3, R-022: a follower behind the compacted log gets a snapshot without a new proposal', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   cluster.elect('a');
   cluster.stop('c');
@@ -67,7 +67,7 @@ test('§5.3, R-022: a follower that lacks what is gone installs the snapshot, wi
   expect(cluster.leaders()).toEqual(['a']);
 });
 
-test('R-030, R-032: who still fetches a snapshot campaigns with the log and members that it has', () => {
+test('R-030, R-032: a node that is fetching a snapshot campaigns with its current log and members', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   cluster.elect('a');
   cluster.isolate('c');
@@ -281,7 +281,7 @@ test('R-014: an append from before the snapshot is answered with its end', () =>
   expect(only(node.take(), 'append-accepted')[0]?.matchIndex).toBe(4);
 });
 
-test('R-017: the end of the snapshot is a valid place before an append', () => {
+test('R-017: an append may directly follow the snapshot’s last index', () => {
   const start = startAt(5, 2);
   const node = new TestNode('a', THREE, { disk: { start, hardState: hardStateOf(2) } });
   node.step(append('b>a', 3, '5/2', [entryOf(6, 3)]), 10);

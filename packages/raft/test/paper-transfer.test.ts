@@ -30,7 +30,7 @@ test('without a name the voter that has the most of the log takes over', () => {
   expect(transfer(cluster)).toEqual({ type: 'accepted', to: 'c' });
 });
 
-test('R-051: whoever is behind is brought up to date first, and nothing is proposed meanwhile', () => {
+test('R-051: a lagging target catches up first, while proposals are refused', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.isolate('c');
@@ -47,7 +47,7 @@ test('R-051: whoever is behind is brought up to date first, and nothing is propo
   expect(cluster.node('c').commitIndex).toBe(3);
 });
 
-test('R-051: a leader on its way out serves no read, and those that wait are told', () => {
+test('R-051: a leader that is transferring serves no reads and fails pending ones', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.isolate('a');
@@ -59,7 +59,7 @@ test('R-051: a leader on its way out serves no read, and those that wait are tol
   expect(raft.readIndex(cluster.nowMs)).toMatchObject({ code: 'NOT_READY' });
 });
 
-test('R-054: nothing comes of it within an election timeout: the leader leads on', () => {
+test('R-054: a transfer is abandoned after an election timeout', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.isolate('c');
@@ -89,7 +89,7 @@ test('R-053: only another voter can be asked, and only by the leader, one at a t
   expect(transfer(alone)).toMatchObject({ code: 'NO_SUCH_VOTER' });
 });
 
-test('R-052: a late call to campaign finds another end of the log, or another term', () => {
+test('R-052: a late TimeoutNow is ignored if the log or term has changed', () => {
   const disk = { hardState: hardStateOf(2), entries: entriesOf(1, 2) };
   for (const [lastIndex, term] of [
     [1, 2],

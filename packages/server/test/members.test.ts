@@ -306,7 +306,7 @@ describe('a member that is replaced', () => {
     expect(old.faults).toMatchObject([{ code: 'REMOVED' }]);
   });
 
-  test('R-048: may be dead, as long as the quorum is not', () => {
+  test('R-048: may be unreachable if a quorum remains', () => {
     const [dead] = cluster.others(leader) as [TestNode];
     cluster.kill(dead.id);
     time.advance(400);

@@ -86,7 +86,7 @@ test('a command above the feature level is rejected and not logged', () => {
   expect(leader.disk.entries).toHaveLength(length + 1);
 });
 
-test('what the machine wants proposed, expiry above all, passes too (K-088)', () => {
+test('the state machine’s own proposals, such as expiry, are accepted too (K-088)', () => {
   expect(refusalOf(large)).toBe('OVERLOADED');
   const payload = new Uint8Array(MIB + 1);
   leader.machine.due = () => [payload];

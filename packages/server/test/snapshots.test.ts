@@ -187,7 +187,7 @@ describe('after a restart', () => {
     expect(restarted.disk.snapshots.openFiles.size).toBe(0);
   });
 
-  test('a snapshot that is gone or damaged ends the node by name (R-068)', () => {
+  test('a missing or damaged snapshot stops the node with an error code (R-068)', () => {
     write(30);
     time.advance(200);
     const { snapshots } = leader.disk;

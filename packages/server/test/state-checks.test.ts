@@ -52,7 +52,7 @@ describe('a check of the state', () => {
     expect(client.replyTo(request)?.type).toBe('command');
   });
 
-  test('comes by itself every hour (K-088)', () => {
+  test('runs automatically every hour (K-088)', () => {
     const [diverged] = cluster.others(leader) as [TestNode];
     diverged.machine.corrupt();
     time.advance(HOUR_MS - 1_000);

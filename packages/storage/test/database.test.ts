@@ -12,7 +12,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('tells LevelDB to sync what is to outlive a power cut, which it does not by itself (R-070)', async () => {
+it('asks LevelDB to sync writes that must survive a power failure (R-070)', async () => {
   const batch = vi.spyOn(Level.prototype, 'batch');
   const path = join(temporaryDirectory(), 'log');
   const database = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 20 });

@@ -17,7 +17,7 @@ export function describeEnd(found: Found, { waitMs, overlapMs }: Intervened): st
 /** Describes a transfer, which may have found the election vacant or paused. */
 export function describeTransfer(found: Found, to: string, ended: Intervened): string {
   const end = found?.holders.length === 0 ? 'there was no leader' : describeEnd(found, ended);
-  const when = found?.paused === true ? ' once the election is resumed: it is paused' : '';
+  const when = found?.paused === true ? ', but the election is paused' : '';
   return `${end}; ${to} is next${when}`;
 }
 

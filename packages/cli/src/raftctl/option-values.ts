@@ -24,7 +24,7 @@ export function waitMs(text: string): number {
 export function priority(text: string): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;
-  throw new InvalidArgumentError('Expected a whole number from 0.');
+  throw new InvalidArgumentError('Expected a whole number of at least 0.');
 }
 
 export function wholeNumber(text: string): number {

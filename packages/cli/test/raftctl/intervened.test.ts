@@ -13,7 +13,7 @@ test.each([
   [
     { holders: [], paused: true },
     atOnce,
-    'there was no leader; b is next once the election is resumed: it is paused',
+    'there was no leader; b is next, but the election is paused',
   ],
   [
     { holders, paused: false },

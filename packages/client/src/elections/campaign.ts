@@ -103,7 +103,7 @@ export function checkCampaign(
   if (options.graceMs !== undefined) checkGrace(core, options.graceMs, ttlMs);
   encodeMetadata(options.metadata);
   if (Number.isSafeInteger(priority) && priority >= 0) return;
-  throw invalidArgument('priority', 'must be an integer from 0');
+  throw invalidArgument('priority', 'must be an integer of at least 0');
 }
 
 /**

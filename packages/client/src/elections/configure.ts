@@ -42,7 +42,7 @@ export async function configure(
   const election = checkName('election', name);
   for (const [field, value] of Object.entries({ permits, lockDelayMs })) {
     if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) continue;
-    throw invalidArgument(field, 'must be an integer from 0');
+    throw invalidArgument(field, 'must be an integer of at least 0');
   }
   const asked = { type: 'election-configure', election, permits, lockDelayMs } as const;
   await command(core.requests, 'done', controlCommand(asked), options);

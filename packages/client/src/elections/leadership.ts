@@ -1,6 +1,5 @@
 import type { LeadershipGuard } from './leadership-guard.js';
 import type { CampaignId, FencingToken, LeaseId } from '@raftd/protocol';
-import type { Bytes, KeyRange } from '../keys/keys.js';
 import type { CallOptions } from '../calls/call.js';
 import { checkCall } from '../calls/check-call.js';
 import type { LeaseContext } from '../contexts.js';
@@ -9,17 +8,13 @@ import { invalidArgument, type LeadershipLostError, RaftdError } from '../errors
 import type { Grant } from './grant.js';
 import type { LeadershipState } from './leadership-state.js';
 import {
-  type DeleteRangeResult,
-  type DeleteResult,
   deleteKey,
   deleteRange,
   type PutOptions,
-  type PutResult,
-  type WriteOptions,
 } from '../keys/kv.js';
 import { checkWait } from '../calls/wait-limit.js';
 import { type Progress, resume } from './progress.js';
-import { guardPlaces, type Txn, type TxnResult, txn } from '../keys/txn.js';
+import { guardPlaces, txn } from '../keys/txn.js';
 import { untilHeld } from './until-held.js';
 import { checkOptions, isHandle } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';

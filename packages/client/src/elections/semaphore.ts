@@ -41,7 +41,7 @@ export class Semaphore {
     checkObject('options', options);
     const { permits } = options;
     if (permits !== undefined && !(Number.isSafeInteger(permits) && permits > 0)) {
-      throw invalidArgument('permits', 'must be an integer from 1');
+      throw invalidArgument('permits', 'must be an integer of at least 1');
     }
     this.name = name;
     this.#core = core;

@@ -1,6 +1,6 @@
 import type { LeaseContext } from '../contexts.js';
 import { within } from './context.js';
-import { invalidArgument, LeadershipLostError, RaftdError } from '../errors.js';
+import { invalidArgument, LeadershipLostError } from '../errors.js';
 import type { Grant } from './grant.js';
 import { armKillSwitch, checkKillSwitch, type KillSwitchOptions } from './kill-switch.js';
 import { checkFlag, checkObject } from '../keys/keys.js';

@@ -26,7 +26,7 @@ export class Barrier {
 
   constructor(core: LeaseContext, name: string, parties: number) {
     if (!Number.isSafeInteger(parties) || parties < 1) {
-      throw invalidArgument('parties', 'must be a whole number from 1');
+      throw invalidArgument('parties', 'must be a whole number of at least 1');
     }
     this.name = name;
     this.parties = parties;

@@ -111,7 +111,7 @@ function toCompare(core: CallContext, compare: TxnCompare): Compare {
     return { target: 'value', key, operator, operand: toValue(compare.operand) };
   }
   if (!Number.isSafeInteger(compare.operand) || compare.operand < 0) {
-    throw invalidArgument('compare', `${compare.target} must be a number from 0`);
+    throw invalidArgument('compare', `${compare.target} must be a number of at least 0`);
   }
   return { target: compare.target, key, operator, operand: compare.operand };
 }

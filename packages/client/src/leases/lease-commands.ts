@@ -28,7 +28,7 @@ export async function grant(core: CallContext, options: GrantOptions): Promise<G
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
   // The cluster checks the configured TTL range.
   if (!Number.isSafeInteger(askedMs) || askedMs < 1) {
-    throw invalidArgument('ttlMs', 'must be a whole number of ms from 1');
+    throw invalidArgument('ttlMs', 'must be a positive whole number of ms');
   }
   const id = checkLeaseId('id', name);
   const asked = controlCommand({ type: 'lease-grant', lease: id, ttlMs: askedMs });

@@ -79,7 +79,7 @@ export async function schedule(
   const calendar = new Calendar(cron, timezone);
   if (!POLICIES.includes(missed)) throw invalidArgument('missed', 'must be skip, latest or all');
   if (typeof retries !== 'number' || !(retries >= 0)) {
-    throw invalidArgument('retries', 'must be a number from 0');
+    throw invalidArgument('retries', 'must be a number of at least 0');
   }
   if (typeof job !== 'function') throw invalidArgument('job', 'must be a function');
   checkWait('lateMs', lateMs, 1);

@@ -172,7 +172,7 @@ function toScope(scope: WatchScope): ReturnType<typeof toRange> {
 function toRevision(revision: number | undefined): Revision | undefined {
   if (revision === undefined) return undefined;
   if (!Number.isSafeInteger(revision) || revision < 1) {
-    throw invalidArgument('fromRevision', 'must be a whole number from 1');
+    throw invalidArgument('fromRevision', 'must be a whole number of at least 1');
   }
   return revision as Revision;
 }
