@@ -76,6 +76,11 @@ export class LeadershipLostError extends RaftdError {
   }
 }
 
+/** Whether the error reports a body that is still running after its grant ended. */
+export function isStuck(error: unknown): boolean {
+  return error instanceof RaftdError && error.details['reason'] === 'stuck';
+}
+
 /** The reason of an aborted `lease.signal`. */
 export class LeaseLostError extends RaftdError {
   override readonly name: string = 'LeaseLostError';

@@ -112,3 +112,27 @@ test('a release on a shared lease is repeated until the cluster has it', () =>
     const running = client.election('b').run({ onLease }, () => undefined);
     await expect(running).rejects.toMatchObject({ code: 'LEASE_LOST' });
   }));
+
+test.each(['close', 'unhealthy', 'freeze'])('a stuck shard is not released or rerun: %s', (cause) =>
+  withTestCluster({}, async (cluster) => {
+    const [client, observer] = [await cluster.connect(), await cluster.connect()];
+    let bodies = 0;
+    const health = () => cause !== 'unhealthy' || bodies === 0;
+    const options = { count: 1, ttlMs: TTL_MS, stuckAfterMs: 100, health };
+    const body = () => new Promise(() => (bodies += 1));
+    const outcome = client.shards('s', options, body).catch((error) => error);
+    await cluster.until(() => bodies === 1);
+    if (cause === 'close') await client.close();
+    if (cause === 'freeze') {
+      cluster.freeze(client);
+      await cluster.advance(2 * TTL_MS);
+      cluster.thaw(client);
+    }
+    expect(await outcome).toMatchObject({ reason: 'stuck' });
+    const { leader } = await observer.election('s/0').show();
+    expect({ bodies, isHeld: leader !== undefined }).toEqual({
+      bodies: 1,
+      isHeld: cause !== 'freeze',
+    });
+  }),
+);

@@ -1,5 +1,5 @@
 import { backOffMs } from '../calls/back-off.js';
-import { isTransient, type LeaseLostError, RaftdError } from '../errors.js';
+import { isStuck, isTransient, type LeaseLostError, RaftdError } from '../errors.js';
 import { pause } from '../pause.js';
 import type { ClientPorts } from '../ports.js';
 import { withEitherSignal } from '../when-aborted.js';
@@ -27,15 +27,17 @@ export async function stayJoined<M extends Member>(
       continue;
     }
     failures = 0;
+    let hasStuckWork = false;
     try {
       await withEitherSignal(membership.signal, stop, async (signal) => body(membership, signal));
       if ((lossOf(membership) ?? 'resigned') === 'resigned') return;
     } catch (error) {
       const loss = lossOf(membership) ?? 'resigned';
-      if (loss === 'stuck' || (loss === 'resigned' && !stop.aborted)) throw error;
+      hasStuckWork = loss === 'stuck' || (loss !== 'resigned' && isStuck(error));
+      if (hasStuckWork || (loss === 'resigned' && !stop.aborted)) throw error;
     } finally {
       // Revoking the lease would release grants whose work is still running.
-      if (lossOf(membership) !== 'stuck') await membership[Symbol.asyncDispose]();
+      if (!hasStuckWork && lossOf(membership) !== 'stuck') await membership[Symbol.asyncDispose]();
     }
   }
 }

@@ -2,7 +2,7 @@ import { checkCall } from '../calls/check-call.js';
 import { isLeaseSpent } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
 import { checkBody, type WorkOptions } from '../elections/work.js';
-import { invalidArgument, LeadershipLostError } from '../errors.js';
+import { invalidArgument, isStuck } from '../errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { checkName } from '../keys/keys.js';
@@ -77,7 +77,7 @@ class ShardWorker {
     ).catch((error: unknown) => this.#errors.push(error));
     this.#assign([]);
     await Promise.all(this.#running);
-    if (this.#errors.length > 0) throw this.#errors[0];
+    if (this.#errors.length > 0) throw this.#errors.find(isStuck) ?? this.#errors[0];
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
@@ -155,8 +155,7 @@ class ShardWorker {
         this.#work(shard, leadership),
       );
     } catch (error) {
-      const isStuck = error instanceof LeadershipLostError && error.reason === 'stuck';
-      if (isStuck || !isLeaseSpent({ onLease }, error)) this.#errors.push(error);
+      if (isStuck(error) || !isLeaseSpent({ onLease }, error)) this.#errors.push(error);
       this.#end.abort();
     }
   }
