@@ -126,3 +126,22 @@ test('bad options are refused by name before any campaign', () =>
     }
     expect(await client.election('job').show()).toBeUndefined();
   }));
+
+test('a worker that reaches only a node with a wrong clock runs no tick early', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect();
+    const leader = await cluster.leader();
+    const wrong = cluster.nodes.find((id) => id !== leader);
+    const status = client.status.bind(client);
+    const skew = (node) => (node.id === wrong ? { ...node, wallMs: node.wallMs + 30e8 } : node);
+    client.status = async (options) => ({ nodes: (await status(options)).nodes.map(skew) });
+    const ticks = [];
+    void client.schedule('j', { cron: '0 3 * * *', ttlMs: 30_000 }, (tick) => ticks.push(tick));
+    await cluster.advance(59_000);
+    cluster.partition([client, wrong]);
+    await cluster.advance(9_000);
+    cluster.heal();
+    await cluster.advance(20_000);
+    expect(ticks).toHaveLength(0);
+    expect((await client.get('schedule/j')).json().tick).toMatch(/^2026-01-01T00:00/);
+  }));

@@ -40,13 +40,17 @@ export class ClusterClock {
 
   async #read(): Promise<number> {
     const { client, ports } = this.#host;
+    const { members } = await client.members.list({ signal: this.#signal });
     const { nodes } = await client.status({ signal: this.#signal });
+    const reached = nodes.filter((node) => node.reachable);
+    const times = reached.flatMap(({ wallMs }) => wallMs ?? []);
     // Nodes before protocol version 3 do not report their time.
-    const times = nodes
-      .flatMap((node) => (node.reachable ? (node.wallMs ?? ports.clock.wallMs()) : []))
-      .sort((one, other) => one - other);
-    const median = times[Math.floor((times.length - 1) / 2)];
-    if (median === undefined) throw new RaftdError('UNAVAILABLE', 'no node reported its time');
+    if (times.length < reached.length) times.push(ports.clock.wallMs());
+    const median = times.sort((one, other) => one - other)[Math.floor((times.length - 1) / 2)];
+    const voters = members.filter(({ role }) => role === 'voter');
+    if (median === undefined || reached.length <= voters.length / 2) {
+      throw new RaftdError('UNAVAILABLE', 'fewer than a majority of nodes reported their time');
+    }
     return median;
   }
 }

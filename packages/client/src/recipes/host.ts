@@ -5,6 +5,7 @@ import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { KeyRange } from '../keys/keys.js';
 import type { Txn, TxnResult } from '../keys/txn.js';
+import type { Members } from '../operators/members.js';
 import type { ClusterStatus } from '../operators/status.js';
 import { pause } from '../pause.js';
 import type { ClientPorts } from '../ports.js';
@@ -12,6 +13,7 @@ import type { ClientPorts } from '../ports.js';
 /** What a recipe uses: part of the public client API, a clock and a logger. */
 export interface RecipeHost {
   readonly client: {
+    readonly members: Pick<Members, 'list'>;
     election(name: string): Election;
     group(name: string): Group;
     get(key: string, options: CallOptions): Promise<KeyValue | undefined>;
