@@ -51,22 +51,26 @@ test('a new session takes memory, and the retry of an applied command takes none
   const log = new TestLog();
   const stamp = log.nextStamp();
   const grant = { type: 'lease-grant', lease: 'l', ttlMs: 1_000 };
-  expect(log.coordinator.growthOf(stamp, { type: 'delete' }).bytes).toBeGreaterThan(0);
+  expect(log.coordinator.growthOf(stamp, { type: 'session-touch' }).bytes).toBeGreaterThan(0);
+  for (const type of ['delete', 'delete-range', 'lease-revoke', 'election-evict']) {
+    expect(log.coordinator.growthOf(stamp, { type }).bytes, type).toBe(0);
+  }
   log.stamped(stamp, grant);
   expect(log.coordinator.growthOf(stamp, grant).bytes).toBe(0);
 });
 
 test.each([
-  [3, 1, false],
-  [4, 2, false],
-  [4, 1, true],
+  [3, 1, false, 20],
+  [4, 2, false, 20],
+  [4, 1, true, 20],
+  [4, 1, true, 1],
 ])(
-  'at level %i with a quota of %i times the state, the leader trims: %s',
-  (featureLevel, times, trims) => {
+  'at level %i with a quota of %i times the state, the leader trims: %s (%i vacant)',
+  (featureLevel, times, trims, vacant) => {
     const log = new TestLog({ featureLevel });
     log.grantLease('l', 100_000);
-    for (let at = 0; at < 50; at += 1) {
-      const election = at === 49 ? 'vacant' : 'busy';
+    for (let at = 0; at < 49 + vacant; at += 1) {
+      const election = at >= 49 ? `vacant${at}` : 'busy';
       log.run(campaign(election, `c${at}`));
       log.withdraw(election, `c${at}`, 'l');
     }
@@ -76,7 +80,7 @@ test.each([
     const due = () => log.coordinator.due(log.nowMs, log.wallMs, quotaBytes);
     for (let round = 0; round < 20; round += 1) for (const payload of due()) log.apply(payload);
     expect(due()).toEqual([]);
-    expect(log.show('vacant') === undefined).toBe(trims);
+    expect(log.show('vacant49') === undefined).toBe(trims && vacant > 1);
     expect(log.past('busy').length < 99).toBe(trims);
     expect(log.history('busy')?.handOvers.at(-1)?.to?.holder).toBe('last');
   },

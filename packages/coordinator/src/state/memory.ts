@@ -9,7 +9,7 @@ import type { State } from './state.js';
 
 const KEY_BYTES = 352;
 const LEASE_BYTES = 1_024;
-const ELECTION_BYTES = 1_280;
+export const ELECTION_BYTES = 1_280;
 const FENCE_BYTES = 1_024;
 const SESSION_BYTES = 512;
 
@@ -54,12 +54,14 @@ export function memoryUse(state: State): MemoryUse {
 /** Assumes that the command succeeds. The retry of an applied command adds nothing. */
 export function growthOf(state: State, stamp: Stamp, command: ClientCommand): Growth {
   const session = state.sessions.get(stamp.session);
-  if (command.type === 'lease-renew' || session?.replies.has(stamp.sequence) === true) return NONE;
-  const { kind, bytes } = commandGrowth(state, command);
+  const growth = commandGrowth(state, command);
+  if (growth === 'exempt' || session?.replies.has(stamp.sequence) === true) return NONE;
+  const { kind, bytes } = growth;
   return { kind, bytes: bytes + (session === undefined ? SESSION_BYTES : 0) };
 }
 
-function commandGrowth(state: State, command: ClientCommand): Growth {
+/** Commands that free memory or move leadership are exempt, even if they open a session. */
+function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' {
   switch (command.type) {
     case 'put':
       return data(putBytes(state, [command]));
@@ -77,6 +79,7 @@ function commandGrowth(state: State, command: ClientCommand): Growth {
       return data(electionBytes(state, command.election) + bytes);
     }
     case 'election-pause':
+      return state.elections.has(command.election) ? 'exempt' : data(ELECTION_BYTES);
     case 'election-configure':
       return data(electionBytes(state, command.election));
     case 'fence-advance':
@@ -90,6 +93,7 @@ function commandGrowth(state: State, command: ClientCommand): Growth {
     case 'election-evict':
     case 'election-transfer':
     case 'election-resume':
+      return 'exempt';
     case 'session-touch':
     case 'session-close':
       return NONE;

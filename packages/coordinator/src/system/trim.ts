@@ -8,7 +8,7 @@ import {
   TRIM_FROM_LEVEL,
 } from '../settings.js';
 import type { Entry } from '../state/entry.js';
-import { memoryUse } from '../state/memory.js';
+import { ELECTION_BYTES, memoryUse } from '../state/memory.js';
 import type { State } from '../state/state.js';
 
 // Users cannot delete vacant elections or history, so the leader does when memory is short.
@@ -19,6 +19,8 @@ type Trim = Extract<SystemCommand, { type: 'trim' }>;
 const TRIM_FROM_SHARE = 3 / 4;
 /** The share of the quota that history may use once trimming has started. */
 const HISTORY_SHARE = 1 / 8;
+/** Below this share, vacant elections are kept, so that a restarted worker can campaign again. */
+const ELECTIONS_SHARE = 1 / 8;
 
 export function trimCommand(
   state: State,
@@ -29,8 +31,8 @@ export function trimCommand(
   if (state.featureLevel < TRIM_FROM_LEVEL || total < quotaBytes * TRIM_FROM_SHARE)
     return undefined;
   const dueMs = clusterTimeMs + ELECTION_VACANT_MS - ELECTION_VACANT_CROWDED_MS;
-  const elections = state.deadlines.elections
-    .due(dueMs, SYSTEM_BATCH_MAX)
+  const isCrowded = state.elections.size * ELECTION_BYTES > quotaBytes * ELECTIONS_SHARE;
+  const elections = (isCrowded ? state.deadlines.elections.due(dueMs, SYSTEM_BATCH_MAX) : [])
     .filter(({ vacantSinceMs }) => vacantSinceMs !== undefined)
     .map(({ name }) => name);
   const batch = Math.min(Math.ceil(state.handOvers.size / 10), SYSTEM_BATCH_MAX);
