@@ -67,3 +67,12 @@ test('a checkpoint follows its signal and leaves nothing attached to it', () =>
     await expect(pending).rejects.toThrow('stop');
     await expect(progress.checkpoint(3, { signal })).rejects.toThrow('stop');
   }));
+
+test('a spread record and an API token are not mistaken for conditions', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect();
+    await client.put('k', 'v');
+    await client.txn({ then: [{ type: 'put', ...(await client.get('k')), key: 'copy' }] });
+    expect((await client.get('copy'))?.valueText).toBe('v');
+    expect((await client.election('e').campaign({ token: 'secret' })).held).toBe(true);
+  }));

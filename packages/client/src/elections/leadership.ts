@@ -7,11 +7,7 @@ import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
 import type { LeadershipState } from './leadership-state.js';
-import {
-  deleteKey,
-  deleteRange,
-  type PutOptions,
-} from '../keys/kv.js';
+import { deleteKey, deleteRange, type PutOptions } from '../keys/kv.js';
 import { checkWait } from '../calls/wait-limit.js';
 import { type Progress, resume } from './progress.js';
 import { guardPlaces, txn } from '../keys/txn.js';

@@ -34,13 +34,19 @@ export function checkOptions<Options>(
   const given = options as Readonly<Record<string, unknown>>;
   for (const name in given) {
     if (shape.known.includes(name) || given[name] === undefined) continue;
+    // A spread record has these fields, but not as conditions.
+    if (RECORD_FIELDS.includes(name) && RECORD_FIELDS.every((field) => field in given)) continue;
     const typed = normalize(name);
     const meant = shape.known.find((known) => isNearMiss(typed, normalize(known)));
     const refusal =
       meant !== undefined && (given[meant] === undefined || CONDITIONS.has(meant))
         ? `did you mean ${meant}?`
         : adviceFor(typed, shape.refused);
-    if (refusal !== undefined) throw invalidArgument(name, `is not supported here: ${refusal}`);
+    // A credential from the application's own settings cannot be meant as a fencing token.
+    const isCredential =
+      name === 'token' && typeof given[name] === 'string' && /[a-z]/i.test(given[name]);
+    if (refusal !== undefined && !isCredential)
+      throw invalidArgument(name, `is not supported here: ${refusal}`);
     const hint = adviceFor(typed, shape.hints) ?? `supported here: ${shape.known.join(', ')}`;
     warnIgnored(ports.log, name, hint);
   }
@@ -68,6 +74,8 @@ export function isHandle(options: object): boolean {
 
 /** A misspelling of these is refused even if the correct name is given as well. */
 const CONDITIONS: ReadonlySet<string> = new Set(['guard', 'guards', 'compare']);
+const RECORD_FIELDS: readonly string[] = ['createRevision', 'modRevision', 'version'];
+
 const UNIT = /(in)?(ms|millis|milliseconds|secs?|seconds)$/;
 
 function normalize(name: string): string {
