@@ -15,10 +15,7 @@ export interface LogWrite {
    * deleted now or later.
    */
   readonly start: LogStart | undefined;
-  /**
-   * Contiguous entries that start at `truncateFrom`, after the last entry written, or after the
-   * base.
-   */
+  /** Entries to append to the log that remains after `truncateFrom` and `start` are applied. */
   readonly entries: readonly Entry[];
   /** The last log position after this write. Pass it to `persisted`. */
   readonly lastIndex: LogIndex;

@@ -43,12 +43,10 @@ export async function scanLog(
 }
 
 function assertSealed(seal: Seal, end: LogPlace): void {
-  if (end.index !== seal.lastIndex || end.chain !== seal.chain) {
-    throw damaged(
-      `the log ends at entry ${end.index}, expected ${seal.lastIndex}` +
-        (end.index === seal.lastIndex ? ' with other content' : ''),
-    );
+  if (end.index !== seal.lastIndex) {
+    throw damaged(`the log ends at entry ${end.index}, expected ${seal.lastIndex}`);
   }
+  if (end.chain !== seal.chain) throw damaged(`the log checksum at entry ${end.index} is wrong`);
   if (end.term !== seal.lastTerm) {
     throw damaged(`the last entry has term ${end.term}, expected ${seal.lastTerm}`);
   }
