@@ -22,6 +22,20 @@ export interface ParsedSource {
   readonly grant: Grant | undefined;
 }
 
+/** An ignored option, such as a misspelled `lock`, would weaken the guard. */
+export function checkOptionNames(options: object, ...extra: string[]): void {
+  const known = ['mode', 'lock', 'onRefused', ...extra];
+  const unknown = Object.keys(options).find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new TypeError(`unknown option ${unknown}; use ${known.join(', ')}`);
+}
+
+/** The error omits the value, which may be a URL with a password. */
+export function checkDriver(db: unknown, method: string, expected: string): void {
+  if (typeof db === 'object' && db !== null && method in db) return;
+  throw new TypeError(`createFence needs ${expected}`);
+}
+
 /** What all guards share: grant validation, modes, counters and refusal reporting. */
 export abstract class BaseFence {
   readonly #options: FenceOptions;

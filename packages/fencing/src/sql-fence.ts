@@ -1,4 +1,4 @@
-import { BaseFence, type FenceOptions } from './base-fence.js';
+import { BaseFence, checkOptionNames, type FenceOptions } from './base-fence.js';
 import { FenceError, isRefusal } from './fence-error.js';
 import type { GrantSource } from './grant-source.js';
 
@@ -19,6 +19,7 @@ export abstract class SqlFence extends BaseFence {
 
   constructor(options: SqlFenceOptions) {
     super(options);
+    checkOptionNames(options, 'idleTimeoutMs');
     const { idleTimeoutMs = 10_000 } = options;
     if (!Number.isInteger(idleTimeoutMs) || idleTimeoutMs < 0 || idleTimeoutMs > MAX_TIMEOUT_MS) {
       throw new RangeError(`idleTimeoutMs must be an integer from 0 to ${MAX_TIMEOUT_MS}`);

@@ -1,4 +1,5 @@
 import type { Connection, Pool, QueryError } from 'mysql2/promise';
+import { checkDriver } from '../base-fence.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
@@ -25,6 +26,7 @@ export class Fence extends SqlFence {
 
   constructor(db: EitherApi<Pool | Connection>, options: SqlFenceOptions = {}) {
     super(options);
+    checkDriver(db, 'execute', 'a pool or connection of the mysql2 package');
     this.#db = promiseApi(db);
   }
 

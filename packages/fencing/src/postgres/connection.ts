@@ -21,8 +21,10 @@ export async function withConnection<T>(
         if (failure !== undefined) throw failure;
       });
     } catch (error) {
+      // The driver's error for a query on a closed connection omits why it was closed.
+      const cause = /^Error: .*not queryable/.test(String(error)) ? failure : undefined;
       await client.query('ROLLBACK').catch(onError);
-      throw error;
+      throw cause ?? error;
     } finally {
       client.off('error', onError);
     }

@@ -1,5 +1,5 @@
 import type { ClientBase, DatabaseError, Pool } from 'pg';
-import type { ParsedSource } from '../base-fence.js';
+import { checkDriver, type ParsedSource } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
@@ -29,6 +29,7 @@ export class Fence extends SqlFence {
 
   constructor(db: Pool | ClientBase, options: SqlFenceOptions = {}) {
     super(options);
+    checkDriver(db, 'query', 'a Pool or Client of the pg package');
     this.#db = db;
   }
 

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { BaseFence, type FenceOptions } from '../base-fence.js';
+import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
@@ -18,6 +18,8 @@ export class Fence extends BaseFence {
 
   constructor(redis: Redis, options: FenceOptions = {}) {
     super(options);
+    checkOptionNames(options);
+    checkDriver(redis, 'defineCommand', 'a client of the ioredis package');
     if (redis.isCluster) throw new TypeError('the Redis guard does not support Redis Cluster');
     this.#redis = redis;
   }
@@ -29,6 +31,9 @@ export class Fence extends BaseFence {
 
   /** Checks the grant and runs the commands in one script. Returns one reply per command. */
   async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
+    if (!Array.isArray(commands)) {
+      throw new FenceError('INVALID_OPERATION', "commands must be an array: [['SET', key, value]]");
+    }
     const parsed = this.parse(source);
     const { grant, lock = '' } = parsed;
     const prefix = this.#redis.options.keyPrefix ?? '';

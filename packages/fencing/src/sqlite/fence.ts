@@ -1,5 +1,5 @@
 import { isAsyncFunction } from 'node:util/types';
-import { BaseFence, type FenceOptions } from '../base-fence.js';
+import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import { type Maximum, parseMaximum } from '../rule.js';
@@ -27,6 +27,8 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
 
   constructor(db: Db, options: FenceOptions = {}) {
     super(options);
+    checkOptionNames(options);
+    checkDriver(db, 'transaction', 'a Database of the better-sqlite3 package');
     this.#db = db;
     db.exec(CREATE);
   }
