@@ -76,3 +76,15 @@ test('a spread record and an API token are not mistaken for conditions', () =>
     expect((await client.get('copy'))?.valueText).toBe('v');
     expect((await client.election('e').campaign({ token: 'secret' })).held).toBe(true);
   }));
+
+test('run() campaigns again if an outage fails a pending write and ends the lease', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect();
+    let runs = 0;
+    await client.election('e').run(async (leadership) => {
+      runs += 1;
+      if (runs === 1) cluster.partition([client]);
+      await leadership.guard.put('k', 'v').finally(() => cluster.heal());
+    });
+    expect(runs).toBe(2);
+  }));

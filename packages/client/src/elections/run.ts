@@ -7,7 +7,7 @@ import {
   pauseAfter,
 } from './campaign.js';
 import type { LeaseContext } from '../contexts.js';
-import { type LeadershipLostError, RaftdError } from '../errors.js';
+import { isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
 import { Leadership } from './leadership.js';
 import { pause } from '../pause.js';
@@ -99,7 +99,9 @@ async function runLoop(
 /** Whether the body's error was caused by lost or suspect leadership. */
 function isExcused(error: unknown, loss: LeadershipLostError | undefined): boolean {
   const inDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
-  return inDoubt || isEndedBy(loss, error);
+  // The outage that ended the lease also fails the body's pending calls.
+  const isOutage = (loss?.reason === 'expired' || loss?.reason === 'suspect') && isTransient(error);
+  return inDoubt || isOutage || isEndedBy(loss, error);
 }
 
 function isRetryable(error: unknown): boolean {
