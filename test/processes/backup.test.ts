@@ -92,3 +92,17 @@ async function grantedToken(cluster: LocalCluster): Promise<bigint> {
   await leadership.resign();
   return leadership.token;
 }
+
+test('restore reads the config file, and warns of a single-node cluster', async () => {
+  await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+  const [file, config] = [join(cluster.directory, 'backup'), join(cluster.directory, 'n2.yaml')];
+  await raftctl(cluster, 'snapshot', 'save', file);
+  await writeFile(config, 'id: n2\npeers: n1=127.0.0.1:1,n2=127.0.0.1:2\n');
+  const args = ['-o', 'json', 'snapshot', 'restore', file, '--data-dir', `${file}.data`];
+  const byFlag = await run('raftctl', [...args, '--config', config]);
+  const byVariable = await run('raftctl', args, { environment: { RAFTD_CONFIG: config } });
+  for (const { stdout } of [byFlag, byVariable]) {
+    expect(JSON.parse(stdout)).toMatchObject({ id: 'n2', joins: 'n1' });
+  }
+  expect((await run('raftctl', args)).stderr).toContain('single-node cluster');
+});

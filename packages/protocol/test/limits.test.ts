@@ -234,7 +234,9 @@ test('byte strings and bytes convert both ways', () => {
   const bytes = Uint8Array.from({ length: 256 }, (_, value) => value);
   expect(bytesOf(byteString(bytes))).toEqual(bytes);
   expect(bytesOf(utf8ByteString('ü'))).toEqual(Uint8Array.of(0xc3, 0xbc));
-  expect(() => bytesOf('\u0100' as ByteString)).toThrow(/character 0 of a byte string is 256/);
+  expect(() => bytesOf('\u0100' as ByteString)).toThrow(
+    /character 0 of a byte string is above 255/,
+  );
 });
 
 test('the end of a prefix is the first key after all that start with it', () => {

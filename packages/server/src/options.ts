@@ -40,52 +40,52 @@ export interface ServerOptions {
   readonly limits: ServerLimits;
 }
 
-/** Resource limits. Each comment ends with the error returned when the limit is exceeded. */
+/** Resource limits. */
 export interface ServerLimits {
-  /** The largest state that this node has memory for. Default: no limit. QUOTA_EXCEEDED. */
+  /** State size above which growth fails with QUOTA_EXCEEDED. Default: no limit. */
   readonly stateQuotaBytes?: number;
-  /** Client connections at once. TOO_MANY_CONNECTIONS. */
+  /** Client connections at once. More fail with TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
   /** How many of them may be relayed, which takes a second socket. Default: all. */
   readonly relaysMax?: number;
-  /** Requests of one connection that wait for their reply. TOO_MANY_REQUESTS. */
+  /** Requests of one connection that wait for their reply. More fail with TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
-  /** Commands queued while a leader is starting up or transferring leadership. OVERLOADED. */
+  /** Commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldCommandsMax: number;
-  /** Total size of those queued commands. OVERLOADED. */
+  /** Total size of commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldBytesMax: number;
-  /** Watches of one connection. TOO_MANY_WATCHES. */
+  /** Watches of one connection. More fail with TOO_MANY_WATCHES. */
   readonly watchesPerConnectionMax: number;
-  /** Watches of the node. TOO_MANY_WATCHES. */
+  /** Watches of the node. More fail with TOO_MANY_WATCHES. */
   readonly watchesMax: number;
   /**
    * Distinct watched ranges, each of which is checked on every change. All prefixes of the same
    * length count as one. TOO_MANY_WATCHES.
    */
   readonly watchedRangesMax: number;
-  /** Events kept for resuming watches. COMPACTED. */
+  /** Events kept for resuming watches. Older revisions fail with COMPACTED. */
   readonly windowEventsMax: number;
-  /** Total size of those events. COMPACTED. */
+  /** Total size of the events kept for resuming watches. */
   readonly windowBytesMax: number;
-  /** Backups in progress on this node. OVERLOADED. */
+  /** Backups in progress on this node. More fail with OVERLOADED. */
   readonly backupsMax: number;
-  /** Unsent bytes of a connection above which its watches end. SLOW_CONSUMER. */
+  /** Unsent bytes of a connection above which its watches end with SLOW_CONSUMER. */
   readonly watchBufferedBytesMax: number;
   /**
    * Unsent bytes of a connection above which its queries and large results are deferred, without an
    * error. Keep it well below `watchBufferedBytesMax`, so that replies do not end watches.
    */
   readonly answersBufferedBytesMax: number;
-  /** Unsent bytes of a connection above which it is closed. SLOW_CONSUMER. */
+  /** Unsent bytes of a connection above which it is closed with SLOW_CONSUMER. */
   readonly connectionBufferedBytesMax: number;
-  /** Unsent bytes of all connections. Those with the most are closed first. SLOW_CONSUMER. */
+  /** Unsent bytes of all connections. Those with the most are closed first with SLOW_CONSUMER. */
   readonly bufferedBytesMax: number;
   /**
    * Reply bytes built per loop iteration, once for new queries and once for deferred ones. The rest
    * wait for later iterations.
    */
   readonly answerBytesPerTurn: number;
-  /** Total size of pending queries. OVERLOADED. */
+  /** Total size of pending queries. More fail with OVERLOADED. */
   readonly queryBytesMax: number;
   /** Output is split into frames of about this size. At most half of the receiver's frame limit. */
   readonly frameBytesTarget: number;
@@ -97,11 +97,11 @@ export interface ServerLimits {
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
-  /** Time for a proposal to be applied. OUTCOME_UNKNOWN. */
+  /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;
   /** The interval between automatic state checks. */
   readonly stateCheckEveryMs: number;
-  /** Election timeouts allowed for confirming a read. UNAVAILABLE. */
+  /** Election timeouts allowed for confirming a read before it fails with UNAVAILABLE. */
   readonly readTimeoutElections: number;
 }
 

@@ -24,6 +24,8 @@ export function workMs(ttlMs: number): number {
 /** Refuses a duration that leaves no time for work. The cluster checks its configured range. */
 export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   if (Number.isSafeInteger(spanMs) && workMs(spanMs) > 0) return;
+  if (typeof spanMs !== 'number')
+    throw invalidArgument(field, `must be a number, not a ${typeof spanMs}`);
   const minimum = `the cluster's minimum (${field === 'ttlMs' ? 500 : 200} by default)`;
   throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}: got ${spanMs}`);
 }

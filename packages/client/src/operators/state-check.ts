@@ -98,7 +98,8 @@ async function askOne(
     const body = await ask(core, connection, question, { timeoutMs: NODE_TIMEOUT_MS, signal });
     if (body.type !== 'state-checks') throw mismatch('state-checks', body.type);
     const id = connection.welcome?.nodeId;
-    return { id, address, checks: body.checks, error: undefined };
+    const own = core.endpoints.members.find((one) => one.id === id)?.address;
+    return { id, address: own ?? address, checks: body.checks, error: undefined };
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
     return { id: member?.id ?? core.endpoints.idAt(address), address, checks: [], error };

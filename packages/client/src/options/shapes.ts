@@ -243,6 +243,7 @@ export const SCHEDULE: Shape<
   },
   [
     [/^(tz|zone)$/, 'did you mean timezone?'],
+    [/^(max)?(retry|retries|attempts)/, 'did you mean retries?'],
     [/^shared$/, 'one worker runs each tick'],
     ...NO_CONDITIONS,
   ],

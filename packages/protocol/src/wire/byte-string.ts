@@ -14,7 +14,7 @@ export function bytesOf(text: ByteString): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let position = 0; position < text.length; position += 1) {
     const code = text.charCodeAt(position);
-    if (code > 0xff) throw new RangeError(`character ${position} of a byte string is ${code}`);
+    if (code > 0xff) throw new RangeError(`character ${position} of a byte string is above 255`);
     bytes[position] = code;
   }
   return bytes;

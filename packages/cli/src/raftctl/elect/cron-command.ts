@@ -15,7 +15,12 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
       choiceOption('--missed <POLICY>', 'which overdue ticks to run', MISSED).default('latest'),
     )
     .option('--late <DURATION>', 'how late a tick may start with skip (default: 30s)', durationMs)
-    .option('--retries <N>', 'how often to repeat CMD after a non-zero exit', countFromZero, 0)
+    .option(
+      '--retries <N>',
+      'repeats of a failed tick before giving up on it, or Infinity',
+      retries,
+      0,
+    )
     .addOption(ttlOption('time to live of the lease'))
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
     .addHelpText('after', HELP)
@@ -23,6 +28,10 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
       const { cron } = await import('./cron.js');
       process.exitCode = await cron({ ...options, name, expression, command }, globals());
     });
+}
+
+function retries(text: string): number {
+  return /^inf(inity)?$/i.test(text) ? Number.POSITIVE_INFINITY : countFromZero(text);
 }
 
 const MISSED: readonly string[] = ['skip', 'latest', 'all'];

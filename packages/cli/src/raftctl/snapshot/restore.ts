@@ -6,6 +6,7 @@ import { EXIT } from '../../exit-codes.js';
 import { parseFenceAbove } from '../../fence-above.js';
 import { resetForNewCluster, seedNewCluster } from '../../new-cluster.js';
 import { writeMarker } from '../../markers.js';
+import { readConfigFile } from '../../raftd/config-file.js';
 import { NO_REPAIR } from '../../raftd/flags.js';
 import { checkSettings } from '../../raftd/settings.js';
 import { collectSettings } from '../../raftd/settings-sources.js';
@@ -21,13 +22,19 @@ export interface RestoreOptions {
   readonly peers?: string;
   readonly dataDir?: string;
   readonly fenceAbove?: string;
+  readonly config?: string;
 }
+
+const SINGLE_NODE_WARNING =
+  'raftctl: warning: this is a single-node cluster. For several nodes, restore each with the ' +
+  'same full --peers list, or they form separate clusters that grant the same locks\n';
 
 interface Target {
   readonly self: MemberAddress;
   /** The node that gets the state. The others copy it from there. */
   readonly first: MemberAddress;
   readonly directory: string;
+  readonly isAlone: boolean;
   readonly fenceAbove: bigint | undefined;
 }
 
@@ -47,6 +54,7 @@ export async function restore(
     const { self, first } = target;
     if (self.id === first.id) await restoreFirst(reader, file, target, output);
     else await prepareToJoin(reader, target, output);
+    if (target.isAlone) process.stderr.write(SINGLE_NODE_WARNING);
   } finally {
     await reader.close();
   }
@@ -143,14 +151,19 @@ function reportArchived(directory: string, path: string): void {
 }
 
 /** Uses raftd's own settings logic, so that raftd finds the directory. */
-function targetOf({ id, peers, dataDir, fenceAbove }: RestoreOptions): Target {
+function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): Target {
   const given = [
     ['id', id],
     ['peers', peers],
     ['data-dir', dataDir],
   ] as const;
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined));
-  const settings = checkSettings(collectSettings(flags, process.env, undefined), NO_REPAIR);
+  const path = config ?? (process.env['RAFTD_CONFIG'] || undefined);
+  const file = path === undefined ? undefined : readConfigFile(path, '--config');
+  const sourced = new Map(collectSettings(flags, process.env, file));
+  // A node that once joined still has that setting.
+  if (peers !== undefined) sourced.delete('join');
+  const settings = checkSettings(sourced, NO_REPAIR);
   const [first] = settings.peers;
   const self = settings.peers.find((member) => member.id === settings.id);
   if (self === undefined || first === undefined || settings.join !== undefined) {
@@ -158,5 +171,11 @@ function targetOf({ id, peers, dataDir, fenceAbove }: RestoreOptions): Target {
     throw new UsageError('INVALID_VALUE', message);
   }
   const directory = settings.dataDirectory;
-  return { self, first, directory, fenceAbove: parseFenceAbove(fenceAbove) };
+  return {
+    self,
+    first,
+    directory,
+    isAlone: settings.peers.length === 1,
+    fenceAbove: parseFenceAbove(fenceAbove),
+  };
 }

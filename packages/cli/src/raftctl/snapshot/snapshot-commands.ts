@@ -16,7 +16,8 @@ export function addSnapshotCommands(program: Command, globals: () => GlobalOptio
   snapshot
     .command('restore <FILE>')
     .description('create the data directory for one node of a new cluster (offline)')
-    .option('--id <ID>', 'the node, one of --peers (default: n1)')
+    .option('--id <ID>', 'this node; required with --peers (default: n1 for a single node)')
+    .option('--config <FILE>', "read id, peers and data-dir from raftd's config file")
     .option('--peers <LIST>', 'every node, n1=HOST:PORT,n2=…; the first one gets the data')
     .option('--data-dir <DIR>', 'existing data there is moved aside (default: ./ID.raftd)')
     .option('--fence-above <TOKEN>', 'issue tokens above this one, even if the clock is behind')
