@@ -23,20 +23,20 @@ function machineBegunAt(wallTimeMs: number): Coordinator {
 const EMPTY = join(scratch, 'empty');
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 
-describe('the tokens of a state that begins anew', () => {
+describe('the tokens of a recovered cluster', () => {
   it('go on by the clock, above all that could be granted since the state was saved', () => {
     const before = Date.now();
     const base = resetForNewCluster(machineBegunAt(before - YEAR_MS), EMPTY, undefined);
     expect(base).toBeGreaterThanOrEqual(tokenBaseAt(before));
   });
 
-  it('go on above a token that is named, where that is higher', () => {
+  it('start above a given token if that is higher', () => {
     const above = tokenBaseAt(Date.now() + YEAR_MS);
     expect(resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), EMPTY, above)).toBe(above);
     expect(resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), EMPTY, 7n)).toBeGreaterThan(7n);
   });
 
-  it('are refused where the clock is behind them, with what to do', () => {
+  it('are refused with advice if the clock is behind them', () => {
     const machine = machineBegunAt(Date.now() + YEAR_MS);
     expect(() => resetForNewCluster(machine, EMPTY, undefined)).toThrow(
       /correct the clock.*--fence-above/,
@@ -108,7 +108,7 @@ describe('a new cluster that comes to nothing', () => {
   });
 });
 
-describe('notes', () => {
+describe('recovery markers', () => {
   it('are there as written, or not at all', () => {
     const directory = join(scratch, 'notes');
     expect(readMarker(directory, 'join')).toBeUndefined();

@@ -141,7 +141,7 @@ function keeping(ports: ClientPorts, options: ConnectOptions): ClientPorts {
     throw invalidArgument('keepAlive', `must be main or worker, not ${String(keepAlive)}`);
   }
   if (ports.startKeeper === undefined) {
-    throw invalidArgument('keepAlive', 'cannot be worker: the ports have no startKeeper');
+    throw invalidArgument('keepAlive', 'cannot be worker: this client cannot start threads');
   }
   checkWait('blockedMaxMs', blockedMaxMs, 1);
   return ports;

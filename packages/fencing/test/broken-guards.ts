@@ -114,7 +114,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
     parts: admitsWhere(() => true),
   },
   {
-    flaw: 'whoever meets another holder is fenced',
+    flaw: 'any other holder is fenced',
     breaks: 'the newer grant',
     parts: () => {
       const seen = new Map<string, Set<string>>();

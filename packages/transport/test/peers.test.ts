@@ -198,7 +198,7 @@ test('a dial that is not answered is given up and tried again', async () => {
   for (let dials = 0; dials < 4; dials += 1) await server.sockets.next();
 });
 
-test('a peer that answers no pings is dialled anew, on both lanes', async () => {
+test('a peer that answers no pings is dialed again, on both lanes', async () => {
   const peer = await muteNode(new PeerSide(n2));
   // Only the control lane times out within this test. It must also reset the bulk lane.
   const fast = { ...settings, peerPingMs: 10, bulkMissesMax: 1_000_000 };

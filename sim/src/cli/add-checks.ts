@@ -50,8 +50,8 @@ interface ExploreFlags {
   readonly json: boolean;
 }
 
-export function addPlanted(program: Command, surroundings: Dependencies): void {
-  const { terminal, finish } = surroundings;
+export function addPlanted(program: Command, dependencies: Dependencies): void {
+  const { terminal, finish } = dependencies;
   const budgets = CLASSES.map((name) => `${name} within ${SEED_BUDGET[name]} seeds`).join(', ');
   const classes = new Option('--class <CLASS>', `run one class: ${budgets}`);
   program
@@ -69,7 +69,7 @@ export function addPlanted(program: Command, surroundings: Dependencies): void {
       const { class: bugClass, ...rest } = flags;
       // It brings the compiler with it, which other commands need not wait for.
       const commands = await import('./planted-command.js');
-      const turn = firstSeed(undefined, surroundings).seed;
+      const turn = firstSeed(undefined, dependencies).seed;
       const request = { bugClass, ...rest, bug: flags.bug, minutes: flags.minutes, turn };
       const { runAblations, runMutants, runShrinkings } = commands;
       const instead = flags.shrink ? runShrinkings : undefined;
@@ -97,7 +97,7 @@ export function addCheckHistory(program: Command, { terminal, finish }: Dependen
     .action((path: string) => finish(runCheckHistory(path, terminal)));
 }
 
-export function addDeterminism(program: Command, surroundings: Dependencies): void {
+export function addDeterminism(program: Command, dependencies: Dependencies): void {
   const seeds = countOption('--seeds', 'N', 'number of seeds', SEEDS_MAX);
   program
     .command('determinism')
@@ -105,13 +105,13 @@ export function addDeterminism(program: Command, surroundings: Dependencies): vo
     .addOption(seeds.default(DETERMINISM_SEEDS))
     .addOption(seedOption())
     .action(async (flags: { readonly seeds: number; readonly seed?: number }) => {
-      const { engine, terminal, finish } = surroundings;
-      const request = { first: firstSeed(flags.seed, surroundings), seeds: flags.seeds };
+      const { engine, terminal, finish } = dependencies;
+      const request = { first: firstSeed(flags.seed, dependencies), seeds: flags.seeds };
       finish(await runDeterminism(request, engine, terminal));
     });
 }
 
-export function addCalm(program: Command, surroundings: Dependencies): void {
+export function addCalm(program: Command, dependencies: Dependencies): void {
   const hours = countOption('--hours', 'N', 'simulated hours', CALM_HOURS_MAX);
   program
     .command('calm')
@@ -119,8 +119,8 @@ export function addCalm(program: Command, surroundings: Dependencies): void {
     .addOption(hours.default(CALM_HOURS))
     .addOption(seedOption())
     .action(async (flags: { readonly hours: number; readonly seed?: number }) => {
-      const { engine, terminal, finish } = surroundings;
-      const request = { first: firstSeed(flags.seed, surroundings), hours: flags.hours };
+      const { engine, terminal, finish } = dependencies;
+      const request = { first: firstSeed(flags.seed, dependencies), hours: flags.hours };
       finish(await runCalm(request, engine, terminal));
     });
 }

@@ -15,7 +15,7 @@ interface ReplayFlags extends Omit<ReplayRequest, 'source' | 'html' | 'bug'> {
   readonly bug?: string;
 }
 
-export function addReplay(program: Command, surroundings: Dependencies): void {
+export function addReplay(program: Command, dependencies: Dependencies): void {
   const events = countOption('--events', 'N', 'how many of the last events to draw', EVENTS_MAX);
   const times = countOption('--times', 'N', 'run N times and require equal results', TIMES_MAX);
   program
@@ -29,12 +29,12 @@ export function addReplay(program: Command, surroundings: Dependencies): void {
     .addOption(times.default(1))
     .addOption(bugOption())
     .action(async (source: string, flags: ReplayFlags) => {
-      const { engine, terminal, args, finish } = surroundings;
+      const { engine, terminal, args, finish } = dependencies;
       const request: ReplayRequest = {
         ...flags,
         source,
         html: flags.html,
-        bug: plantedBug(surroundings),
+        bug: plantedBug(dependencies),
       };
       if (flags.bug !== undefined) finish(await runWithBug(flags.bug, withoutBug(args)));
       else finish(await runReplay(request, engine, terminal));

@@ -42,7 +42,7 @@ interface StormFlags {
   readonly json: boolean;
 }
 
-export function addStorm(program: Command, surroundings: Dependencies): void {
+export function addStorm(program: Command, dependencies: Dependencies): void {
   program
     .command('storm')
     .description('run storms: simulated clusters and clients under random faults')
@@ -61,13 +61,13 @@ export function addStorm(program: Command, surroundings: Dependencies): void {
     .addOption(bugOption())
     .addOption(jsonOption())
     .action(async (flags: StormFlags) => {
-      const { engine, terminal, args, finish } = surroundings;
+      const { engine, terminal, args, finish } = dependencies;
       if (flags.bug !== undefined) finish(await runWithBug(flags.bug, withoutBug(args)));
-      else finish(await runStorms(requestOf(flags, surroundings), engine, terminal));
+      else finish(await runStorms(requestOf(flags, dependencies), engine, terminal));
     });
 }
 
-function requestOf(flags: StormFlags, surroundings: Dependencies): StormRequest {
+function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest {
   if (flags.seeds !== undefined && flags.minutes !== undefined) {
     throw new UsageError('TOO_MANY_CHOSEN', '--seeds and --minutes: only one of them');
   }
@@ -79,7 +79,7 @@ function requestOf(flags: StormFlags, surroundings: Dependencies): StormRequest 
     ...(flags.clients === undefined ? {} : { clientCount: flags.clients }),
   };
   return {
-    first: firstSeed(flags.seed, surroundings),
+    first: firstSeed(flags.seed, dependencies),
     seeds: flags.seeds ?? defaultSeeds(flags),
     minutes: flags.minutes,
     cores: flags.cores,
@@ -87,7 +87,7 @@ function requestOf(flags: StormFlags, surroundings: Dependencies): StormRequest 
     keepGoing: flags.keepGoing,
     shrink: flags.shrink,
     out: flags.out,
-    bug: plantedBug(surroundings),
+    bug: plantedBug(dependencies),
     plan,
   };
 }

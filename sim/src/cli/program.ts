@@ -8,7 +8,7 @@ import { EXAMPLES } from './help.js';
 import type { Dependencies } from './dependencies.js';
 import { UsageError } from './usage-error.js';
 
-export function simProgram(surroundings: Dependencies): Command {
+export function simProgram(dependencies: Dependencies): Command {
   const program = new Command('npm run sim --')
     .description('Tests raftd in a deterministic simulation with injected faults.')
     .addHelpText('after', EXAMPLES)
@@ -16,14 +16,14 @@ export function simProgram(surroundings: Dependencies): Command {
     .configureHelp({ optionDescription })
     .helpCommand(false)
     .exitOverride();
-  addStorm(program, surroundings);
-  addReplay(program, surroundings);
-  addExplore(program, surroundings);
-  addPlanted(program, surroundings);
-  addCheckHistory(program, surroundings);
-  addDeterminism(program, surroundings);
-  addCalm(program, surroundings);
-  addHelp(program, surroundings);
+  addStorm(program, dependencies);
+  addReplay(program, dependencies);
+  addExplore(program, dependencies);
+  addPlanted(program, dependencies);
+  addCheckHistory(program, dependencies);
+  addDeterminism(program, dependencies);
+  addCalm(program, dependencies);
+  addHelp(program, dependencies);
   for (const command of program.commands) command.exitOverride();
   return program;
 }

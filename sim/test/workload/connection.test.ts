@@ -4,7 +4,7 @@ import type { ClientConnection } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
 import type { NodeListener } from '../../src/harnesses/storm/listeners.js';
 import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
-import { Cable } from '../../src/harnesses/workload/cable.js';
+import { Duplex } from '../../src/harnesses/workload/duplex.js';
 import { EventQueue } from '../../src/kernel/event-queue.js';
 import { ProcessClock } from '../../src/kernel/process-clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
@@ -16,7 +16,7 @@ class Pair {
   readonly agenda = new EventQueue();
   readonly client = this.#process('c1');
   readonly node = this.#process('n1');
-  readonly cable: Cable;
+  readonly cable: Duplex;
   readonly replied: number[] = [];
   readonly requested: number[] = [];
   readonly frames: object[] = [];
@@ -31,7 +31,7 @@ class Pair {
     const { agenda } = this;
     const drawn = planStorm(seed, { faults: [], clientCount: 1 });
     const profile = { ...drawn.profile, latencyMs: [1, 20] as const };
-    this.cable = new Cable({
+    this.cable = new Duplex({
       client: 'c1',
       address: ADDRESS,
       plan: { ...drawn, profile },

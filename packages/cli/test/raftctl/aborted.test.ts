@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { aborted } from '../../src/raftctl/aborted.js';
 
-test('a wait for the end of a grant ends where the grant was lost before the wait began', async () => {
+test('waiting for a grant to end returns if it has already ended', async () => {
   const lost = new AbortController();
   lost.abort();
   await expect(aborted(lost.signal)).resolves.toBeUndefined();

@@ -13,7 +13,7 @@ test.each([
   ['a TTL without a unit', () => ttlMs('500'), /from 500ms to 24h/],
   ['a TTL above any timer', () => ttlMs('600h'), /from 500ms to 24h/],
   ['a grace that is too short', () => graceMs('100ms'), /from 200ms to 24h/],
-  ['a negative priority', () => priority('-1'), /from 0\./],
+  ['a negative priority', () => priority('-1'), /at least 0\./],
   ['a token of 17 digits', () => tokenArgument('9'.repeat(17)), /from 1 to 9007199254740991/],
   ['the token 0', () => tokenArgument('0'), /from 1/],
   ['a guard with such a token', () => parseGuard(`a:${'9'.repeat(16)}`), /9007199254740991/],
@@ -21,7 +21,7 @@ test.each([
   expect(parse).toThrow(limit);
 });
 
-test('what stands at the limits is taken', () => {
+test('values at the limits are accepted', () => {
   expect([ttlMs('500ms'), ttlMs('24h'), priority('0')]).toEqual([500, 86_400_000, 0]);
   expect(tokenArgument('9007199254740991')).toBe(9_007_199_254_740_991n);
   expect(parseGuard('a:b:7')).toEqual({ election: 'a:b', token: 7n });
@@ -41,7 +41,7 @@ test.each([
   expect(withFlagName(error)).toBe(shown);
 });
 
-test('a backup is no stream', () => {
+test('a backup cannot be streamed', () => {
   expect(() => assertNamed('-')).toThrow(/file name instead of -/);
   expect(() => assertNamed('./-')).not.toThrow();
 });

@@ -21,12 +21,12 @@ function told(reason: LossReason, ...looks: readonly object[][]): Promise<string
   return describeLoss(client, leadership, new AbortController().signal);
 }
 
-test('an evicted command is told why, in the words of the operator, once the history has them', async () => {
+test('an eviction is reported with its reason from the history', async () => {
   const words = "the grant of 'svc' was lost: evicted with the reason 'deploy 17'";
   expect(await told('revoked', [earlier], [earlier, evicted])).toBe(words);
 });
 
-test('without an answer of the cluster it is told what the client knows', async () => {
+test('the local reason is reported if the cluster does not answer', async () => {
   expect(await told('revoked')).toBe("the grant of 'svc' was lost: revoked");
   const words = "the grant of 'svc' was lost: its lease was not renewed in time";
   expect(await told('expired', [evicted])).toBe(words);

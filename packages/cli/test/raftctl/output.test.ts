@@ -42,7 +42,7 @@ test('a stored text keeps its lines on a terminal, and every byte in a pipe', as
   expect(await written(print, 'table', false)).toBe('one\n\ttwo\u001b[2J');
 });
 
-test('a stored value that is no text is base64 on a terminal, and itself in a pipe', async () => {
+test('a stored value that is binary is base64 on a terminal and raw in a pipe', async () => {
   const print = (output: Output): Promise<void> => output.bytes({}, Buffer.from([98, 0, 255]));
   expect(await written(print, 'table')).toBe('base64:YgD/\n');
   expect(await written(print, 'table', false)).toBe('b\u0000\u00ff');

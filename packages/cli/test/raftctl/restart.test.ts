@@ -12,14 +12,14 @@ test('a command that ends again and again pauses for longer each time, up to a m
   expect(delaysMs.map((ms) => ms / SECOND_MS)).toEqual([1, 2, 4, 8, 16, 32, 60, 60]);
 });
 
-test('after a long run the pauses begin anew', () => {
+test('a long run resets the restart delay', () => {
   const delay = new RestartDelay();
   for (let run = 0; run < 5; run += 1) delay.after(FAILED, SECOND_MS);
   expect(delay.after(FAILED, MINUTE_MS + 1)).toBe(SECOND_MS);
   expect(delay.after(FAILED, SECOND_MS)).toBe(2 * SECOND_MS);
 });
 
-test('a lost grant is followed by no pause, and is no fault of the command', () => {
+test('a lost grant causes no restart delay', () => {
   const delay = new RestartDelay();
   expect(delay.after({ code: 143, lost: true }, SECOND_MS)).toBe(0);
   expect(delay.after(FAILED, SECOND_MS)).toBe(SECOND_MS);

@@ -44,7 +44,7 @@ interface Line {
   readonly msg: string;
 }
 
-test('lines that nobody takes wait up to a bound, and are counted above it', async () => {
+test('unread lines are buffered up to a limit, then counted', async () => {
   const pipe = new Pipe();
   const output = new LogOutput(pipe.fd, 1_000);
   pipe.fill();
@@ -78,7 +78,7 @@ test('once a log is read again, a line of it says how many are lost', async () =
   expect(lines().at(-1)).toMatchObject({ node: 'n1', lines: count - news.length });
 });
 
-test('a disk that is full, and a reader that left, are no errors of whoever logs', () => {
+test('logging does not throw on a full disk or a closed pipe', () => {
   const full = openSync('/dev/full', 'w');
   onTestFinished(() => closeSync(full));
   const output = new LogOutput(full, 1_000);

@@ -29,7 +29,7 @@ export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions):
   }
   checkWait('exitAfterMs', exitAfterMs);
   if (onStuck === 'exit' && core.ports.endProcess === undefined) {
-    throw invalidArgument('onStuck', 'cannot be exit: the ports of this client have no endProcess');
+    throw invalidArgument('onStuck', 'cannot be exit: this client cannot exit the process');
   }
   if (onStuck === 'exit' && core.worker !== undefined && 'onLease' in options && options.onLease) {
     throw invalidArgument('onStuck', "cannot be exit on a shared lease with keepAlive: 'worker'");

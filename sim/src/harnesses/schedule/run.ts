@@ -1,6 +1,6 @@
 import { Checkers } from '../../checkers/invariants/checkers.js';
-import { Census, type Tally } from '../../kernel/census.js';
-import { ChangeCensus } from '../../kernel/change-census.js';
+import { Counts, type Tally } from '../../kernel/counts.js';
+import { ChangeCounts } from '../../kernel/change-counts.js';
 import type { WorldObserver } from '../../kernel/events.js';
 import { boundsOf } from '../../kernel/raft-view.js';
 import { Trace } from '../../kernel/trace.js';
@@ -24,8 +24,8 @@ export function runSchedule(schedule: Schedule, options: RunOptions = {}): World
   const world = new World({ profile: schedule.profile, ...options.world });
   for (const observer of options.observers?.(world) ?? []) world.attach(observer);
   if (options.tally !== undefined) {
-    world.attach(new Census(world, options.tally));
-    world.attach(new ChangeCensus(world, options.tally));
+    world.attach(new Counts(world, options.tally));
+    world.attach(new ChangeCounts(world, options.tally));
   }
   world.attach(new Checkers(world, boundsOf(schedule.profile), options));
   world.start();

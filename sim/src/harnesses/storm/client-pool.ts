@@ -51,4 +51,4 @@ export interface ClientPool {
   pending(): readonly string[];
 }
 
-export type CreateClientPool = (surroundings: PoolDependencies) => ClientPool;
+export type CreateClientPool = (dependencies: PoolDependencies) => ClientPool;

@@ -7,7 +7,7 @@ import { SimProcess } from '../../kernel/process.js';
 import { ProcessClock } from '../../kernel/process-clock.js';
 import { RandomStream } from '../../kernel/random.js';
 import { BALANCER_ADDRESS, Balancer } from './balancer.js';
-import { Cable } from './cable.js';
+import { Duplex } from './duplex.js';
 import { ClientIncarnation } from './client-incarnation.js';
 import { PINGS_MISSED_MS } from './connection.js';
 import { withCompactionNotice } from './compaction-notice.js';
@@ -26,7 +26,7 @@ const WALL_OFFSET_MAX_MS = 5_000;
 export interface ClientHostOptions {
   /** From 0: the first is c1. */
   readonly position: number;
-  readonly surroundings: PoolDependencies;
+  readonly dependencies: PoolDependencies;
   readonly carriage: Carriage;
   readonly numbering: Numbering;
   readonly resources: Resources;
@@ -43,8 +43,8 @@ export class ClientHost {
   readonly dial: Dial;
   readonly balancer: Balancer | undefined;
   readonly #agenda: EventQueue;
-  readonly #surroundings: PoolDependencies;
-  readonly #cables: ReadonlyMap<string, Cable>;
+  readonly #dependencies: PoolDependencies;
+  readonly #cables: ReadonlyMap<string, Duplex>;
   readonly #turns: RandomStream;
   readonly #toResource: Latency;
   readonly #fate: RandomStream;
@@ -53,8 +53,8 @@ export class ClientHost {
   #freezes = 0;
 
   constructor(options: ClientHostOptions) {
-    const { surroundings, position, carriage } = options;
-    const { plan, agenda, addresses } = surroundings;
+    const { dependencies, position, carriage } = options;
+    const { plan, agenda, addresses } = dependencies;
     const { profile, seed } = plan;
     const name = `c${position + 1}`;
     this.name = name;
@@ -66,7 +66,7 @@ export class ClientHost {
     this.numbering = options.numbering;
     this.resources = options.resources;
     this.#agenda = agenda;
-    this.#surroundings = surroundings;
+    this.#dependencies = dependencies;
     this.#turns = new RandomStream(seed, `client/${name}/turns`);
     this.#toResource = new Latency(profile, seed, `client/${name}/resource`);
     this.#fate = new RandomStream(seed, `client/${name}/fate`);
@@ -76,9 +76,9 @@ export class ClientHost {
       bootOffsetMs: this.#fate.between(0, BOOT_OFFSET_MAX_MS),
       wallOffsetMs: this.#fate.between(-WALL_OFFSET_MAX_MS, WALL_OFFSET_MAX_MS),
     });
-    this.process = new SimProcess(name, agenda, clock, () => surroundings.touched());
-    const cableTo = (address: string): Cable =>
-      new Cable({ client: name, address, plan, agenda, listeners: surroundings, carriage });
+    this.process = new SimProcess(name, agenda, clock, () => dependencies.touched());
+    const cableTo = (address: string): Duplex =>
+      new Duplex({ client: name, address, plan, agenda, listeners: dependencies, carriage });
     this.#cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const reader = this.#reader();
     const onCompacted = (): void => {
@@ -101,13 +101,13 @@ export class ClientHost {
     return this.#life;
   }
 
-  cable(address: string): Cable {
+  cable(address: string): Duplex {
     const cable = this.#cables.get(address);
     if (cable === undefined) throw new Error(`assertion failed: ${address} is no node's address`);
     return cable;
   }
 
-  get cables(): Iterable<Cable> {
+  get cables(): Iterable<Duplex> {
     return this.#cables.values();
   }
 
@@ -190,11 +190,11 @@ export class ClientHost {
   }
 
   observe(event: StormEvent): void {
-    this.#surroundings.observe(event);
+    this.#dependencies.observe(event);
   }
 
   touched(): void {
-    this.#surroundings.touched();
+    this.#dependencies.touched();
   }
 
   /** Neither an answer nor a known error: the run ends with it. */

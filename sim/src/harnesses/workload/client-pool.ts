@@ -22,22 +22,22 @@ export interface PoolOptions {
 /** All clients of a storm: the real library in processes that freeze, die and lose the network. */
 export class SimulatedClientPool implements ClientPool {
   readonly resources: Resources = new Resources();
-  readonly #surroundings: PoolDependencies;
+  readonly #dependencies: PoolDependencies;
   readonly #hosts: readonly ClientHost[];
 
-  constructor(surroundings: PoolDependencies, { inspect }: PoolOptions = {}) {
-    this.#surroundings = surroundings;
-    const { clientCount, encoded } = surroundings.plan.profile;
+  constructor(dependencies: PoolDependencies, { inspect }: PoolOptions = {}) {
+    this.#dependencies = dependencies;
+    const { clientCount, encoded } = dependencies.plan.profile;
     const carriage = { encoded, inspect };
     const numbering = new Numbering();
     const { resources } = this;
     this.#hosts = Array.from({ length: clientCount }, (_, position) => {
-      return new ClientHost({ position, surroundings, carriage, numbering, resources });
+      return new ClientHost({ position, dependencies, carriage, numbering, resources });
     });
   }
 
   start(): void {
-    if (this.#surroundings.plan.profile.clientSkews.some((skew) => skew !== 0)) {
+    if (this.#dependencies.plan.profile.clientSkews.some((skew) => skew !== 0)) {
       this.#injected('clock-rate', 'clients');
     }
     for (const host of this.#hosts) host.start();
@@ -97,7 +97,7 @@ export class SimulatedClientPool implements ClientPool {
 
   /** Whoever paused an election may be no more, and some requests come late. */
   #liftPauses(): void {
-    const { agenda, plan } = this.#surroundings;
+    const { agenda, plan } = this.#dependencies;
     const paused = new Set(plan.commands.flatMap(({ command }) => pausedBy(command)));
     for (const afterMs of paused.size > 0 ? LIFT_PAUSES_AFTER_MS : []) {
       agenda.at(agenda.nowMs + afterMs, () => {
@@ -135,7 +135,7 @@ export class SimulatedClientPool implements ClientPool {
   }
 
   #cut(host: ClientHost, node: NodeTarget | 'all'): void {
-    const address = node === 'all' ? undefined : this.#surroundings.addressOf(node);
+    const address = node === 'all' ? undefined : this.#dependencies.addressOf(node);
     if (node !== 'all' && address === undefined) return;
     let isNew = false;
     for (const cable of address === undefined ? host.cables : [host.cable(address)]) {
@@ -154,7 +154,7 @@ export class SimulatedClientPool implements ClientPool {
 
   #injected(kind: FaultKind, of?: string): void {
     const whose = of === undefined ? {} : { of };
-    this.#surroundings.observe({ type: 'fault-injected', kind, ...whose });
+    this.#dependencies.observe({ type: 'fault-injected', kind, ...whose });
   }
 }
 
@@ -163,5 +163,5 @@ function pausedBy(command: StormCommand): readonly number[] {
   return command.operation.by === 'pause' ? [command.operation.election] : [];
 }
 
-export const createClientPool: CreateClientPool = (surroundings) =>
-  new SimulatedClientPool(surroundings);
+export const createClientPool: CreateClientPool = (dependencies) =>
+  new SimulatedClientPool(dependencies);

@@ -1,5 +1,5 @@
 import type { DialClient } from '@raftd/server';
-import { Cable } from '../../workload/cable.js';
+import { Duplex } from '../../workload/duplex.js';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
 import type { Listeners } from '../listeners.js';
@@ -22,7 +22,7 @@ export interface RelayNetworkOptions {
 interface Route {
   readonly from: PeerEnd;
   readonly to: PeerEnd;
-  readonly cable: Cable;
+  readonly cable: Duplex;
 }
 
 /** The connections that nodes open to relay clients. They are cut with the links between nodes. */
@@ -68,7 +68,7 @@ export class RelayNetwork {
     const known = this.#routes.find((route) => route.from === from && route.to === to);
     if (known !== undefined) return known;
     const carriage = { encoded: plan.profile.encoded };
-    const cable = new Cable({ ...this.#options, client: from.id, address, carriage });
+    const cable = new Duplex({ ...this.#options, client: from.id, address, carriage });
     const route = { from, to, cable };
     this.#routes.push(route);
     this.#followLinks(route);

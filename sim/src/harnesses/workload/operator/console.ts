@@ -11,7 +11,7 @@ import type { EventQueue } from '../../../kernel/event-queue.js';
 import { ProcessClock } from '../../../kernel/process-clock.js';
 import { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
-import { Cable } from '../cable.js';
+import { Duplex } from '../duplex.js';
 import { AdminCall } from './admin-call.js';
 
 export interface ConsoleDependencies extends Listeners {
@@ -34,7 +34,7 @@ const LINGERING_MS = 3_000;
 
 /** The way from one machine to all nodes. */
 interface Desk {
-  readonly cables: ReadonlyMap<string, Cable>;
+  readonly cables: ReadonlyMap<string, Duplex>;
   readonly draws: RandomStream;
 }
 
@@ -156,8 +156,8 @@ export class Console implements Administrators {
     if (known !== undefined) return known;
     const { plan, agenda, addresses } = this.#around;
     const carriage = { encoded: plan.profile.encoded };
-    const cableTo = (address: string): Cable =>
-      new Cable({ client, address, plan, agenda, listeners: this.#around, carriage });
+    const cableTo = (address: string): Duplex =>
+      new Duplex({ client, address, plan, agenda, listeners: this.#around, carriage });
     const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
     this.#desks.set(client, desk);

@@ -23,7 +23,7 @@ export const CHANGES = [
 export type Change = (typeof CHANGES)[number];
 
 /** Counts membership, snapshot and transfer events into a shared tally. */
-export class ChangeCensus implements WorldObserver {
+export class ChangeCounts implements WorldObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: Record<Change, number>;
   readonly #booted = new Set<NodeId>();

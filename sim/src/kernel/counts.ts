@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '@raftd/raft';
-import { CHANGES } from './change-census.js';
+import { CHANGES } from './change-counts.js';
 import type { ClusterProbe } from './cluster-probe.js';
 import type { Stepped, WorldEvent, WorldObserver } from './events.js';
 
@@ -55,7 +55,7 @@ export function emptyTally(): Tally {
 }
 
 /** Counts the events of one run into a shared tally. */
-export class Census implements WorldObserver {
+export class Counts implements WorldObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: Tally;
   /** What was committed already; a leader that restarted commits it once more. */

@@ -9,7 +9,7 @@ import { Latency } from './latency.js';
 import type { Way } from './one-way.js';
 import type { Reader } from './socket-buffer.js';
 
-export interface CableOptions {
+export interface DuplexOptions {
   readonly client: string;
   readonly address: string;
   readonly plan: StormPlan;
@@ -19,9 +19,9 @@ export interface CableOptions {
 }
 
 /** The link between one client and one node, with its connections. */
-export class Cable implements Way {
+export class Duplex implements Way {
   readonly agenda: EventQueue;
-  readonly #options: CableOptions;
+  readonly #options: DuplexOptions;
   readonly #up: Latency;
   readonly #down: Latency;
   readonly #fate: RandomStream;
@@ -30,7 +30,7 @@ export class Cable implements Way {
   #cuts = 0;
   #isCalm = false;
 
-  constructor(options: CableOptions) {
+  constructor(options: DuplexOptions) {
     this.#options = options;
     this.agenda = options.agenda;
     const { client, address } = options;
