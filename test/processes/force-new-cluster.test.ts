@@ -34,7 +34,7 @@ test('a survivor of three goes on alone, once, and the others come back to it', 
   const survivor = await cluster.startNode('n2', ['--force-new-cluster']);
   await using client = await connect(`ws://${cluster.address('n2')}`, ASKING);
   expect((await client.get('key'))?.valueText).toBe('kept');
-  expect(survivor.stderr).toMatch(/Lost is what others acknowledged after this entry/);
+  expect(survivor.stderr).toMatch(/"event":"cluster_forced"/);
   const { cluster: begun } = await client.members.list(ASKING);
 
   const second = ['--id', 'n1', '--data-dir', cluster.dataDirectory('n1'), ...cluster.flags('n1')];

@@ -50,7 +50,7 @@ const COMMANDS = [
 test.each(COMMANDS)('raftctl %s > /dev/full ends with 12 and says why', async (command) => {
   await shared.client.put('large', LARGE);
   const { code, stderr } = await writeTo('/dev/full', command.split(' '));
-  expect(stderr).toMatch(/^raftctl: the output was not written, .*ENOSPC[^\n]*\n$/);
+  expect(stderr).toMatch(/^raftctl: the output was not written completely: .*ENOSPC[^\n]*\n$/);
   expect(code).toBe(12);
 });
 
@@ -61,7 +61,7 @@ test.each(['get large', '-o json range'])(
     const path = join(shared.cluster.directory, 'part');
     const { code, stderr } = await writeTo(path, command.split(' '), 'ulimit -f 64; ');
     expect(statSync(path).size).toBeGreaterThan(0);
-    expect(stderr).toMatch(/^raftctl: the output was not written, .*EFBIG[^\n]*\n$/);
+    expect(stderr).toMatch(/^raftctl: the output was not written completely: .*EFBIG[^\n]*\n$/);
     expect(code).toBe(12);
   },
 );
