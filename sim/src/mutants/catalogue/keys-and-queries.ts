@@ -68,7 +68,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   {
     id: 'P38',
     title: 'reports the last renewal sequence as the renewal count',
-    class: 'a',
+    class: 'b',
     edits: [
       {
         file: QUERIES,
