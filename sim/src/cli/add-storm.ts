@@ -37,6 +37,7 @@ interface StormFlags {
   readonly without?: readonly FaultKind[];
   readonly keepGoing: boolean;
   readonly shrink: boolean;
+  readonly speedGates: boolean;
   readonly out?: string;
   readonly bug?: string;
   readonly json: boolean;
@@ -57,6 +58,7 @@ export function addStorm(program: Command, dependencies: Dependencies): void {
     .addOption(faultsOption('--without', 'exclude these fault kinds'))
     .option('--keep-going', 'continue after a failure', false)
     .option('--no-shrink', 'do not shrink failing plans')
+    .option('--no-speed-gates', 'report the speed and CPU time gates without failing on them')
     .option('--out <DIR>', 'where failing plans are written (default: a temporary directory)')
     .addOption(bugOption())
     .addOption(jsonOption())
@@ -86,6 +88,7 @@ function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest 
     json: flags.json,
     keepGoing: flags.keepGoing,
     shrink: flags.shrink,
+    speedGates: flags.speedGates,
     out: flags.out,
     bug: plantedBug(dependencies),
     plan,

@@ -11,6 +11,8 @@ export interface Gate {
   readonly fromSeeds: number;
   readonly measure: (totals: StormTotals) => number;
   readonly unit: string;
+  /** Whether the result depends on the machine as well as on the seeds. */
+  readonly isTimed?: boolean;
   readonly atLeast?: number;
   readonly atMost?: number;
 }
@@ -60,6 +62,7 @@ export const GATES: readonly Gate[] = [
   },
   {
     name: 'CPU time',
+    isTimed: true,
     fromSeeds: 2000,
     // Longer runs may take longer: 10 minutes are for 2000 seeds.
     measure: (totals) => (onReferenceCore(totals).cpuSeconds * 2000) / totals.seeds,
@@ -68,6 +71,7 @@ export const GATES: readonly Gate[] = [
   },
   {
     name: 'speed',
+    isTimed: true,
     // In a short run half of the time is spent on code that is not compiled yet.
     fromSeeds: 2000,
     measure: (totals) => onReferenceCore(totals).speed,

@@ -33,7 +33,7 @@ export async function runStorms(
   const totals = await stormAll(request, terminal);
   terminal.print(describeTotals(totals, terminal.paint));
   await printFailures(request, totals.failed, engine, terminal);
-  const broken = complaints(totals);
+  const broken = complaints(totals, request.speedGates);
   for (const sentence of broken) terminal.print(terminal.paint.bad(sentence));
   if (request.json) terminal.print(JSON.stringify(stormDocument(request, totals, broken)));
   const [failed] = totals.failed;

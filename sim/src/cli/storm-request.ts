@@ -11,6 +11,7 @@ export interface StormRequest {
   /** Run all seeds whatever fails. */
   readonly keepGoing: boolean;
   readonly shrink: boolean;
+  readonly speedGates?: boolean;
   readonly out: string | undefined;
   /** What is planted in this process. */
   readonly bug: string | undefined;

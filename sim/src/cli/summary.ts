@@ -22,8 +22,10 @@ export function describeTotals(totals: StormTotals, paint: Colors): string {
 }
 
 /** What a run of this size had to reach and did not: one sentence each. */
-export function complaints(totals: StormTotals): readonly string[] {
-  const broken = judgeGates(totals).filter((verdict) => !verdict.holds);
+export function complaints(totals: StormTotals, speedGates = true): readonly string[] {
+  const broken = judgeGates(totals)
+    .filter(({ gate }) => speedGates || gate.isTimed !== true)
+    .filter((verdict) => !verdict.holds);
   const never = neverHappened(totals);
   return [
     ...broken.map(describeGate),

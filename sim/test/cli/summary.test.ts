@@ -69,6 +69,12 @@ describe('the summary of a run', () => {
     for (const kind of FAULT_KINDS) expect(sentences).toContain(`the fault ${kind}`);
   });
 
+  it('--no-speed-gates skips only the two timed gates', () => {
+    const totals = totalsOf(2_000, 4_000);
+    const untimed = complaints(totals).filter((text) => !/^(CPU time|Speed):/.test(text));
+    expect(complaints(totals, false)).toEqual(untimed);
+  });
+
   it('speed is judged as it would be on the reference core', () => {
     const tally = new StormTally();
     for (const slowdown of [1, 2, 30]) {
