@@ -31,6 +31,23 @@ export type {
   RefusalCode,
   RenewalResult,
 } from './commands/results.js';
+export { etcdAccesses, etcdOperations } from './etcd/accesses.js';
+export { ETCD_REASONS } from './etcd/evaluation.js';
+export { etcdLeaseId, etcdLeaseNumber } from './etcd/lease-ids.js';
+export { needsScan } from './etcd/ranges.js';
+export type {
+  ChangeHistory,
+  EtcdCommand,
+  EtcdCompare,
+  EtcdDelete,
+  EtcdOperation,
+  EtcdOutput,
+  EtcdPut,
+  EtcdRange,
+  EtcdResult,
+  EtcdTxn,
+  KeyRange,
+} from './etcd/types.js';
 export type { StateRestore } from './snapshot/restore.js';
 export type { StateSnapshot } from './snapshot/snapshot.js';
 export { SnapshotError } from './snapshot/snapshot-error.js';
@@ -44,7 +61,7 @@ export type {
 } from './snapshot/snapshot-parts.js';
 export type { Applied, CoordinatorOptions } from './state-machine.js';
 export { Coordinator } from './state-machine.js';
-export { DEFAULT_SETTINGS, FEATURE_LEVEL, GRACE_MIN_MS } from './settings.js';
+export { DEFAULT_SETTINGS, FEATURE_LEVEL, GRACE_MIN_MS, HTTP_LEASE_PREFIX } from './settings.js';
 export { LAST_BEGINNING_MS, tokenBaseAt } from './elections/tokens.js';
 export type {
   ByteString,

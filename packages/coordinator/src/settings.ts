@@ -5,8 +5,9 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * - 2: `check-state`, snapshots and membership changes.
  * - 3: operator commands, history, shared grants, election settings, priorities and grace periods.
  * - 4: `trim`.
+ * - 6: the commands of the etcd and HTTP APIs.
  */
-export const FEATURE_LEVEL = 4;
+export const FEATURE_LEVEL = 6;
 
 /** The level at which each feature becomes available. */
 export const CHECKS_FROM_LEVEL = 2;
@@ -14,6 +15,10 @@ export const INTERVENTIONS_FROM_LEVEL = 3;
 export const SHARING_FROM_LEVEL = 3;
 export const GRACE_FROM_LEVEL = 3;
 export const TRIM_FROM_LEVEL = 4;
+export const GATEWAY_FROM_LEVEL = 6;
+
+/** Starts the ids of the leases that `lease-release` accepts. */
+export const HTTP_LEASE_PREFIX = 'http:';
 
 /** `apply` depends on this, so changing it requires a new feature level. */
 export const GRACE_MIN_MS = 200;

@@ -26,12 +26,15 @@ import { settleElections } from './elections/grants.js';
 import { noteRefusedWrite } from './elections/history.js';
 import { onIntervention } from './elections/interventions.js';
 import { onReclaim } from './elections/reclaim.js';
+import { onEtcdCommand } from './etcd/commands.js';
+import type { ChangeHistory } from './etcd/types.js';
 import { Cursors } from './keys/cursors.js';
 import { onDelete, onDeleteRange, onPut } from './keys/kv.js';
 import { onTxn } from './keys/txn.js';
 import {
   onExpireLeases,
   onLeaseGrant,
+  onLeaseRelease,
   onLeaseRenew,
   onLeaseRevoke,
   onShortenLeases,
@@ -131,16 +134,20 @@ export class Coordinator {
     settleElections(state, entry);
     if (logged.command.type === 'check-state') return CHECKS_STATE;
     const { carried } = entry;
+    // An etcd command raised the revision without an event. Watches must still follow it.
+    if (state.revision >= entry.revision) return { result, changes: this.lastChanges, carried };
     if (entry.events.length === 0) return { result, changes: undefined, carried };
     state.revision = entry.revision;
     // Copy to drop the spare capacity left by `push`, since watches retain many of these arrays.
     const changes = { revision: entry.revision, events: entry.events.slice() };
+    if (state.etcd !== undefined)
+      state.etcd = { compacted: state.etcd.compacted, lastChanges: changes };
     return { result, changes, carried };
   }
 
-  /** Reads the applied state without changing it. */
-  query(query: Query): QueryResult {
-    return answerQuery(this.#state, this.#cursors, query);
+  /** Reads the applied state without changing it. Reads of past revisions need `history`. */
+  query(query: Query, history?: ChangeHistory): QueryResult {
+    return answerQuery(this.#state, this.#cursors, query, history);
   }
 
   /**
@@ -245,6 +252,11 @@ export class Coordinator {
     return this.#state.revision;
   }
 
+  /** The changes of the current revision. They are kept once the etcd API has been used. */
+  get lastChanges(): Changes | undefined {
+    return this.#state.etcd?.lastChanges;
+  }
+
   get clusterTimeMs(): number {
     return this.#state.clusterTimeMs;
   }
@@ -320,6 +332,13 @@ export class Coordinator {
         return onLeaseGrant(state, entry, settings, stamp.session, command);
       case 'lease-revoke':
         return onLeaseRevoke(state, entry, stamp.session, command);
+      case 'lease-release':
+        return onLeaseRelease(state, entry, command);
+      case 'etcd-enable':
+      case 'etcd-txn':
+      case 'etcd-compact':
+      case 'etcd-advance':
+        return onEtcdCommand(state, entry, settings, command);
       case 'campaign':
         return onCampaign(state, entry, settings, command);
       case 'withdraw':

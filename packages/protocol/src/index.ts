@@ -5,6 +5,7 @@ export type {
   Carried,
   CarriedLease,
   ChangeEvent,
+  ChangeHistory,
   Changes,
   ClientCommand,
   CommandCodec,
@@ -15,6 +16,7 @@ export type {
   ElectionRecord,
   ElectionSettings,
   EndReason,
+  EtcdOperation,
   FencingToken,
   Guard,
   HandOver,
@@ -73,6 +75,7 @@ export {
   encodeClientCommand,
   encodeCommand,
 } from './commands/command-codec.js';
+export { ETCD_TXN_DEPTH_MAX, etcdBytes } from './commands/etcd.js';
 export type { Decoded } from './wire/decoded.js';
 export { ERRORS, isErrorCode, isRefusalCode } from './errors/error-table.js';
 export type {

@@ -81,7 +81,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     const clusterClock = new ClusterClock();
     this.#quota = new StateQuota(ports, announcements);
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
-    const answers = new ReplyQueue(machine, limits);
+    const answers = new ReplyQueue(
+      { query: (query) => machine.query(query, this.#watches.history) },
+      limits,
+    );
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
     this.#reads = new Reads(answers, options.reads, readTimeoutMs);

@@ -1,6 +1,7 @@
 import type {
   Carried,
   CarriedLease,
+  ChangeHistory,
   Changes,
   ClientCommand,
   ClientDialHandlers,
@@ -121,7 +122,9 @@ export interface StateMachine {
     /** Changes to leases with a grace period. */
     readonly carried?: readonly Carried[] | undefined;
   };
-  query(query: Query): QueryResult;
+  query(query: Query, history?: ChangeHistory): QueryResult;
+  /** The changes of the current revision, if the state includes them. */
+  readonly lastChanges?: Changes | undefined;
   /**
    * Commands that the leader should propose, returned until applied. An empty one advances time.
    */

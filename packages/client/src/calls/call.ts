@@ -8,6 +8,7 @@ import type {
   QueryResult,
   ReplyBody,
 } from '@raftd/protocol';
+import { etcdBytes } from '@raftd/protocol';
 import type { Connection, ReplySink } from './connection.js';
 import type { Attempt } from '../errors.js';
 import type { Session, WindowShare } from './session.js';
@@ -201,6 +202,7 @@ function bytesOfBody(body: CallBody): number {
   const { command } = body;
   if (command.type === 'put') return command.key.length + command.value.length;
   if (command.type === 'campaign') return command.metadata.length;
+  if (command.type === 'etcd-txn') return etcdBytes(command.txn);
   if (command.type !== 'txn') return 0;
   let bytes = 0;
   for (const operation of [...command.success, ...command.failure]) {

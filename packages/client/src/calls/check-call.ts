@@ -48,6 +48,8 @@ export function checkNamePrefix(prefix: unknown): void {
 export function foreignField(body: CallBody): string | undefined {
   if (body.type === 'command') return undefined;
   const asked = body.type === 'query' ? body.query : body.request;
+  // Only the gateway builds this query, from a request that it has validated.
+  if (asked.type === 'etcd-read') return undefined;
   const fields = asked.type === 'member-change' ? asked.change : asked;
   const values = fields as unknown as Readonly<Record<string, unknown>>;
   for (const field in values) if (!CARRIED.has(typeof values[field])) return field;

@@ -8,7 +8,7 @@ import type {
   WatchEndedFrame,
   Welcome,
 } from '@raftd/protocol';
-import { DEFAULT_WIRE_LIMITS, errorBody } from '@raftd/protocol';
+import { DEFAULT_WIRE_LIMITS, errorBody, etcdBytes } from '@raftd/protocol';
 import { afterReading, type Cancel, timerDelayMs, type Wire } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
@@ -347,6 +347,7 @@ function sizeOf(request: ClientRequest): number {
   if (request.type === 'command') return request.payload.length;
   const asked = request.type === 'query' ? request.query : undefined;
   if (asked?.type === 'get') return asked.key.length;
+  if (asked?.type === 'etcd-read') return etcdBytes(asked.txn);
   if (asked?.type === 'range-next') return asked.cursor.length;
   const range = request.type === 'watch' ? request.target : asked;
   return range?.type === 'range' ? range.start.length + (range.end?.length ?? 0) : 0;

@@ -208,7 +208,7 @@ export class WatchStream {
     this.#connection = undefined;
     this.#watchId = 0;
     this.#parts = [];
-    if (connection === undefined || !connection.ready) return;
+    if (connection === undefined || connection.closed) return;
     const requestId = this.#host.nextRequestId();
     const ignore = (): void => undefined;
     connection.send({ type: 'unwatch', requestId, watchId }, { onReply: ignore, onLost: ignore });

@@ -1,3 +1,4 @@
+import type { EtcdCommand, EtcdQuery } from '../etcd/types.js';
 import type {
   ByteString,
   CampaignId,
@@ -108,6 +109,9 @@ export type ClientCommand =
     }
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
+  /** Revokes an HTTP candidate's lease as its owner would. Such a candidate has no session. */
+  | { readonly type: 'lease-release'; readonly lease: LeaseId }
+  | EtcdCommand
   | {
       readonly type: 'campaign';
       readonly election: string;
@@ -249,6 +253,7 @@ export type Query =
       readonly type: 'range-next';
       readonly cursor: string;
     }
+  | EtcdQuery
   | { readonly type: 'lease-show'; readonly lease: LeaseId }
   | { readonly type: 'lease-list'; readonly limit: number }
   | { readonly type: 'election-show'; readonly election: string }

@@ -1,4 +1,9 @@
-import { GRACE_FROM_LEVEL, INTERVENTIONS_FROM_LEVEL, SHARING_FROM_LEVEL } from '../settings.js';
+import {
+  GATEWAY_FROM_LEVEL,
+  GRACE_FROM_LEVEL,
+  INTERVENTIONS_FROM_LEVEL,
+  SHARING_FROM_LEVEL,
+} from '../settings.js';
 import type { State } from '../state/state.js';
 import type { ClientCommand } from './commands.js';
 import type { Refusal } from './results.js';
@@ -14,6 +19,11 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'lease-grant': ({ graceMs }) => (graceMs === undefined ? 0 : GRACE_FROM_LEVEL),
   'lease-renew': 0,
   'lease-revoke': 0,
+  'lease-release': GATEWAY_FROM_LEVEL,
+  'etcd-enable': GATEWAY_FROM_LEVEL,
+  'etcd-txn': GATEWAY_FROM_LEVEL,
+  'etcd-compact': GATEWAY_FROM_LEVEL,
+  'etcd-advance': GATEWAY_FROM_LEVEL,
   campaign: ({ shared, priority }) => (shared || priority > 0 ? SHARING_FROM_LEVEL : 0),
   withdraw: 0,
   reclaim: SHARING_FROM_LEVEL,

@@ -2,6 +2,8 @@ import { assertNever } from '../assert.js';
 import { campaignState } from '../elections/elections.js';
 import { leaderRecordOf } from '../elections/grants.js';
 import { historyOf } from '../elections/history.js';
+import { answerEtcdQuery } from '../etcd/queries.js';
+import type { ChangeHistory } from '../etcd/types.js';
 import { type Cursors, formatCursor, parseCursor, type Position } from '../keys/cursors.js';
 import { liveGrants } from '../leases/leases.js';
 import { electionRecordBytes, leaseRecordBytes, recordBytes } from '../state/sizes.js';
@@ -19,7 +21,12 @@ const PAGE_ITEMS_MAX = 10_000;
  */
 const PAGE_BYTES_MAX = 1024 * 1024;
 
-export function answerQuery(state: State, cursors: Cursors, query: Query): QueryResult {
+export function answerQuery(
+  state: State,
+  cursors: Cursors,
+  query: Query,
+  changes?: ChangeHistory,
+): QueryResult {
   const { revision } = state;
   switch (query.type) {
     case 'get':
@@ -28,6 +35,11 @@ export function answerQuery(state: State, cursors: Cursors, query: Query): Query
       return page(state, cursors, state.keys, { ...query, revision });
     case 'range-next':
       return nextPage(state, cursors, query.cursor);
+    case 'etcd-read':
+    case 'etcd-status':
+    case 'etcd-lease-keys':
+    case 'etcd-leases':
+      return answerEtcdQuery(state, query, changes);
     case 'lease-show': {
       const lease = state.leases.get(query.lease);
       const record = lease === undefined ? undefined : leaseRecord(state, lease);

@@ -1,3 +1,4 @@
+import type { EtcdQueryResult, EtcdResult } from '../etcd/types.js';
 import type {
   CampaignId,
   ElectionSettings,
@@ -102,6 +103,7 @@ export type CommandResult =
       readonly succeeded: boolean;
       readonly results: readonly OperationResult[];
     }
+  | EtcdResult
   | { readonly type: 'lease-grant'; readonly lease: LeaseId; readonly ttlMs: number }
   | { readonly type: 'lease-renew'; readonly renewals: readonly RenewalResult[] }
   | {
@@ -211,6 +213,9 @@ export type QueryResult =
       readonly elections: readonly ElectionRecord[];
       readonly more: boolean;
     }
+  | EtcdQueryResult
+  /** The server sends this as an error. */
+  | { readonly type: 'refused'; readonly refusal: Refusal }
   | { readonly type: 'campaign-show'; readonly revision: Revision; readonly state: CampaignState }
   | {
       readonly type: 'election-history';

@@ -23,7 +23,7 @@ export function holds(state: State, compare: Compare): boolean {
   }
 }
 
-function isOrdered(difference: number, operator: CompareOperator): boolean {
+export function isOrdered(difference: number, operator: CompareOperator): boolean {
   switch (operator) {
     case '=':
       return difference === 0;
@@ -40,7 +40,7 @@ function isOrdered(difference: number, operator: CompareOperator): boolean {
 }
 
 /** Compares lexicographically; a prefix sorts first. */
-function compareBytes(a: Uint8Array, b: Uint8Array): number {
+export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length);
   for (let at = 0; at < shared; at += 1) {
     const difference = (a[at] as number) - (b[at] as number);

@@ -6,7 +6,7 @@ import { type Entry, revisionAfter } from '../state/entry.js';
 import { ownBytes } from '../state/own-bytes.js';
 import { recordBytes } from '../state/sizes.js';
 import type { State } from '../state/state.js';
-import type { ByteString, KeyRecord, LeaseId, Settings } from '../types.js';
+import type { ByteString, KeyRecord, LeaseId, Revision, Settings } from '../types.js';
 
 export function onPut(
   state: State,
@@ -56,19 +56,28 @@ export function putRefusal(
   return isFull ? capacityReached('keysPerLeaseMax', settings) : undefined;
 }
 
-/** Call `putRefusal` first. A put without a lease detaches the key from its previous lease. */
-export function putKey(state: State, entry: Entry, operation: PutOperation): KeyRecord {
-  const { key, value, lease } = operation;
-  const previous = state.keys.get(key);
-  const record: KeyRecord = {
+/** The record that a put at `revision` stores. */
+export function nextRecord(
+  previous: KeyRecord | undefined,
+  { key, value, lease }: PutOperation,
+  revision: Revision,
+): KeyRecord {
+  return {
     // Reuse the map's string, so that the key is stored only once.
     key: previous === undefined ? key : previous.key,
     value: ownBytes(value),
-    createRevision: previous === undefined ? entry.revision : previous.createRevision,
-    modRevision: entry.revision,
+    createRevision: previous === undefined ? revision : previous.createRevision,
+    modRevision: revision,
     version: previous === undefined ? 1 : previous.version + 1,
     lease,
   };
+}
+
+/** Call `putRefusal` first. A put without a lease detaches the key from its previous lease. */
+export function putKey(state: State, entry: Entry, operation: PutOperation): KeyRecord {
+  const { key, lease } = operation;
+  const previous = state.keys.get(key);
+  const record = nextRecord(previous, operation, entry.revision);
   state.keys.set(key, record);
   state.keyBytes += recordBytes(record) - (previous === undefined ? 0 : recordBytes(previous));
   if (previous?.lease !== lease) {

@@ -1,5 +1,6 @@
 import { assert } from '../assert.js';
 import type { ClientCommand, Renewal, SystemCommand } from '../commands/commands.js';
+import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, LiveGrant, RenewalResult } from '../commands/results.js';
 import {
@@ -11,7 +12,7 @@ import {
   touchElection,
 } from '../elections/grants.js';
 import { deleteKey } from '../keys/kv.js';
-import { GRACE_MIN_MS } from '../settings.js';
+import { GRACE_MIN_MS, HTTP_LEASE_PREFIX } from '../settings.js';
 import { type Entry, noteCarried } from '../state/entry.js';
 import { byCodeUnits } from '../state/ordered-map.js';
 import type { Election, Grant, Lease, LeaseFields, State } from '../state/state.js';
@@ -161,6 +162,22 @@ export function onLeaseRevoke(
   }
   if (!lease.ending) becomeEnding(state, entry, lease);
   return { type: 'lease-revoke', outcome: 'ending', waitMs };
+}
+
+/** Rejects native leases, because only their own session knows that the holder has stopped. */
+export function onLeaseRelease(
+  state: State,
+  entry: Entry,
+  command: CommandOf<'lease-release'>,
+): CommandResult {
+  const unavailable = levelRefusal(state, command);
+  if (unavailable !== undefined) return refused(unavailable);
+  if (!command.lease.startsWith(HTTP_LEASE_PREFIX)) {
+    return refused(invalidArgument('lease', 'must belong to an HTTP candidate'));
+  }
+  const held = state.leases.get(command.lease);
+  if (held !== undefined) endLease(state, entry, held, { released: true, reason: 'user' });
+  return { type: 'done' };
 }
 
 function becomeEnding(state: State, entry: Entry, lease: Lease): void {

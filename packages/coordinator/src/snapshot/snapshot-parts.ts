@@ -1,4 +1,5 @@
 import type { CommandResult } from '../commands/results.js';
+import type { EtcdState } from '../etcd/types.js';
 import type {
   Candidate,
   Counters,
@@ -52,6 +53,8 @@ export type SnapshotPart = SnapshotHead | SnapshotRecords;
  * stored as separate records after their parent, which holds the count.
  */
 export type SnapshotRecord =
+  /** Precedes the sessions, if the etcd API has been used. */
+  | { readonly type: 'etcd'; readonly etcd: EtcdState }
   | { readonly type: 'session'; readonly session: SessionFields; readonly replies: number }
   | {
       readonly type: 'reply';

@@ -1,5 +1,6 @@
 import { assertNever } from '../assert.js';
 import { historyBytes } from '../elections/history.js';
+import { storedEtcdState } from '../etcd/snapshot.js';
 import {
   campaignBytes,
   handOverBytes,
@@ -34,6 +35,7 @@ interface Records<R> {
 
 /** A read-only view of the current state or of a snapshot. */
 export interface StateView extends Readonly<Counters> {
+  readonly etcd: State['etcd'];
   readonly sessions: Records<Session>;
   readonly leases: Records<Lease>;
   readonly elections: Records<Election>;
@@ -92,6 +94,7 @@ function headOf(view: StateView): SnapshotHead {
  * between yields, so each parent's children are copied before the parent is yielded.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
+  if (view.etcd !== undefined) yield { type: 'etcd', etcd: storedEtcdState(view.etcd) };
   for (const session of view.sessions.values()) yield* sessionRecords(session);
   for (const lease of view.leases.values()) yield* leaseRecords(lease);
   for (const election of view.elections.values()) yield* electionRecords(election);
@@ -145,6 +148,9 @@ function sizeOf(record: SnapshotRecord): number {
     case 'campaign-id':
     case 'fence':
       return OVERHEAD_BYTES;
+    case 'etcd':
+      // Its size is bounded, and counting it would add work to every entry.
+      return 0;
     case 'reply':
       return record.result === undefined ? 0 : replyBytes(record.result);
     case 'election':

@@ -77,6 +77,10 @@ export class StateBuilder {
     switch (record.type) {
       case 'session':
         return this.#addSession(record);
+      case 'etcd':
+        expectValid(this.#state.etcd === undefined, 'duplicate etcd record');
+        this.#state.etcd = record.etcd;
+        return;
       case 'reply':
         return this.#addReply(record);
       case 'lease':

@@ -1,6 +1,7 @@
 import { assertNever } from '../assert.js';
 import type { ClientCommand, Operation, Stamp } from '../commands/commands.js';
 import { historyBytes } from '../elections/history.js';
+import type { EtcdOperation } from '../etcd/types.js';
 import { campaignBytes, OVERHEAD_BYTES, recordBytes } from './sizes.js';
 import type { State } from './state.js';
 
@@ -67,6 +68,10 @@ function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' 
       return data(putBytes(state, [command]));
     case 'txn':
       return data(Math.max(putBytes(state, command.success), putBytes(state, command.failure)));
+    case 'etcd-txn': {
+      const bytes = etcdBytes(state, command.txn);
+      return bytes > 0 ? data(bytes) : 'exempt';
+    }
     case 'lease-grant':
       return { kind: 'leadership', bytes: LEASE_BYTES };
     case 'campaign': {
@@ -88,6 +93,10 @@ function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' 
     case 'delete-range':
     case 'lease-renew':
     case 'lease-revoke':
+    case 'lease-release':
+    case 'etcd-enable':
+    case 'etcd-compact':
+    case 'etcd-advance':
     case 'withdraw':
     case 'reclaim':
     case 'election-evict':
@@ -120,6 +129,16 @@ function putBytes(state: State, operations: readonly Operation[]): number {
     else bytes += Math.max(0, steps(operation.value) - steps(previous.value)) * VALUE_STEP_BYTES;
   }
   return bytes;
+}
+
+function etcdBytes(state: State, operation: EtcdOperation): number {
+  if (operation.type === 'txn') {
+    const total = (branch: readonly EtcdOperation[]): number =>
+      branch.reduce((sum, nested) => sum + etcdBytes(state, nested), 0);
+    return Math.max(total(operation.success), total(operation.failure));
+  }
+  if (operation.type !== 'put' || operation.value === undefined) return 0;
+  return putBytes(state, [{ ...operation, value: operation.value }]);
 }
 
 function steps(value: Uint8Array): number {

@@ -14,6 +14,11 @@ export function replyBytes(result: CommandResult): number {
   if (result.type === 'txn') {
     return result.results.reduce((sum, part) => sum + operationBytes(part), OVERHEAD_BYTES);
   }
+  if (result.type === 'etcd-result') {
+    const records = result.outputs.flatMap((output) => output.records);
+    const rows = OVERHEAD_BYTES * (1 + result.outputs.length);
+    return records.reduce((sum, record) => sum + recordBytes(record), rows);
+  }
   if (result.type === 'campaign' && result.state.state === 'granted') {
     return OVERHEAD_BYTES + leaderBytes(result.state.leader);
   }

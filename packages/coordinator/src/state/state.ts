@@ -1,5 +1,6 @@
 import type { EndReason } from '../commands/events.js';
 import type { CommandResult } from '../commands/results.js';
+import type { EtcdState } from '../etcd/types.js';
 import type {
   ByteString,
   CampaignId,
@@ -142,6 +143,7 @@ export interface State extends Counters {
   readonly keys: KeyTable;
   /** Rough bytes of all keys with their values. */
   keyBytes: number;
+  etcd: EtcdState | undefined;
   readonly leases: Table<LeaseId, Lease>;
   readonly elections: Table<string, Election>;
   /** Derived index of elections, sorted by name. */
@@ -179,6 +181,7 @@ export function createState(): State {
     settings: undefined,
     keys: createOrderedMap(),
     keyBytes: 0,
+    etcd: undefined,
     leases: new Table((lease) => ({
       ...lease,
       campaigns: new Map(lease.campaigns),

@@ -2,6 +2,7 @@ import { invalidArgument } from '../commands/refusals.js';
 import type { Refusal } from '../commands/results.js';
 import { settleElections } from '../elections/grants.js';
 import { TOKEN_BASE_LIMIT } from '../elections/tokens.js';
+import { raiseRevisions } from '../etcd/commands.js';
 import { endLease } from '../leases/leases.js';
 import { beginEntry } from '../state/entry.js';
 import type { State } from '../state/state.js';
@@ -33,6 +34,11 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
     state.deadlines.sessions.clear(session);
   }
   if (entry.events.length > 0) state.revision = entry.revision;
+  if (state.etcd !== undefined) {
+    // etcd clients use revisions as fencing numbers, so those of lost writes must not repeat.
+    const revision = Math.max(state.revision + 1, Number(tokenBase));
+    raiseRevisions(state, revision, revision);
+  }
   state.token = tokenBase;
   return undefined;
 }

@@ -25,6 +25,7 @@ import {
 import type { WireLimits } from '../wire/limits.js';
 import { CLIENT_COMMAND } from '../wire/tags.js';
 import { CodecTable } from './codec-table.js';
+import { packEtcdTxn, readEtcdTxn } from './etcd.js';
 import {
   leaseId,
   optionalLease,
@@ -115,6 +116,27 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
     count: 1,
     pack: (c) => [c.lease],
     read: (f, limits) => ({ type: 'lease-revoke', lease: leaseId(f[0], limits) }),
+  },
+  'lease-release': {
+    count: 1,
+    pack: (c) => [c.lease],
+    read: (f, limits) => ({ type: 'lease-release', lease: leaseId(f[0], limits) }),
+  },
+  'etcd-enable': { count: 0, pack: () => [], read: () => ({ type: 'etcd-enable' }) },
+  'etcd-txn': {
+    count: 1,
+    pack: (c) => [packEtcdTxn(c.txn)],
+    read: (f, limits) => ({ type: 'etcd-txn', txn: readEtcdTxn(f[0], limits) }),
+  },
+  'etcd-compact': {
+    count: 1,
+    pack: (c) => [c.revision],
+    read: (f) => ({ type: 'etcd-compact', revision: natural(f[0], 'revision') }),
+  },
+  'etcd-advance': {
+    count: 1,
+    pack: (c) => [c.revision],
+    read: (f) => ({ type: 'etcd-advance', revision: natural(f[0], 'revision') }),
   },
   campaign: {
     count: 5,

@@ -23,6 +23,7 @@ import {
   unknownTag,
 } from '../wire/fields.js';
 import { COMMAND_RESULT, OPERATION } from '../wire/tags.js';
+import { packEtcdResult, readEtcdResult } from './etcd.js';
 import { packRefusal, readRefusal } from './refusals.js';
 
 const ANY = Number.MAX_SAFE_INTEGER;
@@ -40,6 +41,8 @@ export function packCommandResult(result: CommandResult): readonly unknown[] {
       return [tag, result.revision, result.deleted, result.more];
     case 'txn':
       return [tag, result.revision, result.succeeded, result.results.map(packOperationResult)];
+    case 'etcd-result':
+      return [tag, ...packEtcdResult(result)];
     case 'lease-grant':
       return [tag, result.lease, result.ttlMs];
     case 'lease-renew':
@@ -71,6 +74,8 @@ export function readCommandResult(value: unknown): CommandResult {
     case COMMAND_RESULT['delete-range']:
     case COMMAND_RESULT.txn:
       return readWriteResult(fields);
+    case COMMAND_RESULT['etcd-result']:
+      return readEtcdResult(fields);
     case COMMAND_RESULT['lease-grant']:
     case COMMAND_RESULT['lease-renew']:
     case COMMAND_RESULT['lease-revoke']:

@@ -6,6 +6,7 @@ import {
   atMost,
   bound,
   expectLength,
+  flag,
   key,
   name,
   optional,
@@ -14,6 +15,7 @@ import {
 } from '../wire/fields.js';
 import type { WireLimits } from '../wire/limits.js';
 import { QUERY } from '../wire/tags.js';
+import { packEtcdTxn, readEtcdTxn } from './etcd.js';
 import { leaseId } from './operations.js';
 
 export function packQuery(query: Query): readonly unknown[] {
@@ -27,6 +29,14 @@ export function packQuery(query: Query): readonly unknown[] {
     }
     case 'range-next':
       return [tag, query.cursor];
+    case 'etcd-read':
+      return [tag, packEtcdTxn(query.txn)];
+    case 'etcd-status':
+      return [tag, query.progress];
+    case 'etcd-lease-keys':
+      return [tag, query.lease, bytesOf(query.after)];
+    case 'etcd-leases':
+      return [tag, bytesOf(query.after)];
     case 'lease-show':
       return [tag, query.lease];
     case 'lease-list':
@@ -51,6 +61,22 @@ export function readQuery(value: unknown, limits: WireLimits): Query {
     case QUERY.range:
     case QUERY['range-next']:
       return readKeyQuery(fields, limits);
+    case QUERY['etcd-read']:
+      expectLength(fields, 'etcd-read', 2);
+      return { type: 'etcd-read', txn: readEtcdTxn(fields[1], limits) };
+    case QUERY['etcd-status']:
+      expectLength(fields, 'etcd-status', 2);
+      return { type: 'etcd-status', progress: flag(fields[1], 'progress') };
+    case QUERY['etcd-lease-keys']:
+      expectLength(fields, 'etcd-lease-keys', 3);
+      return {
+        type: 'etcd-lease-keys',
+        lease: leaseId(fields[1], limits),
+        after: bound(fields[2], 'after', limits.keyBytesMax),
+      };
+    case QUERY['etcd-leases']:
+      expectLength(fields, 'etcd-leases', 2);
+      return { type: 'etcd-leases', after: bound(fields[1], 'after', limits.keyBytesMax) };
     case QUERY['lease-show']:
       expectLength(fields, 'lease-show', 2);
       return { type: 'lease-show', lease: leaseId(fields[1], limits) };

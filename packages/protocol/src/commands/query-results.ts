@@ -11,8 +11,21 @@ import {
   readLeaseRecord,
   revision,
 } from '../records/records.js';
-import { expectLength, flag, list, name, optional, taggedRow, unknownTag } from '../wire/fields.js';
+import { bytesOf } from '../wire/byte-string.js';
+import {
+  expectLength,
+  flag,
+  integer,
+  key,
+  list,
+  name,
+  optional,
+  taggedRow,
+  unknownTag,
+} from '../wire/fields.js';
 import { QUERY_RESULT } from '../wire/tags.js';
+import { packEtcdResult, readEtcdResult } from './etcd.js';
+import { packRefusal, readRefusal } from './refusals.js';
 
 const ANY = Number.MAX_SAFE_INTEGER;
 
@@ -23,6 +36,14 @@ export function packQueryResult(result: QueryResult): readonly unknown[] {
       return [tag, result.revision, maybe(result.record, packKeyRecord)];
     case 'range':
       return [tag, result.revision, result.records.map(packKeyRecord), result.cursor];
+    case 'etcd-result':
+      return [tag, ...packEtcdResult(result)];
+    case 'etcd-status':
+      return [tag, result.revision, result.compacted];
+    case 'etcd-names':
+      return [tag, result.revision, result.names.map(bytesOf), result.more];
+    case 'refused':
+      return [tag, packRefusal(result.refusal)];
     case 'lease-show':
       return [tag, result.revision, maybe(result.lease, packLeaseRecord)];
     case 'lease-list':
@@ -64,6 +85,26 @@ export function readQueryResult(value: unknown): QueryResult {
         records: list(fields[2], 'records', ANY, readKeyRecord),
         cursor: optional(fields[3], (cursor) => name(cursor, 'cursor', ANY)),
       };
+    case QUERY_RESULT['etcd-result']:
+      return readEtcdResult(fields);
+    case QUERY_RESULT['etcd-status']:
+      expectLength(fields, 'etcd-status', 3);
+      return {
+        type: 'etcd-status',
+        revision: revision(fields[1]),
+        compacted: optional(fields[2], (present) => integer(present, 'compacted')),
+      };
+    case QUERY_RESULT['etcd-names']:
+      expectLength(fields, 'etcd-names', 4);
+      return {
+        type: 'etcd-names',
+        revision: revision(fields[1]),
+        names: list(fields[2], 'names', ANY, (item) => key(item, 'name', ANY)),
+        more: flag(fields[3], 'more'),
+      };
+    case QUERY_RESULT.refused:
+      expectLength(fields, 'refused', 2);
+      return { type: 'refused', refusal: readRefusal(fields[1]) };
     case QUERY_RESULT['cursor-expired']:
       expectLength(fields, 'cursor-expired', 1);
       return { type: 'cursor-expired' };

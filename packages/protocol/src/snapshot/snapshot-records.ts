@@ -1,7 +1,7 @@
 import type { CampaignId, LeaseId, SessionId, SnapshotRecord } from '@raftd/coordinator';
 import { assertNever } from '../assert.js';
 import { packCommandResult, readCommandResult } from '../commands/command-results.js';
-import { REASONS } from '../records/changes.js';
+import { packChanges, readChanges, REASONS } from '../records/changes.js';
 import {
   isPlainElection,
   packCampaignOptions,
@@ -48,6 +48,10 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
     case 'session': {
       const { id, openedAtMs, touchedAtMs, mark, closed } = record.session;
       return [tag, id, openedAtMs, touchedAtMs, mark, closed, record.replies];
+    }
+    case 'etcd': {
+      const { compacted, lastChanges } = record.etcd;
+      return [tag, compacted, lastChanges && packChanges({ ...lastChanges, more: false })];
     }
     case 'reply': {
       const { sequence, result } = record;
@@ -99,6 +103,12 @@ export function readSnapshotRecord(value: unknown): SnapshotRecord {
   switch (fields[0]) {
     case SNAPSHOT_RECORD.session:
       return readSession(fields);
+    case SNAPSHOT_RECORD.etcd: {
+      expectLength(fields, 'etcd', 3);
+      const last = optional(fields[2], readChanges);
+      const lastChanges = last && { revision: last.revision, events: last.events };
+      return { type: 'etcd', etcd: { compacted: integer(fields[1], 'compacted'), lastChanges } };
+    }
     case SNAPSHOT_RECORD.reply:
       expectLength(fields, 'reply', 3);
       return {

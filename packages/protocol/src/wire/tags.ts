@@ -112,6 +112,11 @@ export const CLIENT_COMMAND: Tags<ClientCommand> = {
   'election-configure': 17,
   'election-bind': 18,
   reclaim: 19,
+  'etcd-enable': 48,
+  'etcd-txn': 49,
+  'etcd-compact': 50,
+  'etcd-advance': 51,
+  'lease-release': 52,
 };
 
 export const SYSTEM_COMMAND_FIRST = 64;
@@ -146,6 +151,10 @@ export const QUERY: Tags<Query> = {
   'election-list': 7,
   'campaign-show': 8,
   'election-history': 9,
+  'etcd-read': 48,
+  'etcd-status': 49,
+  'etcd-lease-keys': 50,
+  'etcd-leases': 51,
 };
 
 export const QUERY_RESULT: Tags<QueryResult> = {
@@ -158,6 +167,10 @@ export const QUERY_RESULT: Tags<QueryResult> = {
   'campaign-show': 7,
   'cursor-expired': 8,
   'election-history': 9,
+  'etcd-result': 48,
+  'etcd-status': 49,
+  'etcd-names': 50,
+  refused: 51,
 };
 
 export const COMMAND_RESULT: Tags<CommandResult> = {
@@ -174,6 +187,7 @@ export const COMMAND_RESULT: Tags<CommandResult> = {
   done: 11,
   refused: 12,
   intervention: 13,
+  'etcd-result': 48,
 };
 
 export const REFUSAL: Readonly<Record<RefusalCode, number>> = {
@@ -222,6 +236,7 @@ export const SNAPSHOT_RECORD: Tags<SnapshotRecord> = {
   key: 8,
   'hand-over': 9,
   'shared-grant': 10,
+  etcd: 48,
 };
 
 export const MESSAGE: Tags<Message> = {

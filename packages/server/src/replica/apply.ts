@@ -50,7 +50,7 @@ export class Applier {
 
   /** Updates watches and leadership after the state jumped to a snapshot. */
   restored({ index, term }: Snapshot): void {
-    this.#watches.restartAfter(this.#machine.revision);
+    this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);
     this.#leadership.applied(index, term);
   }
 }

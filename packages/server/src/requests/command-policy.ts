@@ -1,4 +1,4 @@
-import type { ClientCommand } from '@raftd/protocol';
+import type { ClientCommand, EtcdOperation } from '@raftd/protocol';
 
 interface Policy {
   /** May exceed overload limits, so that renewals, releases and operator commands still work. */
@@ -15,6 +15,11 @@ const POLICIES: Readonly<Record<ClientCommand['type'], Policy>> = {
   'lease-grant': { urgent: false, needsSpace: true },
   'lease-renew': { urgent: true, needsSpace: false },
   'lease-revoke': { urgent: true, needsSpace: false },
+  'lease-release': { urgent: true, needsSpace: false },
+  'etcd-enable': { urgent: false, needsSpace: false },
+  'etcd-txn': { urgent: false, needsSpace: true },
+  'etcd-compact': { urgent: false, needsSpace: false },
+  'etcd-advance': { urgent: false, needsSpace: false },
   campaign: { urgent: false, needsSpace: true },
   withdraw: { urgent: true, needsSpace: false },
   reclaim: { urgent: false, needsSpace: true },
@@ -34,5 +39,12 @@ export function isUrgent(command: ClientCommand): boolean {
 }
 
 export function needsDiskSpace(command: ClientCommand): boolean {
+  // etcd clients delete keys with this command too.
+  if (command.type === 'etcd-txn' && !hasPut(command.txn)) return false;
   return POLICIES[command.type].needsSpace;
+}
+
+function hasPut(operation: EtcdOperation): boolean {
+  if (operation.type !== 'txn') return operation.type === 'put';
+  return operation.success.some(hasPut) || operation.failure.some(hasPut);
 }

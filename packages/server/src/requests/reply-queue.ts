@@ -1,4 +1,10 @@
-import { errorBody, type ErrorBody, type Query, type ReplyBody } from '@raftd/protocol';
+import {
+  errorBody,
+  type ErrorBody,
+  type Query,
+  refusalBody,
+  type ReplyBody,
+} from '@raftd/protocol';
 import type { ServerLimits } from '../options.js';
 import type { StateMachine } from '../ports.js';
 import type { Connection } from './connections.js';
@@ -32,7 +38,7 @@ const SLOW_TICKS_MAX = 100;
  * Deferred queries are served round-robin from the state at that later time.
  */
 export class ReplyQueue {
-  readonly #machine: StateMachine;
+  readonly #machine: Pick<StateMachine, 'query'>;
   readonly #limits: ServerLimits;
   /** The size of all pending queries, including those waiting for a quorum. */
   #queryBytes = 0;
@@ -46,7 +52,7 @@ export class ReplyQueue {
   /** How many ticks each has been blocked. */
   readonly #slowTicks = new Map<Connection, number>();
 
-  constructor(machine: StateMachine, limits: ServerLimits) {
+  constructor(machine: Pick<StateMachine, 'query'>, limits: ServerLimits) {
     this.#machine = machine;
     this.#limits = limits;
     this.#bytesLeft = limits.answerBytesPerTurn;
@@ -170,6 +176,7 @@ export class ReplyQueue {
 
   #answer(query: Query): ReplyBody {
     const result = this.#machine.query(query);
+    if (result.type === 'refused') return { type: 'error', error: refusalBody(result.refusal) };
     if (result.type !== 'cursor-expired') return { type: 'query', result };
     const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; restart the range');
     return { type: 'error', error };

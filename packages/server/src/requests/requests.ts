@@ -211,6 +211,9 @@ export class Requests {
   #onQuery(connection: Connection, request: QueryRequest): void {
     const { reads, replica, leaderHint, clock } = this.#parts;
     const { requestId, query } = request;
+    if (query.type === 'etcd-status' && query.progress) {
+      this.#parts.watches.sendProgressTo(connection.watches.values());
+    }
     if (request.consistency === 'stale') {
       // A node that has just restarted would answer from an empty state.
       if (!this.#parts.hasState()) connection.replyError(requestId, NO_STATE);

@@ -8,6 +8,7 @@ import type {
   QueryResult,
   ReplyBody,
 } from '@raftd/protocol';
+import { etcdBytes } from '@raftd/protocol';
 
 /** An upper bound on a row's encoded size, excluding strings and byte arrays. */
 const ROW_BYTES = 96;
@@ -96,6 +97,10 @@ function commandResultBytes(result: CommandResult): number {
       return sum(result.results, (part) =>
         part.type === 'get' ? recordBytes(part.record) : ROW_BYTES,
       );
+    case 'etcd-result':
+      return (
+        result.branches.length + sum(result.outputs, ({ records }) => sum(records, recordBytes))
+      );
     case 'lease-renew':
       return sum(result.renewals, (renewal) => {
         const grants = renewal.outcome === 'renewed' ? renewal.grants : [];
@@ -121,6 +126,14 @@ export function queryBytes(query: Query): number {
       return ROW_BYTES + query.key.length;
     case 'range':
       return ROW_BYTES + query.start.length + (query.end?.length ?? 0);
+    case 'etcd-read':
+      return etcdBytes(query.txn);
+    case 'etcd-status':
+      return ROW_BYTES;
+    case 'etcd-lease-keys':
+      return ROW_BYTES + textBytes(query.lease) + query.after.length;
+    case 'etcd-leases':
+      return ROW_BYTES + query.after.length;
     case 'range-next':
       return ROW_BYTES + textBytes(query.cursor);
     case 'lease-show':
@@ -155,6 +168,13 @@ function queryResultBytes(result: QueryResult): number {
       return campaignBytes(result.state);
     case 'election-history':
       return historyBytes(result.history);
+    case 'etcd-result':
+    case 'refused':
+      return commandResultBytes(result);
+    case 'etcd-names':
+      // A byte array has a header of at most five bytes.
+      return sum(result.names, (name) => name.length + 5);
+    case 'etcd-status':
     case 'cursor-expired':
       return ROW_BYTES;
   }

@@ -66,6 +66,13 @@ export class EventWindow {
     return this.#changes[this.#head + position - this.#firstPosition];
   }
 
+  /** Returns undefined if some of these changes have left the window. */
+  changesAfter(revision: number): readonly Changes[] | undefined {
+    if (revision + 1 < this.#lowestRevision) return undefined;
+    const first = this.#head + this.positionOf(revision + 1) - this.#firstPosition;
+    return this.#changes.slice(first) as Changes[];
+  }
+
   /** Position of the first changes at or above `revision`; the end if there are none. */
   positionOf(revision: number): number {
     let low = this.#head;

@@ -1,5 +1,6 @@
 import {
   type ChangeEvent,
+  type ChangeHistory,
   type Changes,
   errorBody,
   type ErrorBody,
@@ -98,6 +99,10 @@ export class Watches {
     return this.#all.size;
   }
 
+  get history(): ChangeHistory {
+    return this.#window;
+  }
+
   /** Returns the watch's first revision, or an error. */
   subscribe(
     owner: WatchOwner,
@@ -153,14 +158,15 @@ export class Watches {
 
   /**
    * After a snapshot restore, ends the watches that missed events. Those that start after
-   * `revision` continue.
+   * `revision` continue. `last` holds the changes of that revision, if the snapshot had them.
    */
-  restartAfter(revision: number): void {
+  restartAfter(revision: number, last?: Changes): void {
     if (revision === this.#revision) return;
     for (const watch of [...this.#all]) {
       if (watch.fromRevision <= revision) this.#end(watch, JUMPED);
     }
-    this.#window.restartAfter(revision);
+    this.#window.restartAfter(last === undefined ? revision : revision - 1);
+    if (last !== undefined) this.#window.push(last);
     this.#revision = revision;
   }
 
@@ -208,7 +214,12 @@ export class Watches {
     const isDue = this.#revision - revision >= this.#limits.windowEventsMax / PROGRESS_PART;
     if (!isDue && nowMs - atMs < PROGRESS_MS) return;
     this.#progress = { atMs: nowMs, revision: this.#revision };
-    for (const watch of this.#all) {
+    this.sendProgressTo(this.#all);
+  }
+
+  /** Sends the current revision to those of the watches that have been sent all their events. */
+  sendProgressTo(watches: Iterable<Watch>): void {
+    for (const watch of watches) {
       const hasAll = watch.position === undefined && watch.outbox.length === 0;
       if (!hasAll || watch.sentRevision >= this.#revision) continue;
       watch.sentRevision = this.#revision;

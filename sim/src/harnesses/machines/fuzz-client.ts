@@ -26,7 +26,12 @@ interface OpenSession {
   usedAtMs: number;
 }
 
-type Asked = Exclude<ClientCommand['type'], 'reclaim' | `election-${string}`> | 'operator';
+type Asked =
+  | Exclude<
+      ClientCommand['type'],
+      'reclaim' | 'lease-release' | `etcd-${string}` | `election-${string}`
+    >
+  | 'operator';
 type Kind = Asked | 'system';
 
 const KINDS: readonly Weighted<Kind>[] = [

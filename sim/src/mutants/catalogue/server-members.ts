@@ -122,7 +122,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: APPLY,
-        anchor: 'this.#watches.restartAfter(this.#machine.revision);',
+        anchor: 'this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);',
         replacement: '',
       },
     ],

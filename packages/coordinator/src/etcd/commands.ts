@@ -1,0 +1,56 @@
+import { levelRefusal } from '../commands/feature-level.js';
+import { invalidArgument, outOfRange, refused } from '../commands/refusals.js';
+import type { CommandResult } from '../commands/results.js';
+import { TOKEN_BASE_LIMIT } from '../elections/tokens.js';
+import { deleteKey, putKey } from '../keys/kv.js';
+import type { Entry } from '../state/entry.js';
+import type { State } from '../state/state.js';
+import type { Revision, Settings } from '../types.js';
+import { ETCD_REASONS, Evaluation } from './evaluation.js';
+import type { EtcdCommand, EtcdTxn } from './types.js';
+
+export function onEtcdCommand(
+  state: State,
+  entry: Entry,
+  settings: Settings,
+  command: EtcdCommand,
+): CommandResult {
+  const unavailable = levelRefusal(state, command);
+  if (unavailable !== undefined) return refused(unavailable);
+  if (command.type === 'etcd-txn') return onEtcdTxn(state, entry, settings, command.txn);
+  const compacted = state.etcd?.compacted ?? -1;
+  if (command.type === 'etcd-enable') return raiseRevisions(state, 1, compacted);
+  const { revision } = command;
+  if (command.type === 'etcd-compact') {
+    if (revision <= compacted) return refused(invalidArgument('revision', ETCD_REASONS.compacted));
+    if (revision > state.revision) return refused(invalidArgument('revision', ETCD_REASONS.future));
+  }
+  const invalid = outOfRange(
+    'revision',
+    revision,
+    Math.max(state.revision, Number(TOKEN_BASE_LIMIT)),
+  );
+  if (invalid !== undefined) return refused(invalid);
+  return raiseRevisions(state, revision, Math.max(compacted, revision));
+}
+
+/** Sets the compaction revision, and raises the store's revision without any event. */
+export function raiseRevisions(state: State, atLeast: number, compacted: number): CommandResult {
+  const revision = Math.max(state.revision, atLeast, 1) as Revision;
+  const lastChanges =
+    revision > state.revision ? { revision, events: [] } : state.etcd?.lastChanges;
+  state.revision = revision;
+  state.etcd = { compacted, lastChanges };
+  return { type: 'etcd-result', revision, branches: [], outputs: [] };
+}
+
+function onEtcdTxn(state: State, entry: Entry, settings: Settings, txn: EtcdTxn): CommandResult {
+  const evaluation = new Evaluation(state, settings, { type: 'command' });
+  const result = evaluation.run(txn);
+  if ('code' in result) return refused(result);
+  for (const write of evaluation.writes) {
+    if (write.type === 'put') putKey(state, entry, write);
+    else deleteKey(state, entry, write.key, 'user');
+  }
+  return result;
+}

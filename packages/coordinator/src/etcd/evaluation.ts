@@ -1,0 +1,202 @@
+import type { DeleteOperation, PutOperation } from '../commands/commands.js';
+import { invalidArgument, limitExceeded } from '../commands/refusals.js';
+import type { Refusal } from '../commands/results.js';
+import { guardMissing } from '../elections/binds.js';
+import { nextRecord, putRefusal } from '../keys/kv.js';
+import { recordBytes } from '../state/sizes.js';
+import type { KeyTable, State } from '../state/state.js';
+import type { KeyRecord, LeaseId, Revision, Settings } from '../types.js';
+import { countIn, needsScan, passes, pastKeys, recordsIn, scan } from './ranges.js';
+import type {
+  ChangeHistory,
+  EtcdDelete,
+  EtcdOutput,
+  EtcdPut,
+  EtcdRange,
+  EtcdResult,
+  EtcdTxn,
+} from './types.js';
+
+/** The reasons of INVALID_ARGUMENT refusals for which etcd has an error of its own. */
+export const ETCD_REASONS = {
+  compacted: 'is compacted',
+  future: 'is in the future',
+  missing: 'does not exist',
+} as const;
+
+/** The keys that one request may compare, filter or sort. Changing it needs a feature level. */
+const SCANNED_KEYS_MAX = 100_000;
+const SCAN_TOO_LARGE: Refusal = {
+  code: 'LIMIT_EXCEEDED',
+  field: 'scannedKeys',
+  limit: SCANNED_KEYS_MAX,
+};
+
+const NO_VALUE = new Uint8Array();
+
+type Step = EtcdRange | EtcdPut | EtcdDelete;
+
+/** Commands must not depend on one node's history, and their results cannot be paged. */
+type Mode =
+  | { readonly type: 'command' }
+  | { readonly type: 'query'; readonly history: ChangeHistory | undefined };
+
+/** Computes the result and the writes of one transaction, without changing the state. */
+export class Evaluation {
+  readonly writes: (PutOperation | DeleteOperation)[] = [];
+  readonly #state: State;
+  readonly #settings: Settings;
+  readonly #mode: Mode;
+  readonly #branches: boolean[] = [];
+  readonly #outputs: EtcdOutput[] = [];
+  readonly #attaching = new Map<LeaseId | undefined, number>();
+  /** A copy-on-write clone with the writes so far. A single operation needs none. */
+  #draft: KeyTable | undefined;
+  #scanned = 0;
+  #replyBytes = 0;
+
+  constructor(state: State, settings: Settings, mode: Mode) {
+    this.#state = state;
+    this.#settings = settings;
+    this.#mode = mode;
+  }
+
+  run(txn: EtcdTxn): EtcdResult | Refusal {
+    const steps = this.#chooseSteps(txn);
+    if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
+    // etcd reports an invalid write before an invalid read.
+    for (const step of steps) {
+      const refusal = step.type === 'range' ? undefined : this.#writeRefusal(step);
+      if (refusal !== undefined) return refusal;
+    }
+    if (steps.length > 1 && this.#mode.type === 'command') this.#draft = this.#state.keys.clone();
+    for (const step of steps) {
+      const refusal = this.#execute(step);
+      if (refusal !== undefined) return refusal;
+    }
+    if (this.#mode.type === 'command' && this.#replyBytes > this.#settings.txnReplyBytesMax) {
+      return limitExceeded('txnReplyBytesMax', this.#settings);
+    }
+    return {
+      type: 'etcd-result',
+      revision: this.#revision,
+      branches: this.#branches,
+      outputs: this.#outputs,
+    };
+  }
+
+  get #keys(): KeyTable {
+    return this.#draft ?? this.#state.keys;
+  }
+
+  get #revision(): Revision {
+    return (this.#state.revision + Math.sign(this.writes.length)) as Revision;
+  }
+
+  #chooseSteps(txn: EtcdTxn): readonly Step[] {
+    const succeeded = txn.compares.every(
+      (compare) => this.#mayScan(countIn(this.#keys, compare)) && passes(this.#keys, compare),
+    );
+    this.#branches.push(succeeded);
+    return (succeeded ? txn.success : txn.failure).flatMap((operation) =>
+      operation.type === 'txn' ? this.#chooseSteps(operation) : operation,
+    );
+  }
+
+  #mayScan(keys: number): boolean {
+    this.#scanned += keys;
+    return this.#scanned <= SCANNED_KEYS_MAX;
+  }
+
+  #writeRefusal(step: EtcdPut | EtcdDelete): Refusal | undefined {
+    if (this.#mode.type === 'query') return invalidArgument('txn', 'must not write');
+    if (step.type === 'delete-range') return guardMissing(this.#state, [], step);
+    if ((step.value === undefined || step.keepLease) && !this.#keys.has(step.key)) {
+      return invalidArgument('key', ETCD_REASONS.missing);
+    }
+    const put = this.#resolve(step);
+    const attaching = this.#attaching.get(put.lease) ?? 0;
+    this.#attaching.set(put.lease, attaching + 1);
+    return (
+      guardMissing(this.#state, [], put) ?? putRefusal(this.#state, this.#settings, put, attaching)
+    );
+  }
+
+  #resolve({ key, value, lease, keepLease }: EtcdPut): PutOperation {
+    const old = this.#state.keys.get(key);
+    return {
+      type: 'put',
+      key,
+      value: value ?? (old as KeyRecord).value,
+      lease: keepLease ? old?.lease : lease,
+    };
+  }
+
+  #execute(step: Step): Refusal | undefined {
+    if (step.type === 'range') return this.#read(step);
+    const count = step.type === 'put' ? 1 : countIn(this.#keys, step);
+    if (this.writes.length + count > this.#settings.keysPerEntryMax) {
+      return limitExceeded('keysPerEntryMax', this.#settings);
+    }
+    const replaced = step.type === 'put' ? this.#put(step) : this.#delete(step);
+    const records = step.previous ? replaced : [];
+    for (const record of records) this.#charge(record);
+    this.#outputs.push({ revision: this.#revision, records, count, truncated: undefined });
+    return undefined;
+  }
+
+  #put(step: EtcdPut): readonly KeyRecord[] {
+    const put = this.#resolve(step);
+    const previous = this.#keys.get(put.key);
+    this.writes.push(put);
+    this.#draft?.set(put.key, nextRecord(previous, put, this.#revision));
+    return previous === undefined ? [] : [previous];
+  }
+
+  #delete(step: EtcdDelete): readonly KeyRecord[] {
+    const records = Array.from(recordsIn(this.#keys, step));
+    for (const { key } of records) {
+      this.writes.push({ type: 'delete', key });
+      this.#draft?.delete(key);
+    }
+    return records;
+  }
+
+  #read(range: EtcdRange): Refusal | undefined {
+    const keys = this.#keysFor(range);
+    if ('code' in keys) return keys;
+    const count = countIn(keys, range);
+    const records: KeyRecord[] = [];
+    let truncated: EtcdOutput['truncated'];
+    if (range.returns !== 'count') {
+      if (needsScan(range) && !this.#mayScan(count)) return SCAN_TOO_LARGE;
+      for (const found of needsScan(range) ? scan(keys, range) : recordsIn(keys, range)) {
+        const record = range.returns === 'keys' ? { ...found, value: NO_VALUE } : found;
+        if (range.limit > 0 && records.length === range.limit) truncated = 'limit';
+        else if (!this.#charge(record)) truncated = 'size';
+        if (truncated !== undefined) break;
+        records.push(record);
+      }
+    }
+    this.#outputs.push({ revision: this.#revision, records, count, truncated });
+    return undefined;
+  }
+
+  /** Returns whether the record fits in the reply. The first always does, so paging advances. */
+  #charge(record: KeyRecord): boolean {
+    const isFirst = this.#replyBytes === 0;
+    this.#replyBytes += recordBytes(record) + (record.lease?.length ?? 0);
+    return isFirst || this.#replyBytes <= this.#settings.txnReplyBytesMax;
+  }
+
+  #keysFor(range: EtcdRange): KeyTable | Refusal {
+    const { keys, revision, etcd } = this.#state;
+    if (range.revision === 0) return this.#keys;
+    if (range.revision === revision) return keys;
+    if (range.revision > revision) return invalidArgument('revision', ETCD_REASONS.future);
+    const compacted = invalidArgument('revision', ETCD_REASONS.compacted);
+    if (range.revision < (etcd?.compacted ?? 0)) return compacted;
+    if (this.#mode.type === 'query') return pastKeys(keys, range, this.#mode.history) ?? compacted;
+    return invalidArgument('revision', 'must be current in a transaction that writes');
+  }
+}

@@ -1,0 +1,24 @@
+import type { ChangeEvent } from '../commands/events.js';
+import { leaderBytes, recordBytes } from '../state/sizes.js';
+import type { EtcdState } from './types.js';
+
+/** Keeps the snapshot record within one frame. Changing it needs a feature level. */
+const LAST_CHANGES_BYTES_MAX = 1024 * 1024;
+
+/** An upper bound on the characters of the names and ids in one event. */
+const NAMES_BYTES = 800;
+
+/** The state as snapshots store it: without the last changes if they are too large. */
+export function storedEtcdState(etcd: EtcdState): EtcdState {
+  const bytes = etcd.lastChanges?.events.reduce((sum, event) => sum + eventBytes(event), 0) ?? 0;
+  return bytes <= LAST_CHANGES_BYTES_MAX ? etcd : { ...etcd, lastChanges: undefined };
+}
+
+function eventBytes(event: ChangeEvent): number {
+  if ('leader' in event) return leaderBytes(event.leader);
+  if ('election' in event) return NAMES_BYTES;
+  const previous = event.previous === undefined ? 0 : recordBytes(event.previous);
+  return (
+    NAMES_BYTES + previous + (event.type === 'put' ? recordBytes(event.record) : event.key.length)
+  );
+}

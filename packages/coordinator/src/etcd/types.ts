@@ -1,0 +1,126 @@
+import type { Changes } from '../commands/events.js';
+import type { ByteString, KeyRecord, LeaseId, Revision } from '../types.js';
+
+/** The keys in [start, end). An undefined `end` means no upper bound. */
+export interface KeyRange {
+  readonly start: ByteString;
+  readonly end: ByteString | undefined;
+}
+
+/** Every key in the range must pass. An empty range counts as one missing key. */
+export type EtcdCompare = KeyRange & { readonly operator: '=' | '!=' | '<' | '>' } & (
+    | { readonly target: 'value'; readonly operand: Uint8Array }
+    | { readonly target: 'lease'; readonly operand: LeaseId | undefined }
+    | { readonly target: 'version' | 'createRevision' | 'modRevision'; readonly operand: number }
+  );
+
+/** Filters, sorts, skips and limits, in that order. Each number is ignored if it is 0. */
+export interface EtcdRange extends KeyRange {
+  readonly type: 'range';
+  readonly revision: number;
+  readonly skip: number;
+  readonly limit: number;
+  readonly sortBy: 'key' | 'version' | 'createRevision' | 'modRevision' | 'value';
+  readonly descending: boolean;
+  readonly returns: 'records' | 'keys' | 'count';
+  readonly minMod: number;
+  readonly maxMod: number;
+  readonly minCreate: number;
+  readonly maxCreate: number;
+}
+
+export interface EtcdPut {
+  readonly type: 'put';
+  readonly key: ByteString;
+  /** If undefined, the key must exist and keeps its value. */
+  readonly value: Uint8Array | undefined;
+  readonly lease: LeaseId | undefined;
+  /** The key must exist and keeps its lease. */
+  readonly keepLease: boolean;
+  /** Returns the replaced record. */
+  readonly previous: boolean;
+}
+
+export interface EtcdDelete extends KeyRange {
+  readonly type: 'delete-range';
+  /** Returns the deleted records. */
+  readonly previous: boolean;
+}
+
+/** All compares, including nested ones, see the state before the first write. */
+export interface EtcdTxn {
+  readonly type: 'txn';
+  readonly compares: readonly EtcdCompare[];
+  readonly success: readonly EtcdOperation[];
+  readonly failure: readonly EtcdOperation[];
+}
+
+export type EtcdOperation = EtcdRange | EtcdPut | EtcdDelete | EtcdTxn;
+
+/** The result of a range, put or delete. */
+export interface EtcdOutput {
+  /** The store's revision after the operation. */
+  readonly revision: Revision;
+  readonly records: readonly KeyRecord[];
+  /** The number of keys in the range, regardless of filters and limits. */
+  readonly count: number;
+  /** Why records were left out. After `size`, read the rest at the same revision. */
+  readonly truncated: 'limit' | 'size' | undefined;
+}
+
+/** Both lists are in execution order, so the result's depth does not depend on the nesting. */
+export interface EtcdResult {
+  readonly type: 'etcd-result';
+  readonly revision: Revision;
+  /** For each transaction that ran, whether its compares passed. */
+  readonly branches: readonly boolean[];
+  readonly outputs: readonly EtcdOutput[];
+}
+
+export type EtcdCommand =
+  /** Starts keeping `EtcdState`, and raises revision 0 to 1, where etcd's revisions start. */
+  | { readonly type: 'etcd-enable' }
+  | { readonly type: 'etcd-txn'; readonly txn: EtcdTxn }
+  /** Rejects later etcd reads and watches below this revision. Native watches are unaffected. */
+  | { readonly type: 'etcd-compact'; readonly revision: number }
+  /** Raises the revision to at least this one and compacts up to it. Used by imports. */
+  | { readonly type: 'etcd-advance'; readonly revision: number };
+
+export type EtcdQuery =
+  /** A transaction without writes. Its ranges may read past revisions. */
+  | { readonly type: 'etcd-read'; readonly txn: EtcdTxn }
+  /** With `progress`, the node also sends its revision to the connection's idle watches. */
+  | { readonly type: 'etcd-status'; readonly progress: boolean }
+  /** Returns one page of the lease's keys, in byte order. */
+  | { readonly type: 'etcd-lease-keys'; readonly lease: LeaseId; readonly after: ByteString }
+  /** Returns one page of the ids of leases granted through the etcd API, in byte order. */
+  | { readonly type: 'etcd-leases'; readonly after: ByteString };
+
+export type EtcdQueryResult =
+  | EtcdResult
+  | {
+      readonly type: 'etcd-status';
+      readonly revision: Revision;
+      /** Undefined before `etcd-enable`. */
+      readonly compacted: number | undefined;
+    }
+  | {
+      readonly type: 'etcd-names';
+      readonly revision: Revision;
+      readonly names: readonly ByteString[];
+      readonly more: boolean;
+    };
+
+/** Exists once the etcd API has been used. It is immutable, so that snapshots can share it. */
+export interface EtcdState {
+  /** The revision of the last compaction, or -1. */
+  readonly compacted: number;
+  /** Kept in snapshots, because etcd clients watch from the revision that they have just read. */
+  readonly lastChanges: Changes | undefined;
+}
+
+/** One node's recent changes. They differ between nodes, so only queries may read them. */
+export interface ChangeHistory {
+  /** The changes after `revision`, oldest first, or undefined if some were dropped. */
+  changesAfter(revision: number): Iterable<Changes> | undefined;
+}
