@@ -1,57 +1,60 @@
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 
-import type { LoadOptions } from './load/driver.js';
-import type { WritersAnswer, WritersRequest } from './load/failover-writers.js';
-import type { FailoverSummary } from './report.js';
-import { rounded } from './rounded.js';
-import type { System } from './systems/system.js';
+import type { Context } from './context.js';
+import { open } from './load/open.js';
+import { measureOutage } from './outage.js';
+import { format } from './report/figures.js';
+import type { Cluster } from './systems/system.js';
 
-const WRITERS: string = fileURLToPath(new URL('./load/failover-writers.js', import.meta.url));
-const WRITERS_IN_FLIGHT = 8;
-/**
- * Longer than any fail-over we accept, so that the whole silence lies inside; and short, as the
- * log that a killed node replays grows with every write.
- */
-const WATCHED_MS = 2_500;
+export interface Fault {
+  readonly title: string;
+  readonly signal: 'SIGKILL' | 'SIGSTOP';
+  /** Writes through one long-lived client, so the outage includes its timeouts and back-off. */
+  readonly keepsClient?: boolean;
+}
 
-export async function measureFailover(system: System, kills: number): Promise<FailoverSummary> {
-  const options: LoadOptions = {
-    system: system.name,
-    addresses: await system.addresses(),
-    workload: 'put',
-    inFlight: WRITERS_IN_FLIGHT,
-    valueBytes: 16,
-    keys: 0,
-    warmupMs: 0,
-    measureMs: 0,
-  };
-  const writers = fork(WRITERS, [JSON.stringify(options)]);
-  const ask = async (request: WritersRequest): Promise<WritersAnswer> => {
-    writers.send(request);
-    const [answer] = (await once(writers, 'message')) as [WritersAnswer];
-    return answer;
-  };
-  const silences: number[] = [];
-  while ((await ask('silence')).acknowledged === 0) await sleep(50);
-  for (let kill = 0; kill < kills; kill += 1) {
-    await ask('reset');
-    const node = await system.killLeader();
-    await sleep(WATCHED_MS);
-    silences.push((await ask('silence')).silenceMs);
-    await system.restart(node);
-    await sleep(1_000);
+export const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
+export const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
+
+export function withClient(fault: Fault): Fault {
+  return { ...fault, title: `${fault.title}, connected client`, keepsClient: true };
+}
+
+/** Lets a restarted node's peers reconnect to it before the next fault. */
+const SETTLE_MS = 700;
+
+/** Measures write outages, and throws if an acknowledged write is missing afterwards. */
+export async function measureFailover(
+  { figures, say }: Context,
+  cluster: Cluster,
+  { title, signal, keepsClient }: Fault,
+  trials: number,
+): Promise<void> {
+  const acknowledged: string[] = [];
+  for (let trial = 0; trial < trials; trial += 1) {
+    await cluster.leader();
+    await sleep(SETTLE_MS);
+    const leader = await cluster.leader();
+    const pid = cluster.pids()[leader] as number;
+    const client = keepsClient === true ? await open(await cluster.target()) : undefined;
+    const outageMs = await measureOutage({
+      write: async (attempt) => {
+        const key = `/${randomUUID()}`;
+        const follower = (leader + 1 + (attempt % 2)) % 3;
+        await (client?.put(key, Buffer.from('1')) ?? cluster.probe(follower, key));
+        acknowledged.push(key);
+      },
+      fault: () => process.kill(pid, signal),
+    });
+    figures.add('failover', title, cluster.name, outageMs);
+    say(`${title}: ${cluster.name}: no write for ${format(outageMs)} ms`);
+    if (signal === 'SIGSTOP') process.kill(pid, 'SIGCONT');
+    else await cluster.restart(leader);
+    await client?.close();
   }
-  const { lost } = await ask('verify');
-  writers.kill('SIGKILL');
-  silences.sort((a, b) => a - b);
-  return {
-    system: system.name,
-    kills,
-    medianMs: rounded(silences[Math.floor(silences.length / 2)] ?? Number.NaN),
-    maxMs: rounded(silences.at(-1) ?? Number.NaN),
-    lost,
-  };
+  const reader = await open(await cluster.target());
+  const values = await Promise.all(acknowledged.map((key) => reader.get(key)));
+  await reader.close();
+  if (values.includes(undefined)) throw new Error(`${cluster.name} lost an acknowledged write`);
 }

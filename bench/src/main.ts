@@ -1,151 +1,143 @@
-import { parseArgs } from 'node:util';
+import { availableParallelism, cpus } from 'node:os';
+import { resolve } from 'node:path';
+import { inspect, parseArgs } from 'node:util';
 
-import { measureFailover } from './failover.js';
+import type { Context } from './context.js';
+import { measureDelay } from './delay.js';
+import { measureElections } from './elections.js';
+import { KILL, measureFailover, STOP, withClient } from './failover.js';
 import { measureFencing } from './fencing.js';
-import { type GrowthSummary, measureGrowth } from './growth/growth.js';
-import { type HandOverRow, measureHandOvers } from './handover/handover.js';
-import {
-  describeRow,
-  type FailoverSummary,
-  type Report,
-  type Row,
-  ratiosOf,
-  type SyncCount,
-} from './report.js';
-import { measureStartup, type StartupSummary } from './startup.js';
-import { countSyncs, syncCounterMissing } from './syncs.js';
-import { etcdMissing, startEtcd } from './systems/etcd.js';
+import { measureGrowth } from './growth/growth.js';
+import { measureHandOvers } from './handover/handover.js';
+import { tablesOf, writeDocument } from './report/document.js';
+import { Figures } from './report/figures.js';
+import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
+import { measureStartup } from './startup.js';
+import { countSyncs } from './syncs.js';
+import { startEtcd } from './systems/etcd.js';
 import { startFloor } from './systems/floor.js';
+import { arePeersInstalled, INSTALL_PEERS, PEERS } from './systems/peers.js';
 import { startRaftd } from './systems/raftd.js';
-import type { System, SystemOptions } from './systems/system.js';
-import { measure } from './throughput.js';
+import type { Start, System } from './systems/system.js';
+import { measureThroughput, WORKLOADS } from './throughput.js';
+
+const DEFAULT_PARTS = 'throughput,delay,failover,large-state,elections';
+
+/** A part adds to `context.figures`, or returns its own result for `--json`. */
+const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
+  throughput,
+  delay: () => eachSystem(measureDelay),
+  failover,
+  'large-state': () => measureLargeState(context),
+  elections: () => measureElections(context, positive('elections')),
+  syncs: () => eachSystem(countSyncs),
+  growth: () => measureGrowth({ puts: positive('puts'), keys: positive('keys'), say }),
+  queue: () => measureHandOvers(flags.waiting.split(',').map(Number), 50, say),
+  startup,
+  fencing: () => measureFencing(positive('seconds'), say),
+};
 
 const HELP = `npm run bench -- [options]
-  --peers LIST      systems to measure beside raftd: etcd (default: etcd where installed)
-  --in-flight LIST  requests in flight (default 1,64,1000)
-  --seconds N       measured time of each row (default 5)
-  --rounds N        rounds; rows are the median round of each (default 3)
-  --failover N      also kill -9 the leader N times under load (default 0)
-  --only LIST       throughput, syncs, failover (default: these), growth, queue, startup, fencing
-  --puts N          growth: so many writes to one cluster of raftd (default 5000000)
-  --keys N          growth: to so many keys of 256 bytes (default 1000000)
+  --only LIST       ${Object.keys(PARTS).join(', ')}
+                    (default: ${DEFAULT_PARTS})
+  --peers LIST      etcd, zookeeper or none (default: both, if installed)
+  --baseline FILE   also measure this bin/raftd.js of another checkout
+  --workloads LIST  ${Object.keys(WORKLOADS).join(', ')}
+  --seconds N       measured time of one round; warm-ups scale with it (default 1)
+  --rounds N        rounds of each workload (default 3)
+  --failover N      times that each leader is killed (default 5)
+  --elections N     elections held through a failover (default 100000)
+  --puts N          growth: writes to one cluster (default 5000000)
+  --keys N          growth: keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
   --raftctl FILE    startup: an installed raftctl to measure (default: this checkout's)
-  --json            one JSON document as the last line of stdout`;
+  --write           replace the tables and plots of docs/benchmarks.md with this run
+  --json            print all samples as one JSON document instead of the tables`;
 
 const { values: flags } = parseArgs({
   options: {
+    only: { type: 'string', default: DEFAULT_PARTS },
     peers: { type: 'string' },
-    'in-flight': { type: 'string', default: '1,64,1000' },
-    seconds: { type: 'string', default: '5' },
+    baseline: { type: 'string' },
+    workloads: { type: 'string', default: Object.keys(WORKLOADS).join() },
+    seconds: { type: 'string', default: '1' },
     rounds: { type: 'string', default: '3' },
-    failover: { type: 'string', default: '0' },
-    only: { type: 'string', default: 'throughput,syncs,failover' },
+    failover: { type: 'string', default: '5' },
+    elections: { type: 'string', default: '100000' },
     puts: { type: 'string', default: '5000000' },
     keys: { type: 'string', default: '1000000' },
     waiting: { type: 'string', default: '1,10000' },
     raftctl: { type: 'string' },
+    write: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
 });
 
-const HAND_OVERS = 50;
-
-type Start = (options?: SystemOptions) => Promise<System>;
-
-const say = (line: string): boolean => process.stderr.write(`${line}\n`);
-
-function chosenPeers(): Start[] {
-  const missing = etcdMissing();
-  const names = flags.peers?.split(',') ?? (missing === undefined ? ['etcd'] : []);
-  if (flags.peers === undefined && missing !== undefined) say(`etcd is left out: ${missing}`);
-  for (const name of names) {
-    if (name !== 'etcd') throw new Error(`unknown system '${name}' in --peers; known: etcd`);
-    if (missing !== undefined) throw new Error(missing);
-  }
-  return names.map(() => startEtcd);
+function say(line: string): void {
+  process.stderr.write(`[${process.uptime().toFixed(0).padStart(3)} s] ${line}\n`);
 }
 
-async function using<Result>(start: Start, use: (system: System) => Promise<Result>) {
-  const system = await start();
+function usageError(message: string): never {
+  process.stderr.write(`bench: ${message}\n`);
+  process.exit(2);
+}
+
+function positive(name: keyof typeof flags): number {
+  const value = Number(flags[name]);
+  return value > 0 && value < Infinity ? value : usageError(`--${name} must be a number above 0`);
+}
+
+function choose<Item>(flag: string, list: string, known: Readonly<Record<string, Item>>): Item[] {
+  return (list === 'none' ? [] : list.split(',')).map(
+    (name) =>
+      known[name] ?? usageError(`--${flag}: '${name}' is not in ${Object.keys(known).join()}`),
+  );
+}
+
+function peerNames(): string {
+  if (flags.peers === 'none' || arePeersInstalled()) return flags.peers ?? 'etcd,zookeeper';
+  const message = `the peers are not installed; on Debian: ${INSTALL_PEERS}`;
+  if (flags.peers !== undefined || flags.write) usageError(message);
+  say(message);
+  return 'none';
+}
+
+async function eachSystem(measure: (context: Context, start: Start) => Promise<void>) {
+  for (const start of starts) await measure(context, start);
+}
+
+async function throughput(): Promise<void> {
+  const systems: System[] = [];
   try {
-    return await use(system);
+    for (const start of [...starts, startFloor]) systems.push(await start());
+    await measureIdle(context, systems);
+    for (const system of systems.slice(0, -1)) await measureLoaded(context, system);
+    await measureThroughput(context, systems, workloads);
   } finally {
-    await system.stop();
+    for (const system of systems) await system[Symbol.asyncDispose]();
   }
 }
 
-/** Systems take turns round by round, so that a slow minute of the machine hits all of them. */
-async function throughput(starts: readonly Start[]): Promise<Row[]> {
-  const measureMs = Number(flags.seconds) * 1000;
-  const rows: Row[] = [];
-  for (let round = 0; round < Number(flags.rounds); round += 1) {
-    for (const start of starts) {
-      await using(start, async (system) => {
-        for (const workload of ['put', 'get-quorum'] as const) {
-          for (const inFlight of flags['in-flight'].split(',').map(Number)) {
-            const row = await measure(system, { workload, inFlight, valueBytes: 256, measureMs });
-            say(describeRow(row));
-            rows.push(row);
-          }
-        }
-      });
-    }
+async function failover(): Promise<void> {
+  const kills = positive('failover');
+  const timeouts = ['--heartbeat-interval=50', '--election-timeout=300'];
+  const tuned: Start = () => startEtcd({ name: 'etcd, raftd timeouts', flags: timeouts });
+  for (const start of starts.includes(startEtcd) ? [...starts, tuned] : starts) {
+    await using cluster = await start();
+    const { protocol } = await cluster.target();
+    // ZooKeeper waits ten seconds for a frozen leader.
+    const stops = Math.ceil(kills / (protocol === 'zookeeper' ? 5 : 2));
+    await measureFailover(context, cluster, KILL, kills);
+    await measureFailover(context, cluster, STOP, stops);
+    if (protocol !== 'raftd') continue;
+    await measureFailover(context, cluster, withClient(KILL), kills);
+    await measureFailover(context, cluster, withClient(STOP), stops);
   }
-  return medians(rows);
 }
 
-function medians(rows: readonly Row[]): Row[] {
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = `${row.system} ${row.workload} ${row.inFlight}`;
-    groups.set(key, [...(groups.get(key) ?? []), row]);
-  }
-  return [...groups.values()].flatMap((group) => {
-    const sorted = group.sort((a, b) => a.perSecond - b.perSecond);
-    return sorted.slice(Math.floor(sorted.length / 2)).slice(0, 1);
-  });
-}
-
-async function syncs(starts: readonly Start[]): Promise<SyncCount[]> {
-  const missing = syncCounterMissing();
-  if (missing !== undefined) {
-    say(missing);
-    return [];
-  }
-  const counts: SyncCount[] = [];
-  for (const start of starts) counts.push(await countSyncs(start, 1_000));
-  for (const { system, puts, syncs: calls, syncsPerPut } of counts) {
-    say(`${system.padEnd(7)}  ${calls} synced writes for ${puts} puts: ${syncsPerPut} a put`);
-  }
-  return counts;
-}
-
-async function failovers(starts: readonly Start[]): Promise<FailoverSummary[]> {
-  const kills = Number(flags.failover);
-  const summaries: FailoverSummary[] = [];
-  for (const start of kills > 0 ? starts : []) {
-    const summary = await using(start, (system) => measureFailover(system, kills));
-    say(
-      `${summary.system.padEnd(7)}  ${kills} × kill -9 of the leader: no write acknowledged for ` +
-        `${summary.medianMs} ms (median), ${summary.maxMs} ms (max); lost ${summary.lost}`,
-    );
-    summaries.push(summary);
-  }
-  return summaries;
-}
-
-function growth(): Promise<GrowthSummary> {
-  return measureGrowth({ puts: Number(flags.puts), keys: Number(flags.keys), say });
-}
-
-function handOvers(): Promise<readonly HandOverRow[]> {
-  return measureHandOvers(flags.waiting.split(',').map(Number), HAND_OVERS, say);
-}
-
-async function startup(): Promise<StartupSummary> {
-  const summary = await measureStartup(Number(flags.rounds), flags.raftctl);
+async function startup(): Promise<unknown> {
+  const summary = await measureStartup(context.rounds, flags.raftctl);
   say(
     `CPU time: raftctl get ${summary.raftctlMs.toFixed(0)} ms, ` +
       `node -e 0 ${summary.nodeMs.toFixed(0)} ms, ratio ${summary.ratio.toFixed(2)}`,
@@ -153,28 +145,39 @@ async function startup(): Promise<StartupSummary> {
   return summary;
 }
 
-async function main(): Promise<void> {
-  if (flags.help) {
-    process.stdout.write(`${HELP}\n`);
-    return;
-  }
-  const clusters: Start[] = [startRaftd, ...chosenPeers()];
-  const wanted = new Set(flags.only.split(','));
-  const rows = wanted.has('throughput') ? await throughput([...clusters, startFloor]) : [];
-  const report: Report = {
-    rows,
-    ratios: ratiosOf(rows),
-    syncs: wanted.has('syncs') ? await syncs(clusters) : [],
-    failovers: wanted.has('failover') ? await failovers(clusters) : [],
-    growth: wanted.has('growth') ? await growth() : undefined,
-    handOvers: wanted.has('queue') ? await handOvers() : [],
-    startup: wanted.has('startup') ? await startup() : undefined,
-    fencing: wanted.has('fencing') ? await measureFencing(Number(flags.seconds), say) : [],
-  };
-  if (rows.length > 0) say('\nmedian of the rounds');
-  for (const row of rows) say(describeRow(row));
-  for (const [name, ratio] of Object.entries(report.ratios)) say(`${name.padEnd(36)} ${ratio}`);
-  process.stdout.write(flags.json ? `${JSON.stringify(report)}\n` : '');
+function describeMachine(): string {
+  const versions = [`Node.js ${process.versions.node}`, ...peers.map((peer) => peer.version())];
+  const command = ['npm run bench --', ...process.argv.slice(2)].join(' ');
+  const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
+  return `Measured with \`${command}\` on ${cores}:\n${versions.join(', ')}.`;
 }
 
-await main();
+if (flags.help) {
+  process.stdout.write(`${HELP}\n`);
+  process.exit();
+}
+// Exit handlers stop the servers.
+process.on('SIGINT', () => process.exit(130)).on('SIGTERM', () => process.exit(143));
+
+const figures = new Figures();
+const measureMs = positive('seconds') * 1000;
+const context: Context = { figures, rounds: positive('rounds'), measureMs, say };
+const workloads = choose('workloads', flags.workloads, WORKLOADS);
+const peers = choose('peers', peerNames(), PEERS);
+const starts: Start[] = [startRaftd, ...peers.map((peer) => peer.start)];
+if (flags.baseline !== undefined) {
+  const bin = resolve(flags.baseline);
+  starts.push((options) => startRaftd({ ...options, name: 'baseline', bin }));
+}
+const results: Record<string, unknown> = { figures: figures.all };
+for (const part of choose('only', flags.only, PARTS)) {
+  try {
+    results[part.name] = await part();
+  } catch (error) {
+    say(`${part.name} failed: ${inspect(error)}`);
+    process.exitCode = 1;
+  }
+}
+if (flags.write) writeDocument(figures, describeMachine());
+const output = flags.json ? JSON.stringify(results) : Object.values(tablesOf(figures)).join('\n\n');
+process.stdout.write(`${output}\n`, () => process.exit());

@@ -1,50 +1,91 @@
-import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-
-import type { LoadOptions, LoadResult } from './load/driver.js';
-import type { Row } from './report.js';
+import type { Context } from './context.js';
+import { LoadGenerator, type Sample } from './load/generator.js';
+import type { Workload } from './load/job.js';
+import { format } from './report/figures.js';
 import type { System } from './systems/system.js';
 
-const LOAD: string = fileURLToPath(new URL('./load/main.js', import.meta.url));
-
-export interface Workload {
-  readonly workload: LoadOptions['workload'];
-  readonly inFlight: number;
-  readonly valueBytes: number;
-  readonly measureMs: number;
+export interface NamedWorkload extends Workload {
+  readonly title: string;
 }
 
-/** Runs the client process against one system and waits for its figures. */
-export async function load(system: System, workload: Workload): Promise<LoadResult> {
-  const options: LoadOptions = {
-    system: system.name,
-    addresses: await system.addresses(),
-    workload: workload.workload,
-    inFlight: workload.inFlight,
-    valueBytes: workload.valueBytes,
-    keys: 10_000,
-    warmupMs: Math.min(2_000, workload.measureMs),
-    measureMs: workload.measureMs,
-  };
-  const child = promisify(execFile)(process.execPath, [LOAD, JSON.stringify(options)]);
-  const { stdout } = await child;
-  return JSON.parse(stdout) as LoadResult;
+function workload(
+  title: string,
+  operation: Workload['operation'],
+  inFlight: number,
+  connections = 1,
+  keys = 1_000,
+): NamedWorkload {
+  return { title, operation, inFlight, connections, keys };
 }
 
-export async function measure(system: System, workload: Workload): Promise<Row> {
-  const result = await load(system, workload);
-  const { inFlight, workload: name, valueBytes } = workload;
-  if (result.operations === 0) {
-    throw new Error(`${system.name} answered none of ${name} at ${inFlight} in flight`);
+export const PUT_ONE: NamedWorkload = workload('Put, 1 in flight', 'put', 1);
+export const PUT_MANY: NamedWorkload = workload('Put, 1,000 in flight', 'put', 1_000);
+export const PUT_CONNECTIONS: NamedWorkload = workload('Put, 256 connections', 'put', 256, 256);
+export const LOCK: NamedWorkload = workload('Lock handover, 8 contenders', 'lock', 8, 8, 1);
+
+export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
+  'put-1000': PUT_MANY,
+  'connections-256': PUT_CONNECTIONS,
+  'put-1': PUT_ONE,
+  'get-1': workload('Get, 1 in flight', 'get', 1, 1, 64),
+  lock: LOCK,
+  'lock-new-lease': workload('Lock handover, new lease each time', 'lock-new-lease', 8, 8, 1),
+  renew: workload('Lease renewal, 64 in flight', 'renew', 64, 1, 1),
+  watch: workload('Put seen by 100 of 10,000 watches', 'watch', 10, 100, 100),
+  'connections-2000': workload('Put, 2,000 connections', 'put', 2_000, 2_000),
+};
+
+const OPERATIONS = {
+  raftd: ['put', 'get', 'lock', 'lock-new-lease', 'renew', 'watch'],
+  etcd: ['put', 'get', 'lock', 'renew', 'watch'],
+  zookeeper: ['put', 'get', 'lock', 'watch'],
+  floor: ['put'],
+};
+
+export function record(
+  { figures, say }: Context,
+  row: string,
+  system: string,
+  { perSecond, p50Ms, p99Ms, cpuMicros }: Sample,
+  client = '',
+): void {
+  figures.add('rate', row, system, perSecond, client);
+  if (perSecond === 0) return say(`${row}: ${system} ${client}: no operation completed`);
+  figures.add('p50', row, system, p50Ms, client);
+  figures.add('p99', row, system, p99Ms, client);
+  figures.add('cpu', row, system, cpuMicros, client);
+  const cost = `p50 ${format(p50Ms)} ms, ${format(cpuMicros)} µs of server CPU`;
+  say(`${row}: ${system} ${client}: ${format(perSecond)}/s, ${cost}`);
+}
+
+/** Systems take turns in every round of every workload, so that machine noise affects them all. */
+export async function measureThroughput(
+  context: Context,
+  systems: readonly System[],
+  workloads: readonly NamedWorkload[],
+): Promise<void> {
+  const { rounds, measureMs } = context;
+  const runners = systems.flatMap((system) =>
+    system.clients.map((client) => ({ system, client, load: new LoadGenerator(system, client) })),
+  );
+  try {
+    for (const one of workloads) {
+      // Opening thousands of connections or watches takes longer than measuring them.
+      const isLarge = one.connections > 1_000 || one.operation === 'watch';
+      for (let round = 0; round < (isLarge ? 1 : rounds); round += 1) {
+        for (const { system, client, load } of runners) {
+          if (!OPERATIONS[(await system.target()).protocol].includes(one.operation)) continue;
+          const isPlainPut = one.operation === 'put' && one.connections === 1;
+          if (client !== system.clients[0] && !isPlainPut) continue;
+          const timing = {
+            warmupMs: round === 0 ? 2 * measureMs : measureMs / 4,
+            measureMs: isLarge ? rounds * measureMs : measureMs,
+          };
+          record(context, one.title, system.name, await load.run(one, timing), client);
+        }
+      }
+    }
+  } finally {
+    for (const { load } of runners) await load[Symbol.asyncDispose]();
   }
-  return {
-    system: system.name,
-    workload: name,
-    inFlight,
-    bytes: valueBytes,
-    perSecond: (result.operations / result.elapsedMs) * 1000,
-    p50Ms: result.p50Ms,
-    p99Ms: result.p99Ms,
-  };
 }

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -31,4 +32,36 @@ export function giveOwnCore(pid: number, others: readonly number[]): void {
   };
   pin('1', pid);
   for (const other of others) pin('0', other);
+}
+
+/** The CPU time of the processes' running threads, from Linux's nanosecond counters. */
+export function cpuMs(pids: readonly number[]): number {
+  let nanoseconds = 0;
+  for (const pid of pids) {
+    for (const thread of readdirSync(`/proc/${pid}/task`)) {
+      try {
+        nanoseconds += parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10);
+      } catch {
+        // The thread has just exited.
+      }
+    }
+  }
+  return nanoseconds / 1e6;
+}
+
+/** The CPU time of the processes, including threads that have exited, in steps of 10 ms. */
+export function totalCpuMs(pids: readonly number[]): number {
+  let ticks = 0;
+  for (const pid of pids) {
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/.*\) /, '').split(' ');
+    ticks += Number(fields[11]) + Number(fields[12]);
+  }
+  return ticks * 10;
+}
+
+/** The resident memory of the largest process, in millions of bytes. VmHWM is the peak. */
+export function largestMB(pids: readonly number[], field: 'VmRSS' | 'VmHWM'): number {
+  const pattern = new RegExp(`${field}:\\s+(\\d+) kB`);
+  const sizes = pids.map((pid) => pattern.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
+  return (Math.max(...sizes.map(Number)) * 1024) / 1e6;
 }

@@ -1,29 +1,12 @@
-import type { SystemName } from '../report.js';
-
-/** One connected client of one system; every call is one request on the wire. */
+/** One connected client. Only raftd's has the optional methods: peers run those from Go. */
 export interface Driver {
-  put(key: string, value: Uint8Array): Promise<void>;
-  /** A linearizable read; undefined when the key is missing. */
+  put(key: string, value: Uint8Array): Promise<unknown>;
+  /** Resolves to undefined if the key is missing. */
   get(key: string): Promise<Uint8Array | undefined>;
+  /** Returns a function that acquires the lock and resolves to its release function. */
+  lock?(name: string, reusesLease: boolean): () => Promise<() => Promise<void>>;
+  /** Grants a lease and returns a function that renews it. */
+  lease?(): Promise<() => Promise<unknown>>;
+  watch?(key: string, onChange: () => void): Promise<unknown>;
   close(): Promise<void>;
-}
-
-export interface LoadOptions {
-  readonly system: SystemName;
-  /** HOST:PORT of each node to speak to. */
-  readonly addresses: readonly string[];
-  readonly workload: 'put' | 'get-quorum';
-  readonly inFlight: number;
-  readonly valueBytes: number;
-  readonly keys: number;
-  readonly warmupMs: number;
-  readonly measureMs: number;
-}
-
-export interface LoadResult {
-  readonly operations: number;
-  readonly errors: number;
-  readonly elapsedMs: number;
-  readonly p50Ms: number;
-  readonly p99Ms: number;
 }

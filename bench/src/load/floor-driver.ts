@@ -16,7 +16,7 @@ export async function connectFloor(addresses: readonly string[]): Promise<Driver
       waiting.delete(id);
     }
   });
-  const request = (key: string, value: Uint8Array | null): Promise<Uint8Array | undefined> =>
+  const request = (key: string, value: Uint8Array): Promise<Uint8Array | undefined> =>
     new Promise((resolve) => {
       nextId += 1;
       waiting.set(nextId, resolve);
@@ -30,7 +30,7 @@ export async function connectFloor(addresses: readonly string[]): Promise<Driver
     put: async (key, value) => {
       await request(key, value);
     },
-    get: (key) => request(key, null),
+    get: () => Promise.reject(new Error('the floor has no reads')),
     close: () => new Promise((resolve) => socket.once('close', resolve).close()),
   };
 }

@@ -1,51 +1,42 @@
 import { createHistogram } from 'node:perf_hooks';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-import type { LoadOptions, LoadResult } from './driver.js';
+import { parallel } from '../parallel.js';
+import type { Job, JobResult } from './job.js';
 import { open } from './open.js';
+import { prepare } from './workloads.js';
 
-// The client is a process of its own: what it costs is not charged to the servers, and every
-// system is driven by this very loop.
-async function run(options: LoadOptions): Promise<LoadResult> {
-  const driver = await open(options);
-  const value = new Uint8Array(options.valueBytes).fill(0x61);
-  const keys = Array.from({ length: options.keys }, (_, number) => `bench/${number}`);
-  if (options.workload === 'get-quorum') {
-    for (const key of keys.slice(0, 64)) await driver.put(key, value);
-  }
-  const readable = options.workload === 'get-quorum' ? keys.slice(0, 64) : keys;
-  const started = performance.now() + options.warmupMs;
-  const ends = started + options.measureMs;
-  const histogram = createHistogram();
-  let operations = 0;
-  let errors = 0;
-  const one = async (position: number): Promise<void> => {
-    for (let turn = position; ; turn += options.inFlight) {
-      const sent = performance.now();
-      if (sent >= ends) return;
-      const key = readable[turn % readable.length] ?? 'bench/0';
-      try {
-        if (options.workload === 'put') await driver.put(key, value);
-        else await driver.get(key);
-      } catch {
-        errors += 1;
-        continue;
+// The Node.js load generator. Any error ends it, so a failure is never counted as an operation.
+
+async function run(job: Job): Promise<JobResult> {
+  const drivers = await parallel(job.connections, 32, () => open(job));
+  const steps = await prepare(job, drivers);
+  const start = performance.now() + job.warmupMs;
+  const end = start + job.measureMs;
+  const microseconds = createHistogram();
+  await Promise.all([
+    sleep(job.warmupMs).then(() => process.stdout.write('start\n')),
+    sleep(job.warmupMs + job.measureMs).then(() => process.stdout.write('end\n')),
+    ...steps.map(async (step, worker) => {
+      for (let turn = worker, sent = performance.now(); sent < end; turn += steps.length) {
+        const result = await step(turn);
+        const now = performance.now();
+        const latencyMs = typeof result === 'number' ? result : now - sent;
+        if (now > start && now < end) microseconds.record(Math.ceil(latencyMs * 1000) || 1);
+        sent = now;
       }
-      const answered = performance.now();
-      if (sent < started || answered > ends) continue;
-      operations += 1;
-      histogram.record(Math.max(1, Math.round((answered - sent) * 1000)));
-    }
-  };
-  await Promise.all(Array.from({ length: options.inFlight }, (_, position) => one(position)));
-  await driver.close();
+    }),
+  ]);
+  await Promise.all(drivers.map((driver) => driver.close()));
   return {
-    operations,
-    errors,
-    elapsedMs: options.measureMs,
-    p50Ms: histogram.percentile(50) / 1000,
-    p99Ms: histogram.percentile(99) / 1000,
+    operations: microseconds.count,
+    p50Ms: microseconds.percentile(50) / 1000,
+    p99Ms: microseconds.percentile(99) / 1000,
   };
 }
 
-const result = await run(JSON.parse(process.argv[2] ?? '{}') as LoadOptions);
-process.stdout.write(`${JSON.stringify(result)}\n`);
+for await (const line of createInterface(process.stdin)) {
+  process.stdout.write(`${JSON.stringify(await run(JSON.parse(line) as Job))}\n`);
+}
+process.exit();

@@ -1,15 +1,21 @@
-import type { Driver, LoadOptions } from './driver.js';
+import type { Driver } from './driver.js';
 import { connectEtcd } from './etcd-driver.js';
 import { connectFloor } from './floor-driver.js';
+import type { Target } from './job.js';
 import { connectRaftd } from './raftd-driver.js';
+import { connectZooKeeper } from './zookeeper-driver.js';
 
-export async function open(options: LoadOptions): Promise<Driver> {
-  switch (options.system) {
+/** Connects to the leader, which is the best case for every system. */
+export async function open({ protocol, addresses, clientOptions }: Target): Promise<Driver> {
+  const leader = addresses.slice(0, 1);
+  switch (protocol) {
     case 'raftd':
-      return connectRaftd(options.addresses);
+      return connectRaftd(leader, clientOptions);
     case 'etcd':
-      return connectEtcd(options.addresses);
+      return connectEtcd(leader);
+    case 'zookeeper':
+      return connectZooKeeper(leader);
     case 'floor':
-      return connectFloor(options.addresses);
+      return connectFloor(leader);
   }
 }

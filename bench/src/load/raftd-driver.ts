@@ -1,14 +1,39 @@
-import { connect } from '@raftd/client';
+import { connect, type ConnectOptions, type Lease } from '@raftd/client';
 
 import type { Driver } from './driver.js';
 
-export async function connectRaftd(addresses: readonly string[]): Promise<Driver> {
-  const client = await connect(`ws://${addresses.join(',')}`);
+/** Below the cluster's limit of campaigns per lease. */
+const ACQUIRES_PER_LEASE = 5_000;
+
+export async function connectRaftd(
+  addresses: readonly string[],
+  options?: ConnectOptions,
+): Promise<Driver> {
+  const client = await connect(addresses, options);
   return {
-    put: async (key, value) => {
-      await client.put(key, value);
-    },
+    put: (key, value) => client.put(key, value),
     get: async (key) => (await client.get(key))?.value,
+    lock: (name, reusesLease) => {
+      let onLease: Lease | undefined;
+      let acquires = 0;
+      return async () => {
+        if (reusesLease && acquires % ACQUIRES_PER_LEASE === 0) onLease = await client.lease();
+        acquires += 1;
+        const held = await client.lock(name).acquire({ onLease });
+        return () => held.release();
+      };
+    },
+    lease: async () => {
+      const { id } = await client.grantLease({ ttlMs: 10_000 });
+      return () => client.renewLease(id);
+    },
+    watch: (key, onChange) =>
+      new Promise((onOpened) => {
+        const events = client.watch({ key }, { onOpened });
+        void (async () => {
+          while ((await events.next()).done !== true) onChange();
+        })();
+      }),
     close: () => client.close(),
   };
 }

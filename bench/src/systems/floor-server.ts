@@ -2,45 +2,39 @@ import { Level } from 'level';
 import { pack, unpack } from 'msgpackr';
 import { type WebSocket, WebSocketServer } from 'ws';
 
-// What is left of a put when nobody has to agree: decode, one synced batch a turn, encode.
-type Request = [id: number, key: string, value: Uint8Array | null];
+import { connectFloor } from '../load/floor-driver.js';
 
-const [port, directory] = process.argv.slice(2);
-const database = new Level<string, Uint8Array>(directory ?? '', { valueEncoding: 'view' });
-const server = new WebSocketServer({
-  port: Number(port),
-  host: '127.0.0.1',
-  perMessageDeflate: false,
-});
-let queue: { socket: WebSocket; requests: Request[] }[] = [];
-let writing = false;
+// Writes each batch of requests as one synced record. The primary also sends the record to its
+// replicas, and replies once it is on its own disk and on one replica's.
+
+const [port = '', ...replicaPorts] = process.argv.slice(2);
+const replicas = await Promise.all(replicaPorts.map((to) => connectFloor([`127.0.0.1:${to}`])));
+const database = new Level<string, Uint8Array>(port, { valueEncoding: 'view', compression: false });
+let queue: { socket: WebSocket; frame: Buffer }[] = [];
+let isWriting = false;
+let sequence = 0;
 
 async function drain(): Promise<void> {
-  writing = true;
+  isWriting = true;
   while (queue.length > 0) {
-    const taken = queue;
+    const batch = queue;
     queue = [];
-    const puts = taken
-      .flatMap(({ requests }) => requests)
-      .flatMap(([, key, value]) => (value === null ? [] : [{ type: 'put' as const, key, value }]));
-    if (puts.length > 0) await database.batch(puts, { sync: true });
-    for (const { socket, requests } of taken) socket.send(pack(await answers(requests)));
+    sequence += 1;
+    const key = String(sequence).padStart(12, '0');
+    const record = Buffer.concat(batch.map(({ frame }) => frame));
+    const copies = replicas.map((replica) => replica.put(key, record));
+    await database.put(key, record, { sync: true });
+    if (copies.length > 0) await Promise.race(copies);
+    for (const { socket, frame } of batch) {
+      socket.send(pack((unpack(frame) as [id: number][]).map(([id]) => [id])));
+    }
   }
-  writing = false;
+  isWriting = false;
 }
 
-function answers(requests: readonly Request[]): Promise<unknown[]> {
-  return Promise.all(
-    requests.map(async ([id, key, value]) => {
-      return [id, value === null ? await database.get(key) : undefined];
-    }),
-  );
-}
-
-server.on('connection', (socket) => {
+new WebSocketServer({ port: Number(port), host: '127.0.0.1' }).on('connection', (socket) => {
   socket.on('message', (frame: Buffer) => {
-    queue.push({ socket, requests: unpack(frame) as Request[] });
-    if (!writing) void drain();
+    queue.push({ socket, frame });
+    if (!isWriting) void drain();
   });
 });
-server.on('listening', () => process.send?.('listening'));

@@ -1,31 +1,32 @@
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { allocatePorts } from '@raftd/scripts';
 
-import type { System } from './system.js';
+import { connectFloor } from '../load/floor-driver.js';
+import { Processes } from './processes.js';
+import { awaitLeader, type System } from './system.js';
 
-/** One process, no consensus: the price of ws + msgpackr + one synced LevelDB batch a turn. */
+const SERVER = fileURLToPath(new URL('./floor-server.js', import.meta.url));
+
+/** Three processes that replicate and sync with raftd's libraries, but without consensus. */
 export async function startFloor(): Promise<System> {
-  const directory = await mkdtemp(join(tmpdir(), 'bench-floor-'));
-  const [port] = await allocatePorts(1);
-  const script = fileURLToPath(new URL('./floor-server.js', import.meta.url));
-  const server: ChildProcess = fork(script, [String(port), directory]);
-  await once(server, 'message');
+  const processes = new Processes({});
+  const ports = (await allocatePorts(3)).map(String);
+  const addresses = ports.map((port) => `127.0.0.1:${port}`);
+  // The primary starts last, and is given the ports of the replicas after its own.
+  for (const node of [2, 1, 0]) {
+    const args = node === 0 ? ports : ports.slice(node, node + 1);
+    await processes.start(node, [process.execPath, SERVER, ...args]);
+    await awaitLeader('the floor', async () => {
+      await (await connectFloor(addresses.slice(node))).close();
+      return [true];
+    });
+  }
   return {
     name: 'floor',
-    addresses: () => Promise.resolve([`127.0.0.1:${port}`]),
-    killLeader: () => Promise.reject(new Error('the floor has no leader')),
-    restart: () => Promise.reject(new Error('the floor has no nodes')),
-    stop: async () => {
-      const ended = once(server, 'exit');
-      server.kill('SIGTERM');
-      await ended;
-      await rm(directory, { recursive: true, force: true });
-    },
+    clients: ['Node.js'],
+    target: () => Promise.resolve({ protocol: 'floor', addresses }),
+    pids: processes.pids,
+    [Symbol.asyncDispose]: processes.stop,
   };
 }

@@ -1,47 +1,68 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 
-import { connect } from '@raftd/client';
-import { startCluster } from '@raftd/scripts';
+import { connect, type ConnectOptions } from '@raftd/client';
+import { allocatePorts } from '@raftd/scripts';
 
-import type { System, SystemOptions } from './system.js';
+import { NODES, Processes } from './processes.js';
+import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './system.js';
 
-/** As far behind as a few frames in flight. */
-const LAG_MAX = 2_000;
+const BIN = fileURLToPath(new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')));
 
-async function caughtUp(endpoints: string): Promise<void> {
-  await using client = await connect(endpoints);
-  for (;;) {
-    const { nodes } = await client.status();
-    if (nodes.every((node) => node.reachable && node.lag <= LAG_MAX)) return;
-    await sleep(100);
-  }
+/** A failover probe gives up this soon, so that waiting clients do not add load. */
+const PROBE_TIMEOUT_MS = 200;
+
+export interface RaftdOptions extends SystemOptions {
+  /** Passed to every `connect()`. They must survive JSON encoding. */
+  readonly clientOptions?: ConnectOptions;
+  /** Default: `ws`. */
+  readonly scheme?: string;
+  /** The `raftd` script. Default: this checkout's. */
+  readonly bin?: string;
 }
 
-export async function startRaftd(options: SystemOptions = {}): Promise<System> {
-  const cluster = await startCluster({ nodes: 3, ...options });
-  const leader = async (): Promise<string> => {
-    await using client = await connect(cluster.endpoints);
-    for (;;) {
-      const { leader: id } = await client.status();
-      if (id !== undefined) return id;
-    }
+export async function startRaftd(options: RaftdOptions = {}): Promise<Cluster> {
+  const { name = 'raftd', flags = [], scheme = 'ws', bin = BIN, clientOptions, proxy } = options;
+  const processes = new Processes(options);
+  const ports = await allocatePorts(3);
+  const peerPorts = proxy === undefined ? ports : await Promise.all(ports.map(proxy));
+  const peers = peerPorts.map((port, node) => `n${node}=127.0.0.1:${port}`).join();
+  const addresses = ports.map((port) => `${scheme}://127.0.0.1:${port}`);
+  const start = (node: number): Promise<void> => {
+    const own = `127.0.0.1:${ports[node]}`;
+    const place = ['--id', `n${node}`, '--peers', peers, '--listen', own, '--advertise', own];
+    const data = ['--data-dir', `n${node}`];
+    return processes.start(node, [process.execPath, bin, ...place, ...data, ...flags]);
   };
+  const leader = (): Promise<number> =>
+    awaitLeader(name, async () => {
+      await using client = await connect(addresses, clientOptions);
+      const status = await client.status();
+      const isWhole = status.nodes.every((node) => node.reachable && node.lag <= 10);
+      return NODES.map((node) => isWhole && status.leader === `n${node}`);
+    });
+  await Promise.all(NODES.map(start));
+  await leader();
   return {
-    name: 'raftd',
-    addresses: async () => {
-      const first = await leader();
-      const others = cluster.ids.filter((id) => id !== first);
-      return [first, ...others].map((id) => cluster.address(id));
+    name,
+    clients: ['Node.js'],
+    target: async () => {
+      return {
+        protocol: 'raftd',
+        addresses: leaderFirst(addresses, await leader()),
+        clientOptions,
+      };
     },
-    killLeader: async () => {
-      const id = await leader();
-      await cluster.kill(id);
-      return id;
+    pids: processes.pids,
+    leader,
+    restart: start,
+    probe: async (node, key) => {
+      const client = await connect(addresses[node], clientOptions);
+      try {
+        await client.put(key, '1', { timeoutMs: PROBE_TIMEOUT_MS });
+      } finally {
+        void client.close();
+      }
     },
-    restart: async (id) => {
-      await cluster.startNode(id);
-      await caughtUp(cluster.endpoints);
-    },
-    stop: () => cluster.stop(),
+    [Symbol.asyncDispose]: processes.stop,
   };
 }

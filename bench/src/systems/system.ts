@@ -1,18 +1,55 @@
-import type { SystemName } from '../report.js';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A cluster of real processes under measurement. */
-export interface System {
-  readonly name: SystemName;
-  /** HOST:PORT of every node, the leader's first: each system is given its best case. */
-  addresses(): Promise<readonly string[]>;
-  /** `kill -9` of the present leader; the name of the node killed. */
-  killLeader(): Promise<string>;
-  /** Starts a killed node again; resolves once every node has caught up with the leader. */
-  restart(node: string): Promise<void>;
-  stop(): Promise<void>;
+import type { Target } from '../load/job.js';
+
+export type ClientLanguage = 'Node.js' | 'Go';
+
+/** Three server processes. Disposing it kills them and deletes their data. */
+export interface System extends AsyncDisposable {
+  readonly name: string;
+  /** The first client runs every workload. Others run puts on one connection. */
+  readonly clients: readonly [ClientLanguage, ...ClientLanguage[]];
+  target(): Promise<Target>;
+  pids(): readonly number[];
+}
+
+/** A system with elections. Nodes are numbered from 0. */
+export interface Cluster extends System {
+  /** Waits until all nodes answer and one of them leads. */
+  leader(): Promise<number>;
+  /** Starts a killed node again. */
+  restart(node: number): Promise<void>;
+  /** Writes through this node without any client state, such as a back-off, from earlier calls. */
+  probe(node: number, key: string): Promise<void>;
 }
 
 export interface SystemOptions {
-  /** Put before the command line of each node, e.g. a system-call counter. */
+  /** The label of a variant in the results. */
+  readonly name?: string;
+  /** Further flags of each raftd or etcd node. */
+  readonly flags?: readonly string[];
+  /** Put before the command line of each node, such as a system call counter. */
   readonly wrapper?: (node: string) => readonly string[];
+  /** Returns the port through which peers reach a node's `port`. */
+  readonly proxy?: (port: number) => Promise<number>;
+}
+
+export type Start = (options?: SystemOptions) => Promise<Cluster>;
+
+export function leaderFirst(addresses: readonly string[], leader: number): string[] {
+  return [...addresses.slice(leader), ...addresses.slice(0, leader)];
+}
+
+/** Polls `leads` until it resolves and exactly one item is true. Returns that item's index. */
+export async function awaitLeader(name: string, leads: () => Promise<boolean[]>): Promise<number> {
+  let cause: unknown;
+  for (const end = performance.now() + 60_000; performance.now() < end; await sleep(100)) {
+    try {
+      const answers = await leads();
+      if (answers.filter(Boolean).length === 1) return answers.indexOf(true);
+    } catch (error) {
+      cause = error;
+    }
+  }
+  throw new Error(`${name} had no leader for a minute`, { cause });
 }

@@ -1,0 +1,47 @@
+package main
+
+import (
+	"go.etcd.io/etcd/clientv3"
+	"go.etcd.io/etcd/clientv3/concurrency"
+	pb "go.etcd.io/etcd/etcdserver/etcdserverpb"
+	"google.golang.org/grpc"
+)
+
+type etcd struct{ *clientv3.Client }
+
+func connectEtcd(address string) driver {
+	blocking := []grpc.DialOption{grpc.WithBlock()}
+	return etcd{must(clientv3.New(clientv3.Config{Endpoints: []string{address}, DialOptions: blocking}))}
+}
+
+func (e etcd) create(key string, value []byte) { e.put(key, value) }
+func (e etcd) put(key string, value []byte)    { must(e.Put(e.Ctx(), key, string(value))) }
+func (e etcd) get(key string)                  { must(e.Get(e.Ctx(), key)) }
+func (e etcd) close()                          { e.Close() }
+
+func (e etcd) lock(name string) (func(), func()) {
+	mutex := concurrency.NewMutex(must(concurrency.NewSession(e.Client)), name)
+	return func() { check(mutex.Lock(e.Ctx())) }, func() { check(mutex.Unlock(e.Ctx())) }
+}
+
+// Uses one stream for all renewals, because KeepAliveOnce opens a new one for each.
+func (e etcd) lease() func() {
+	request := &pb.LeaseKeepAliveRequest{ID: int64(must(e.Grant(e.Ctx(), 10)).ID)}
+	stream := must(pb.NewLeaseClient(e.ActiveConnection()).LeaseKeepAlive(e.Ctx()))
+	return func() {
+		check(stream.Send(request))
+		must(stream.Recv())
+	}
+}
+
+func (e etcd) watch(key string, onChange func()) {
+	responses := e.Watch(e.Ctx(), key, clientv3.WithCreatedNotify())
+	<-responses
+	go func() {
+		for response := range responses {
+			for range response.Events {
+				onChange()
+			}
+		}
+	}()
+}

@@ -1,0 +1,59 @@
+package main
+
+import (
+	"time"
+
+	"github.com/samuel/go-zookeeper/zk"
+)
+
+type zooKeeper struct{ *zk.Conn }
+
+type silent struct{}
+
+func (silent) Printf(string, ...interface{}) {}
+
+var everyone = zk.WorldACL(zk.PermAll)
+
+func connectZooKeeper(address string) driver {
+	// The default buffers take 3 MB per connection.
+	conn, events, err := zk.Connect([]string{address}, 30*time.Second,
+		zk.WithLogger(silent{}), zk.WithMaxConnBufferSize(16384), zk.WithMaxBufferSize(16384))
+	check(err)
+	for (<-events).State != zk.StateHasSession {
+	}
+	return zooKeeper{conn}
+}
+
+func (z zooKeeper) create(key string, value []byte) {
+	if _, err := z.Create(key, value, 0, everyone); err != zk.ErrNodeExists {
+		check(err)
+	}
+}
+
+func (z zooKeeper) put(key string, value []byte) { must(z.Set(key, value, -1)) }
+func (z zooKeeper) close()                       { z.Close() }
+func (z zooKeeper) lease() func()                { panic("ZooKeeper has no renewal call") }
+
+func (z zooKeeper) get(key string) {
+	_, _, err := z.Get(key)
+	check(err)
+}
+
+func (z zooKeeper) lock(name string) (func(), func()) {
+	z.create(name, nil)
+	lock := zk.NewLock(z.Conn, name, everyone)
+	return func() { check(lock.Lock()) }, func() { check(lock.Unlock()) }
+}
+
+// A notification has no value, so a change counts once the read that renews the watch returns.
+func (z zooKeeper) watch(key string, onChange func()) {
+	_, _, events, err := z.GetW(key)
+	check(err)
+	go func() {
+		for (<-events).Type == zk.EventNodeDataChanged {
+			_, _, events, err = z.GetW(key)
+			check(err)
+			onChange()
+		}
+	}()
+}

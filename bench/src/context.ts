@@ -1,0 +1,10 @@
+import type { Figures } from './report/figures.js';
+
+/** The settings and outputs that all measurements share. */
+export interface Context {
+  readonly figures: Figures;
+  readonly rounds: number;
+  readonly measureMs: number;
+  /** Prints a progress line. */
+  readonly say: (line: string) => void;
+}

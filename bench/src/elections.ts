@@ -1,0 +1,43 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { type Client, connect } from '@raftd/client';
+
+import type { Context } from './context.js';
+import { parallel } from './parallel.js';
+import { startRaftd } from './systems/raftd.js';
+
+const TTL_MS = 10_000;
+const CLIENTS = 20;
+
+export const ELECTIONS = {
+  held: 'Elections held before the failover',
+  lost: 'Lost, according to their holders',
+  ended: 'Grants ended, according to the cluster',
+} as const;
+
+/** Holds elections, each on its own lease, kills the Raft leader and waits longer than the TTL. */
+export async function measureElections({ figures, say }: Context, count: number): Promise<void> {
+  await using cluster = await startRaftd();
+  const { addresses } = await cluster.target();
+  const clients = await parallel(CLIENTS, CLIENTS, () => connect(addresses));
+  const electionAt = (index: number) => (clients[index % CLIENTS] as Client).election(`e${index}`);
+  const add = (row: string, value: number): void => figures.add('elections', row, 'raftd', value);
+  try {
+    const grants = await parallel(count, 1_000, (index) =>
+      electionAt(index).campaign({ ttlMs: TTL_MS }),
+    );
+    const lost = (): number => grants.filter(({ signal }) => signal.aborted).length;
+    const pid = cluster.pids()[await cluster.leader()] as number;
+    add(ELECTIONS.held, count - lost());
+    say(`${count - lost()} elections held; killing the Raft leader`);
+    process.kill(pid, 'SIGKILL');
+    await sleep(1.2 * TTL_MS);
+    const kept = await parallel(count, 1_000, async (index) => {
+      return (await electionAt(index).show())?.leader?.token === grants[index]?.token;
+    });
+    add(ELECTIONS.lost, lost());
+    add(ELECTIONS.ended, kept.filter((isKept) => !isKept).length);
+  } finally {
+    await Promise.all(clients.map((client) => client.close()));
+  }
+}

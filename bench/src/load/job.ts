@@ -1,0 +1,36 @@
+import type { ConnectOptions } from '@raftd/client';
+
+/** What a client needs to connect. It must survive JSON encoding. */
+export interface Target {
+  readonly protocol: 'raftd' | 'etcd' | 'zookeeper' | 'floor';
+  /** The endpoints, with the leader's first. */
+  readonly addresses: readonly string[];
+  readonly clientOptions?: ConnectOptions | undefined;
+}
+
+export interface Workload {
+  readonly operation: 'put' | 'get' | 'lock' | 'lock-new-lease' | 'renew' | 'watch';
+  readonly connections: number;
+  /** Workers with one request each, spread over the connections. */
+  readonly inFlight: number;
+  readonly keys: number;
+}
+
+export interface Timing {
+  readonly warmupMs: number;
+  readonly measureMs: number;
+}
+
+/**
+ * A load generator reads one job per line of stdin, as JSON. It prints `start` and `end` around the
+ * measured time, and then a `JobResult`.
+ */
+export interface Job extends Target, Workload, Timing {
+  readonly valueBytes: number;
+}
+
+export interface JobResult {
+  readonly operations: number;
+  readonly p50Ms: number;
+  readonly p99Ms: number;
+}

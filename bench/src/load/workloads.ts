@@ -1,0 +1,61 @@
+import assert from 'node:assert';
+
+import { parallel } from '../parallel.js';
+import type { Driver } from './driver.js';
+import type { Job } from './job.js';
+
+/** Runs one operation. If it resolves to a number, that is its latency in milliseconds. */
+export type Step = (turn: number) => Promise<unknown>;
+
+/** Creates the keys and watches of a job, and returns one step per worker. */
+export async function prepare(job: Job, drivers: readonly Driver[]): Promise<Step[]> {
+  const value = new Uint8Array(job.valueBytes);
+  const keyAt = (turn: number): string => `/${job.operation}-${turn % job.keys}`;
+  const driverAt = (index: number): Driver => drivers[index % drivers.length] as Driver;
+  await parallel(job.keys, 1_000, async (index) => {
+    await driverAt(0).put(keyAt(index), value);
+  });
+  const listeners = new Map<string, () => void>();
+  if (job.operation === 'watch') {
+    await parallel(drivers.length * job.keys, 1_000, (index) => {
+      const [driver, key] = [driverAt(Math.floor(index / job.keys)), keyAt(index)];
+      assert(driver.watch !== undefined);
+      return driver.watch(key, () => listeners.get(key)?.());
+    });
+  }
+  const seenByAll = (key: string): Promise<void> =>
+    new Promise((resolve) => {
+      let seen = 0;
+      listeners.set(key, () => {
+        seen += 1;
+        if (seen === drivers.length) resolve();
+      });
+    });
+  let releasedAt = performance.now();
+  return parallel(job.inFlight, 32, async (worker): Promise<Step> => {
+    const driver = driverAt(worker);
+    switch (job.operation) {
+      case 'put':
+        return (turn) => driver.put(keyAt(turn), value);
+      case 'get':
+        return (turn) => driver.get(keyAt(turn));
+      case 'renew':
+        assert(driver.lease !== undefined);
+        return driver.lease();
+      case 'watch':
+        return (turn) => Promise.all([seenByAll(keyAt(turn)), driver.put(keyAt(turn), value)]);
+      case 'lock':
+      case 'lock-new-lease': {
+        assert(driver.lock !== undefined);
+        const acquire = driver.lock('contended', job.operation === 'lock');
+        return async () => {
+          const release = await acquire();
+          const handoverMs = performance.now() - releasedAt;
+          releasedAt += handoverMs;
+          await release();
+          return handoverMs;
+        };
+      }
+    }
+  });
+}

@@ -1,0 +1,59 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { type Figure, type Figures, format, median, type Table } from './figures.js';
+import { plot } from './plot.js';
+import { targetRows } from './targets.js';
+
+const DOCS = new URL('../../../docs/', import.meta.url);
+
+const TITLES: Readonly<Record<Table, string>> = {
+  rate: 'Operations per second',
+  p50: 'Median latency, ms',
+  p99: '99th percentile latency, ms',
+  cpu: 'Server CPU per operation, µs',
+  failover: 'Write outage, ms',
+  resources: 'Resource',
+  elections: 'Count',
+};
+
+function markdown(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  if (rows.length === 0) return '';
+  const rule = head.map((_, column) => (column === 0 ? '---' : '---:'));
+  return [head, rule, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}
+
+function cell(figure: Figure | undefined): string {
+  if (figure === undefined) return '';
+  const { samples, table } = figure;
+  if (table === 'elections') return median(samples).toLocaleString('en');
+  const [low, high] = [Math.min(...samples), Math.max(...samples)].map(format);
+  return format(median(samples)) + (low === high ? '' : ` (${low}–${high})`);
+}
+
+/** The Markdown of every table that has figures, by name. */
+export function tablesOf(figures: Figures): Record<string, string> {
+  const tables = (Object.keys(TITLES) as Table[]).map((table): [string, string] => {
+    const systems = figures.names(table, 'system');
+    const rows = figures
+      .names(table, 'row')
+      .map((row) => [row, ...systems.map((system) => cell(figures.best(table, row, system)))]);
+    return [table, markdown([TITLES[table], ...systems], rows)];
+  });
+  tables.push(['targets', markdown(['raftd', 'Measured', 'Target', 'Met'], targetRows(figures))]);
+  return Object.fromEntries(tables.filter(([, text]) => text !== ''));
+}
+
+/** Redraws the plots, and replaces each `<!-- NAME -->` … `<!-- /NAME -->` part of the page. */
+export function writeDocument(figures: Figures, machine: string): void {
+  const page = new URL('benchmarks.md', DOCS);
+  const parts: Record<string, string> = { ...tablesOf(figures), machine };
+  const text = readFileSync(page, 'utf8').replace(
+    /<!-- (\w+) -->.*?<!-- \/\1 -->/gs,
+    (_, name: string) => `<!-- ${name} -->\n${parts[name] ?? 'Not measured.'}\n<!-- /${name} -->`,
+  );
+  writeFileSync(page, text);
+  mkdirSync(new URL('plots/', DOCS), { recursive: true });
+  for (const table of ['rate', 'failover'] as const) {
+    writeFileSync(new URL(`plots/${table}.svg`, DOCS), plot(figures, table, TITLES[table]));
+  }
+}

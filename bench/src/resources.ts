@@ -1,0 +1,57 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import type { Context } from './context.js';
+import { cpuMs, largestMB } from './growth/usage.js';
+import { LoadGenerator } from './load/generator.js';
+import { startRaftd } from './systems/raftd.js';
+import type { System } from './systems/system.js';
+import { PUT_MANY } from './throughput.js';
+
+export const RESOURCES = {
+  idleMemory: 'Idle memory, MB',
+  idleCpu: 'Idle CPU of three nodes, % of a core',
+  loadedMemory: 'Peak memory under puts to 1,000 keys, MB',
+  largeMemory: 'Peak memory under puts to 1,000,000 keys, MB',
+  smallCost: 'Server CPU per put at 1,000 keys, µs',
+  largeCost: 'Server CPU per put at 1,000,000 keys, µs',
+} as const;
+
+/** Measures newly started systems side by side. */
+export async function measureIdle(context: Context, systems: readonly System[]): Promise<void> {
+  const { figures, rounds, measureMs } = context;
+  await sleep(10 * measureMs);
+  for (let round = 0; round < rounds; round += 1) {
+    await Promise.all(
+      systems.map(async (system) => {
+        const before = cpuMs(system.pids());
+        await sleep(2 * measureMs);
+        const percent = (100 * (cpuMs(system.pids()) - before)) / (2 * measureMs);
+        const memory = largestMB(system.pids(), 'VmRSS');
+        figures.add('resources', RESOURCES.idleCpu, system.name, percent);
+        figures.add('resources', RESOURCES.idleMemory, system.name, memory);
+      }),
+    );
+  }
+}
+
+/** Sustained writes, which also warm up the servers for later measurements. */
+export async function measureLoaded(
+  { figures, measureMs }: Context,
+  system: System,
+): Promise<void> {
+  await using load = new LoadGenerator(system);
+  await load.run(PUT_MANY, { warmupMs: 0, measureMs: 12 * measureMs });
+  figures.add('resources', RESOURCES.loadedMemory, system.name, largestMB(system.pids(), 'VmHWM'));
+}
+
+export async function measureLargeState({ figures, measureMs }: Context): Promise<void> {
+  await using system = await startRaftd();
+  await using load = new LoadGenerator(system);
+  const add = (row: string, value: number): void => figures.add('resources', row, 'raftd', value);
+  const small = await load.run(PUT_MANY, { warmupMs: 4 * measureMs, measureMs: 4 * measureMs });
+  add(RESOURCES.smallCost, small.cpuMicros);
+  // Long enough to include a snapshot of the large state.
+  const timing = { warmupMs: 0, measureMs: 20 * measureMs };
+  add(RESOURCES.largeCost, (await load.run({ ...PUT_MANY, keys: 1_000_000 }, timing)).cpuMicros);
+  add(RESOURCES.largeMemory, largestMB(system.pids(), 'VmHWM'));
+}
