@@ -10,3 +10,4 @@ export {
   startPostgres,
   startRedis,
 } from './databases/servers.js';
+export { Certificates } from './cluster/certificates.js';

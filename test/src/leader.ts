@@ -7,8 +7,8 @@ export async function leaderOf(
   except: readonly string[] = [],
 ): Promise<string> {
   const ids = cluster.ids.filter((id) => !except.includes(id));
-  const endpoints = `ws://${ids.map((id) => cluster.address(id)).join(',')}`;
-  await using client = await connect(endpoints);
+  const endpoints = ids.map((id) => cluster.address(id));
+  await using client = await connect(endpoints, cluster.admin);
   for (;;) {
     const { nodes } = await client.status();
     for (const node of nodes) {

@@ -14,28 +14,34 @@ export const NODE_ID_PATTERN: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 export const NODE_ID_RULE =
   'use 1 to 63 letters, digits, dots, dashes and underscores, a letter or digit first';
 
-export const ADDRESS_RULE = 'use HOST:PORT or ws://HOST:PORT, with a port from 1 to 65535';
+export const ADDRESS_RULE =
+  'use HOST:PORT, ws://HOST:PORT or wss://HOST:PORT, with a port from 1 to 65535';
 
-const ADDRESS = /^(ws:\/\/)?(\[[0-9a-f:.]+\]|[^\s:/[\]=@?#,]+)(?::(\d{1,5}))?(\/[^\s?#]*)?$/i;
+const ADDRESS = /^(wss?:\/\/)?(\[[0-9a-f:.]+\]|[^\s:/[\]=@?#,]+)(?::(\d{1,5}))?(\/[^\s?#]*)?$/i;
 
 interface Endpoint extends HostPort {
   /** HOST:PORT, with an IPv6 address in brackets. */
   readonly address: string;
-  readonly hasScheme: boolean;
+  /** `ws://`, `wss://` or empty. */
+  readonly scheme: string;
   /** Empty, or a URL path without the trailing slash. */
   readonly path: string;
 }
 
-/** The one address grammar: `[ws://]HOST:PORT[/PATH]`. After `ws://` the port defaults to 80. */
+const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'ws://': '80', 'wss://': '443' };
+
+/** The one address grammar: `[ws[s]://]HOST:PORT[/PATH]`. With a scheme, the port is optional. */
 function parseEndpoint(text: string): Endpoint | undefined {
-  const [, scheme, host, digits = scheme && '80', path = ''] = ADDRESS.exec(text.trim()) ?? [];
+  const [, prefix = '', host, given, path = ''] = ADDRESS.exec(text.trim()) ?? [];
+  const scheme = prefix.toLowerCase();
+  const digits = given ?? DEFAULT_PORTS[scheme];
   const port = Number(digits);
   if (host === undefined || !(port >= 1 && port <= 65_535)) return undefined;
   return {
     host: host.replace(/^\[|\]$/g, ''),
     port,
     address: `${host}:${digits}`,
-    hasScheme: scheme !== undefined,
+    scheme,
     path: path.replace(/\/$/, ''),
   };
 }
@@ -65,8 +71,7 @@ export function normalizeEndpoints(text: string, source: string): string {
       const message = `${source}: "${item}" is not an address; ${ADDRESS_RULE}`;
       throw new UsageError('INVALID_VALUE', message);
     }
-    const { address, hasScheme, path } = endpoint;
-    return hasScheme || path !== '' ? `ws://${address}${path}` : address;
+    return endpoint.scheme + endpoint.address + endpoint.path;
   });
   if (endpoints.length > 0) return endpoints.join(',');
   throw new UsageError('INVALID_VALUE', `${source} is empty; ${ADDRESS_RULE}`);

@@ -29,7 +29,7 @@ export interface ExitCodes {
   /** The request had no effect because the cluster is unavailable. */
   readonly unavailable: number;
   readonly outcomeUnknown: number;
-  /** Reserved: no command exits with it. */
+  /** A login, a certificate or a permission check failed. */
   readonly notPermitted: number;
   /** `raftd`: address or data directory in use. */
   readonly inUse: number;

@@ -17,8 +17,8 @@ export function watchRepeatedFlags(command: Command, onRepeated: (name: string) 
       if (CONDITIONS.some((condition) => value?.split('=')[0] === `--${condition}`)) {
         throw new UsageError('INVALID_VALUE', `--${name} needs a value before ${value}`);
       }
-      // --guard collects all of its values.
-      if (values.add(value).size === 1 || name === 'guard') return;
+      const collectsAll = name === 'guard' || option.description.endsWith('(repeatable)');
+      if (values.add(value).size === 1 || collectsAll) return;
       if (CONDITIONS.includes(name)) {
         throw new UsageError('INVALID_VALUE', `--${name} has two different values; give only one`);
       }

@@ -47,6 +47,7 @@ import { toToken } from './keys/guards.js';
 import type { RecipeHost } from './recipes/host.js';
 import { type Job, schedule, type ScheduleOptions } from './recipes/schedule.js';
 import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
+import { Auth } from './operators/auth.js';
 import { serializable } from './serializable.js';
 import { observeKey, observeRange } from './watches/observe-keys.js';
 
@@ -64,6 +65,8 @@ export class Client {
   readonly #queuePositions: QueuePositions;
   /** Lists and changes the cluster's members. */
   readonly members: Members;
+  /** Manages users and roles. */
+  readonly auth: Auth;
   /** Resolves once the client is closed; never rejects. */
   readonly closed: Promise<void>;
   readonly #onClosed: () => void;
@@ -73,6 +76,7 @@ export class Client {
     this.#core = core;
     this.#queuePositions = new QueuePositions(core);
     this.members = new Members(core);
+    this.auth = new Auth(core);
     let onClosed = (): void => undefined;
     this.closed = new Promise((resolve) => {
       onClosed = resolve;

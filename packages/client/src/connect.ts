@@ -8,13 +8,15 @@ import { invalidArgument } from './errors.js';
 import { checkName } from './keys/keys.js';
 import { checkWait } from './calls/wait-limit.js';
 import { type ClientPorts, type Logger, SILENT } from './ports.js';
-import { endpointsOfProcess } from './own-process.js';
+import { authFrom, tlsFrom } from './security/environment.js';
+import { checkSecurity, type SecurityOptions } from './security/options.js';
+import { environmentOfProcess } from './own-process.js';
 import { realPorts } from './real-ports.js';
 import { serverOf, traced, type TracedOperation } from './tracing.js';
 import { checkOptions, warnIgnored } from './options/check-options.js';
 import * as shapes from './options/shapes.js';
 
-export interface ConnectOptions {
+export interface ConnectOptions extends SecurityOptions {
   /** Cancels connecting. It has no effect once the client is connected. */
   readonly signal?: AbortSignal | undefined;
   /** Timeout for reaching the first node. Default: 10,000. */
@@ -65,13 +67,21 @@ export async function connect(
   target?: ConnectTarget | undefined,
   options: ConnectOptions = {},
 ): Promise<Client> {
-  const endpoints = target ?? endpointsOfProcess();
+  const environment = environmentOfProcess();
+  const endpoints = target ?? environment['RAFTD_ENDPOINTS'];
   if (endpoints === undefined) {
     throw invalidArgument('endpoints', 'must be passed to connect() or set in RAFTD_ENDPOINTS');
   }
   checkCall(options);
   const label = options.label ?? hostname();
-  return connectWith(realPorts(options.logger ?? SILENT), endpoints, { ...options, label });
+  // Ignoring these two beside `endpoints` would connect without them.
+  const named: SecurityOptions & { endpoints: unknown } =
+    typeof endpoints === 'object' && 'endpoints' in endpoints ? endpoints : { endpoints };
+  const tls = options.tls || named.tls || tlsFrom(environment);
+  const auth = options.auth || named.auth || authFrom(environment);
+  const listed = [named.endpoints].flat().filter((text) => typeof text === 'string');
+  const ports = realPorts(options.logger ?? SILENT, checkSecurity(listed.join(), { tls, auth }));
+  return connectWith(ports, endpoints, { ...options, label, tls, auth });
 }
 
 /** Like `connect`, but with injected clocks, timers and sockets, for simulators and tests. */

@@ -35,6 +35,8 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly #closing = new AbortController();
   readonly #onHandshakeRefused = new Set<(error: RaftdError) => void>();
   readonly #connectionErrorListeners = new Set<() => void>();
+  /** The last TLS failure, and the addresses that have failed in any way since the first one. */
+  #tlsFailure: { readonly error: ErrorBody; readonly addresses: Set<string> } | undefined;
   #lastRequestId = 0;
   #lastWatchId = 0;
   /** Set if the client's cluster was replaced. */
@@ -232,8 +234,23 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.requests.connectionFailed(connection, error);
     this.keepAlive.connectionFailed(connection);
     for (const listener of [...this.#connectionErrorListeners]) listener();
-    const final = error.code === 'WRONG_CLUSTER' || error.code === 'UNSUPPORTED_VERSION';
-    if (final) this.#failConnect(fromBody(error, { attempts: this.requests.connectionErrors }));
+    const final = this.#finalError(connection, error);
+    if (final) this.#failConnect(fromBody(final, { attempts: this.requests.connectionErrors }));
+  }
+
+  /** The error that ends `connect()` early. One node with a bad certificate does not. */
+  #finalError({ address }: Connection, error: ErrorBody): ErrorBody | undefined {
+    const { code, message } = error;
+    if (code === 'TLS_FAILED' || code === 'UNAUTHENTICATED') {
+      this.ports.log.warn({ event: 'connection_refused', address, code }, message);
+    }
+    if (['WRONG_CLUSTER', 'UNSUPPORTED_VERSION', 'UNAUTHENTICATED'].includes(code)) return error;
+    if (code === 'TLS_FAILED') {
+      this.#tlsFailure = { error, addresses: this.#tlsFailure?.addresses ?? new Set() };
+    }
+    const failed = this.#tlsFailure?.addresses.add(address);
+    const haveAllFailed = failed && this.endpoints.addresses.every((one) => failed.has(one));
+    return haveAllFailed ? this.#tlsFailure?.error : undefined;
   }
 
   #failConnect(error: RaftdError): void {

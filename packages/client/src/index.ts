@@ -158,3 +158,5 @@ export {
   /** @deprecated Use `WorkerTask` from `@raftd/client/internal`. */
   type WorkerTask as KeeperTask,
 } from './internal.js';
+export type { Auth, AuthStatus, NewUser, RolePermission } from './operators/auth.js';
+export type { AuthOptions, SecurityOptions, TlsOptions } from './security/options.js';

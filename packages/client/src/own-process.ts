@@ -3,9 +3,9 @@
 /** The same exit code that `raftctl elect` uses for a lost grant. */
 const EXIT_GRANT_LOST = 120;
 
-/** The default endpoints, from the variable that `raftctl` also reads. */
-export function endpointsOfProcess(): string | undefined {
-  return process.env['RAFTD_ENDPOINTS'];
+/** The source of the default endpoints and credentials, which `raftctl` also reads. */
+export function environmentOfProcess(): Readonly<Record<string, string | undefined>> {
+  return process.env;
 }
 
 /** A monotonic clock with the same origin in all threads. */

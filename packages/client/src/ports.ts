@@ -4,6 +4,7 @@ import type {
   ClientRequest,
   ErrorBody,
   EventsFrame,
+  Hashes,
   Reply,
   WatchEndedFrame,
   Welcome,
@@ -19,6 +20,8 @@ export interface ClientPorts {
   readonly randomId: () => string;
   readonly dial: Dial;
   readonly log: Logger;
+  /** Without them, passwords and API tokens cannot be created. */
+  readonly hashes?: Hashes | undefined;
   /** Exits the process. Without it, `onStuck: 'exit'` is refused. */
   readonly endProcess?: (() => void) | undefined;
   /** Starts the keep-alive thread. Without it, `keepAlive: 'worker'` is refused. */

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
-import { DEFAULT_TRANSPORT_SETTINGS, dialClient } from '@raftd/transport';
+import { DEFAULT_TRANSPORT_SETTINGS, dialClient, hashes, type TlsDialer } from '@raftd/transport';
 import { startKeeper } from './keep-alive-thread/start-worker.js';
 import { endProcess } from './own-process.js';
 import {
@@ -11,18 +11,24 @@ import {
   TIMER_MAX_MS,
   type Timers,
 } from './ports.js';
+import type { SecurityOptions } from './security/options.js';
+import { tlsDialer } from './security/real-tls.js';
+import { withCredentials } from './security/with-credentials.js';
 
 /** The real clocks, timers, randomness and sockets. */
-export function realPorts(log: Logger): ClientPorts {
+export function realPorts(log: Logger, security: SecurityOptions = {}): ClientPorts {
+  const { tls, auth } = security;
+  const dial = dialWith(tls && tlsDialer(tls, log));
   return {
     clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
     timers: TIMERS,
     random: Math.random,
     randomId: () => randomBytes(16).toString('hex'),
-    dial,
+    dial: auth ? withCredentials(dial, auth) : dial,
+    hashes,
     log,
     endProcess,
-    startKeeper,
+    startKeeper: (task, handlers) => startKeeper({ ...task, security }, handlers),
   };
 }
 
@@ -39,13 +45,16 @@ const TIMERS: Timers = {
 };
 
 /** The transport's own timers never keep the process alive: its sockets do. */
-const dial: Dial = (options) =>
-  dialClient({
-    ...options,
-    limits: DEFAULT_WIRE_LIMITS,
-    settings: DEFAULT_TRANSPORT_SETTINGS,
-    timers: {
-      after: (delayMs, callback) => afterReading(TIMERS, delayMs, callback, { ref: false }),
-      defer: (callback) => TIMERS.defer(callback),
-    },
-  });
+const dialWith =
+  (tls: TlsDialer | undefined): Dial =>
+  (options) =>
+    dialClient({
+      ...options,
+      tls,
+      limits: DEFAULT_WIRE_LIMITS,
+      settings: DEFAULT_TRANSPORT_SETTINGS,
+      timers: {
+        after: (delayMs, callback) => afterReading(TIMERS, delayMs, callback, { ref: false }),
+        defer: (callback) => TIMERS.defer(callback),
+      },
+    });

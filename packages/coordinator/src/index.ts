@@ -1,3 +1,18 @@
+export type { Audited } from './auth/audit.js';
+export type { AuthTable } from './auth/auth-table.js';
+export type {
+  Access,
+  AuthAction,
+  AuthChange,
+  AuthRecord,
+  Lacking,
+  Permission,
+  Principal,
+  RoleRecord,
+  Secret,
+  UserRecord,
+} from './auth/records.js';
+export type { Rights } from './auth/rights.js';
 export type {
   CarriedLease,
   ClientCommand,

@@ -5,6 +5,7 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * - 2: `check-state`, snapshots and membership changes.
  * - 3: operator commands, history, shared grants, election settings, priorities and grace periods.
  * - 4: `trim`.
+ * - 5: users and roles, and commands that name their sender.
  * - 6: the commands of the etcd and HTTP APIs.
  */
 export const FEATURE_LEVEL = 6;
@@ -15,6 +16,10 @@ export const INTERVENTIONS_FROM_LEVEL = 3;
 export const SHARING_FROM_LEVEL = 3;
 export const GRACE_FROM_LEVEL = 3;
 export const TRIM_FROM_LEVEL = 4;
+export const AUTH_FROM_LEVEL = 5;
+
+/** The size of all users and roles, which fit in one reply. `apply` depends on it. */
+export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 
 /** Starts the ids of the leases that `lease-release` accepts. */

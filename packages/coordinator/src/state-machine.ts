@@ -1,4 +1,10 @@
 import { assert, assertNever } from './assert.js';
+import { type Audited, audited } from './auth/audit.js';
+import type { AuthTable } from './auth/auth-table.js';
+import { onAuthChange } from './auth/changes.js';
+import type { Principal } from './auth/records.js';
+import { checkCommand, checkQuery } from './auth/rules.js';
+import { identifySender } from './auth/sender.js';
 import type {
   CarriedLease,
   ClientCommand,
@@ -46,7 +52,7 @@ import {
   onSessionClose,
   touchByRenewal,
 } from './leases/sessions.js';
-import { CHECKS_FROM_LEVEL, DEFAULT_SETTINGS, FEATURE_LEVEL } from './settings.js';
+import { AUTH_FROM_LEVEL, CHECKS_FROM_LEVEL, DEFAULT_SETTINGS, FEATURE_LEVEL } from './settings.js';
 import { StateRestore } from './snapshot/restore.js';
 import type { SnapshotCodec } from './snapshot/snapshot-parts.js';
 import { sizeBytes } from './snapshot/snapshot-walk.js';
@@ -87,6 +93,8 @@ export interface Applied {
    * renewed each, and proposes `connectionsLost` when it closes.
    */
   readonly carried?: readonly Carried[] | undefined;
+  /** Set for administrative commands. */
+  readonly audited?: Audited | undefined;
 }
 
 const CHECKS_STATE: Applied = { result: { type: 'done' }, changes: undefined, checksState: true };
@@ -130,24 +138,41 @@ export class Coordinator {
     const result =
       logged.stamp === undefined
         ? this.#applySystem(entry, logged.command)
-        : this.#applyStamped(entry, logged.stamp, logged.command);
+        : this.#applyStamped(entry, logged.stamp, logged.command, logged.principal);
     settleElections(state, entry);
     if (logged.command.type === 'check-state') return CHECKS_STATE;
-    const { carried } = entry;
+    const { carried, audited } = entry;
     // An etcd command raised the revision without an event. Watches must still follow it.
-    if (state.revision >= entry.revision) return { result, changes: this.lastChanges, carried };
-    if (entry.events.length === 0) return { result, changes: undefined, carried };
+    if (state.revision >= entry.revision)
+      return { result, changes: this.lastChanges, carried, audited };
+    if (entry.events.length === 0) return { result, changes: undefined, carried, audited };
     state.revision = entry.revision;
     // Copy to drop the spare capacity left by `push`, since watches retain many of these arrays.
     const changes = { revision: entry.revision, events: entry.events.slice() };
     if (state.etcd !== undefined)
       state.etcd = { compacted: state.etcd.compacted, lastChanges: changes };
-    return { result, changes, carried };
+    return { result, changes, carried, audited };
   }
 
-  /** Reads the applied state without changing it. Reads of past revisions need `history`. */
-  query(query: Query, history?: ChangeHistory): QueryResult {
-    return answerQuery(this.#state, this.#cursors, query, history);
+  /**
+   * Reads the applied state without changing it. Reads of past revisions need `history`. For a
+   * client, call `queryRefusal` first.
+   */
+  query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult {
+    return answerQuery(this.#state, this.#cursors, query, history, principal);
+  }
+
+  /** Why this principal may not run the query, if authentication is on. */
+  queryRefusal(query: Query, principal: Principal | undefined): Refusal | undefined {
+    const { auth } = this.#state;
+    if (!auth.record.enabled) return undefined;
+    const rights = auth.rightsOf(principal);
+    return rights ? checkQuery(rights, query, this.#state) : { code: 'UNAUTHENTICATED' };
+  }
+
+  /** Users and roles. Undefined until every member can apply commands that name their sender. */
+  get auth(): AuthTable | undefined {
+    return this.#state.featureLevel < AUTH_FROM_LEVEL ? undefined : this.#state.auth;
   }
 
   /**
@@ -290,9 +315,16 @@ export class Coordinator {
     return settings;
   }
 
-  #applyStamped(entry: Entry, stamp: Stamp, command: ClientCommand): CommandResult {
+  #applyStamped(
+    entry: Entry,
+    stamp: Stamp,
+    command: ClientCommand,
+    principal: Principal | undefined,
+  ): CommandResult {
     const state = this.#state;
     const settings = this.#settings();
+    const unknown = identifySender(state, entry, stamp, principal);
+    if (unknown !== undefined) return refused(unknown);
     if (command.type === 'lease-renew') {
       touchByRenewal(state, entry, settings, stamp);
       return onLeaseRenew(state, entry, stamp.session, command);
@@ -313,6 +345,14 @@ export class Coordinator {
     command: Exclude<ClientCommand, { type: 'lease-renew' | 'session-close' }>,
   ): CommandResult {
     const state = this.#state;
+    const act = audited(state, stamp, command);
+    entry.audited = act && {
+      ...act,
+      user: entry.user,
+      atWallMs: entry.timeMs + state.wallOffsetMs,
+    };
+    const denial = entry.rights && checkCommand(entry.rights, command, state);
+    if (denial !== undefined) return refused(denial);
     if ('guards' in command) {
       const refusal =
         guardRefusal(state, command.guards) ??
@@ -356,6 +396,8 @@ export class Coordinator {
         return onBind(state, entry, settings, command);
       case 'election-configure':
         return onConfigure(state, entry, settings, command);
+      case 'auth-change':
+        return onAuthChange(state, entry, command);
       case 'session-touch':
         return { type: 'done' };
       /* v8 ignore next */

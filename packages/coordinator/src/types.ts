@@ -124,6 +124,7 @@ export type InterventionCause = 'evicted' | 'transferred' | 'paused' | 'resumed'
 /** An operator action and the reason given for it. */
 export interface Intervention {
   readonly cause: InterventionCause;
+  readonly user?: string | undefined;
   readonly reason: string;
 }
 
@@ -144,6 +145,8 @@ export interface HandOver {
   /** Undefined if there was no immediate successor. */
   readonly to: PastLeader | undefined;
   readonly cause: HandOverCause;
+  /** The user who evicted, transferred, paused or resumed, unless the client was anonymous. */
+  readonly user?: string | undefined;
   /** The operator's reason, or an empty string. */
   readonly reason: string;
   readonly atMs: number;

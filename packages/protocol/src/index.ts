@@ -1,4 +1,19 @@
 export type {
+  Access,
+  Audited,
+  AuthAction,
+  AuthChange,
+  AuthRecord,
+  AuthTable,
+  Permission,
+  Principal,
+  Rights,
+  Secret,
+} from '@raftd/coordinator';
+export type { Credentials, Remote } from './frames/credentials.js';
+export { CREDENTIAL_CHARS_MAX, formatApiToken, parseApiToken } from './frames/credentials.js';
+export { ACCESSES } from './records/auth.js';
+export type {
   ByteString,
   CampaignId,
   CampaignState,
@@ -74,6 +89,7 @@ export {
   decodeCommand,
   encodeClientCommand,
   encodeCommand,
+  withPrincipal,
 } from './commands/command-codec.js';
 export { ETCD_TXN_DEPTH_MAX, etcdBytes } from './commands/etcd.js';
 export type { Decoded } from './wire/decoded.js';
@@ -140,6 +156,7 @@ export type {
   ClientConnection,
   ClientDialHandlers,
   ClientHandlers,
+  Hashes,
   Logger,
   PeerHandlers,
   SnapshotFetchOptions,

@@ -10,6 +10,7 @@ import type {
   WatchEndedFrame,
   Welcome,
 } from './frames/frames.js';
+import type { Remote } from './frames/credentials.js';
 import type { PeerHello, PeerReport, SnapshotRequest } from './frames/lanes.js';
 import type { RefusedRequest } from './frames/requests.js';
 
@@ -59,8 +60,19 @@ export interface SnapshotStream {
   onClosed(callback: () => void): void;
 }
 
+/** The hash functions for API tokens and passwords. All results are hexadecimal. */
+export interface Hashes {
+  /** A fast one-way hash, for random keys. */
+  digest(key: string): string;
+  /** A fast hash with a key that only this process knows. */
+  fingerprint(text: string): string;
+  /** Derives a key from a password, slowly and off the event loop. Undefined if that fails. */
+  derive(password: string, salt: string, done: (key: string | undefined) => void): void;
+}
+
 /** One client's connection as the server sees it. */
 export interface ClientConnection {
+  readonly remote?: Remote | undefined;
   send(frame: ServerToClientFrame): void;
   /** Bytes queued for sending. */
   bufferedBytes(): number;

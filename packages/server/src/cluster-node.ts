@@ -9,6 +9,8 @@ import {
   type StateCheck,
 } from '@raftd/protocol';
 import type { ClusterIdentity, Entry, Message, NodeId, Snapshot, SnapshotFetch } from '@raftd/raft';
+import { AccessControl } from './auth/access-control.js';
+import { UserBacklog } from './auth/user-backlog.js';
 import type { NodeFault } from './faults.js';
 import { Members } from './membership/members.js';
 import type { PeerAnnouncements } from './membership/peer-announcements.js';
@@ -57,6 +59,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly #reports: PeerReports;
   readonly #checks: StateChecks;
   readonly #quota: StateQuota;
+  readonly #access: AccessControl;
+  readonly #backlog = new UserBacklog();
   readonly #leaseConnections = new LeaseConnections();
   readonly #administration: Administration;
   /** Whether the node has been up to date at least once since it started. */
@@ -81,14 +85,12 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     const clusterClock = new ClusterClock();
     this.#quota = new StateQuota(ports, announcements);
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
-    const answers = new ReplyQueue(
-      { query: (query) => machine.query(query, this.#watches.history) },
-      limits,
-    );
+    this.#watches = new Watches(limits);
+    this.#access = new AccessControl(options, ports, connections, this.#watches);
+    const answers = new ReplyQueue(this.#access, limits);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
     this.#reads = new Reads(answers, options.reads, readTimeoutMs);
-    this.#watches = new Watches(limits);
     const onFault = (fault: NodeFault): void => this.#fail(fault);
     this.#reports = new PeerReports(id, ports);
     const onChecked = (check: StateCheck): void => this.#reports.checked(check);
@@ -100,6 +102,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       this.#leadership,
       this.#checks,
       this.#leaseConnections,
+      this.#access,
     );
     this.#replica = new Replica(createRaft(options, ports, identity), ports, clusterClock, this);
     this.members = new Members({ id, incarnation }, identity, this.#replica, {
@@ -126,7 +129,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       replica: this.#replica,
       checks: this.#checks,
       isServing: () => this.#leadership.serving,
-      hasState: () => this.#hasState(),
+      hasState: () => this.hasState(),
       proposeCheck: () => this.#leadership.proposeCheck(this.#replica),
       // A new leader that is not serving yet must not redirect clients to itself.
       otherLeader: () => (this.#replica.role === 'leader' ? undefined : this.leaderHint()),
@@ -146,11 +149,13 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       watches: this.#watches,
       administration: this.#administration,
       quota: this.#quota,
+      access: this.#access,
+      backlog: this.#backlog,
       shortOfSpace: () => this.#reports.shortOfSpace,
       leaderHint: () => this.leaderHint(),
       isLeftBehind: () => this.#isLeftBehind(clock.monotonicMs()),
       isUpToDate: () => this.#isUpToDate(),
-      hasState: () => this.#hasState(),
+      hasState: () => this.hasState(),
       status: () => this.status(),
     });
   }
@@ -285,6 +290,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
 
   afterPump(nowMs: number): void {
     this.#quota.settle(this.#replica.appliedIndex);
+    this.#backlog.settle(this.#replica.appliedIndex);
     this.#observe(nowMs);
     this.#flush();
   }
@@ -303,6 +309,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#administration.onLeadershipStopped();
     this.#leaseConnections.clear();
     this.#quota.settle(Number.POSITIVE_INFINITY);
+    this.#backlog.settle(Number.POSITIVE_INFINITY);
   }
 
   #observe(nowMs: number): void {
@@ -398,7 +405,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   /**
    * Whether stale reads are allowed. During a restore, other nodes are known to have newer data.
    */
-  #hasState(): boolean {
+  hasState(): boolean {
     return this.#caughtUp && !this.#replica.isRestoring;
   }
 

@@ -28,3 +28,4 @@ export type {
   StateSnapshot,
 } from './snapshots/snapshot-ports.js';
 export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';
+export type { Login } from './auth/logins.js';

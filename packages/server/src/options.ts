@@ -38,6 +38,8 @@ export interface ServerOptions {
   /** Derives the cluster id. Must be collision-resistant and the same on every node. */
   readonly hash: (text: string) => string;
   readonly limits: ServerLimits;
+  /** The transport accepts only TLS, so joining requires a node certificate. */
+  readonly requiresTls?: boolean;
 }
 
 /** Resource limits. */
@@ -46,6 +48,8 @@ export interface ServerLimits {
   readonly stateQuotaBytes?: number;
   /** Client connections at once. More fail with TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
+  /** How many of them one user may have. Default: all. */
+  readonly connectionsPerUserMax?: number;
   /** How many of them may be relayed, which takes a second socket. Default: all. */
   readonly relaysMax?: number;
   /** Requests of one connection that wait for their reply. More fail with TOO_MANY_REQUESTS. */

@@ -1,4 +1,6 @@
 import type {
+  Audited,
+  AuthTable,
   Carried,
   CarriedLease,
   ChangeHistory,
@@ -9,11 +11,13 @@ import type {
   ClientRequest,
   CommandResult,
   Growth,
+  Hashes,
   Logger,
   MemberAddress,
   MemoryUse,
   PeerAddress,
   PeerReport,
+  Principal,
   Query,
   QueryResult,
   Refusal,
@@ -54,6 +58,8 @@ export interface Ports {
   readonly machine: StateMachine;
   readonly log: Logger;
   readonly checksum: Checksum;
+  /** Without them, every API token and password is refused. */
+  readonly hashes?: Hashes;
   /** Exits the process after an unrecoverable error, such as a disk failure. */
   readonly fatal: (error: Error) => void;
   /** Replaces `new Raft(…)`, so that the simulator can observe the instance. */
@@ -121,8 +127,13 @@ export interface StateMachine {
     readonly checksState?: boolean;
     /** Changes to leases with a grace period. */
     readonly carried?: readonly Carried[] | undefined;
+    /** Set for administrative commands. */
+    readonly audited?: Audited | undefined;
   };
-  query(query: Query, history?: ChangeHistory): QueryResult;
+  query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult;
+  /** Users and roles apply only to a machine that has both of these. */
+  queryRefusal?(query: Query, principal: Principal | undefined): Refusal | undefined;
+  readonly auth?: AuthTable | undefined;
   /** The changes of the current revision, if the state includes them. */
   readonly lastChanges?: Changes | undefined;
   /**

@@ -1,5 +1,6 @@
 import { type ClientHello, errorBody, type ErrorBody, type NodeStatus } from '@raftd/protocol';
 import { type ClusterIdentity, NO_TERM, type NodeId } from '@raftd/raft';
+import { type Login, Logins } from './auth/logins.js';
 import { ClusterNode } from './cluster-node.js';
 import { BootstrapPhase } from './membership/bootstrap-phase.js';
 import { PeerAnnouncements } from './membership/peer-announcements.js';
@@ -12,6 +13,7 @@ import { Relay } from './requests/relay.js';
 /** A raftd node. It bootstraps a new data directory, then runs the replica. */
 export class Server {
   readonly peerHandlers: PeerHandlers;
+  readonly logins: Logins;
   readonly #options: ServerOptions;
   readonly #ports: Ports;
   readonly #bootstrap: BootstrapPhase;
@@ -24,6 +26,7 @@ export class Server {
   constructor(options: ServerOptions, ports: Ports) {
     this.#options = options;
     this.#ports = ports;
+    this.logins = new Logins(ports, () => this.#node?.clusterTimeMs() !== undefined);
     this.#connections = new Connections(options.limits, () => this.#node?.wake());
     const members = options.members.map((member) => member.id);
     this.#announcements = new PeerAnnouncements(members, options.id, {
@@ -107,6 +110,11 @@ export class Server {
     return this.#node.clusterTimeMs() === undefined ? 'the node is catching up' : undefined;
   }
 
+  /** False until the node has caught up once. Before that, its users and roles may be outdated. */
+  hasState(): boolean {
+    return this.#node?.hasState() === true;
+  }
+
   status(): NodeStatus {
     if (this.#node !== undefined) return this.#node.status();
     const { id, address, members, version } = this.#options;
@@ -148,12 +156,24 @@ export class Server {
   #onClientHello(connection: Connection, hello: ClientHello): void {
     const refusal = this.#refuseClient(hello);
     const node = this.#node;
+    if (refusal !== undefined) return connection.close(refusal);
+    if (node === undefined) return connection.close(this.#notFormed());
+    if (connection.remote?.node !== undefined && hello.forwarded)
+      connection.remote = hello.forwarded;
+    this.logins.login(connection.remote, hello.credentials, (login) => {
+      if ('code' in login) connection.close(login);
+      else if (connection.open) this.#onLogin(connection, node, hello, login);
+    });
+  }
+
+  #onLogin(connection: Connection, node: ClusterNode, hello: ClientHello, login: Login): void {
+    const refusal = login.principal && this.#connections.assign(connection, login.principal);
+    if (hello.credentials?.password !== undefined) connection.issuedToken = login.token;
     const { target = this.#options.id } = hello;
     const dial = this.#ports.peers.dialClient?.bind(this.#ports.peers);
     if (refusal !== undefined) connection.close(refusal);
-    else if (node === undefined) connection.close(this.#notFormed());
     else if (target !== this.#options.id && dial !== undefined) {
-      this.#relay(connection, node, target, dial);
+      this.#relay(connection, node, target, dial, login);
     } else {
       connection.sendWelcome({
         type: 'welcome',
@@ -168,7 +188,13 @@ export class Server {
   }
 
   /** A client names a member, never an address: a relay reaches nothing outside the cluster. */
-  #relay(connection: Connection, node: ClusterNode, id: NodeId, dial: DialClient): void {
+  #relay(
+    connection: Connection,
+    node: ClusterNode,
+    id: NodeId,
+    dial: DialClient,
+    { token }: Login,
+  ): void {
     const { connectionsMax, relaysMax = connectionsMax } = this.#options.limits;
     const address = node.members.addressOf(id);
     if (address === undefined) {
@@ -179,7 +205,10 @@ export class Server {
       const { clusterId } = node.identity;
       const { timers } = this.#ports;
       const target = { id, address };
-      this.#relays.set(connection, new Relay({ connection, target, clusterId, dial, timers }));
+      this.#relays.set(
+        connection,
+        new Relay({ connection, target, clusterId, dial, timers, token }),
+      );
     }
   }
 

@@ -18,9 +18,10 @@ import { KeepAlive } from './keep-alive.js';
 import type { Timers } from './ports.js';
 import { pendingLookup } from './resolver.js';
 import type { TransportSettings } from './settings.js';
-import { dial, type NamedCloseSocket, socketLimits } from './web-socket.js';
+import { TLS_REQUIRED_HEADER, tlsRequired } from './tls/problems.js';
+import { dial, type DialSecurity, type NamedCloseSocket, socketLimits } from './web-socket.js';
 
-export interface ClientDialOptions {
+export interface ClientDialOptions extends DialSecurity {
   /** HOST:PORT, or HOST:PORT/PATH behind a reverse proxy. */
   readonly address: string;
   readonly hello: ClientHello;
@@ -47,9 +48,8 @@ export interface ClientDial {
 /** Connects in the background. A connection failure is reported through `onClose`. */
 export function dialClient(options: ClientDialOptions): ClientDial {
   const { address, limits, settings, timers, handlers } = options;
-  const socket = dial(address, '/client', {
-    ...socketLimits(limits.frameBytesMax, settings.closeTimeoutMs),
-  });
+  const socketOptions = socketLimits(limits.frameBytesMax, settings.closeTimeoutMs);
+  const socket = dial(address, '/client', socketOptions, options);
   if (socket !== undefined) return new Dialled(options, socket);
   const error = errorBody('INVALID_ARGUMENT', `${address} is not HOST:PORT`, { address });
   timers.defer(() => handlers.onClose(error));
@@ -184,7 +184,8 @@ class Dialled implements ClientDial {
     const status = response.statusCode ?? 0;
     const message = `${address} refused the connection with HTTP status ${status}`;
     const code = status === 503 ? 'TOO_MANY_CONNECTIONS' : 'UNAVAILABLE';
-    this.#frames.terminate(errorBody(code, message, { address, status }));
+    const error = errorBody(code, message, { address, status });
+    this.#frames.terminate(TLS_REQUIRED_HEADER in response.headers ? tlsRequired(address) : error);
     request.destroy();
   }
 
@@ -192,6 +193,9 @@ class Dialled implements ClientDial {
     this.#cancelHandshake();
     this.#keepAlive?.stop();
     const error = this.#goodbye ?? endError(end, this.#options.address);
-    this.#options.handlers.onClose(error);
+    const isMismatch = ['NOT_TLS', 'TLS_REQUIRED'].includes(String(error.details['reason']));
+    // The next dial switches between TLS and plain text, so it can succeed.
+    const isTemporary = isMismatch && this.#options.tls?.isOptional === true;
+    this.#options.handlers.onClose(isTemporary ? { ...error, code: 'UNAVAILABLE' } : error);
   }
 }

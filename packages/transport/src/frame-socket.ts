@@ -2,6 +2,7 @@ import { errorBody, type ErrorBody, type ProtocolVersion, versionOf } from '@raf
 import { WebSocket } from 'ws';
 import { closeCode, closeReason } from './close-reason.js';
 import type { Timers } from './ports.js';
+import { tlsError } from './tls/problems.js';
 import { type NamedCloseSocket, receivedBytes } from './web-socket.js';
 
 export type Goodbye = (error: ErrorBody, version: ProtocolVersion) => Uint8Array;
@@ -131,7 +132,9 @@ export function endError(end: SocketEnd, address: string): ErrorBody {
     const isDns = 'syscall' in end.failure && end.failure.syscall === 'getaddrinfo';
     const cause = isDns ? `the DNS lookup failed with ${code}` : end.failure.message || code;
     const message = `${address} cannot be reached: ${cause}`;
-    return errorBody('UNAVAILABLE', message, { address, reason: code });
+    return (
+      tlsError(end.failure, address) ?? errorBody('UNAVAILABLE', message, { address, reason: code })
+    );
   }
   const details = { address, closeCode: end.code, reason: end.reason };
   return errorBody('UNAVAILABLE', `${address} closed the connection (${end.code})`, details);

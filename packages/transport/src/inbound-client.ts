@@ -6,6 +6,7 @@ import {
   type ErrorBody,
   openClientFrame,
   oversizeReply,
+  type Remote,
   type ServerToClientFrame,
   type WireLimits,
 } from '@raftd/protocol';
@@ -20,6 +21,7 @@ import type { NamedCloseSocket } from './web-socket.js';
 export interface InboundClientOptions {
   readonly socket: NamedCloseSocket;
   readonly stream: Duplex;
+  readonly remote: Remote;
   readonly unfinished: UnfinishedFrames;
   readonly scheduler: ClientScheduler;
   readonly limits: WireLimits;
@@ -67,6 +69,10 @@ export class InboundClient implements ClientConnection {
       unfinished,
       take: (frame) => this.#onFrame(frame),
     });
+  }
+
+  get remote(): Remote {
+    return this.#options.remote;
   }
 
   send(frame: ServerToClientFrame): void {

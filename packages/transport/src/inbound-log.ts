@@ -32,6 +32,15 @@ export class InboundLog {
     );
   }
 
+  loginRefused(address: string | undefined, { message: reason, details }: ErrorBody): void {
+    const unsaid = this.#takeLine();
+    if (unsaid === undefined) return;
+    this.#log.warn(
+      { event: 'login_refused', user: details['name'], address, reason, ...unsaid },
+      'refused a login',
+    );
+  }
+
   goodbye(peer: string, error: ErrorBody): void {
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;

@@ -21,6 +21,8 @@ import type { NamedCloseSocket } from './web-socket.js';
 export interface InboundPeerOptions {
   readonly socket: NamedCloseSocket;
   readonly stream: Duplex;
+  /** The id in the peer's certificate. Undefined without TLS. */
+  readonly certified: string | undefined;
   readonly unfinished: UnfinishedFrames;
   readonly limits: WireLimits;
   readonly settings: TransportSettings;
@@ -83,8 +85,12 @@ export class InboundPeer {
   }
 
   #onHello(hello: PeerHello): void {
-    const { handlers } = this.#options;
-    const error = handlers.onHello(hello);
+    const { id } = hello.from;
+    const { handlers, certified = id } = this.#options;
+    const error =
+      certified === id
+        ? handlers.onHello(hello)
+        : errorBody('TLS_FAILED', `node ${id} presented a certificate that names ${certified}`);
     if (error !== undefined) {
       this.#logAndRefuse(error);
       return;

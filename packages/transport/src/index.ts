@@ -17,3 +17,12 @@ export type {
 export type { TransportSettings } from './settings.js';
 export { DEFAULT_TRANSPORT_SETTINGS } from './settings.js';
 export type { ClientDialHandlers, SnapshotFetchOptions, SnapshotResult } from '@raftd/protocol';
+export type { Caller, Gateway, HttpRoute, Presented } from './gateway.js';
+export { parseAuthorization, presentedBy } from './gateway.js';
+export { hashes } from './hashes.js';
+export { dialLocal } from './local-dial.js';
+export type { ListenerTls } from './port-multiplexer.js';
+export type { LoadedCertificates, Pems, TlsSources } from './tls/certificates.js';
+export { CertificateError, isSamePems, loadCertificates, readPems } from './tls/certificates.js';
+export { commonName, isServerCertificate, NODE_UNIT, remoteOf } from './tls/identity.js';
+export { TlsDialer } from './tls/tls-dialer.js';

@@ -1,10 +1,12 @@
-import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
   chooseSubprotocol,
   describeError,
   errorBody,
   type ErrorBody,
+  type Remote,
   type WireLimits,
 } from '@raftd/protocol';
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
@@ -14,6 +16,8 @@ import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
 import { InboundClient } from './inbound-client.js';
 import { InboundLog } from './inbound-log.js';
 import { InboundPeer } from './inbound-peer.js';
+import type { HttpRoute } from './gateway.js';
+import { type ListenerTls, PortMultiplexer } from './port-multiplexer.js';
 import type {
   ClientConnection,
   ClientHandlers,
@@ -23,6 +27,14 @@ import type {
   Timers,
 } from './ports.js';
 import type { TransportSettings } from './settings.js';
+import {
+  certificateRefusal,
+  isEncrypted,
+  NODE_UNIT,
+  remoteOf,
+  verifiedCertificate,
+} from './tls/identity.js';
+import { TLS_REQUIRED_HEADER } from './tls/problems.js';
 import { UnfinishedFrames } from './unfinished-frames.js';
 import { NamedCloseSocket, socketLimits } from './web-socket.js';
 
@@ -38,6 +50,11 @@ export interface ListenerOptions {
   readonly client: (connection: ClientConnection) => ClientHandlers;
   /** Why the node cannot serve clients, or undefined if it can. Enables the health probes. */
   readonly notReady?: () => string | undefined;
+  /** Tried in order for each HTTP/1 request that is not a WebSocket upgrade. */
+  readonly routes?: readonly HttpRoute[];
+  /** Receives each HTTP/2 connection, unread. `close` destroys those that are still open. */
+  readonly http2?: ((socket: Socket) => void) | undefined;
+  readonly tls?: ListenerTls | undefined;
   readonly timers: Timers;
   readonly clock: Clock;
   readonly log: Logger;
@@ -71,6 +88,11 @@ export function createListener(options: ListenerOptions): Listener {
 /** Extra sockets for peers, pending handshakes and 503 responses. */
 const SPARE_SOCKETS = 1_024;
 
+const NOT_A_NODE = errorBody(
+  'TLS_FAILED',
+  `/peer requires a node certificate, with the usage serverAuth and OU=${NODE_UNIT}`,
+);
+
 interface Inbound {
   refuse(error: ErrorBody): void;
 }
@@ -78,6 +100,7 @@ interface Inbound {
 class NodeListener implements Listener {
   readonly #options: ListenerOptions;
   readonly #http: Server;
+  readonly #multiplexer: PortMultiplexer;
   readonly #upgrades: UpgradeServer<typeof NamedCloseSocket>;
   readonly #admission: Admission;
   readonly #unfinished: UnfinishedFrames;
@@ -111,9 +134,17 @@ class NodeListener implements Listener {
     });
     // Sockets that never upgrade also count, until the header timeout closes them.
     this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
-    this.#http.on('request', (request, response) =>
-      answerHttp(request, response, options.notReady),
-    );
+    // The HTTP server listens and counts sockets, but reads only those that are passed back to it.
+    const [http1] = this.#http.listeners('connection') as [(socket: Socket) => void];
+    this.#multiplexer = new PortMultiplexer({
+      tls: options.tls,
+      timeoutMs: handshakeTimeoutMs,
+      http1: http1.bind(this.#http),
+      http2: options.http2,
+    });
+    this.#http.off('connection', http1);
+    this.#http.on('connection', (socket) => this.#multiplexer.accept(socket));
+    this.#http.on('request', (request, response) => this.#onRequest(request, response));
     this.#http.on('upgrade', (request, socket, head) => this.#onUpgrade(request, socket, head));
     this.#http.on('clientError', (_error, socket) => endWith(socket, 400, 'not HTTP'));
   }
@@ -154,10 +185,50 @@ class NodeListener implements Listener {
     for (const inbound of this.#connections) inbound.refuse(error);
     this.#http.close(() => done());
     this.#http.closeAllConnections();
+    this.#multiplexer.close();
+  }
+
+  #onRequest(request: IncomingMessage, response: ServerResponse): void {
+    const { socket } = request;
+    if (this.#refusePlain(socket)) return;
+    const invalid = this.#checkCertificate(socket);
+    if (invalid !== undefined) return endWith(socket, 403, invalid.message);
+    const { routes = [], notReady } = this.#options;
+    if (!routes.some((route) => route(request, response))) answerHttp(request, response, notReady);
+  }
+
+  /** Returns true if it closed the connection because it is not encrypted. */
+  #refusePlain(socket: Socket): boolean {
+    if (this.#options.tls?.optional !== false || isEncrypted(socket)) return false;
+    endWith(socket, 400, 'this port requires TLS: use https:// or wss://', [
+      `${TLS_REQUIRED_HEADER}: 1`,
+    ]);
+    return true;
+  }
+
+  /** Returns true if it closed a TLS connection because it has no valid node certificate. */
+  #refusePeer(socket: Socket): boolean {
+    if (!isEncrypted(socket) || this.#remoteOf(socket).node !== undefined) return false;
+    const error = certificateRefusal(socket) ?? NOT_A_NODE;
+    this.#inboundLog.refused(undefined, error);
+    endWith(socket, 403, error.message, [`raftd-reason: ${error.message.replace(/[^ -~]/g, '?')}`]);
+    return true;
+  }
+
+  #checkCertificate(socket: Socket): ErrorBody | undefined {
+    const error = certificateRefusal(socket);
+    if (error !== undefined) this.#inboundLog.loginRefused(socket.remoteAddress, error);
+    return error;
+  }
+
+  #remoteOf(socket: Socket): Remote {
+    const isMember = (id: string): boolean => this.#options.tls?.isMember(id) === true;
+    return remoteOf(socket.remoteAddress ?? '', verifiedCertificate(socket), isMember);
   }
 
   #onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on('error', () => socket.destroy());
+    if (this.#refusePlain(request.socket)) return;
     const path = pathOf(request);
     const refusal = upgradeRefusal(request, path);
     if (refusal !== undefined) {
@@ -165,6 +236,7 @@ class NodeListener implements Listener {
       return;
     }
     const isPeer = path === '/peer';
+    if (isPeer && this.#refusePeer(request.socket)) return;
     const full = this.#closing
       ? errorBody('SHUTTING_DOWN', 'this node is shutting down')
       : isPeer
@@ -191,18 +263,19 @@ class NodeListener implements Listener {
     });
     this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
       upgraded = true;
-      if (isPeer) this.#openPeer(webSocket, socket);
-      else this.#openClient(webSocket, socket);
+      if (isPeer) this.#openPeer(webSocket, request.socket);
+      else this.#openClient(webSocket, request.socket);
     });
   }
 
-  #openClient(socket: NamedCloseSocket, stream: Duplex): void {
+  #openClient(socket: NamedCloseSocket, stream: Socket): void {
     const { limits, settings, timers, client } = this.#options;
     const inbound = new InboundClient({
       socket,
       stream,
       unfinished: this.#unfinished,
       scheduler: this.#scheduler,
+      remote: this.#remoteOf(stream),
       limits,
       settings,
       timers,
@@ -215,9 +288,11 @@ class NodeListener implements Listener {
     });
     const entry: Inbound = { refuse: (error) => inbound.close(error) };
     this.#connections.add(entry);
+    const invalid = this.#checkCertificate(stream);
+    if (invalid !== undefined) inbound.close(invalid);
   }
 
-  #openPeer(socket: NamedCloseSocket, stream: Duplex): void {
+  #openPeer(socket: NamedCloseSocket, stream: Socket): void {
     const { limits, settings, timers, peer } = this.#options;
     let lane: string | undefined;
     const inbound = new InboundPeer({
@@ -229,6 +304,7 @@ class NodeListener implements Listener {
       timers,
       log: this.#inboundLog,
       handlers: peer,
+      certified: this.#remoteOf(stream).node,
       onHandshakeDone: () => this.#admission.handshakeDone(),
       onAdmitted: (hello) => {
         lane = `${hello.lane}/${hello.from.id}`;

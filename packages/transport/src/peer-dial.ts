@@ -13,6 +13,7 @@ import { endError, FrameSocket, type SocketEnd } from './frame-socket.js';
 import { KeepAlive } from './keep-alive.js';
 import type { PeerContext } from './ports.js';
 import { pendingLookup } from './resolver.js';
+import { TLS_REQUIRED_HEADER } from './tls/problems.js';
 import { dial, type NamedCloseSocket, socketLimits, zeroMask } from './web-socket.js';
 
 export interface PeerDialOptions extends PeerContext {
@@ -30,11 +31,12 @@ export interface PeerDialOptions extends PeerContext {
 
 /** Connects in the background. Returns undefined if the address is invalid. */
 export function dialPeer(options: PeerDialOptions): PeerDial | undefined {
-  const { peer, limits, settings } = options;
-  const socket = dial(peer.address, '/peer', {
+  const { peer, limits, settings, tls } = options;
+  const socketOptions = {
     ...socketLimits(limits.frameBytesMax, settings.closeTimeoutMs),
     generateMask: zeroMask,
-  });
+  };
+  const socket = dial(peer.address, '/peer', socketOptions, { tls, node: peer.id });
   return socket === undefined ? undefined : new PeerDial(options, socket);
 }
 
@@ -49,6 +51,20 @@ export class PeerDial {
   constructor(options: PeerDialOptions, socket: NamedCloseSocket) {
     this.#options = options;
     const { peer, lane, settings, timers, handlers } = options;
+    socket.on('unexpected-response', (request, { headers, statusCode }) => {
+      this.#frames.terminate(
+        TLS_REQUIRED_HEADER in headers
+          ? errorBody('TLS_FAILED', `${peer.id} requires TLS; start this node with --tls-cert`)
+          : errorBody(
+              'UNAVAILABLE',
+              String(
+                headers['raftd-reason'] ??
+                  `${peer.address} answered with HTTP status ${statusCode}`,
+              ),
+            ),
+      );
+      request.destroy();
+    });
     this.#frames = new FrameSocket({
       socket,
       timers,

@@ -114,9 +114,9 @@ class LanedNetwork implements PeerNetwork {
   }
 
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial {
-    const { limits, settings, timers } = this.#options;
+    const { limits, settings, timers, tls } = this.#options;
     const address = this.#currentAddress(to);
-    return dialClient({ address, hello, handlers, limits, settings, timers });
+    return dialClient({ address, hello, handlers, limits, settings, timers, tls, node: to.id });
   }
 
   /** The address that the control link uses. A peer may have moved from the one in the log. */

@@ -7,6 +7,7 @@ import type {
   WireLimits,
 } from '@raftd/protocol';
 import type { TransportSettings } from './settings.js';
+import type { TlsDialer } from './tls/tls-dialer.js';
 
 export type {
   ClientConnection,
@@ -34,4 +35,5 @@ export interface PeerContext {
   readonly limits: WireLimits;
   readonly settings: TransportSettings;
   readonly log: Logger;
+  readonly tls?: TlsDialer | undefined;
 }

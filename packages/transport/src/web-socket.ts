@@ -2,6 +2,7 @@ import { errorBody, type ErrorBody, SUBPROTOCOLS } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from './resolver.js';
+import type { TlsDialer } from './tls/tls-dialer.js';
 
 /** `ws` options for both sides. Some are missing from its published types. */
 export interface SocketLimits {
@@ -65,17 +66,27 @@ export function zeroMask(mask: Buffer): void {
   mask.fill(0);
 }
 
+export interface DialSecurity {
+  readonly tls?: TlsDialer | undefined;
+  /** The node id that the other side's certificate must name. Default: the dialed host. */
+  readonly node?: string | undefined;
+}
+
 /** Starts connecting. Returns undefined if the address is invalid. */
 export function dial(
   address: string,
   path: string,
   options: ClientOptions,
+  { tls, node }: DialSecurity = {},
 ): NamedCloseSocket | undefined {
-  const url = `ws://${address}${path}`;
+  const secure: object | undefined = tls?.optionsFor(address, node);
+  const url = `${secure ? 'wss' : 'ws'}://${address}${path}`;
   if (!URL.canParse(url)) return undefined;
   // `ws` passes options that it does not know to `http.request`.
-  const withLookup = { ...options, lookup };
-  return new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
+  const withLookup = { ...options, ...secure, lookup };
+  const socket = new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
+  tls?.observe(address, socket);
+  return socket;
 }
 
 /** Returns a binary message's bytes, or undefined for a text message. */

@@ -56,7 +56,7 @@ async function olderNode(greeting: Uint8Array): Promise<{
 
 test('two current nodes use the newest version', async () => {
   const node = await startNode(n1);
-  expect((await rawSocket(node.address, '/client')).socket.protocol).toBe('raftd.v3');
+  expect((await rawSocket(node.address, '/client')).socket.protocol).toBe('raftd.v4');
 });
 
 test('a peer of version 1 is answered in its version, and heard', async () => {

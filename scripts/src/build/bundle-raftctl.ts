@@ -7,7 +7,15 @@ import { licensesOf } from './licenses.js';
 const DIRECTORY = 'packages/cli/dist/raftctl';
 
 /** Native or large libraries that only a few commands load. */
-const EXTERNAL = ['@humanwhocodes/momoa', 'level', 'pino', 'yaml', 'zod'];
+const EXTERNAL = [
+  '@humanwhocodes/momoa',
+  '@peculiar/x509',
+  'level',
+  'pino',
+  'reflect-metadata',
+  'yaml',
+  'zod',
+];
 
 /** Built-in modules that take time to load and that most commands import but never use. */
 const RARELY_USED =

@@ -1,7 +1,11 @@
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { connect, type ConnectOptions } from '@raftd/client';
+
+import { Certificates } from './certificates.js';
 import { NodeExited, NodeProcess } from './node-process.js';
 import { allocatePorts } from './ports.js';
 
@@ -10,6 +14,8 @@ const PORT_TRIES = 5;
 
 export interface ClusterOptions {
   readonly nodes: number;
+  /** Creates certificates, requires TLS and turns authentication on, with the user `admin`. */
+  readonly secure?: boolean;
   /** Further `raftd` flags for every node. */
   readonly flags?: readonly string[];
   /** Where the data directories go; a temporary directory, removed at the end, otherwise. */
@@ -44,6 +50,7 @@ export async function startCluster(options: ClusterOptions): Promise<LocalCluste
 
 export class LocalCluster {
   readonly directory: string;
+  readonly certificates: Certificates;
   readonly #temporary: boolean;
   readonly #options: ClusterOptions;
   readonly #addresses = new Map<string, string>();
@@ -60,6 +67,7 @@ export class LocalCluster {
   ) {
     this.#options = options;
     this.directory = place.directory;
+    this.certificates = new Certificates(join(place.directory, 'certs'));
     this.#temporary = place.temporary;
     ports.forEach((port, position) => {
       this.#addresses.set(`n${position + 1}`, `127.0.0.1:${port}`);
@@ -73,7 +81,12 @@ export class LocalCluster {
 
   /** `ws://HOST:PORT,HOST:PORT,…` of every node. */
   get endpoints(): string {
-    return `ws://${[...this.#addresses.values()].join(',')}`;
+    return `${this.#options.secure ? 'wss' : 'ws'}://${[...this.#addresses.values()].join(',')}`;
+  }
+
+  /** The options of a client with full access. */
+  get admin(): ConnectOptions {
+    return this.#options.secure ? { tls: this.certificates.of('admin') } : {};
   }
 
   address(id: string): string {
@@ -95,7 +108,8 @@ export class LocalCluster {
   /** The flags a node of this cluster is started with. */
   flags(id: string): readonly string[] {
     const place = this.#joined.get(id) ?? ['--peers', this.#peers];
-    return [...place, '--log-level', 'warn', ...(this.#options.flags ?? [])];
+    const tls = this.#options.secure ? this.certificates.flags(id) : [];
+    return [...place, ...tls, '--log-level', 'warn', ...(this.#options.flags ?? [])];
   }
 
   /** A node more, with an address and nothing else yet: `startNode` lets it join. */
@@ -103,6 +117,7 @@ export class LocalCluster {
     const id = `n${Math.max(...this.ids.map((name) => Number(name.slice(1)))) + 1}`;
     const [port] = await allocatePorts(1);
     const address = `127.0.0.1:${port}`;
+    if (this.#options.secure) await this.certificates.create('node', id, address, '--force');
     this.#joined.set(id, ['--advertise', address, '--join', this.endpoints]);
     this.#addresses.set(id, address);
     return id;
@@ -116,7 +131,13 @@ export class LocalCluster {
   }
 
   async start(): Promise<void> {
+    const { secure } = this.#options;
+    if (secure && !existsSync(this.certificates.ca))
+      await this.certificates.create('init', '--peers', this.#peers);
     await Promise.all(this.ids.map((id) => this.startNode(id)));
+    if (!secure) return;
+    await using client = await connect(this.endpoints, { ...this.admin, timeoutMs: 60_000 });
+    await client.auth.enable({ timeoutMs: 60_000 });
   }
 
   /** Starts a node that is not running on its own data directory; `flags` for this start only. */

@@ -33,6 +33,10 @@ export function exitCodeOf(error: unknown): number {
     case 'MEMBER_UNKNOWN':
     case 'CANDIDATE_NOT_FOUND':
       return EXIT.notFound;
+    case 'UNAUTHENTICATED':
+    case 'PERMISSION_DENIED':
+    case 'TLS_FAILED':
+      return EXIT.notPermitted;
     case 'INVALID_ARGUMENT':
     case 'LIMIT_EXCEEDED':
     case 'FRAME_TOO_LARGE':

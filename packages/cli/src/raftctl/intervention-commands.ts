@@ -122,8 +122,9 @@ function history(name: string, limit: number, globals: GlobalOptions): Promise<v
   });
 }
 
-function rowOf({ from, to, cause, reason, atWallMs }: HandOver): string[] {
-  return [new Date(atWallMs).toISOString(), sideOf(from), sideOf(to), cause, reason];
+function rowOf({ from, to, cause, reason, user, atWallMs }: HandOver): string[] {
+  const why = user === undefined ? cause : `${cause} by ${user}`;
+  return [new Date(atWallMs).toISOString(), sideOf(from), sideOf(to), why, reason];
 }
 
 function sideOf(leader: PastLeader | undefined): string {

@@ -45,3 +45,8 @@ export function choiceOption(
     throw new InvalidArgumentError(`Expected one of ${choices.join(', ')}.`);
   });
 }
+
+/** Parses a repeatable flag whose values may also be separated by commas. */
+export function appendList(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, ...(text.match(/[^\s,]+/g) ?? [text])];
+}

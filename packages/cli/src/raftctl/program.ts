@@ -12,6 +12,11 @@ import { addKvCommands } from './kv-commands.js';
 import { addLeaderCommands } from './leader-commands.js';
 import { addLeaseCommands } from './lease-commands.js';
 import { addMemberCommands } from './member-commands.js';
+import { addAuthCommands } from './security/auth-commands.js';
+import { addCertCommands } from './security/cert-commands.js';
+import { addCredentialFlags } from './security/credential-flags.js';
+import { addRoleCommands } from './security/role-commands.js';
+import { addUserCommands } from './security/user-commands.js';
 import { addSnapshotCommands } from './snapshot/snapshot-commands.js';
 import { addStatusCommand } from './status-command.js';
 import { addWatchCommand } from './watch-command.js';
@@ -21,7 +26,7 @@ import { type OutputFormat, outputTo } from './output.js';
 import type { GlobalOptions } from './session.js';
 import type { StandardOutput } from './standard-output.js';
 
-const DEFAULT_ENDPOINTS = 'ws://127.0.0.1:7400';
+const DEFAULT_ENDPOINTS = '127.0.0.1:7400';
 
 /** All commands of raftctl. Parsing throws instead of exiting. */
 export function makeProgram(stdout: StandardOutput, version: () => string): Command {
@@ -43,6 +48,7 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
     .configureHelp({ showGlobalOptions: true })
     .exitOverride();
   const globals = (): GlobalOptions => globalsOf(command, stdout);
+  addCredentialFlags(command);
   addStatusCommand(command, globals);
   addKvCommands(command, globals);
   addWatchCommand(command, globals);
@@ -54,6 +60,10 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   addFenceCommand(command, globals);
   addMemberCommands(command, globals);
   addLeaderCommands(command, globals);
+  addCertCommands(command, globals);
+  addAuthCommands(command, globals);
+  addUserCommands(command, globals);
+  addRoleCommands(command, globals);
   addSnapshotCommands(command, globals);
   addCheckCommand(command, globals);
   command

@@ -99,9 +99,9 @@ export function jsonHistory(history: ElectionHistory): object {
   };
 }
 
-function jsonHandOver({ from, to, cause, reason, atMs, atWallMs }: HandOver): object {
+function jsonHandOver({ from, to, cause, reason, user, atMs, atWallMs }: HandOver): object {
   const sides = { from: jsonPastLeader(from), to: jsonPastLeader(to) };
-  return { at: isoTime(atWallMs), clusterTimeMs: atMs, ...sides, cause, reason };
+  return { at: isoTime(atWallMs), clusterTimeMs: atMs, ...sides, cause, reason, user };
 }
 
 function jsonPastLeader(leader: PastLeader | undefined): object | null {

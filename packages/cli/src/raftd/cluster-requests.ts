@@ -1,24 +1,35 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Client, connect, RaftdError } from '@raftd/client';
+import { type Client, connect, type ConnectOptions, RaftdError } from '@raftd/client';
 import type { Logger } from '@raftd/server';
+import type { TlsSettings } from './tls-settings.js';
 
 const PAUSE_MS = 1_000;
 
+/** With TLS, the node identifies itself by its certificate, whatever the endpoints' scheme. */
+function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
+  return connect(tls ? endpoints.replaceAll('ws://', 'wss://') : endpoints, { ...options, tls });
+}
+
+interface Cluster {
+  readonly endpoints: string;
+  readonly tls: TlsSettings | undefined;
+}
+
 /** Retries until a leader answers, so that nodes can start in any order. */
 export async function requestWithRetries<T>(
-  endpoints: string,
+  cluster: Cluster,
   log: Logger,
   ask: (client: Client) => Promise<T>,
 ): Promise<T> {
   for (;;) {
     try {
-      await using client = await connect(endpoints);
+      await using client = await connectNode(cluster);
       return await ask(client);
     } catch (error) {
       if (!(error instanceof RaftdError) || !isTransient(error)) throw error;
       const { code, message } = error;
       log.warn(
-        { event: 'join_retry', endpoints, code, reason: message },
+        { event: 'join_retry', endpoints: cluster.endpoints, code, reason: message },
         'could not join the cluster; retrying',
       );
       await sleep(PAUSE_MS);
@@ -28,11 +39,11 @@ export async function requestWithRetries<T>(
 
 /** Makes one attempt, and returns undefined if the cluster is unavailable. */
 export async function requestOnce<T>(
-  endpoints: string,
+  cluster: Cluster,
   ask: (client: Client) => Promise<T>,
 ): Promise<T | undefined> {
   try {
-    await using client = await connect(endpoints, { timeoutMs: 5_000, callTimeoutMs: 5_000 });
+    await using client = await connectNode(cluster, { timeoutMs: 5_000, callTimeoutMs: 5_000 });
     return await ask(client);
   } catch (error) {
     if (error instanceof RaftdError && isTransient(error)) return undefined;

@@ -20,6 +20,8 @@ export interface EnteredCluster {
   readonly identity: ClusterIdentity | undefined;
   /** The peers to use until the log provides a configuration. */
   readonly members: readonly MemberAddress[];
+  /** The members of the cluster that this node has just joined, if it has. */
+  readonly joined: readonly MemberAddress[];
 }
 
 /** Runs any requested recovery, opens the data directory, and joins a cluster if necessary. */
@@ -30,8 +32,9 @@ export async function enterCluster(settings: RaftdSettings, log: Logger): Promis
   try {
     assertDataValid(settings, loaded);
     checkIdentity(settings, loaded);
-    const identity = loaded.cluster ?? (await join(settings, store, loaded, log));
-    return { store, loaded, identity, members: membersOf(settings, identity) };
+    const entered = loaded.cluster ? undefined : await join(settings, store, loaded, log);
+    const { identity = loaded.cluster, joined = [] } = entered ?? {};
+    return { store, loaded, identity, members: membersOf(settings, identity), joined };
   } catch (error) {
     await closeStorage(store);
     throw error;
@@ -66,7 +69,7 @@ async function join(
   store: LogStore,
   { incarnation }: LoadedStore,
   log: Logger,
-): Promise<ClusterIdentity | undefined> {
+): Promise<Pick<EnteredCluster, 'identity' | 'joined'> | undefined> {
   const { id, dataDirectory } = settings;
   const { rejoin } = settings.repair;
   const endpoints = rejoin
@@ -77,12 +80,14 @@ async function join(
     return undefined;
   }
   const node = { id, address: peerAddress(settings), incarnation, rejoin };
-  const list = await requestWithRetries(endpoints, log, (client) => client.members.join(node));
+  const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
+    client.members.join(node),
+  );
   const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
   clearMarkers(dataDirectory);
   await saveIdentity(store, identity);
   log.info({ event: 'cluster_joined', clusterId: identity.clusterId }, 'joined a cluster');
-  return identity;
+  return { identity, joined: list.members };
 }
 
 /** A cluster created by a recovery starts with this node only, regardless of `--peers`. */

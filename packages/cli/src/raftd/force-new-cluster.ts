@@ -75,7 +75,9 @@ async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise
       'check that it has no leader';
     throw new UsageError('NOBODY_TO_ASK', message);
   }
-  const list = await requestOnce(endpoints.join(','), (client) => client.members.list());
+  const list = await requestOnce({ endpoints: endpoints.join(','), tls: settings.tls }, (client) =>
+    client.members.list(),
+  );
   if (list === undefined) return;
   const isOwn = list.cluster === cluster?.clusterId;
   const message = isOwn

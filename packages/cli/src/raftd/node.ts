@@ -14,13 +14,19 @@ import {
   createListener,
   createPeerNetwork,
   DEFAULT_TRANSPORT_SETTINGS,
+  hashes,
   type ListenError,
   type Listener,
+  type ListenerOptions,
   type PeerNetwork,
+  TlsDialer,
 } from '@raftd/transport';
 import { supersededBy, writeMarker } from '../markers.js';
 import { type EnteredCluster, enterCluster } from './enter-cluster.js';
+import { warnIfUnsecured } from './exposure.js';
+import { createGateway } from './gateway.js';
 import { ListenFailure } from './listen-failure.js';
+import type { NodeCertificates } from './node-certificates.js';
 import { limitsFor, type NodeLimits, readResources } from './resources.js';
 import type { RaftdSettings } from './settings.js';
 import { closeStorage } from './storage.js';
@@ -33,6 +39,7 @@ const LISTEN_RETRY_EVERY_MS = 250;
 export interface NodeContext {
   readonly log: Logger;
   readonly version: string;
+  readonly certificates?: NodeCertificates | undefined;
   /** Exits the process after an unrecoverable error. */
   readonly fatal: (error: Error) => void;
 }
@@ -66,8 +73,11 @@ async function assemble(
   context: LimitedContext,
   entered: EnteredCluster,
 ): Promise<RunningNode> {
+  const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
+  const isMember = (id: string): boolean =>
+    [...server.status().members, ...settings.peers, ...entered.joined].some((one) => one.id === id);
   // The three components refer to each other. None sends anything before it is started.
-  const server = makeServer(settings, context, entered, {
+  const server = makeServer(settings, context, entered, machine, {
     send: (message) => network.send(message),
     report: (report) => network.report(report),
     setPeers: (members) => {
@@ -78,8 +88,15 @@ async function assemble(
     dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
   });
   const network = makeNetwork(settings, context, server, entered);
-  const listener = makeListener(settings, context, server);
+  const gateway = createGateway(server, machine, isMember);
+  const { certificates } = context;
+  const optional = settings.tls?.optional === true;
+  const listener = makeListener(settings, context, server, {
+    tls: certificates && { pems: () => certificates.current.pems, optional, isMember },
+  });
   await listening(listener, context.log);
+  const host = listener.address()?.host ?? settings.listen.host;
+  warnIfUnsecured({ host, tls: settings.tls, server, gateway }, context.log);
   server.start();
   network.start();
   return {
@@ -98,6 +115,7 @@ function makeServer(
   settings: RaftdSettings,
   context: LimitedContext,
   entered: EnteredCluster,
+  machine: Coordinator,
   peers: PeerTransport,
 ): Server {
   const { store, loaded, identity, members } = entered;
@@ -122,6 +140,7 @@ function makeServer(
       version: context.version,
       hash: clusterHash,
       limits: context.limits.server,
+      requiresTls: settings.tls?.optional === false,
     },
     {
       clock: systemClock,
@@ -129,7 +148,8 @@ function makeServer(
       random: systemRandom,
       storage: store,
       peers,
-      machine: new Coordinator({ codec: commandCodec, snapshotCodec }),
+      machine,
+      hashes,
       log: context.log,
       checksum: crc32,
       fatal: (error) => {
@@ -190,7 +210,10 @@ function makeNetwork(
   server: Server,
   { members }: EnteredCluster,
 ): PeerNetwork {
+  const { certificates } = context;
+  const optional = settings.tls?.optional;
   return createPeerNetwork({
+    tls: certificates && new TlsDialer({ context: () => certificates.current.context, optional }),
     self: settings.id,
     peers: members,
     handlers: server.peerHandlers,
@@ -202,8 +225,14 @@ function makeNetwork(
   });
 }
 
-function makeListener(settings: RaftdSettings, context: LimitedContext, server: Server): Listener {
+function makeListener(
+  settings: RaftdSettings,
+  context: LimitedContext,
+  server: Server,
+  protocols: Pick<ListenerOptions, 'tls' | 'routes' | 'http2'>,
+): Listener {
   return createListener({
+    ...protocols,
     host: settings.listen.host,
     port: settings.listen.port,
     limits: DEFAULT_WIRE_LIMITS,

@@ -15,7 +15,9 @@ export async function archiveUnusableData(settings: RaftdSettings, log: Logger):
   const reason = await whyUnusable(settings, endpoints, log);
   if (reason === undefined) return;
   log.warn({ event: 'rejoining', reason }, 'the data is unusable; rejoining as a new member');
-  await requestWithRetries(endpoints, log, (client) => client.members.list());
+  await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
+    client.members.list(),
+  );
   const path = await retireDirectory(settings.dataDirectory);
   log.warn(
     { event: 'data_archived', path },
@@ -55,7 +57,9 @@ async function whyUnusable(
   const { cluster, incarnation } = loaded;
   if (cluster === undefined) return undefined;
   if (unfit?.incarnation === incarnation) return unfit.message;
-  const list = await requestOnce(endpoints, (client) => client.members.list());
+  const list = await requestOnce({ endpoints, tls: settings.tls }, (client) =>
+    client.members.list(),
+  );
   if (list === undefined) {
     log.warn(
       { event: 'rejoin_unverified' },

@@ -74,6 +74,8 @@ export function limitsFor(
       heldBytesMax: least(defaults.heldBytesMax, budget / 8),
       queryBytesMax: least(defaults.queryBytesMax, budget / 16),
       bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),
+      // Four fifths of the client connections, so that other users can always connect.
+      connectionsPerUserMax: least(defaults.connectionsMax * 0.8, sockets / 2),
       relaysMax: least(defaults.connectionsMax, sockets / 4),
     },
     transport: {

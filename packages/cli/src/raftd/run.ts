@@ -5,6 +5,7 @@ import { describeExit, exitReason } from './exit-reason.js';
 import { HelpShown, parseFlags } from './flags.js';
 import { LogOutput, makeLogger, openStderr } from './log-output.js';
 import { type RunningNode, startNode } from './node.js';
+import { NodeCertificates } from './node-certificates.js';
 import { loadSettings, startsSingleNodeCluster } from './load-settings.js';
 import type { RaftdSettings } from './settings.js';
 import type { SignalHandlers } from './signal-handlers.js';
@@ -27,7 +28,12 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
   process.stdout.on('error', () => undefined);
   const flags = parseFlags(process.argv.slice(2), version);
   const { settings, warnings } = loadSettings(flags, process.env);
+  const certificates = settings.tls && new NodeCertificates(settings.id, settings.tls);
   const log = makeLogger(settings, output);
+  if (certificates !== undefined) {
+    certificates.watch(log);
+    signals.onReload = () => certificates.reload(log, true);
+  }
   process.on('uncaughtException', (error) => endLogged(log, error));
   process.on('unhandledRejection', (error) => endLogged(log, error));
   signals.onIgnored = (signal) => log.info({ event: 'signal_ignored', signal }, 'signal ignored');
@@ -43,7 +49,7 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
     );
   }
   const fatal = (error: Error): void => endLogged(log, error);
-  const node = await startNode(settings, { log, version, fatal });
+  const node = await startNode(settings, { log, version, fatal, certificates });
   signals.onStop = gracefulStop(node, log);
   process.stdout.on('error', (error) =>
     log.warn({ event: 'stdout_failed', error }, 'cannot write to stdout'),

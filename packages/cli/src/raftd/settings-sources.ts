@@ -12,6 +12,10 @@ export const KEYS = [
   'election-timeout',
   'snapshot-log',
   'state-quota',
+  'tls-cert',
+  'tls-key',
+  'tls-ca',
+  'tls-mode',
   'log-level',
 ] as const;
 

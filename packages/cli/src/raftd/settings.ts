@@ -18,6 +18,7 @@ import { parseSizeBytes, SIZE_RULE } from '../size.js';
 import type { Repair } from './flags.js';
 import { expandHome } from './home-path.js';
 import { KEYS, type SourcedSettings } from './settings-sources.js';
+import { type TlsSettings, tlsSettings } from './tls-settings.js';
 import { UsageError } from '../usage-error.js';
 
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal' | 'silent';
@@ -42,6 +43,7 @@ export interface RaftdSettings {
   readonly snapshotLogBytes: number;
   /** Undefined: derived from the heap and cgroup limits. */
   readonly stateQuotaBytes?: number | undefined;
+  readonly tls?: TlsSettings | undefined;
   readonly logLevel: LogLevel;
 }
 
@@ -106,6 +108,9 @@ const schema = z.object({
     .refine((bytes) => bytes >= SNAPSHOT_LOG_MIN, { error: 'is below 1MiB' })
     .default(64 * 1024 * 1024),
   'state-quota': size.optional(),
+  'tls-mode': keyword
+    .pipe(z.enum(['required', 'optional'], { error: 'is neither required nor optional' }))
+    .optional(),
   'log-level': keyword
     .pipe(
       z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
@@ -151,6 +156,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     electionTimeoutMs: data['election-timeout'],
     snapshotLogBytes: data['snapshot-log'],
     stateQuotaBytes: data['state-quota'],
+    tls: tlsSettings(sourced, data['tls-mode'] === 'optional'),
     logLevel: data['log-level'],
   };
   checkTimes(settings);

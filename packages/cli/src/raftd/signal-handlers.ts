@@ -6,6 +6,8 @@ import { onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 export interface SignalHandlers {
   onStop: (signal: NodeJS.Signals) => void;
   onIgnored: (signal: NodeJS.Signals) => void;
+  /** If set, SIGHUP calls it, unless the signal comes from a terminal that has closed. */
+  onReload?: () => void;
 }
 
 /**
@@ -20,7 +22,9 @@ export function handleSignals(): SignalHandlers {
   // Without a terminal, SIGHUP comes from log rotation, a reload or a logout under nohup.
   const hasTerminal = isatty(1) || isatty(2);
   onSignals(STOP_SIGNALS, (signal) => {
-    if (signal === 'SIGHUP' && !hasTerminal) handlers.onIgnored(signal);
+    const hasHungUp = hasTerminal && !isatty(1) && !isatty(2);
+    if (signal === 'SIGHUP' && handlers.onReload && !hasHungUp) handlers.onReload();
+    else if (signal === 'SIGHUP' && !hasTerminal) handlers.onIgnored(signal);
     else handlers.onStop(signal);
   });
   onSignals(USER_SIGNALS, (signal) => handlers.onIgnored(signal));

@@ -4,7 +4,8 @@ import { editDistance } from './suggestion.js';
 const SETTINGS: readonly string[] = [...KEYS, 'config'];
 
 /** Used by raftctl and the client library. */
-const CLIENT_VARIABLE = /^RAFTD_(ENDPOINTS|TOKEN|ELECTION|HOLDER)$/;
+const CLIENT_VARIABLE =
+  /^RAFTD_(ENDPOINTS|TOKEN|ELECTION|HOLDER|USER|TLS_SERVER_NAME|(API_TOKEN|PASSWORD)(_FILE)?)$/;
 
 /** Kubernetes sets these in every pod for a Service whose name starts with "raftd". */
 const SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_|_PORT=(tcp|udp):/;

@@ -9,7 +9,7 @@ const ADDRESS = /^(\[[^\]]+\]|[^\s:/[\]]+):(\d{1,5})$/;
 const ENDPOINT = /^(?:[\w.-]+=)?(?:([a-z]+):\/\/)?([^/?#]+)(\/[^\s?#]*)?$/i;
 
 /**
- * Parses comma-separated endpoints, each `HOST:PORT` or `ws://HOST[:PORT][/PATH]`, into
+ * Parses comma-separated endpoints, each `HOST:PORT` or `ws[s]://HOST[:PORT][/PATH]`, into
  * `HOST:PORT[/PATH]`. Throws INVALID_ARGUMENT, naming the endpoint that is malformed.
  */
 export function parseEndpoints(endpoints: string | readonly string[]): readonly string[] {
@@ -31,10 +31,12 @@ function isTexts(value: unknown): value is readonly string[] {
 
 function parseAddress(text: string): string {
   const [, scheme, authority = '', path = ''] = ENDPOINT.exec(text) ?? [];
-  if (scheme !== undefined && scheme.toLowerCase() !== 'ws') {
-    throw invalidArgument('endpoints', `has the scheme ${scheme}, not ws: '${text}'`);
+  if (scheme !== undefined && !/^wss?$/i.test(scheme)) {
+    throw invalidArgument('endpoints', `has the scheme ${scheme}, not ws or wss: '${text}'`);
   }
-  const address = scheme === undefined || /:\d*$/.test(authority) ? authority : `${authority}:80`;
+  const port = scheme?.toLowerCase() === 'wss' ? 443 : 80;
+  const address =
+    scheme === undefined || /:\d*$/.test(authority) ? authority : `${authority}:${port}`;
   if (isAddress(address)) return address + path.replace(/\/+$/, '');
   throw invalidArgument('endpoints', `must be HOST:PORT or ws://HOST[:PORT][/PATH]: '${text}'`);
 }

@@ -47,6 +47,7 @@ export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
  */
 function isOfOneCopy({ code, details }: ErrorBody): boolean {
   if (code === 'SESSION_EXPIRED') return true;
+  if (code === 'UNAUTHENTICATED' || details['lacking'] === 'session') return true;
   if (code === 'CAPACITY_REACHED') return details['what'] === 'sessionsMax';
   return !isRefusalCode(code);
 }

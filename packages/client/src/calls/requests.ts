@@ -178,6 +178,10 @@ export class Requests implements CallOwner, Caller {
     const { code, message } = error;
     const attempt = { address: connection.address, durationMs, code, message };
     this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
+    if (code === 'UNAUTHENTICATED' && this.#router.leader() === undefined) {
+      // Every node would refuse these credentials, so waiting for the deadline cannot help.
+      for (const call of [...this.#live]) this.#fail(call, attemptError(call, error));
+    }
     if (connection.closed) return;
     for (const call of this.#live) {
       if (call.at !== connection || call.single || call.via !== undefined) continue;

@@ -9,7 +9,7 @@ import { realPorts } from '../real-ports.js';
 
 /** The entry point of the keep-alive thread. It uses the main thread's monotonic clock. */
 const { task, originMs } = workerData as WorkerStart;
-const ports = realPorts(SILENT);
+const ports = realPorts(SILENT, task.security);
 const worker = new KeepAliveWorker(
   {
     ...ports,

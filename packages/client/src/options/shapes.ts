@@ -64,8 +64,15 @@ export const LIST_BY_PREFIX: Shape<Read | 'limit' | 'prefix'> = shape({
   limit: 1,
   prefix: 1,
 });
+export const NEW_USER: Shape<'name' | 'roles' | 'password'> = shape({
+  name: 1,
+  roles: 1,
+  password: 1,
+});
 export const CONNECT: Shape<
   | Call
+  | 'tls'
+  | 'auth'
   | 'logger'
   | 'callTimeoutMs'
   | 'connectTimeoutMs'
@@ -80,6 +87,8 @@ export const CONNECT: Shape<
 > = shape(
   {
     ...call,
+    tls: 1,
+    auth: 1,
     logger: 1,
     callTimeoutMs: 1,
     connectTimeoutMs: 1,

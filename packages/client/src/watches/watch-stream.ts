@@ -42,6 +42,8 @@ const FINAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'INVALID_ARGUMENT',
   'LIMIT_EXCEEDED',
   'UNKNOWN_REQUEST',
+  'UNAUTHENTICATED',
+  'PERMISSION_DENIED',
 ]);
 
 /** Backoff after TOO_MANY_WATCHES. */

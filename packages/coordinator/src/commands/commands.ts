@@ -1,3 +1,4 @@
+import type { AuthChange, Principal } from '../auth/records.js';
 import type { EtcdCommand, EtcdQuery } from '../etcd/types.js';
 import type {
   ByteString,
@@ -181,6 +182,7 @@ export type ClientCommand =
       readonly prefix: ByteString;
       readonly bound: boolean;
     }
+  | AuthChange
   | { readonly type: 'session-touch' }
   | { readonly type: 'session-close' };
 
@@ -225,7 +227,12 @@ export type SystemCommand =
 
 /** The content of one command entry. */
 export type LoggedCommand =
-  | { readonly stamp: Stamp; readonly command: ClientCommand }
+  | {
+      readonly stamp: Stamp;
+      readonly command: ClientCommand;
+      /** Added by the leader, unless the client is anonymous. */
+      readonly principal?: Principal | undefined;
+    }
   | { readonly stamp: undefined; readonly command: SystemCommand };
 
 /** Encodes log commands. It is injected because `@raftd/protocol` owns the format. */
@@ -253,6 +260,7 @@ export type Query =
       readonly type: 'range-next';
       readonly cursor: string;
     }
+  | { readonly type: 'auth-show' }
   | EtcdQuery
   | { readonly type: 'lease-show'; readonly lease: LeaseId }
   | { readonly type: 'lease-list'; readonly limit: number }

@@ -1,4 +1,5 @@
 import {
+  AUTH_FROM_LEVEL,
   GATEWAY_FROM_LEVEL,
   GRACE_FROM_LEVEL,
   INTERVENTIONS_FROM_LEVEL,
@@ -34,6 +35,7 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'election-resume': INTERVENTIONS_FROM_LEVEL,
   'election-configure': SHARING_FROM_LEVEL,
   'election-bind': SHARING_FROM_LEVEL,
+  'auth-change': AUTH_FROM_LEVEL,
   'session-touch': 0,
   'session-close': 0,
 };

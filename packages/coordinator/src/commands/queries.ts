@@ -1,4 +1,7 @@
 import { assertNever } from '../assert.js';
+import type { Principal } from '../auth/records.js';
+import type { Rights } from '../auth/rights.js';
+import { listedPrefixes } from '../auth/rules.js';
 import { campaignState } from '../elections/elections.js';
 import { leaderRecordOf } from '../elections/grants.js';
 import { historyOf } from '../elections/history.js';
@@ -26,9 +29,13 @@ export function answerQuery(
   cursors: Cursors,
   query: Query,
   changes?: ChangeHistory,
+  principal?: Principal,
 ): QueryResult {
-  const { revision } = state;
+  const { revision, auth } = state;
+  const rights = auth.record.enabled ? auth.rightsOf(principal) : undefined;
   switch (query.type) {
+    case 'auth-show':
+      return { type: 'auth-show', revision, user: principal?.user, auth: auth.shownTo(rights) };
     case 'get':
       return { type: 'get', revision, record: state.keys.get(query.key) };
     case 'range':
@@ -53,7 +60,7 @@ export function answerQuery(
       return { type: 'election-show', revision, election: record };
     }
     case 'election-list':
-      return { type: 'election-list', revision, ...listElections(state, query) };
+      return { type: 'election-list', revision, ...listElections(state, query, rights) };
     case 'campaign-show': {
       const election = state.elections.get(query.election);
       return { type: 'campaign-show', revision, state: campaignState(election, query.campaignId) };
@@ -141,8 +148,10 @@ function holderRecord(leader: LeaderRecord): HolderRecord {
 function listElections(
   state: State,
   query: Extract<Query, { readonly type: 'election-list' }>,
+  rights: Rights | undefined,
 ): { readonly elections: readonly ElectionRecord[]; readonly more: boolean } {
-  const { items, more } = firstPage(electionsAfter(state, query), query.limit, (election) => {
+  const listed = electionsAfter(state, listedPrefixes(rights, query.prefix), query.after);
+  const { items, more } = firstPage(listed, query.limit, (election) => {
     const record = electionRecord(election);
     return { record, bytes: electionRecordBytes(record) };
   });
@@ -151,11 +160,14 @@ function listElections(
 
 function* electionsAfter(
   state: State,
-  { prefix, after = '' }: Extract<Query, { readonly type: 'election-list' }>,
+  prefixes: readonly string[],
+  after = '',
 ): Generator<Election, void, undefined> {
-  for (const election of state.electionNames.values(after > prefix ? after : prefix)) {
-    if (!election.name.startsWith(prefix)) return;
-    if (election.name !== after) yield election;
+  for (const prefix of prefixes) {
+    for (const election of state.electionNames.values(after > prefix ? after : prefix)) {
+      if (!election.name.startsWith(prefix)) break;
+      if (election.name !== after) yield election;
+    }
   }
 }
 

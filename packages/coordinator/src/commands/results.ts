@@ -1,3 +1,4 @@
+import type { AuthRecord, Lacking } from '../auth/records.js';
 import type { EtcdQueryResult, EtcdResult } from '../etcd/types.js';
 import type {
   CampaignId,
@@ -38,6 +39,15 @@ export type Refusal =
       readonly code: 'CANDIDATE_NOT_FOUND';
       readonly election: string;
       readonly candidate: string;
+    }
+  /** The sender is anonymous, or its user or secret was removed. */
+  | { readonly code: 'UNAUTHENTICATED' }
+  | {
+      readonly code: 'PERMISSION_DENIED';
+      readonly user: string;
+      readonly lacking: Lacking;
+      /** The key, election or lease, if the refusal is about one. */
+      readonly name: string;
     }
   | { readonly code: 'SESSION_EXPIRED' }
   /** The client had already stopped waiting for this sequence number. */
@@ -190,6 +200,13 @@ export type QueryResult =
       readonly records: readonly KeyRecord[];
       /** The cursor for the next page, if there is one. */
       readonly cursor: string | undefined;
+    }
+  | {
+      readonly type: 'auth-show';
+      readonly revision: Revision;
+      /** The user who asked. */
+      readonly user: string | undefined;
+      readonly auth: AuthRecord;
     }
   | {
       readonly type: 'lease-show';

@@ -39,6 +39,7 @@ export function noteHandOvers(
       to: pastLeader(to),
       cause: intervention?.cause ?? causeOf(from),
       reason: intervention?.reason ?? '',
+      ...(intervention?.user !== undefined && { user: intervention.user }),
       atMs: entry.timeMs,
       atWallMs: entry.timeMs + state.wallOffsetMs,
     });

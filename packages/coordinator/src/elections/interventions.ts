@@ -49,7 +49,7 @@ function onEvict(state: State, entry: Entry, command: CommandOf<'election-evict'
   const election = state.elections.get(name);
   const grant = grantOf(state, name, expectToken);
   if (election === undefined || grant === undefined) return refused(fencedBy(state, name));
-  entry.intervention = { cause: 'evicted', reason };
+  entry.intervention = { cause: 'evicted', reason, user: entry.user };
   return endByOperator(state, entry, election, { grants: [grant], now: command.now });
 }
 
@@ -79,7 +79,7 @@ function onTransfer(
   if (another !== undefined) {
     return refused(invalidArgument('to', 'names several candidates: say which by its campaign id'));
   }
-  entry.intervention = { cause: 'transferred', reason };
+  entry.intervention = { cause: 'transferred', reason, user: entry.user };
   const others = Array.from(election.queue).filter(([id]) => id !== chosen.campaignId);
   const first = { ...chosen, priority: TRANSFERRED };
   state.elections.edit(election).queue = new Map([[chosen.campaignId, first], ...others]);
@@ -113,7 +113,7 @@ function onPause(
     const pause = { reason, sinceMs: entry.timeMs, sinceWallMs };
     state.elections.edit(election).pause = pause;
     state.elections.addBytes(election, reasonBytes(pause));
-    entry.intervention = { cause: 'paused', reason };
+    entry.intervention = { cause: 'paused', reason, user: entry.user };
   }
   const grants = Array.from(election.grants.values());
   return endByOperator(state, entry, election, { grants, now: false });
@@ -127,7 +127,7 @@ function onResume(
 ): CommandResult {
   const election = state.elections.get(command.election);
   if (election?.pause !== undefined) {
-    entry.intervention = { cause: 'resumed', reason: command.reason };
+    entry.intervention = { cause: 'resumed', reason: command.reason, user: entry.user };
     state.elections.addBytes(election, -reasonBytes(election.pause));
     state.elections.edit(election).pause = undefined;
     touchElection(entry, election);

@@ -1,4 +1,5 @@
 import { assert } from '../assert.js';
+import { mayRenew } from '../auth/ownership.js';
 import type { ClientCommand, Renewal, SystemCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
@@ -46,7 +47,7 @@ export function onLeaseGrant(
     return refused(capacityReached('leasesMax', settings));
   }
   const expiresAtMs = entry.timeMs + ttlMs;
-  const unused = { renewals: 0, attempt: 0, ending: false };
+  const unused = { renewals: 0, attempt: 0, ending: false, user: entry.user };
   addLease(state, { id, ttlMs, owner: session, expiresAtMs, graceMs, ...unused });
   if (graceMs !== undefined) noteCarried(entry, id, 0);
   return { type: 'lease-grant', lease: id, ttlMs };
@@ -57,6 +58,7 @@ export function addLease(state: State, fields: LeaseFields): Lease {
     id: fields.id,
     ttlMs: fields.ttlMs,
     owner: fields.owner,
+    user: fields.user,
     expiresAtMs: fields.expiresAtMs,
     renewals: fields.renewals,
     attempt: fields.attempt,
@@ -95,7 +97,7 @@ export function onLeaseRenew(
   return {
     type: 'lease-renew',
     renewals: command.renewals.map((renewal, at) =>
-      renewalResult(state, renewal, applied[at] === true),
+      renewalResult(state, entry, renewal, applied[at] === true),
     ),
   };
 }
@@ -105,7 +107,7 @@ export function onLeaseRenew(
  * it.
  */
 function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal): boolean {
-  const lease = state.leases.get(renewal.lease);
+  const lease = renewable(state, entry, renewal.lease);
   if (lease === undefined || lease.ending || renewal.attempt <= lease.attempt) return false;
   const hadTimeLeft = lease.expiresAtMs > entry.timeMs;
   const draft = state.leases.edit(lease);
@@ -122,12 +124,19 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
   return true;
 }
 
+/** A lease that the sender may not renew is reported as not found, so its holder stops at once. */
+function renewable(state: State, { rights }: Entry, id: LeaseId): Lease | undefined {
+  const lease = state.leases.get(id);
+  return lease && rights && !mayRenew(rights, lease) ? undefined : lease;
+}
+
 function renewalResult(
   state: State,
+  entry: Entry,
   { lease: id, attempt }: Renewal,
   applied: boolean,
 ): RenewalResult {
-  const lease = state.leases.get(id);
+  const lease = renewable(state, entry, id);
   if (lease === undefined) return { outcome: 'not-found', lease: id, attempt };
   return {
     outcome: 'renewed',

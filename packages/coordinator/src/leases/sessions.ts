@@ -1,3 +1,4 @@
+import { maySee } from '../auth/rules.js';
 import type { Stamp, SystemCommand } from '../commands/commands.js';
 import { capacityReached, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
@@ -33,6 +34,9 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   const kept = session.replies.get(sequence);
   if (kept === undefined) return { type: 'run', session };
   if (kept === REPLY_NOT_KEPT) return answer({ code: 'REPLY_DROPPED', sequence });
+  // The command was applied, so a denial would be wrong.
+  if (entry.rights && !maySee(entry.rights, kept))
+    return answer({ code: 'REPLY_DROPPED', sequence });
   return { type: 'answer', result: kept };
 }
 
@@ -142,6 +146,7 @@ function openSession(state: State, entry: Entry, stamp: Stamp): Session {
 export function addSession(state: State, fields: SessionFields): Session {
   const session: Session = {
     id: fields.id,
+    user: fields.user,
     openedAtMs: fields.openedAtMs,
     touchedAtMs: fields.touchedAtMs,
     mark: fields.mark,
@@ -160,7 +165,9 @@ export function addSession(state: State, fields: SessionFields): Session {
 }
 
 function touch(state: State, entry: Entry, settings: Settings, session: Session): void {
-  state.sessions.edit(session).touchedAtMs = entry.timeMs;
+  const draft = state.sessions.edit(session);
+  draft.touchedAtMs = entry.timeMs;
+  draft.user ??= entry.user;
   state.deadlines.sessions.set(session, endsAtMs(session, settings));
 }
 

@@ -1,3 +1,4 @@
+import type { AuthRecord } from '../auth/records.js';
 import type { CommandResult } from '../commands/results.js';
 import type { EtcdState } from '../etcd/types.js';
 import type {
@@ -53,6 +54,8 @@ export type SnapshotPart = SnapshotHead | SnapshotRecords;
  * stored as separate records after their parent, which holds the count.
  */
 export type SnapshotRecord =
+  /** Precedes all others. Omitted if there are no users or roles. */
+  | { readonly type: 'auth'; readonly auth: AuthRecord }
   /** Precedes the sessions, if the etcd API has been used. */
   | { readonly type: 'etcd'; readonly etcd: EtcdState }
   | { readonly type: 'session'; readonly session: SessionFields; readonly replies: number }

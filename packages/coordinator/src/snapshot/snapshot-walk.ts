@@ -1,4 +1,5 @@
 import { assertNever } from '../assert.js';
+import { authBytes, type AuthTable } from '../auth/auth-table.js';
 import { historyBytes } from '../elections/history.js';
 import { storedEtcdState } from '../etcd/snapshot.js';
 import {
@@ -35,6 +36,7 @@ interface Records<R> {
 
 /** A read-only view of the current state or of a snapshot. */
 export interface StateView extends Readonly<Counters> {
+  readonly auth: AuthTable;
   readonly etcd: State['etcd'];
   readonly sessions: Records<Session>;
   readonly leases: Records<Lease>;
@@ -94,6 +96,7 @@ function headOf(view: StateView): SnapshotHead {
  * between yields, so each parent's children are copied before the parent is yielded.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
+  if (view.auth.bytes > 0) yield { type: 'auth', auth: view.auth.record };
   if (view.etcd !== undefined) yield { type: 'etcd', etcd: storedEtcdState(view.etcd) };
   for (const session of view.sessions.values()) yield* sessionRecords(session);
   for (const lease of view.leases.values()) yield* leaseRecords(lease);
@@ -106,7 +109,7 @@ function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
 function* sessionRecords(session: Session): Generator<SnapshotRecord, void> {
   const { id, openedAtMs, touchedAtMs, mark, closed } = session;
   const replies = Array.from(session.replies);
-  const fields = { id, openedAtMs, touchedAtMs, mark, closed };
+  const fields = { id, openedAtMs, touchedAtMs, mark, closed, user: session.user };
   yield { type: 'session', session: fields, replies: replies.length };
   for (const [sequence, reply] of replies) {
     yield { type: 'reply', sequence, result: reply === REPLY_NOT_KEPT ? undefined : reply };
@@ -114,12 +117,12 @@ function* sessionRecords(session: Session): Generator<SnapshotRecord, void> {
 }
 
 function* leaseRecords(lease: Lease): Generator<SnapshotRecord, void> {
-  const { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs } = lease;
+  const { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs, user } = lease;
   const campaigns = Array.from(
     lease.campaignIds,
     (campaignId) => [campaignId, lease.campaigns.get(campaignId)] as const,
   );
-  const fields = { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs };
+  const fields = { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs, user };
   yield { type: 'lease', lease: fields, campaignIds: campaigns.length };
   for (const [campaignId, election] of campaigns) {
     yield { type: 'campaign-id', campaignId, election };
@@ -143,6 +146,8 @@ function* electionRecords(election: Election): Generator<SnapshotRecord, void> {
 /** The approximate size of a record. The sum over all records equals `sizeBytes`. */
 function sizeOf(record: SnapshotRecord): number {
   switch (record.type) {
+    case 'auth':
+      return authBytes(record.auth);
     case 'session':
     case 'lease':
     case 'campaign-id':
@@ -185,7 +190,7 @@ function grantBytes(
 export function sizeBytes(state: State): number {
   const { keyBytes, sessions, leases, elections, fences } = state;
   const records = sessions.size + leases.size + elections.size + fences.size;
-  const hanging = sessions.bytes + leases.bytes + elections.bytes;
+  const hanging = sessions.bytes + leases.bytes + elections.bytes + state.auth.bytes;
   return keyBytes + hanging + records * OVERHEAD_BYTES + historyBytes(state);
 }
 

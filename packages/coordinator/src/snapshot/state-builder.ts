@@ -1,4 +1,5 @@
 import { assertNever } from '../assert.js';
+import { AuthTable } from '../auth/auth-table.js';
 import { addCampaignId, addCandidate, createElection } from '../elections/elections.js';
 import { addGrant, isInUse, setDeadline } from '../elections/grants.js';
 import { addHandOver } from '../elections/history.js';
@@ -75,6 +76,9 @@ export class StateBuilder {
   /** @throws {SnapshotError} */
   add(record: SnapshotRecord): void {
     switch (record.type) {
+      case 'auth':
+        this.#state.auth = new AuthTable(record.auth);
+        return;
       case 'session':
         return this.#addSession(record);
       case 'etcd':

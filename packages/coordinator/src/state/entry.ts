@@ -1,3 +1,5 @@
+import type { Audited } from '../auth/audit.js';
+import type { Rights } from '../auth/rights.js';
 import type { ChangeEvent, EndReason } from '../commands/events.js';
 import type { Intervention, LeaseId, Revision } from '../types.js';
 import type { Election, Grant, State } from './state.js';
@@ -17,6 +19,11 @@ export interface Entry {
   intervention: Intervention | undefined;
   /** Changes to leases with a grace period; see `Applied`. */
   carried: Carried[] | undefined;
+  /** The user who sent the command, if known. */
+  user: string | undefined;
+  /** That user's permissions. Undefined if no check applies, as when authentication is off. */
+  rights: Rights | undefined;
+  audited: Audited | undefined;
 }
 
 /**
@@ -44,6 +51,9 @@ export function beginEntry(state: State): Entry {
     ended: undefined,
     intervention: undefined,
     carried: undefined,
+    user: undefined,
+    rights: undefined,
+    audited: undefined,
   };
 }
 

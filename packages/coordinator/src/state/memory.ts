@@ -102,6 +102,7 @@ function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' 
     case 'election-evict':
     case 'election-transfer':
     case 'election-resume':
+    case 'auth-change':
       return 'exempt';
     case 'session-touch':
     case 'session-close':

@@ -1,3 +1,4 @@
+import { type AuthTable, NO_AUTH } from '../auth/auth-table.js';
 import type { EndReason } from '../commands/events.js';
 import type { CommandResult } from '../commands/results.js';
 import type { EtcdState } from '../etcd/types.js';
@@ -25,6 +26,8 @@ export interface LeaseFields {
   readonly ttlMs: number;
   /** The session that created the lease. Only it can release a grant without a wait. */
   readonly owner: SessionId;
+  /** The user who created the lease, unless the client was anonymous. */
+  readonly user?: string | undefined;
   /** Cluster time of the grant or last renewal, plus the TTL. Only a grace period shortens it. */
   readonly expiresAtMs: number;
   /** The number of applied renewals. An expiry applies only if it is unchanged (K-001, K-012). */
@@ -110,6 +113,8 @@ export const REPLY_NOT_KEPT = 'reply-not-kept';
 
 export interface SessionFields {
   readonly id: SessionId;
+  /** The first user who sent a command in the session. No other user may use it. */
+  readonly user?: string | undefined;
   readonly openedAtMs: number;
   readonly touchedAtMs: number;
   /** The watermark: the client needs no replies below this sequence. */
@@ -140,6 +145,7 @@ export interface Counters {
 
 /** The replicated state and the indexes derived from it. */
 export interface State extends Counters {
+  auth: AuthTable;
   readonly keys: KeyTable;
   /** Rough bytes of all keys with their values. */
   keyBytes: number;
@@ -181,6 +187,7 @@ export function createState(): State {
     settings: undefined,
     keys: createOrderedMap(),
     keyBytes: 0,
+    auth: NO_AUTH,
     etcd: undefined,
     leases: new Table((lease) => ({
       ...lease,

@@ -23,6 +23,7 @@ import {
   token,
 } from '../wire/fields.js';
 import type { WireLimits } from '../wire/limits.js';
+import { packAuthChange, readAuthChange } from '../records/auth.js';
 import { CLIENT_COMMAND } from '../wire/tags.js';
 import { CodecTable } from './codec-table.js';
 import { packEtcdTxn, readEtcdTxn } from './etcd.js';
@@ -257,6 +258,7 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
       bound: flag(f[2], 'bound'),
     }),
   },
+  'auth-change': { count: 5, pack: packAuthChange, read: readAuthChange },
   'session-touch': { count: 0, pack: () => [], read: () => ({ type: 'session-touch' }) },
   'session-close': { count: 0, pack: () => [], read: () => ({ type: 'session-close' }) },
 });
@@ -270,7 +272,10 @@ export function packClientCommand(stamp: Stamp, command: ClientCommand): readonl
 
 const STAMP_END = 5;
 
-export function readClientCommand(fields: readonly unknown[], limits: WireLimits): LoggedCommand {
+export function readClientCommand(
+  fields: readonly unknown[],
+  limits: WireLimits,
+): Extract<LoggedCommand, { stamp: Stamp }> {
   const command = CODECS.read(fields, STAMP_END, limits);
   return { stamp: readStamp(fields, limits), command };
 }

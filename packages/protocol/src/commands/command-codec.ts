@@ -1,9 +1,15 @@
-import type { ClientCommand, CommandCodec, LoggedCommand, Stamp } from '@raftd/coordinator';
+import type {
+  ClientCommand,
+  CommandCodec,
+  LoggedCommand,
+  Principal,
+  Stamp,
+} from '@raftd/coordinator';
 import { type Decoded, decoding, exceeded, invalid } from '../wire/decoded.js';
-import { taggedRow } from '../wire/fields.js';
+import { expectLength, name, optional, taggedRow } from '../wire/fields.js';
 import { UNLIMITED, type WireLimits } from '../wire/limits.js';
 import { pack, retain, unpack } from '../wire/pack.js';
-import { SYSTEM_COMMAND_FIRST } from '../wire/tags.js';
+import { SENT_BY, SYSTEM_COMMAND_FIRST } from '../wire/tags.js';
 import type { ShapeBounds } from '../wire/wire-shape.js';
 import { packClientCommand, readClientCommand } from './client-commands.js';
 import { packSystemCommand, readSystemCommand } from './system-commands.js';
@@ -11,7 +17,37 @@ import { packSystemCommand, readSystemCommand } from './system-commands.js';
 /** Encodes a command entry. The encoding is deterministic. */
 export function encodeCommand(logged: LoggedCommand): Uint8Array {
   if (logged.stamp === undefined) return retain(pack(packSystemCommand(logged.command)));
-  return retain(pack(packClientCommand(logged.stamp, logged.command)));
+  const { stamp, command, principal } = logged;
+  const fields = packClientCommand(stamp, command);
+  return retain(pack(principal ? [SENT_BY, principal.user, principal.secret, fields] : fields));
+}
+
+const prefixes = new WeakMap<Principal, Uint8Array>();
+
+/** Adds the sender to a validated client payload, without encoding the command again. */
+export function withPrincipal(payload: Uint8Array, principal: Principal): Uint8Array {
+  let prefix = prefixes.get(principal);
+  if (prefix === undefined) {
+    // The payload takes the place of the last field, which is one byte here.
+    const bytes = pack([SENT_BY, principal.user, principal.secret, undefined]);
+    prefix = new Uint8Array(bytes.subarray(0, -1));
+    prefixes.set(principal, prefix);
+  }
+  const sent = retain(Buffer.concat([prefix, payload]));
+  const logged = validated.get(payload);
+  if (logged?.stamp !== undefined) {
+    validated.delete(payload);
+    validated.set(sent, { stamp: logged.stamp, command: logged.command, principal });
+  }
+  return sent;
+}
+
+function readSentBy(fields: readonly unknown[], limits: WireLimits): LoggedCommand {
+  expectLength(fields, 'command', 4);
+  const user = name(fields[1], 'user', limits.nameCharsMax);
+  const secret = optional(fields[2], (id) => name(id, 'secret', limits.nameCharsMax));
+  const { stamp, command } = readClientCommand(taggedRow(fields[3], 'command'), limits);
+  return { stamp, command, principal: { user, secret } };
 }
 
 /** Encodes the payload of a `command` request. The server logs these bytes unchanged. */
@@ -26,6 +62,7 @@ export function decodeCommand(
 ): Decoded<LoggedCommand> {
   return decoding(() => {
     const fields = unpackCommand(payload, limits);
+    if (fields[0] === SENT_BY) return readSentBy(fields, limits);
     if (isSystem(fields)) return { stamp: undefined, command: readSystemCommand(fields) };
     return readClientCommand(fields, limits);
   });
@@ -52,7 +89,8 @@ function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknow
     throw exceeded('command', limits.txnBytesMax, payload.length);
   }
   const valuesMax = 16 + 3 * limits.renewalsMax + 16 * limits.txnOperationsMax;
-  const bounds: ShapeBounds = { depthMax: COMMAND_DEPTH_MAX, valuesMax };
+  const depthMax = payload[1] === SENT_BY ? COMMAND_DEPTH_MAX + 1 : COMMAND_DEPTH_MAX;
+  const bounds: ShapeBounds = { depthMax, valuesMax };
   return taggedRow(unpack(payload, 'command', bounds), 'command');
 }
 

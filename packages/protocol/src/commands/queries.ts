@@ -29,6 +29,8 @@ export function packQuery(query: Query): readonly unknown[] {
     }
     case 'range-next':
       return [tag, query.cursor];
+    case 'auth-show':
+      return [tag];
     case 'etcd-read':
       return [tag, packEtcdTxn(query.txn)];
     case 'etcd-status':
@@ -61,6 +63,9 @@ export function readQuery(value: unknown, limits: WireLimits): Query {
     case QUERY.range:
     case QUERY['range-next']:
       return readKeyQuery(fields, limits);
+    case QUERY['auth-show']:
+      expectLength(fields, 'auth-show', 1);
+      return { type: 'auth-show' };
     case QUERY['etcd-read']:
       expectLength(fields, 'etcd-read', 2);
       return { type: 'etcd-read', txn: readEtcdTxn(fields[1], limits) };

@@ -1,5 +1,6 @@
 import type { QueryResult } from '@raftd/coordinator';
 import { assertNever } from '../assert.js';
+import { packAuth, readAuth } from '../records/auth.js';
 import { packElection, readElection } from '../records/elections.js';
 import { packHistory, readHistory } from '../records/history.js';
 import {
@@ -36,6 +37,8 @@ export function packQueryResult(result: QueryResult): readonly unknown[] {
       return [tag, result.revision, maybe(result.record, packKeyRecord)];
     case 'range':
       return [tag, result.revision, result.records.map(packKeyRecord), result.cursor];
+    case 'auth-show':
+      return [tag, result.revision, result.user, ...packAuth(result.auth)];
     case 'etcd-result':
       return [tag, ...packEtcdResult(result)];
     case 'etcd-status':
@@ -84,6 +87,14 @@ export function readQueryResult(value: unknown): QueryResult {
         revision: revision(fields[1]),
         records: list(fields[2], 'records', ANY, readKeyRecord),
         cursor: optional(fields[3], (cursor) => name(cursor, 'cursor', ANY)),
+      };
+    case QUERY_RESULT['auth-show']:
+      expectLength(fields, 'auth-show', 6);
+      return {
+        type: 'auth-show',
+        revision: revision(fields[1]),
+        user: optional(fields[2], (user) => name(user, 'user', ANY)),
+        auth: readAuth(fields.slice(3)),
       };
     case QUERY_RESULT['etcd-result']:
       return readEtcdResult(fields);

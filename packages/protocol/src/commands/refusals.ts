@@ -1,6 +1,8 @@
 import type { CampaignId, LeaseId, Refusal } from '@raftd/coordinator';
 import { assertNever } from '../assert.js';
+import { LACKING } from '../records/auth.js';
 import {
+  choice,
   expectLength,
   name,
   natural,
@@ -34,6 +36,9 @@ export function packRefusal(refusal: Refusal): readonly unknown[] {
     case 'NOT_EXCLUSIVE':
     case 'GUARD_REQUIRED':
       return [tag, refusal.election];
+    case 'PERMISSION_DENIED':
+      return [tag, refusal.user, LACKING.indexOf(refusal.lacking), refusal.name];
+    case 'UNAUTHENTICATED':
     case 'SESSION_EXPIRED':
       return [tag];
     case 'STALE_REQUEST':
@@ -64,6 +69,17 @@ export function readRefusal(value: unknown): Refusal {
         code: 'FENCED',
         election: name(fields[1], 'election', ANY),
         current: optional(fields[2], (current) => token(current, 'current')),
+      };
+    case REFUSAL.UNAUTHENTICATED:
+      expectLength(fields, 'refusal', 1);
+      return { code: 'UNAUTHENTICATED' };
+    case REFUSAL.PERMISSION_DENIED:
+      expectLength(fields, 'refusal', 4);
+      return {
+        code: 'PERMISSION_DENIED',
+        user: name(fields[1], 'user', ANY),
+        lacking: choice(fields[2], 'lacking', LACKING),
+        name: text(fields[3], 'name', ANY),
       };
     case REFUSAL.NOT_EXCLUSIVE:
       return { code: 'NOT_EXCLUSIVE', election: onlyName(fields, 'election') };

@@ -51,6 +51,11 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   CAPACITY_REACHED: rejected('A cluster limit is reached. Free some capacity or retry later.'),
   INVALID_ARGUMENT: invalid('A field has an invalid value. See the details.'),
   FEATURE_UNAVAILABLE: rejected('Some members do not support this feature. Upgrade them.'),
+  UNAUTHENTICATED: invalid(
+    'The credentials are missing, wrong or revoked. Connect with valid ones.',
+  ),
+  PERMISSION_DENIED: invalid('No role of the user allows this. Ask an administrator to grant it.'),
+  TLS_FAILED: invalid('A certificate was rejected, or only one side uses TLS. See the message.'),
   NOT_LEADER: rejected('This node is not the leader. Retry at the node in the details, if any.'),
   UNAVAILABLE: rejected('No leader or quorum is reachable. Retry later.'),
   OVERLOADED: rejected('The node has too much pending work. Retry later.'),
@@ -124,12 +129,19 @@ const SINCE_VERSION_2: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'CHECKPOINT_MOVED',
 ]);
 
+export const SINCE_VERSION_4: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  'UNAUTHENTICATED',
+  'PERMISSION_DENIED',
+  'TLS_FAILED',
+]);
+
 /**
- * Maps newer codes for protocol version 1, which treats unknown codes as malformed. The substitute
+ * Maps newer codes for older versions, which treat unknown codes as malformed. The substitute
  * has the same class. OVERLOADED makes the client retry, so it still accounts for an earlier
  * attempt that may be applied.
  */
 export function codeFor(version: ProtocolVersion, code: ErrorCode): ErrorCode {
+  if (version < 4 && SINCE_VERSION_4.has(code)) return 'UNSUPPORTED_VERSION';
   if (version > 1 || !SINCE_VERSION_2.has(code)) return code;
   return ERRORS[code].class === 'invalid' ? 'WRONG_NODE' : 'OVERLOADED';
 }

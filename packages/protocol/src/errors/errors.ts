@@ -1,5 +1,6 @@
 import type { Refusal, RefusalCode } from '@raftd/coordinator';
 import { assertNever } from '../assert.js';
+import { denialMessage } from './denial-message.js';
 import { capacityMessage, limitMessage } from './limit-messages.js';
 
 /** What an error says about the outcome of a request. */
@@ -28,6 +29,7 @@ export type SystemErrorCode =
   | 'UNSUPPORTED_VERSION'
   | 'WRONG_CLUSTER'
   | 'WRONG_NODE'
+  | 'TLS_FAILED'
   | 'TOO_MANY_REQUESTS'
   | 'TOO_MANY_WATCHES'
   | 'TOO_MANY_CONNECTIONS'
@@ -112,6 +114,12 @@ export function refusalBody(refusal: Refusal): ErrorBody {
       const { code, election, candidate } = refusal;
       const message = `candidate ${candidate} is not waiting in ${election}`;
       return errorBody(code, message, { election, candidate });
+    }
+    case 'UNAUTHENTICATED':
+      return errorBody(refusal.code, 'the credentials are missing or no longer valid');
+    case 'PERMISSION_DENIED': {
+      const { code, user, lacking } = refusal;
+      return errorBody(code, denialMessage(refusal), { user, lacking });
     }
     case 'SESSION_EXPIRED':
       return errorBody(refusal.code, 'the session is unknown or has expired');

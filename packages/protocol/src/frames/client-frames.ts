@@ -7,6 +7,7 @@ import { pack } from '../wire/pack.js';
 import { CLIENT_FRAME } from '../wire/tags.js';
 import { PROTOCOL_VERSION, type ProtocolVersion } from '../wire/versions.js';
 import { arrayItems } from '../wire/wire-shape.js';
+import { packCredentials, packRemote, readCredentials, readRemote } from './credentials.js';
 import type { ClientHello, ClientToServerFrame } from './frames.js';
 import { nodeId } from './members.js';
 import { packRequest, readRequests, type ReadRequests } from './requests.js';
@@ -24,14 +25,21 @@ export interface PackedRequests {
   readonly rows: readonly unknown[];
 }
 
+const HELLO_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 3, 2: 3, 3: 4, 4: 6 };
+
 export function encodeClientFrame(
   frame: ClientToServerFrame,
   version: ProtocolVersion = PROTOCOL_VERSION,
 ): Uint8Array {
   switch (frame.type) {
     case 'client-hello': {
-      const fields = [CLIENT_FRAME['client-hello'], version, frame.clusterId];
-      return pack(version < 3 ? fields : [...fields, frame.target]);
+      const { clusterId, target, credentials, forwarded } = frame;
+      const sender = [
+        credentials && packCredentials(credentials),
+        forwarded && packRemote(forwarded),
+      ];
+      const fields = [CLIENT_FRAME['client-hello'], version, clusterId, target, ...sender];
+      return pack(fields.slice(0, HELLO_FIELDS[version]));
     }
     case 'requests':
       return pack([CLIENT_FRAME.requests, frame.requests.map(packRequest)]);
@@ -77,10 +85,18 @@ export function openClientFrame(
     switch (fields[0]) {
       case CLIENT_FRAME['client-hello']: {
         checkVersion(fields[1], version);
-        expectLength(fields, 'client-hello', version < 3 ? 3 : 4);
+        expectLength(fields, 'client-hello', HELLO_FIELDS[version]);
         const clusterId = optional(fields[2], (id) => text(id, 'clusterId', limits.nameCharsMax));
         const target = optional(fields[3], (id) => nodeId(id, 'target'));
-        return { type: 'client-hello', clusterId, ...(target !== undefined && { target }) };
+        const credentials = optional(fields[4], readCredentials);
+        const forwarded = optional(fields[5], readRemote);
+        return {
+          type: 'client-hello',
+          clusterId,
+          ...(target !== undefined && { target }),
+          ...(credentials && { credentials }),
+          ...(forwarded && { forwarded }),
+        };
       }
       case CLIENT_FRAME.requests:
         expectLength(fields, 'requests', 2);

@@ -17,6 +17,7 @@ import type {
   Term,
 } from '@raftd/raft';
 import type { ErrorBody } from '../errors/errors.js';
+import type { Credentials, Remote } from './credentials.js';
 
 export interface MemberAddress {
   readonly id: NodeId;
@@ -45,6 +46,10 @@ export interface ClientHello {
    * before protocol version 3 answer themselves, so the client checks `nodeId` in the welcome.
    */
   readonly target?: NodeId | undefined;
+  /** They take precedence over a client certificate. Since protocol version 4. */
+  readonly credentials?: Credentials | undefined;
+  /** The client of a relay. It is believed only from a node certificate. Since version 4. */
+  readonly forwarded?: Remote | undefined;
 }
 
 export interface Welcome {
@@ -60,6 +65,8 @@ export interface Welcome {
    */
   readonly clusterTimeMs: number | undefined;
   readonly featureLevel: number;
+  /** After a password login: a token for reconnecting without hashing. Since version 4. */
+  readonly token?: string | undefined;
 }
 
 /** The last frame on a connection. It gives the reason for closing. */

@@ -3,6 +3,8 @@ import { assertNever } from '../assert.js';
 import { packCommandResult, readCommandResult } from '../commands/command-results.js';
 import { packQueryResult, readQueryResult } from '../commands/query-results.js';
 import { packError, readError } from '../errors/error-fields.js';
+import { SINCE_VERSION_4 } from '../errors/error-table.js';
+import { refusalBody } from '../errors/errors.js';
 import { revision } from '../records/records.js';
 import { choice, expectLength, natural, optional, row, taggedRow, text } from '../wire/fields.js';
 import { REPLY } from '../wire/tags.js';
@@ -21,7 +23,8 @@ import {
 
 /** `[tag, requestId, body]`. `unwatched` has no body. */
 export function packReply(reply: Reply, version: ProtocolVersion): readonly unknown[] {
-  const { requestId, body } = reply;
+  const { requestId } = reply;
+  const body = version < 4 ? withoutUsers(reply.body) : reply.body;
   const tag = REPLY[body.type];
   switch (body.type) {
     case 'command':
@@ -44,6 +47,18 @@ export function packReply(reply: Reply, version: ProtocolVersion): readonly unkn
     default:
       return assertNever(body);
   }
+}
+
+/** Clients before version 4 cannot decode denials, or the users in an election's history. */
+function withoutUsers(body: ReplyBody): ReplyBody {
+  if (!('result' in body)) return body;
+  const { result } = body;
+  if (result.type === 'refused' && SINCE_VERSION_4.has(result.refusal.code)) {
+    return { type: 'error', error: refusalBody(result.refusal) };
+  }
+  if (result.type !== 'election-history' || result.history === undefined) return body;
+  const handOvers = result.history.handOvers.map((one) => ({ ...one, user: undefined }));
+  return { type: 'query', result: { ...result, history: { ...result.history, handOvers } } };
 }
 
 export function readReply(value: unknown, version: ProtocolVersion): Reply {
@@ -75,7 +90,7 @@ function readBody(fields: readonly unknown[], version: ProtocolVersion): ReplyBo
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const VERSION_CHARS_MAX = 64;
 const ADDRESS_CHARS_MAX = 512;
-const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 11, 2: 15, 3: 18 };
+const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 11, 2: 15, 3: 18, 4: 18 };
 
 function packStatus(status: NodeStatus, version: ProtocolVersion): readonly unknown[] {
   const fields = [

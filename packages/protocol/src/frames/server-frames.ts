@@ -2,7 +2,7 @@ import { assertNever } from '../assert.js';
 import { packError, readError } from '../errors/error-fields.js';
 import { packChanges, readChanges } from '../records/changes.js';
 import { type Decoded, decodingFrame } from '../wire/decoded.js';
-import { expectLength, list, natural, optional, unknownTag } from '../wire/fields.js';
+import { expectLength, list, natural, optional, text, unknownTag } from '../wire/fields.js';
 import { checkVersion, unpackFrame } from '../wire/frame-bytes.js';
 import type { WireLimits } from '../wire/limits.js';
 import { pack } from '../wire/pack.js';
@@ -92,12 +92,14 @@ function packWelcome(welcome: Welcome, version: ProtocolVersion): readonly unkno
     packAddresses(welcome.members),
     welcome.clusterTimeMs,
     welcome.featureLevel,
+    ...(version < 4 ? [] : [welcome.token]),
   ];
 }
 
 function readWelcome(fields: readonly unknown[], version: ProtocolVersion): Welcome {
   checkVersion(fields[1], version);
-  expectLength(fields, 'welcome', 8);
+  expectLength(fields, 'welcome', version < 4 ? 8 : 9);
+  const token = optional(fields[8], (value) => text(value, 'token', ANY));
   return {
     type: 'welcome',
     clusterId: clusterName(fields[2], 'clusterId'),
@@ -106,5 +108,6 @@ function readWelcome(fields: readonly unknown[], version: ProtocolVersion): Welc
     members: readAddresses(fields[5]),
     clusterTimeMs: optional(fields[6], (timeMs) => natural(timeMs, 'clusterTimeMs')),
     featureLevel: natural(fields[7], 'featureLevel'),
+    ...(token !== undefined && { token }),
   };
 }

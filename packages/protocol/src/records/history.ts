@@ -20,6 +20,7 @@ import {
   text,
   token,
 } from '../wire/fields.js';
+import { packUser, readUser, rowWithUser } from './auth.js';
 
 /** No field limits, because replicas must be able to read any snapshot. */
 const ANY = Number.MAX_SAFE_INTEGER;
@@ -47,11 +48,19 @@ const INTERVENTION_CAUSES: readonly InterventionCause[] = [
 export function packHandOver(handOver: HandOver): readonly unknown[] {
   const { election, from, to, cause, reason, atMs, atWallMs } = handOver;
   const sides = [packPastLeader(from), packPastLeader(to)];
-  return [election, ...sides, CAUSES.indexOf(cause), reason, atMs, atWallMs];
+  return [
+    election,
+    ...sides,
+    CAUSES.indexOf(cause),
+    reason,
+    atMs,
+    atWallMs,
+    ...packUser(handOver.user),
+  ];
 }
 
 export function readHandOver(value: unknown): HandOver {
-  const fields = row(value, 'hand-over', 7);
+  const fields = rowWithUser(value, 'hand-over', 7);
   return {
     election: name(fields[0], 'election', ANY),
     from: optional(fields[1], readPastLeader),
@@ -60,6 +69,7 @@ export function readHandOver(value: unknown): HandOver {
     reason: text(fields[4], 'reason', ANY),
     atMs: natural(fields[5], 'atMs'),
     atWallMs: natural(fields[6], 'atWallMs'),
+    ...readUser(fields, 7),
   };
 }
 
@@ -89,15 +99,16 @@ export function readPause(value: unknown): Pause {
   };
 }
 
-export function packIntervened({ cause, reason }: Intervention): readonly unknown[] {
-  return [INTERVENTION_CAUSES.indexOf(cause), reason];
+export function packIntervened({ cause, reason, user }: Intervention): readonly unknown[] {
+  return [INTERVENTION_CAUSES.indexOf(cause), reason, ...packUser(user)];
 }
 
 export function readIntervened(value: unknown): Intervention {
-  const fields = row(value, 'intervention', 2);
+  const fields = rowWithUser(value, 'intervention', 2);
   return {
     cause: choice(fields[0], 'cause', INTERVENTION_CAUSES),
     reason: text(fields[1], 'reason', ANY),
+    ...readUser(fields, 2),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { CampaignId, LeaseId, SessionId, SnapshotRecord } from '@raftd/coordinator';
 import { assertNever } from '../assert.js';
 import { packCommandResult, readCommandResult } from '../commands/command-results.js';
+import { packAuth, packUser, readAuth, readUser, rowWithUser } from '../records/auth.js';
 import { packChanges, readChanges, REASONS } from '../records/changes.js';
 import {
   isPlainElection,
@@ -45,9 +46,11 @@ const ANY = Number.MAX_SAFE_INTEGER;
 export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   const tag = SNAPSHOT_RECORD[record.type];
   switch (record.type) {
+    case 'auth':
+      return [tag, ...packAuth(record.auth)];
     case 'session': {
-      const { id, openedAtMs, touchedAtMs, mark, closed } = record.session;
-      return [tag, id, openedAtMs, touchedAtMs, mark, closed, record.replies];
+      const { id, openedAtMs, touchedAtMs, mark, closed, user } = record.session;
+      return [tag, id, openedAtMs, touchedAtMs, mark, closed, record.replies, ...packUser(user)];
     }
     case 'etcd': {
       const { compacted, lastChanges } = record.etcd;
@@ -61,6 +64,7 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
       const { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs } = record.lease;
       const { campaignIds } = record;
       const plain = [tag, id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, campaignIds];
+      if (record.lease.user !== undefined) return [...plain, graceMs, record.lease.user];
       return graceMs === undefined ? plain : [...plain, graceMs];
     }
     case 'campaign-id':
@@ -101,6 +105,9 @@ const withoutCopy = (value: Uint8Array): Uint8Array => value;
 export function readSnapshotRecord(value: unknown): SnapshotRecord {
   const fields = taggedRow(value, 'record');
   switch (fields[0]) {
+    case SNAPSHOT_RECORD.auth:
+      expectLength(fields, 'auth', 4);
+      return { type: 'auth', auth: readAuth(fields.slice(1)) };
     case SNAPSHOT_RECORD.session:
       return readSession(fields);
     case SNAPSHOT_RECORD.etcd: {
@@ -150,7 +157,7 @@ export function readSnapshotRecord(value: unknown): SnapshotRecord {
 }
 
 function readSession(fields: readonly unknown[]): RecordOf<'session'> {
-  expectLength(fields, 'session', 7);
+  rowWithUser(fields, 'session', 7);
   const session = {
     id: name<SessionId>(fields[1], 'session', ANY),
     // May be negative.
@@ -158,13 +165,14 @@ function readSession(fields: readonly unknown[]): RecordOf<'session'> {
     touchedAtMs: natural(fields[3], 'touchedAtMs'),
     mark: natural(fields[4], 'mark'),
     closed: flag(fields[5], 'closed'),
+    ...readUser(fields, 7),
   };
   return { type: 'session', session, replies: natural(fields[6], 'replies') };
 }
 
 function readLease(fields: readonly unknown[]): RecordOf<'lease'> {
-  const hasGrace = fields.length > 9;
-  expectLength(fields, 'lease', hasGrace ? 10 : 9);
+  rowWithUser(fields, 'lease', fields.length > 9 ? 10 : 9);
+  const graceMs = optional(fields[9], (value) => natural(value, 'graceMs'));
   const lease = {
     id: name<LeaseId>(fields[1], 'lease', ANY),
     ttlMs: natural(fields[2], 'ttlMs'),
@@ -173,7 +181,8 @@ function readLease(fields: readonly unknown[]): RecordOf<'lease'> {
     renewals: natural(fields[5], 'renewals'),
     attempt: natural(fields[6], 'attempt'),
     ending: flag(fields[7], 'ending'),
-    ...(hasGrace ? { graceMs: natural(fields[9], 'graceMs') } : {}),
+    ...(graceMs !== undefined && { graceMs }),
+    ...readUser(fields, 10),
   };
   return { type: 'lease', lease, campaignIds: natural(fields[8], 'campaignIds') };
 }

@@ -112,6 +112,7 @@ export const CLIENT_COMMAND: Tags<ClientCommand> = {
   'election-configure': 17,
   'election-bind': 18,
   reclaim: 19,
+  'auth-change': 20,
   'etcd-enable': 48,
   'etcd-txn': 49,
   'etcd-compact': 50,
@@ -134,6 +135,9 @@ export const SYSTEM_COMMAND: Tags<SystemCommand> = {
   trim: 74,
 };
 
+/** `[SENT_BY, user, secret id, client command]`. Only the leader can create this row. */
+export const SENT_BY = 127;
+
 export const OPERATION: Tags<Operation> = {
   put: 1,
   delete: 2,
@@ -151,6 +155,7 @@ export const QUERY: Tags<Query> = {
   'election-list': 7,
   'campaign-show': 8,
   'election-history': 9,
+  'auth-show': 10,
   'etcd-read': 48,
   'etcd-status': 49,
   'etcd-lease-keys': 50,
@@ -167,6 +172,7 @@ export const QUERY_RESULT: Tags<QueryResult> = {
   'campaign-show': 7,
   'cursor-expired': 8,
   'election-history': 9,
+  'auth-show': 10,
   'etcd-result': 48,
   'etcd-status': 49,
   'etcd-names': 50,
@@ -208,6 +214,8 @@ export const REFUSAL: Readonly<Record<RefusalCode, number>> = {
   CANDIDATE_NOT_FOUND: 15,
   NOT_EXCLUSIVE: 16,
   GUARD_REQUIRED: 17,
+  UNAUTHENTICATED: 18,
+  PERMISSION_DENIED: 19,
 };
 
 export const CHANGE_EVENT: Tags<ChangeEvent> = {
@@ -236,6 +244,7 @@ export const SNAPSHOT_RECORD: Tags<SnapshotRecord> = {
   key: 8,
   'hand-over': 9,
   'shared-grant': 10,
+  auth: 11,
   etcd: 48,
 };
 

@@ -3,12 +3,12 @@
  * offers one subprotocol per version and the other picks the newest that it supports. Fields added
  * in later versions are omitted for older ones.
  */
-export type ProtocolVersion = 1 | 2 | 3;
+export type ProtocolVersion = 1 | 2 | 3 | 4;
 
-export const PROTOCOL_VERSION: ProtocolVersion = 3;
+export const PROTOCOL_VERSION: ProtocolVersion = 4;
 
 /** Newest first. */
-export const SUBPROTOCOLS: readonly string[] = ['raftd.v3', 'raftd.v2', 'raftd.v1'];
+export const SUBPROTOCOLS: readonly string[] = ['raftd.v4', 'raftd.v3', 'raftd.v2', 'raftd.v1'];
 
 /** The newest supported subprotocol among those offered, if any. */
 export function chooseSubprotocol(offered: readonly string[]): string | undefined {
@@ -17,5 +17,6 @@ export function chooseSubprotocol(offered: readonly string[]): string | undefine
 
 export function versionOf(subprotocol: string): ProtocolVersion {
   if (subprotocol === 'raftd.v1') return 1;
-  return subprotocol === 'raftd.v2' ? 2 : PROTOCOL_VERSION;
+  if (subprotocol === 'raftd.v2') return 2;
+  return subprotocol === 'raftd.v3' ? 3 : PROTOCOL_VERSION;
 }

@@ -1,4 +1,5 @@
 import type { Entry, Snapshot } from '@raftd/raft';
+import type { AccessControl } from '../auth/access-control.js';
 import type { StateMachine } from '../ports.js';
 import type { Proposals } from '../requests/proposals.js';
 import type { Watches } from '../watches/watches.js';
@@ -17,6 +18,7 @@ export class Applier {
   readonly #leadership: Leadership;
   readonly #checks: StateChecks;
   readonly #leaseConnections: LeaseConnections;
+  readonly #access: AccessControl;
 
   constructor(
     machine: StateMachine,
@@ -25,7 +27,9 @@ export class Applier {
     leadership: Leadership,
     checks: StateChecks,
     leaseConnections: LeaseConnections,
+    access: AccessControl,
   ) {
+    this.#access = access;
     this.#machine = machine;
     this.#proposals = proposals;
     this.#watches = watches;
@@ -44,12 +48,14 @@ export class Applier {
       if (carried !== undefined) this.#leaseConnections.applied(carried, from);
       if (changes !== undefined) this.#watches.publish(changes);
       this.#leadership.applied(index, term);
+      this.#access.applied(index, result, applied.audited, from);
       if (applied.checksState === true) this.#checks.begin(index);
     }
   }
 
   /** Updates watches and leadership after the state jumped to a snapshot. */
   restored({ index, term }: Snapshot): void {
+    this.#access.reviewWatches();
     this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);
     this.#leadership.applied(index, term);
   }

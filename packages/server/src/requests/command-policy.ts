@@ -30,6 +30,7 @@ const POLICIES: Readonly<Record<ClientCommand['type'], Policy>> = {
   'election-resume': { urgent: true, needsSpace: false },
   'election-configure': { urgent: false, needsSpace: true },
   'election-bind': { urgent: false, needsSpace: true },
+  'auth-change': { urgent: true, needsSpace: false },
   'session-touch': { urgent: false, needsSpace: false },
   'session-close': { urgent: true, needsSpace: false },
 };

@@ -1,7 +1,9 @@
 import {
   type ErrorBody,
   oversizeReply,
+  type Principal,
   type RefusedRequest,
+  type Remote,
   type Reply,
   type ReplyBody,
   type ServerToClientFrame,
@@ -10,7 +12,7 @@ import {
 import type { ServerLimits } from '../options.js';
 import type { ClientConnection } from '../ports.js';
 import type { Watch, WatchedChanges, WatchOwner } from '../watches/watches.js';
-import { slowConsumer } from './error-bodies.js';
+import { limitReached, slowConsumer } from './error-bodies.js';
 import { replyBytes } from './sizes.js';
 
 interface ConnectionListener {
@@ -25,6 +27,11 @@ export class Connection implements WatchOwner {
   readonly watches: Map<number, Watch> = new Map();
   /** True once the hello was accepted; requests before it close the connection. */
   welcomed = false;
+  /** For a relayed connection, the relay's client. */
+  remote: Remote | undefined;
+  principal: Principal | undefined;
+  /** The token for the welcome, after a password login. */
+  issuedToken: string | undefined;
   /** Requests without a reply yet. */
   pending = 0;
   #open = true;
@@ -40,6 +47,7 @@ export class Connection implements WatchOwner {
 
   constructor(client: ClientConnection, limits: ServerLimits, listener: ConnectionListener) {
     this.#client = client;
+    this.remote = client.remote;
     this.#limits = limits;
     this.#listener = listener;
   }
@@ -120,7 +128,7 @@ export class Connection implements WatchOwner {
 
   sendWelcome(welcome: Welcome): void {
     this.welcomed = true;
-    this.send(welcome);
+    this.send(this.issuedToken === undefined ? welcome : { ...welcome, token: this.issuedToken });
   }
 
   sendEvents(watchId: number, changes: readonly WatchedChanges[]): void {
@@ -161,6 +169,7 @@ const RELIEVED_PART = 0.75;
 /** All client connections of the node, and those with replies to send. */
 export class Connections implements ConnectionListener {
   readonly #all = new Set<Connection>();
+  readonly #countByUser = new Map<string, number>();
   readonly #limits: ServerLimits;
   #dirty: Connection[] = [];
   /**
@@ -185,7 +194,23 @@ export class Connections implements ConnectionListener {
     return connection;
   }
 
+  get all(): Iterable<Connection> {
+    return this.#all;
+  }
+
+  /** Sets the connection's user, or returns an error if that user has too many connections. */
+  assign(connection: Connection, principal: Principal): ErrorBody | undefined {
+    const { connectionsMax, connectionsPerUserMax: max = connectionsMax } = this.#limits;
+    const count = this.#countByUser.get(principal.user) ?? 0;
+    if (count >= max) return limitReached('TOO_MANY_CONNECTIONS', 'connectionsPerUser', max);
+    this.#countByUser.set(principal.user, count + 1);
+    connection.principal = principal;
+    return undefined;
+  }
+
   remove(connection: Connection): void {
+    const user = connection.principal?.user;
+    if (user !== undefined) this.#countByUser.set(user, (this.#countByUser.get(user) ?? 1) - 1);
     this.#all.delete(connection);
     connection.closed();
   }

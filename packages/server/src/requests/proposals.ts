@@ -63,6 +63,7 @@ export class Proposals {
   join(stamp: Stamp, connection: Connection, requestId: number): boolean {
     const pending = this.#bySession.get(stamp.session)?.get(stamp.sequence);
     if (pending === undefined) return false;
+    if (pending.connection.principal?.user !== connection.principal?.user) return false;
     pending.waiters = { connection, requestId, next: pending.waiters };
     return true;
   }

@@ -17,6 +17,8 @@ export interface RelayOptions {
   readonly target: MemberAddress;
   readonly clusterId: string;
   readonly dial: DialClient;
+  /** The client's verified token, if it has one. */
+  readonly token: string | undefined;
   readonly timers: Timers;
 }
 
@@ -34,11 +36,12 @@ export class Relay {
 
   constructor(options: RelayOptions) {
     this.#options = options;
-    const { target, clusterId, dial } = options;
+    const { target, clusterId, dial, token, connection } = options;
+    const credentials = token === undefined ? undefined : { token };
     // This hello has no target, so relays cannot form a chain or a loop.
     this.#upstream = dial(
       target,
-      { type: 'client-hello', clusterId },
+      { type: 'client-hello', clusterId, credentials, forwarded: connection.remote },
       {
         onWelcome: (welcome) => this.#onWelcome(welcome),
         onReplies: (replies) => this.#toClient({ type: 'replies', replies }),

@@ -6,7 +6,7 @@ import {
   type ReplyBody,
 } from '@raftd/protocol';
 import type { ServerLimits } from '../options.js';
-import type { StateMachine } from '../ports.js';
+import type { AccessControl } from '../auth/access-control.js';
 import type { Connection } from './connections.js';
 import { limitReached } from './error-bodies.js';
 import { queryBytes, replyBytes } from './sizes.js';
@@ -38,7 +38,7 @@ const SLOW_TICKS_MAX = 100;
  * Deferred queries are served round-robin from the state at that later time.
  */
 export class ReplyQueue {
-  readonly #machine: Pick<StateMachine, 'query'>;
+  readonly #source: Pick<AccessControl, 'query'>;
   readonly #limits: ServerLimits;
   /** The size of all pending queries, including those waiting for a quorum. */
   #queryBytes = 0;
@@ -52,8 +52,8 @@ export class ReplyQueue {
   /** How many ticks each has been blocked. */
   readonly #slowTicks = new Map<Connection, number>();
 
-  constructor(machine: Pick<StateMachine, 'query'>, limits: ServerLimits) {
-    this.#machine = machine;
+  constructor(source: Pick<AccessControl, 'query'>, limits: ServerLimits) {
+    this.#source = source;
     this.#limits = limits;
     this.#bytesLeft = limits.answerBytesPerTurn;
   }
@@ -79,7 +79,7 @@ export class ReplyQueue {
   /** Builds a reply from the current state. Returns undefined if the query must `wait`. */
   build({ connection, query }: PendingQuery): ReplyBody | undefined {
     if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
-    const body = this.#answer(query);
+    const body = this.#answer(connection, query);
     this.#bytesLeft -= replyBytes(body);
     return body;
   }
@@ -153,7 +153,7 @@ export class ReplyQueue {
       this.#release(pending);
       return pending.bytes;
     }
-    const body = this.#answer(pending.query);
+    const body = this.#answer(connection, pending.query);
     this.settle(pending, body);
     return replyBytes(body);
   }
@@ -174,8 +174,8 @@ export class ReplyQueue {
     connection.reply(requestId, body);
   }
 
-  #answer(query: Query): ReplyBody {
-    const result = this.#machine.query(query);
+  #answer(connection: Connection, query: Query): ReplyBody {
+    const result = this.#source.query(connection, query);
     if (result.type === 'refused') return { type: 'error', error: refusalBody(result.refusal) };
     if (result.type !== 'cursor-expired') return { type: 'query', result };
     const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; restart the range');

@@ -5,7 +5,10 @@ import {
   type LeaderHint,
   type NodeStatus,
   refusalBody,
+  withPrincipal,
 } from '@raftd/protocol';
+import type { AccessControl } from '../auth/access-control.js';
+import type { UserBacklog } from '../auth/user-backlog.js';
 import type { ServerLimits } from '../options.js';
 import type { Clock, StateMachine } from '../ports.js';
 import type { Leadership } from '../replica/leadership.js';
@@ -39,6 +42,8 @@ export interface RequestParts {
   readonly watches: Watches;
   readonly administration: Administration;
   readonly quota: StateQuota;
+  readonly access: AccessControl;
+  readonly backlog: UserBacklog;
   /** A voter whose disk is nearly full, if any. */
   readonly shortOfSpace: () => string | undefined;
   readonly leaderHint: () => LeaderHint | undefined;
@@ -105,6 +110,7 @@ export class Requests {
   }
 
   #onRequest(connection: Connection, request: ClientRequest): void {
+    if (!this.#parts.access.admit(connection, request)) return;
     switch (request.type) {
       case 'command':
         this.#onCommand(connection, request);
@@ -165,8 +171,8 @@ export class Requests {
   }
 
   #propose(connection: Connection, request: CommandRequest): void {
-    const { clock, leadership, proposals, replica, leaderHint, quota } = this.#parts;
-    const { requestId, logged, payload } = request;
+    const { clock, leadership, proposals, replica, leaderHint, quota, backlog } = this.#parts;
+    const { requestId, logged } = request;
     if (logged.stamp === undefined) {
       const error = errorBody('UNKNOWN_REQUEST', `${logged.command.type} is not a client command`);
       connection.replyError(requestId, error);
@@ -187,16 +193,21 @@ export class Requests {
       return;
     }
     const growth = this.#parts.machine.growthOf?.(stamp, command);
-    const overQuota = growth && quota.refusal(connection, command, growth);
+    const principal = this.#parts.machine.auth && connection.principal;
+    const overQuota =
+      (principal && backlog.refusal(principal.user, headroomOf(request))) ??
+      (growth && quota.refusal(connection, command, growth));
     if (overQuota !== undefined) {
       connection.replyError(requestId, overQuota);
       return;
     }
     const nowMs = clock.monotonicMs();
+    const payload = principal ? withPrincipal(request.payload, principal) : request.payload;
     const proposed = replica.propose(payload, 'command', nowMs, { urgent: isUrgent(command) });
     if (proposed.type === 'accepted') {
       proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
       if (growth !== undefined) quota.proposed(connection, command, growth, proposed.index);
+      if (principal !== undefined) backlog.add(principal.user, proposed.index, payload.length);
       leadership.stamped(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {
       // Queue the command until the leadership transfer succeeds or fails.
@@ -230,6 +241,11 @@ export class Requests {
     // A node that is replaying its log would deliver old events as new ones.
     const isFromNow = fromRevision === undefined;
     if (this.#parts.isLeftBehind() || (isFromNow && !this.#parts.isUpToDate())) {
+      connection.replyError(requestId, CATCHING_UP);
+      return;
+    }
+    // Until it has replayed its log, a node knows only outdated permissions.
+    if (this.#parts.machine.queryRefusal !== undefined && !this.#parts.hasState()) {
       connection.replyError(requestId, CATCHING_UP);
       return;
     }

@@ -145,6 +145,7 @@ export function queryBytes(query: Query): number {
     case 'election-show':
     case 'election-history':
       return ROW_BYTES + textBytes(query.election);
+    case 'auth-show':
     case 'lease-list':
       return ROW_BYTES;
   }
@@ -156,6 +157,8 @@ function queryResultBytes(result: QueryResult): number {
       return recordBytes(result.record);
     case 'range':
       return textBytes(result.cursor) + sum(result.records, recordBytes);
+    case 'auth-show':
+      return textBytes(JSON.stringify(result));
     case 'lease-list':
       return sum(result.leases, leaseBytes);
     case 'lease-show':
@@ -211,9 +214,9 @@ function historyBytes(history: History): number {
   return textBytes(election, pause?.reason) + sum(handOvers, handOverBytes);
 }
 
-function handOverBytes({ election, from, to, reason }: HandOver): number {
+function handOverBytes({ election, from, to, reason, user }: HandOver): number {
   const names = [from?.candidate, from?.holder, to?.candidate, to?.holder];
-  return 3 * ROW_BYTES + textBytes(election, reason, ...names);
+  return 3 * ROW_BYTES + textBytes(election, reason, user, ...names);
 }
 
 function memberBytes({ id, incarnation, address, replaces }: ConfigurationMember): number {

@@ -29,7 +29,7 @@ interface OpenSession {
 type Asked =
   | Exclude<
       ClientCommand['type'],
-      'reclaim' | 'lease-release' | `etcd-${string}` | `election-${string}`
+      'reclaim' | 'auth-change' | 'lease-release' | `etcd-${string}` | `election-${string}`
     >
   | 'operator';
 type Kind = Asked | 'system';

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 
 import { ttlOption } from '../lease-options.js';
 import { choiceOption, durationMs, priority as countFromZero } from '../option-values.js';
+import { passCredentialsOption } from '../security/credential-flags.js';
 import type { GlobalOptions } from '../session.js';
 import type { CronOptions } from './cron.js';
 
@@ -23,6 +24,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     )
     .addOption(ttlOption('time to live of the lease'))
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
+    .addOption(passCredentialsOption())
     .addHelpText('after', HELP)
     .action(async (name: string, expression: string, command: string[], options: CronOptions) => {
       const { cron } = await import('./cron.js');

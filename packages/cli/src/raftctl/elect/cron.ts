@@ -17,6 +17,7 @@ export interface CronOptions {
   readonly retries: number;
   readonly ttl: number;
   readonly id?: string;
+  readonly passCredentials?: boolean;
 }
 
 interface CronTask extends CronOptions {
@@ -30,8 +31,11 @@ export function cron(task: CronTask, globals: GlobalOptions): Promise<number> {
   if (!/^@|\s/.test(task.expression)) {
     throw new ExitError(EXIT.usage, "EXPR must be one quoted argument, such as '0 3 * * *'");
   }
-  return supervise(task.command, globals, globals.timeoutMs, (client, stop) =>
-    runSchedule(client, task, stop),
+  return supervise(
+    task.command,
+    globals,
+    { ...task, timeoutMs: globals.timeoutMs },
+    (client, stop) => runSchedule(client, task, stop),
   );
 }
 

@@ -2,12 +2,14 @@ import type { Command } from 'commander';
 
 import { choiceOption, priority, waitMs } from '../option-values.js';
 import { graceOption } from '../lease-options.js';
+import { passCredentialsOption } from '../security/credential-flags.js';
 import type { AcquireOptions } from './acquire.js';
 import { RESTART_POLICIES, type RestartPolicy } from './restart.js';
 import type { LostPolicy } from './run-while-held.js';
 
 export interface HoldOptions extends Omit<AcquireOptions, 'candidate'> {
   readonly id?: string;
+  readonly passCredentials?: boolean;
   readonly restart: RestartPolicy;
   readonly onLost: LostPolicy;
 }
@@ -30,6 +32,7 @@ export function addHoldOptions(command: Command): Command {
         'kill',
       ]).default('term'),
     )
+    .addOption(passCredentialsOption())
     .addHelpText('after', HELP);
 }
 

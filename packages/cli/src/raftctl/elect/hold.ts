@@ -7,6 +7,7 @@ import { codeOfSignal, onSignals, STOP_SIGNALS } from '../../signals.js';
 import { connectTo } from '../connect.js';
 import { ExitError } from '../exit.js';
 import { printable } from '../printable.js';
+import { hideCredentials } from '../security/credential-flags.js';
 import type { GlobalOptions } from '../session.js';
 import { acquire, acquireAgain } from './acquire.js';
 import { candidateName } from './candidate.js';
@@ -25,7 +26,7 @@ export function hold(
 ): Promise<number> {
   // `--wait` also limits the wait for a connection.
   const timeoutMs = Math.min(globals.timeoutMs, options.wait || globals.timeoutMs);
-  return supervise(command, globals, timeoutMs, (client, stop) =>
+  return supervise(command, globals, { ...options, timeoutMs }, (client, stop) =>
     untilLastRun(client, name, command, { ...options, stop }),
   );
 }
@@ -34,7 +35,7 @@ export function hold(
 export async function supervise(
   command: readonly string[],
   globals: GlobalOptions,
-  timeoutMs: number,
+  { timeoutMs, passCredentials }: { timeoutMs: number; passCredentials?: boolean },
   run: (client: Client, stop: AbortSignal) => Promise<number>,
 ): Promise<number> {
   assertSeparated(command);
@@ -42,6 +43,8 @@ export async function supervise(
   const unlisten = onSignals(STOP_SIGNALS, (signal) => stop.abort(signal));
   try {
     await using client = await connectTo(globals, { timeoutMs, signal: stop.signal });
+    if (passCredentials === true) process.env['RAFTD_ENDPOINTS'] = globals.endpoints;
+    else hideCredentials();
     return await run(client, stop.signal);
   } catch (error) {
     if (stop.signal.aborted) return codeOfSignal(stop.signal.reason as NodeJS.Signals);

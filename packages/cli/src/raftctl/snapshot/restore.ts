@@ -163,6 +163,11 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const sourced = new Map(collectSettings(flags, process.env, file));
   // A node that once joined still has that setting.
   if (peers !== undefined) sourced.delete('join');
+  // A restore opens no connection, and the TLS variables may be those of raftctl.
+  for (const [key, { value, source }] of sourced) {
+    if (key.startsWith('tls-')) sourced.delete(key);
+    else sourced.set(key, { value: value.replace(/wss:\/\//gi, 'ws://'), source });
+  }
   const settings = checkSettings(sourced, NO_REPAIR);
   const [first] = settings.peers;
   const self = settings.peers.find((member) => member.id === settings.id);

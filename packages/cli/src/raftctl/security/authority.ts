@@ -1,0 +1,103 @@
+// @peculiar/x509 needs this polyfill to be loaded first.
+import 'reflect-metadata';
+
+import { createPrivateKey, KeyObject, randomBytes, webcrypto } from 'node:crypto';
+import { isIP } from 'node:net';
+import * as x509 from '@peculiar/x509';
+import { loadCertificates, NODE_UNIT } from '@raftd/transport';
+
+/** A certificate and its private key, in PEM format. */
+export interface KeyPair {
+  readonly crt: string;
+  readonly key: string;
+}
+
+export interface Subject {
+  readonly name: string;
+  /** Only a node has them. */
+  readonly hosts?: readonly string[];
+}
+
+const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+const HOUR_MS = 3_600_000;
+const CA_DAYS = 3_650;
+
+export async function createAuthority(): Promise<KeyPair> {
+  const keys = await newKeys();
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    // During a rotation two CAs are trusted, and their names must differ.
+    name: [{ CN: [`raftd CA ${randomBytes(4).toString('hex')}`] }],
+    ...validity(CA_DAYS),
+    keys,
+    signingAlgorithm: ALGORITHM,
+    extensions: [
+      new x509.BasicConstraintsExtension(true, 0, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
+      await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
+    ],
+  });
+  return pairOf(certificate, keys);
+}
+
+/** A CA that can sign. */
+export class Authority {
+  readonly #certificate: x509.X509Certificate;
+  readonly #key: webcrypto.CryptoKey;
+
+  private constructor(certificate: x509.X509Certificate, key: webcrypto.CryptoKey) {
+    this.#certificate = certificate;
+    this.#key = key;
+  }
+
+  /** Accepts an EC or RSA key. `crt` may hold several CAs; the key's own is used. */
+  static async from({ crt, key }: KeyPair): Promise<Authority> {
+    const parsed = createPrivateKey({ key, passphrase: '' });
+    const own = loadCertificates({ ca: crt }).authorities.find((ca) => ca.checkPrivateKey(parsed));
+    if (own === undefined) throw new Error('the key does not match the certificate');
+    if (Date.parse(own.validTo) < Date.now()) throw new Error(`the CA expired on ${own.validTo}`);
+    const jwk = parsed.export({ format: 'jwk' });
+    const kind = jwk.kty === 'RSA' ? { name: 'RSASSA-PKCS1-v1_5' } : { namedCurve: jwk.crv ?? '' };
+    const signer = await webcrypto.subtle.importKey('jwk', jwk, { ...ALGORITHM, ...kind }, false, [
+      'sign',
+    ]);
+    return new Authority(new x509.X509Certificate(own.toString()), signer);
+  }
+
+  async issue({ name, hosts }: Subject, days: number): Promise<KeyPair> {
+    const keys = await newKeys();
+    const { serverAuth, clientAuth } = x509.ExtendedKeyUsage;
+    const names = hosts?.map((value) => ({ type: isIP(value) ? 'ip' : 'dns', value }) as const);
+    const issuerId = this.#certificate.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId;
+    const certificate = await x509.X509CertificateGenerator.create({
+      subject: [...(hosts ? [{ OU: [NODE_UNIT] }] : []), { CN: [name] }],
+      issuer: this.#certificate.subjectName,
+      ...validity(days),
+      publicKey: keys.publicKey,
+      signingKey: this.#key,
+      signingAlgorithm: { ...ALGORITHM, name: this.#key.algorithm.name },
+      extensions: [
+        new x509.BasicConstraintsExtension(false, undefined, true),
+        new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
+        new x509.ExtendedKeyUsageExtension(hosts ? [serverAuth, clientAuth] : [clientAuth]),
+        ...(issuerId ? [new x509.AuthorityKeyIdentifierExtension(issuerId)] : []),
+        ...(names ? [new x509.SubjectAlternativeNameExtension(names)] : []),
+      ],
+    });
+    return pairOf(certificate, keys);
+  }
+}
+
+function newKeys(): Promise<webcrypto.CryptoKeyPair> {
+  return webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+}
+
+/** Starts an hour early, for machines whose clocks are behind. */
+function validity(days: number): { notBefore: Date; notAfter: Date } {
+  const now = Date.now();
+  return { notBefore: new Date(now - HOUR_MS), notAfter: new Date(now + days * 24 * HOUR_MS) };
+}
+
+function pairOf(certificate: x509.X509Certificate, keys: webcrypto.CryptoKeyPair): KeyPair {
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' });
+  return { crt: `${certificate.toString('pem')}\n`, key: key.toString() };
+}

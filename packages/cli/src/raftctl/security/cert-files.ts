@@ -1,0 +1,111 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { isIP } from 'node:net';
+import { join } from 'node:path';
+import { domainToASCII } from 'node:url';
+
+import { NODE_ID_PATTERN, NODE_ID_RULE, parseHostPort, parsePeers } from '../../addresses.js';
+import { EXIT } from '../../exit-codes.js';
+import { expandHome } from '../../raftd/home-path.js';
+import { ExitError } from '../exit.js';
+import { Authority, createAuthority, type KeyPair, type Subject } from './authority.js';
+
+export interface IssueOptions {
+  readonly out: string;
+  readonly days: number;
+  readonly caDir?: string;
+  readonly force?: boolean;
+}
+
+export interface InitOptions extends IssueOptions {
+  readonly peers: string;
+  readonly host?: readonly string[];
+}
+
+/** For health checks and port forwarding. */
+const LOOPBACK = ['localhost', '127.0.0.1', '::1'];
+
+export async function init(options: InitOptions): Promise<string[]> {
+  const { peers, host = [], days } = options;
+  const nodes = parsePeers(peers).map(({ id, address }) => node(id, [address, ...host]));
+  const ca = await createAuthority();
+  const authority = await Authority.from(ca);
+  const pairs = new Map([['ca', ca]]);
+  for (const subject of [...nodes, { name: 'admin' }]) {
+    pairs.set(subject.name, await authority.issue(subject, days));
+  }
+  return save(pairs, options, 'choose another directory');
+}
+
+export function issueNode(
+  id: string,
+  hosts: readonly string[],
+  options: IssueOptions,
+): Promise<string[]> {
+  if (!NODE_ID_PATTERN.test(id)) throw usage(`'${id}' is not a node id: ${NODE_ID_RULE}`);
+  return issue(node(id, hosts), options);
+}
+
+export function issueClient(name: string, options: IssueOptions): Promise<string[]> {
+  if (!/^\w[\w.@+-]{0,63}$/.test(name)) {
+    throw usage(`'${name}' is not a user name: use 1 to 64 letters, digits or _.@+-`);
+  }
+  if (/^ca$/i.test(name)) throw usage(`the file name ${name}.crt is reserved for the CA`);
+  return issue({ name }, options);
+}
+
+function node(name: string, addresses: readonly string[]): Subject {
+  if (/^(ca|admin)$/i.test(name))
+    throw usage(`the file name ${name}.crt is reserved; choose another node id`);
+  const hosts = addresses.map((address) => {
+    const host = parseHostPort(address)?.host ?? address.replace(/^\[|\]$/g, '');
+    if (isIP(host) !== 0) return host;
+    const ascii = host.includes('/') ? '' : domainToASCII(host);
+    if (/^(\*\.)?[\w.-]{1,253}$/.test(ascii)) return ascii;
+    throw usage(`'${address}' is not a DNS name or an IP address`);
+  });
+  return { name, hosts: [...new Set([...hosts, name, ...LOOPBACK])] };
+}
+
+async function issue(subject: Subject, options: IssueOptions): Promise<string[]> {
+  const directory = expandHome(options.caDir ?? options.out);
+  const read = (file: string): string => readFileSync(join(directory, file), 'utf8');
+  let authority: Authority;
+  try {
+    authority = await Authority.from({ crt: read('ca.crt'), key: read('ca.key') });
+  } catch (error) {
+    throw usage(
+      `cannot use ca.crt and ca.key in ${directory} (see --ca-dir): ${(error as Error).message}`,
+    );
+  }
+  const pair = await authority.issue(subject, options.days);
+  return save(new Map([[subject.name, pair]]), options, 'use --force to replace it');
+}
+
+function save(
+  pairs: ReadonlyMap<string, KeyPair>,
+  options: IssueOptions,
+  advice: string,
+): string[] {
+  const directory = expandHome(options.out);
+  const files = [...pairs].flatMap(([name, { crt, key }]) => [
+    { path: join(directory, `${name}.crt`), text: crt, mode: 0o644 },
+    { path: join(directory, `${name}.key`), text: key, mode: 0o600 },
+  ]);
+  const existing = files.find(({ path }) => existsSync(path));
+  if (existing && options.force !== true) throw usage(`${existing.path} exists; ${advice}`);
+  const suffix = `.${process.pid}.tmp`;
+  try {
+    mkdirSync(directory, { recursive: true });
+    for (const { path, text, mode } of files)
+      writeFileSync(path + suffix, text, { mode, flag: 'wx', flush: true });
+    // A running node never reads a partly written file.
+    for (const { path } of files) renameSync(path + suffix, path);
+  } catch (error) {
+    throw usage(`--out: cannot write to ${directory}: ${(error as Error).message}`);
+  }
+  return files.map(({ path }) => path);
+}
+
+function usage(message: string): Error {
+  return new ExitError(EXIT.usage, message);
+}

@@ -1,0 +1,55 @@
+import { type Command, Option } from 'commander';
+
+import { EXIT } from '../../exit-codes.js';
+import { expandHome } from '../../raftd/home-path.js';
+import { ExitError } from '../exit.js';
+
+const FLAGS = [
+  ['--tls-ca <FILE>', 'RAFTD_TLS_CA', 'use TLS, and trust these CAs'],
+  ['--tls-cert <FILE>', 'RAFTD_TLS_CERT', 'log in with this client certificate'],
+  ['--tls-key <FILE>', 'RAFTD_TLS_KEY', 'private key of that certificate'],
+  ['--tls-server-name <NAME>', 'RAFTD_TLS_SERVER_NAME', 'name to expect in node certificates'],
+  ['--api-token-file <FILE>', 'RAFTD_API_TOKEN_FILE', 'log in with the API token in this file'],
+  ['--user <NAME>', 'RAFTD_USER', 'log in as this user, with a password'],
+  ['--password-file <FILE>', 'RAFTD_PASSWORD_FILE', 'file with that password'],
+] as const;
+
+const TOKEN = ['RAFTD_API_TOKEN', 'RAFTD_API_TOKEN_FILE'];
+const PASSWORD = ['RAFTD_PASSWORD', 'RAFTD_PASSWORD_FILE'];
+
+/** The flags set the environment variables that `connect()` reads. No flag takes a secret. */
+export function addCredentialFlags(program: Command): void {
+  const given: Record<string, string> = {};
+  for (const [flags, variable, description] of FLAGS) {
+    const option = new Option(flags, description).env(variable);
+    program.addOption(option).on(`option:${option.name()}`, (value: string) => {
+      if (value === '') throw new ExitError(EXIT.usage, `--${option.name()} is empty`);
+      given[variable] = expandHome(value);
+    });
+  }
+  program.hook('preAction', () => {
+    // A login on the command line overrides one of another kind in the environment.
+    if ('RAFTD_USER' in given || 'RAFTD_PASSWORD_FILE' in given) unset(TOKEN);
+    else if ('RAFTD_TLS_CERT' in given) unset([...TOKEN, ...PASSWORD]);
+    Object.assign(process.env, given);
+    if ('RAFTD_USER' in given && !PASSWORD.some((variable) => process.env[variable])) {
+      throw new ExitError(EXIT.usage, '--user requires --password-file or RAFTD_PASSWORD');
+    }
+  });
+}
+
+export function passCredentialsOption(): Option {
+  return new Option(
+    '--pass-credentials',
+    "let CMD log in as raftctl's user, through its environment",
+  );
+}
+
+/** Keeps the credentials out of the environment of child processes. Call it after connecting. */
+export function hideCredentials(): void {
+  unset([...TOKEN, ...PASSWORD, 'RAFTD_TLS_CERT', 'RAFTD_TLS_KEY']);
+}
+
+function unset(variables: readonly string[]): void {
+  for (const variable of variables) Reflect.deleteProperty(process.env, variable);
+}

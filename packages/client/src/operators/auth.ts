@@ -1,0 +1,252 @@
+import {
+  type Access,
+  ACCESSES,
+  type AuthAction,
+  type AuthChange,
+  type ByteString,
+  bytesOf,
+  formatApiToken,
+  type Hashes,
+  parseApiToken,
+  type Permission,
+  type Secret,
+  utf8ByteString,
+} from '@raftd/protocol';
+import type { CallOptions } from '../calls/call.js';
+import { command, controlCommand, query } from '../calls/caller.js';
+import type { CallContext } from '../contexts.js';
+import { invalidArgument, RaftdError } from '../errors.js';
+import { checkName, checkObject, checkText } from '../keys/keys.js';
+import { checkOptions } from '../options/check-options.js';
+import * as shapes from '../options/shapes.js';
+import { pause } from '../pause.js';
+import { checkCredential } from '../security/options.js';
+
+export interface RolePermission {
+  readonly access: Access;
+  /** A prefix of keys or election names; `''` matches all. Not for `monitor` and `admin`. */
+  readonly prefix?: string | undefined;
+}
+
+export interface AuthStatus {
+  readonly enabled: boolean;
+  /** The user of this client, unless it is anonymous. */
+  readonly user: string | undefined;
+  readonly users: readonly {
+    readonly name: string;
+    readonly roles: readonly string[];
+    readonly hasPassword: boolean;
+    /** The ids of the user's API tokens, oldest first. */
+    readonly tokens: readonly string[];
+  }[];
+  readonly roles: readonly {
+    readonly name: string;
+    readonly permissions: readonly RolePermission[];
+  }[];
+}
+
+export interface NewUser {
+  readonly name: string;
+  readonly roles?: readonly string[] | undefined;
+  readonly password?: string | undefined;
+}
+
+/** A new cluster raises its feature level a moment after its first election. */
+const LEVEL_ATTEMPTS = 20;
+const LEVEL_RETRY_MS = 100;
+
+type Permissions = readonly RolePermission[];
+
+/** Manages users and roles. While authentication is on, changes need the `admin` permission. */
+export class Auth {
+  readonly #core: CallContext;
+
+  constructor(core: CallContext) {
+    this.#core = core;
+  }
+
+  /** Administrators see all users and roles. Other users see their own. */
+  async status(options: CallOptions = {}): Promise<AuthStatus> {
+    checkOptions(this.#core, shapes.CALL, options);
+    const { user, auth } = await query(
+      this.#core.requests,
+      'auth-show',
+      { type: 'auth-show' },
+      options,
+    );
+    const users = auth.users.map(({ name, roles, secrets }) => ({
+      name,
+      roles,
+      hasPassword: secrets.some(({ kind }) => kind === 'password'),
+      tokens: secrets.filter(({ kind }) => kind === 'token').map(({ id }) => id),
+    }));
+    const roles = auth.roles.map((role) => ({ ...role, permissions: role.permissions.map(shown) }));
+    return { enabled: auth.enabled, user, users: users.sort(byName), roles: roles.sort(byName) };
+  }
+
+  /** If this client's certificate names no user yet, that name becomes an administrator. */
+  enable(options: CallOptions = {}): Promise<void> {
+    return this.#change('auth-enable', {}, options);
+  }
+
+  /** Allows every request. Users and roles are kept. */
+  disable(options: CallOptions = {}): Promise<void> {
+    return this.#change('auth-disable', {}, options);
+  }
+
+  async addUser(user: NewUser, options: CallOptions = {}): Promise<void> {
+    checkObject('user', user, '{ name, roles, password }');
+    checkOptions(this.#core, shapes.NEW_USER, user);
+    const { name, roles = [], password } = user;
+    const secret = password === undefined ? undefined : await this.#hashPassword(password);
+    await this.#change('user-add', { name, roles, secret }, options);
+  }
+
+  removeUser(name: string, options: CallOptions = {}): Promise<void> {
+    return this.#change('user-remove', { name }, options);
+  }
+
+  grantRoles(name: string, roles: readonly string[], options: CallOptions = {}): Promise<void> {
+    return this.#change('user-grant', { name, roles }, options);
+  }
+
+  revokeRoles(name: string, roles: readonly string[], options: CallOptions = {}): Promise<void> {
+    return this.#change('user-revoke', { name, roles }, options);
+  }
+
+  /** Clients that logged in with the previous password lose access. */
+  async setPassword(name: string, password: string, options: CallOptions = {}): Promise<void> {
+    await this.#change('secret-add', { name, secret: await this.#hashPassword(password) }, options);
+  }
+
+  /** The cluster stores only a digest, so the token cannot be shown again. */
+  async createToken(
+    name: string,
+    options: CallOptions = {},
+  ): Promise<{ readonly id: string; readonly token: string }> {
+    const { randomId } = this.#core.ports;
+    const [id, key] = [randomId(), randomId() + randomId()];
+    const secret: Secret = { id, kind: 'token', digest: this.#hashes().digest(key) };
+    await this.#change('secret-add', { name, secret }, options);
+    return { id, token: formatApiToken(id, key) };
+  }
+
+  /** Takes the token's id, or the token itself. */
+  async revokeToken(name: string, token: string, options: CallOptions = {}): Promise<void> {
+    checkCredential('id', token);
+    const id = parseApiToken(token.trim())?.id ?? token.trim();
+    if (!/^[0-9a-f]{32}$/.test(id)) throw invalidArgument('id', 'must be 32 hexadecimal digits');
+    await this.#change(
+      'secret-remove',
+      { name, secret: { id, kind: 'token', digest: '' } },
+      options,
+    );
+  }
+
+  async addRole(
+    name: string,
+    permissions: Permissions = [],
+    options: CallOptions = {},
+  ): Promise<void> {
+    await this.#change('role-add', { name, permissions: stored(permissions) }, options);
+  }
+
+  /** Also takes the role from its users. */
+  removeRole(name: string, options: CallOptions = {}): Promise<void> {
+    return this.#change('role-remove', { name }, options);
+  }
+
+  async grantPermissions(
+    name: string,
+    permissions: Permissions,
+    options: CallOptions = {},
+  ): Promise<void> {
+    await this.#change('role-grant', { name, permissions: stored(permissions) }, options);
+  }
+
+  /** Each permission must match a granted one exactly. */
+  async revokePermissions(
+    name: string,
+    permissions: Permissions,
+    options: CallOptions = {},
+  ): Promise<void> {
+    await this.#change('role-revoke', { name, permissions: stored(permissions) }, options);
+  }
+
+  async #change(
+    action: AuthAction,
+    fields: Partial<AuthChange>,
+    options: CallOptions,
+  ): Promise<void> {
+    checkOptions(this.#core, shapes.CALL, options);
+    const empty = { name: '', roles: [], permissions: [], secret: undefined };
+    const change: AuthChange = { type: 'auth-change', action, ...empty, ...fields };
+    if ('name' in fields) checkName('name', change.name);
+    for (const role of checkList('roles', change.roles)) checkName('role', role);
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        await command(this.#core.requests, 'done', controlCommand(change), options);
+        return;
+      } catch (error) {
+        const isEarly = error instanceof RaftdError && error.code === 'FEATURE_UNAVAILABLE';
+        if (!isEarly || attempt === LEVEL_ATTEMPTS) throw error;
+        await pause(this.#core.ports.timers, LEVEL_RETRY_MS, [options.signal]);
+      }
+    }
+  }
+
+  async #hashPassword(password: string): Promise<Secret> {
+    checkCredential('password', password);
+    const hashes = this.#hashes();
+    const id = this.#core.ports.randomId();
+    const key = await new Promise<string | undefined>((done) => hashes.derive(password, id, done));
+    if (key === undefined) throw new RaftdError('UNAVAILABLE', 'could not hash the password');
+    return { id, kind: 'password', digest: hashes.digest(key) };
+  }
+
+  #hashes(): Hashes {
+    const { hashes } = this.#core.ports;
+    if (hashes !== undefined) return hashes;
+    throw invalidArgument('client', 'must come from connect() to create passwords and tokens');
+  }
+}
+
+function checkList<T>(field: string, items: readonly T[]): readonly T[] {
+  const isList: boolean = Array.isArray(items);
+  if (!isList) throw invalidArgument(field, 'must be an array');
+  return items;
+}
+
+function stored(permissions: Permissions): readonly Permission[] {
+  return checkList('permissions', permissions).map((permission) => {
+    checkObject('permission', permission, '{ access, prefix }');
+    const { access, prefix } = permission;
+    if (!ACCESSES.includes(access))
+      throw invalidArgument('access', `must be one of ${ACCESSES.join(', ')}`);
+    if (access === 'monitor' || access === 'admin') {
+      if (prefix) throw invalidArgument('prefix', `is not allowed with ${access}`);
+      return { access, prefix: '' };
+    }
+    // A forgotten prefix must not grant everything.
+    if (typeof prefix !== 'string') throw invalidArgument('prefix', `is required with ${access}`);
+    checkText('prefix', prefix);
+    return { access, prefix: isOfKeys(access) ? utf8ByteString(prefix) : prefix };
+  });
+}
+
+function shown({ access, prefix }: Permission): RolePermission {
+  if (access === 'monitor' || access === 'admin') return { access };
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  return {
+    access,
+    prefix: isOfKeys(access) ? decoder.decode(bytesOf(prefix as ByteString)) : prefix,
+  };
+}
+
+function isOfKeys(access: Access): boolean {
+  return access === 'read' || access === 'write';
+}
+
+function byName(one: { name: string }, other: { name: string }): number {
+  return one.name < other.name ? -1 : 1;
+}

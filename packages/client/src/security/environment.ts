@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { invalidArgument } from '../errors.js';
+import type { AuthOptions, TlsOptions } from './options.js';
+
+/** An empty variable counts as unset. */
+type Environment = Readonly<Record<string, string | undefined>>;
+
+export function tlsFrom(environment: Environment): TlsOptions | undefined {
+  const [ca, cert, key, servername, mode] = ['CA', 'CERT', 'KEY', 'SERVER_NAME', 'MODE'].map(
+    (name) => environment[`RAFTD_TLS_${name}`] || undefined,
+  );
+  if ((ca ?? cert ?? key ?? servername ?? mode) === undefined) return undefined;
+  return { ca, cert, key, servername, optional: mode?.toLowerCase() === 'optional' };
+}
+
+export function authFrom(environment: Environment): AuthOptions | undefined {
+  const token = secretFrom(environment, 'RAFTD_API_TOKEN');
+  if (token !== undefined) return { token };
+  const password = secretFrom(environment, 'RAFTD_PASSWORD');
+  if (password === undefined) return undefined;
+  const user = environment['RAFTD_USER'];
+  if (!user) throw invalidArgument('RAFTD_USER', 'is required with a password');
+  return { user, password };
+}
+
+function secretFrom(environment: Environment, variable: string): string | undefined {
+  const path = environment[`${variable}_FILE`];
+  return path ? readSecretFile(`${variable}_FILE`, path) : environment[variable] || undefined;
+}
+
+/** Drops a byte order mark and final line breaks. Errors omit the path, which may be the secret. */
+export function readSecretFile(field: string, path: string): string {
+  let bytes: Uint8Array;
+  try {
+    bytes = readFileSync(path === '-' ? 0 : path);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw invalidArgument(field, `must name a readable file (${code})`);
+  }
+  // Windows PowerShell redirects output as UTF-16.
+  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8';
+  const secret = new TextDecoder(encoding).decode(bytes).replace(/[\r\n]+$/, '');
+  if (secret === '') throw invalidArgument(field, 'names an empty file');
+  return secret;
+}

@@ -1,0 +1,60 @@
+import { CREDENTIAL_CHARS_MAX } from '@raftd/protocol';
+import { invalidArgument, limitExceeded } from '../errors.js';
+
+/** Each of `ca`, `cert` and `key` is PEM data or a path. Files are read for each new connection. */
+export interface TlsOptions {
+  /** The CAs to trust. Default: the public CAs that Node.js trusts. */
+  readonly ca?: string | Uint8Array | undefined;
+  /** A client certificate. Its common name is the user. */
+  readonly cert?: string | Uint8Array | undefined;
+  readonly key?: string | Uint8Array | undefined;
+  /** The name that the nodes' certificates must have. Default: the host of each address. */
+  readonly servername?: string | undefined;
+  /** Uses plain text with nodes that have no TLS yet. Not secure: use it only for a migration. */
+  readonly optional?: boolean | undefined;
+}
+
+export type AuthOptions =
+  | { readonly token: string }
+  | { readonly user: string; readonly password: string };
+
+export interface SecurityOptions {
+  /** Encrypts all connections. Default: RAFTD_TLS_CA, RAFTD_TLS_CERT and RAFTD_TLS_KEY. */
+  readonly tls?: TlsOptions | undefined;
+  /** Default: RAFTD_API_TOKEN, or RAFTD_USER and RAFTD_PASSWORD, or the client certificate. */
+  readonly auth?: AuthOptions | undefined;
+}
+
+const TLS_FIELDS: readonly string[] = ['ca', 'cert', 'key', 'servername', 'optional'];
+
+/** One `wss://` endpoint turns TLS on for all addresses, including those that nodes advertise. */
+export function checkSecurity(endpoints: string, options: SecurityOptions): SecurityOptions {
+  const { auth, tls = /wss:\/\//i.test(endpoints) ? {} : undefined } = options;
+  if (tls !== undefined) checkTls(endpoints, tls);
+  if (auth === undefined) return { tls };
+  const fields = Object.keys(auth ?? {})
+    .sort()
+    .join();
+  if (fields !== 'token' && fields !== 'password,user') {
+    throw invalidArgument('auth', 'must be { token } or { user, password }');
+  }
+  for (const [field, value] of Object.entries(auth)) checkCredential(`auth.${field}`, value);
+  return { tls, auth: 'token' in auth ? { token: auth.token.trim() } : auth };
+}
+
+/** The error never quotes the value. */
+export function checkCredential(field: string, value: unknown): void {
+  if (typeof value !== 'string' || value === '')
+    throw invalidArgument(field, 'must be a non-empty string');
+  if (value.length > CREDENTIAL_CHARS_MAX) throw limitExceeded(field, CREDENTIAL_CHARS_MAX);
+}
+
+function checkTls(endpoints: string, tls: TlsOptions): void {
+  const shape = `{ ${TLS_FIELDS.join(', ')} }`;
+  if (typeof tls !== 'object' || tls === null) throw invalidArgument('tls', `must be ${shape}`);
+  const unknown = Object.keys(tls).find((field) => !TLS_FIELDS.includes(field));
+  if (unknown !== undefined) throw invalidArgument(`tls.${unknown}`, `is not one of ${shape}`);
+  if (tls.optional !== true && /ws:\/\//i.test(endpoints)) {
+    throw invalidArgument('endpoints', 'must use wss:// instead of ws:// when TLS is configured');
+  }
+}

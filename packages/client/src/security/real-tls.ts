@@ -1,0 +1,33 @@
+import {
+  CertificateError,
+  isSamePems,
+  type LoadedCertificates,
+  loadCertificates,
+  readPems,
+  TlsDialer,
+} from '@raftd/transport';
+import { invalidArgument } from '../errors.js';
+import type { Logger } from '../ports.js';
+import type { TlsOptions } from './options.js';
+
+/** Throws INVALID_ARGUMENT for unusable files. If they become so later, the old ones stay in use. */
+export function tlsDialer(options: TlsOptions, log: Logger): TlsDialer {
+  let loaded: LoadedCertificates | undefined;
+  const context = (): LoadedCertificates['context'] => {
+    try {
+      const pems = readPems(options);
+      if (loaded === undefined || !isSamePems(pems, loaded.pems)) loaded = loadCertificates(pems);
+    } catch (error) {
+      if (!(error instanceof CertificateError)) throw error;
+      const invalid = invalidArgument(`tls.${error.field}`, error.message);
+      if (loaded === undefined) throw invalid;
+      log.warn(
+        { event: 'tls_reload_failed', reason: invalid.message },
+        'keeping the previous certificates',
+      );
+    }
+    return loaded.context;
+  };
+  context();
+  return new TlsDialer({ context, servername: options.servername, optional: options.optional });
+}

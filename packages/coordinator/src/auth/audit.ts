@@ -1,0 +1,22 @@
+import type { ClientCommand, Stamp } from '../commands/commands.js';
+import type { State } from '../state/state.js';
+
+/** The action and arguments of an administrative command, without any secret. */
+export type Audited = Readonly<Record<string, unknown>> & { readonly action: string };
+
+const OPERATOR_COMMAND = /^(election-|etcd-(compact|advance))/;
+
+/** Describes a command for the audit log, before it runs. Undefined for ordinary commands. */
+export function audited(state: State, stamp: Stamp, command: ClientCommand): Audited | undefined {
+  if (command.type === 'auth-change') {
+    const { action, name, roles, permissions, secret } = command;
+    return { action, name, roles, permissions, secretId: secret?.id, secretKind: secret?.kind };
+  }
+  const isRelease = command.type === 'lease-revoke' || command.type === 'withdraw';
+  const lease = isRelease ? state.leases.get(command.lease) : undefined;
+  const endsOthers =
+    lease !== undefined && lease.campaigns.size > 0 && lease.owner !== stamp.session;
+  if (!endsOthers && !OPERATOR_COMMAND.test(command.type)) return undefined;
+  const { type, ...fields } = command;
+  return { action: type, ...fields };
+}

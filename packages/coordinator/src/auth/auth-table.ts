@@ -1,0 +1,71 @@
+import { OVERHEAD_BYTES } from '../state/sizes.js';
+import type { AuthRecord, Principal, RoleRecord, Secret, UserRecord } from './records.js';
+import { Rights } from './rights.js';
+
+export const ADMIN_ROLE: RoleRecord = {
+  name: 'admin',
+  permissions: [{ access: 'admin', prefix: '' }],
+};
+
+/** Users and roles with their indexes. It is immutable: each change creates a new table. */
+export class AuthTable {
+  readonly record: AuthRecord;
+  readonly users: ReadonlyMap<string, UserRecord>;
+  readonly roles: ReadonlyMap<string, RoleRecord>;
+  /** By id. */
+  readonly secrets: ReadonlyMap<string, Secret & { readonly user: string }>;
+  readonly bytes: number;
+  readonly #rights = new Map<string, Rights>();
+
+  constructor(record: AuthRecord) {
+    const { users, roles } = record;
+    this.record = record;
+    this.users = new Map(users.map((user) => [user.name, user]));
+    this.roles = new Map([ADMIN_ROLE, ...roles].map((role) => [role.name, role]));
+    this.secrets = new Map(
+      users.flatMap(({ name, secrets }) => secrets.map((one) => [one.id, { ...one, user: name }])),
+    );
+    this.bytes = authBytes(record);
+  }
+
+  /** Undefined without a principal, or if its user or secret has been removed. */
+  rightsOf(principal: Principal | undefined): Rights | undefined {
+    const user = principal && this.users.get(principal.user);
+    if (principal === undefined || user === undefined) return undefined;
+    const { secret } = principal;
+    if (secret !== undefined && this.secrets.get(secret)?.user !== user.name) return undefined;
+    let rights = this.#rights.get(user.name);
+    if (rights === undefined) {
+      const permissions = this.#rolesOf(user).flatMap((role) => role.permissions);
+      rights = new Rights(user.name, permissions);
+      this.#rights.set(user.name, rights);
+    }
+    return rights;
+  }
+
+  /** What the user may see: everything, or only its own record and roles. Never a digest. */
+  shownTo(rights: Rights | undefined): AuthRecord {
+    const seesAll = rights === undefined || rights.isAdmin;
+    const users = this.record.users
+      .filter(({ name }) => seesAll || name === rights.user)
+      .map((user) => ({ ...user, secrets: user.secrets.map((one) => ({ ...one, digest: '' })) }));
+    const roles = seesAll ? [...this.roles.values()] : users.flatMap((user) => this.#rolesOf(user));
+    return { enabled: this.record.enabled, users, roles };
+  }
+
+  #rolesOf(user: UserRecord): readonly RoleRecord[] {
+    return user.roles.map((name) => this.roles.get(name)).filter((role) => role !== undefined);
+  }
+}
+
+/** The approximate size in a snapshot. It is 0 only if there are no users or roles. */
+export function authBytes({ users, roles }: AuthRecord): number {
+  const texts = [
+    ...users.flatMap((user) => [user.name, ...user.roles]),
+    ...users.flatMap((user) => user.secrets.map(({ id, digest }) => id + digest)),
+    ...roles.flatMap((role) => [role.name, ...role.permissions.map(({ prefix }) => prefix)]),
+  ];
+  return texts.reduce((sum, text) => sum + OVERHEAD_BYTES + text.length, 0);
+}
+
+export const NO_AUTH: AuthTable = new AuthTable({ enabled: false, users: [], roles: [] });

@@ -1,0 +1,135 @@
+import { levelRefusal } from '../commands/feature-level.js';
+import { invalidArgument, refused } from '../commands/refusals.js';
+import type { CommandResult, Refusal } from '../commands/results.js';
+import { AUTH_BYTES_MAX } from '../settings.js';
+import type { Entry } from '../state/entry.js';
+import type { State } from '../state/state.js';
+import { ADMIN_ROLE, AuthTable } from './auth-table.js';
+import type { AuthChange, AuthRecord, Permission, RoleRecord, UserRecord } from './records.js';
+
+/** A name fits in a certificate's common name and in HTTP Basic credentials. */
+const NAME = /^[A-Za-z0-9_][\w.@+-]{0,63}$/;
+const NAME_RULE = 'must be 1 to 64 letters, digits or _.@+-, and must not start with .@+-';
+
+export function onAuthChange(state: State, entry: Entry, change: AuthChange): CommandResult {
+  const changed = levelRefusal(state, change) ?? changeOf(state.auth, entry.user, change);
+  if ('code' in changed) return refused(changed);
+  const table = new AuthTable({ ...state.auth.record, ...changed });
+  if (table.bytes > AUTH_BYTES_MAX) {
+    return refused({ code: 'LIMIT_EXCEEDED', field: 'users and roles', limit: AUTH_BYTES_MAX });
+  }
+  const isAdmin = ({ name }: UserRecord): boolean =>
+    table.rightsOf({ user: name, secret: undefined })?.isAdmin === true;
+  if (table.record.enabled && !table.record.users.some(isAdmin)) {
+    return refused(
+      invalidArgument('authentication', 'needs at least one user with the admin role'),
+    );
+  }
+  state.auth = table;
+  return { type: 'done' };
+}
+
+type Changed = Partial<AuthRecord> | Refusal;
+
+function changeOf(table: AuthTable, sender: string | undefined, change: AuthChange): Changed {
+  switch (change.action) {
+    case 'auth-enable':
+      return enable(table, sender);
+    case 'auth-disable':
+      return { enabled: false };
+    case 'user-add':
+    case 'user-remove':
+    case 'user-grant':
+    case 'user-revoke':
+    case 'secret-add':
+    case 'secret-remove':
+      return changeUser(table, change);
+    case 'role-add':
+    case 'role-remove':
+    case 'role-grant':
+    case 'role-revoke':
+      return changeRole(table, change);
+  }
+}
+
+/** A sender who has a certificate but is not a user yet becomes an administrator. */
+function enable(table: AuthTable, sender: string | undefined): Changed {
+  if (sender === undefined || table.users.has(sender)) return { enabled: true };
+  const admin = { name: sender, roles: [ADMIN_ROLE.name], secrets: [] };
+  return { enabled: true, users: [...table.record.users, admin] };
+}
+
+function changeUser(table: AuthTable, change: AuthChange): Changed {
+  const { action, name, roles } = change;
+  const refusal = nameRefusal('user', name, table.users.has(name), action === 'user-add');
+  if (refusal !== undefined) return refusal;
+  const unknown = roles.find((role) => !table.roles.has(role));
+  if (unknown !== undefined) return invalidArgument('role', `${unknown} does not exist`);
+  const others = table.record.users.filter((user) => user.name !== name);
+  if (action === 'user-remove') return { users: others };
+  const before = table.users.get(name) ?? { name, roles: [], secrets: [] };
+  const isRemoval = action === 'user-revoke' || action === 'secret-remove';
+  const after = isRemoval ? takeFromUser(before, change) : giveToUser(table, before, change);
+  return 'code' in after ? after : { users: [...others, after] };
+}
+
+function giveToUser(table: AuthTable, user: UserRecord, change: AuthChange): UserRecord | Refusal {
+  const { secret } = change;
+  const roles = [...new Set([...user.roles, ...change.roles])];
+  if (secret === undefined) return { ...user, roles };
+  if (table.secrets.has(secret.id)) return invalidArgument('token', 'id is already in use');
+  // A new password replaces the old one.
+  const kept = user.secrets.filter(({ kind }) => kind === 'token' || secret.kind === 'token');
+  return { ...user, roles, secrets: [...kept, secret] };
+}
+
+/** Revoking what was not granted is an error, so that a typo cannot leave access in place. */
+function takeFromUser(user: UserRecord, change: AuthChange): UserRecord | Refusal {
+  const missing = change.roles.find((role) => !user.roles.includes(role));
+  if (missing !== undefined) {
+    return invalidArgument('role', `${missing} is not granted to ${user.name}`);
+  }
+  const secrets = user.secrets.filter(({ id }) => id !== change.secret?.id);
+  if (change.secret !== undefined && secrets.length === user.secrets.length) {
+    return invalidArgument('token', `id does not belong to ${user.name}`);
+  }
+  return { ...user, roles: user.roles.filter((role) => !change.roles.includes(role)), secrets };
+}
+
+function changeRole(table: AuthTable, { action, name, permissions }: AuthChange): Changed {
+  if (name === ADMIN_ROLE.name) return invalidArgument('role', `${name} is built in`);
+  const refusal = nameRefusal('role', name, table.roles.has(name), action === 'role-add');
+  if (refusal !== undefined) return refusal;
+  const others = table.record.roles.filter((role) => role.name !== name);
+  if (action === 'role-remove') {
+    const users = table.record.users.map((user) => ({
+      ...user,
+      roles: user.roles.filter((role) => role !== name),
+    }));
+    return { users, roles: others };
+  }
+  const granted = byText(table.roles.get(name)?.permissions ?? []);
+  for (const [text, permission] of byText(permissions)) {
+    if (action !== 'role-revoke') granted.set(text, permission);
+    else if (!granted.delete(text)) {
+      return invalidArgument('role', `${name} has no such ${permission.access} permission`);
+    }
+  }
+  const role: RoleRecord = { name, permissions: [...granted.values()] };
+  return { roles: [...others, role] };
+}
+
+function byText(permissions: readonly Permission[]): Map<string, Permission> {
+  return new Map(permissions.map((one) => [`${one.access} ${one.prefix}`, one]));
+}
+
+function nameRefusal(
+  field: string,
+  name: string,
+  exists: boolean,
+  isNew: boolean,
+): Refusal | undefined {
+  if (!isNew) return exists ? undefined : invalidArgument(field, `${name} does not exist`);
+  if (exists) return invalidArgument(field, `${name} already exists`);
+  return NAME.test(name) ? undefined : invalidArgument(field, NAME_RULE);
+}

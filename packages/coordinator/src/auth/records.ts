@@ -1,0 +1,73 @@
+/**
+ * `read` and `write` apply to key prefixes. `observe`, `campaign` and `operate` apply to prefixes
+ * of election names, and the last two include `observe`. `admin` includes everything.
+ */
+export type Access = 'read' | 'write' | 'observe' | 'campaign' | 'operate' | 'monitor' | 'admin';
+
+export interface Permission {
+  readonly access: Access;
+  /** A `ByteString` for keys. Empty for `monitor` and `admin`. */
+  readonly prefix: string;
+}
+
+export interface RoleRecord {
+  readonly name: string;
+  readonly permissions: readonly Permission[];
+}
+
+/** The verifier of a password or an API token. */
+export interface Secret {
+  /** Random. It is also the salt of a password. */
+  readonly id: string;
+  readonly kind: 'password' | 'token';
+  /** Empty in query results. */
+  readonly digest: string;
+}
+
+export interface UserRecord {
+  readonly name: string;
+  readonly roles: readonly string[];
+  readonly secrets: readonly Secret[];
+}
+
+export interface AuthRecord {
+  readonly enabled: boolean;
+  readonly users: readonly UserRecord[];
+  /** Without the built-in role. */
+  readonly roles: readonly RoleRecord[];
+}
+
+/** Who sent a request, as verified by the node that accepted the connection. */
+export interface Principal {
+  readonly user: string;
+  /** The id of the secret that was presented, or undefined for a certificate. */
+  readonly secret: string | undefined;
+}
+
+export type AuthAction =
+  | 'auth-enable'
+  | 'auth-disable'
+  | 'user-add'
+  | 'user-remove'
+  | 'user-grant'
+  | 'user-revoke'
+  | 'secret-add'
+  | 'secret-remove'
+  | 'role-add'
+  | 'role-remove'
+  | 'role-grant'
+  | 'role-revoke';
+
+/** Changes a user or role, or turns authentication on or off. Unused fields are empty. */
+export interface AuthChange {
+  readonly type: 'auth-change';
+  readonly action: AuthAction;
+  /** The user or role. */
+  readonly name: string;
+  readonly roles: readonly string[];
+  readonly permissions: readonly Permission[];
+  readonly secret: Secret | undefined;
+}
+
+/** A permission that is missing, or the kind of object that belongs to another user. */
+export type Lacking = Access | 'lease' | 'session' | 'grant';

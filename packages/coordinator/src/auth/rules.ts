@@ -1,0 +1,179 @@
+import type { ClientCommand, Operation, Query } from '../commands/commands.js';
+import type { CommandResult, Refusal } from '../commands/results.js';
+import { etcdAccesses, etcdOperations } from '../etcd/accesses.js';
+import type { EtcdTxn } from '../etcd/types.js';
+import { parseCursor } from '../keys/cursors.js';
+import type { State } from '../state/state.js';
+import { checkGuard, checkLease } from './ownership.js';
+import type { Rights } from './rights.js';
+
+// `apply` depends on these rules, so changing one for a command requires a new feature level.
+
+type Rule<R> = (rights: Rights, request: R, state: State) => Refusal | undefined;
+type Rules<R extends { readonly type: string }> = { readonly [T in R as T['type']]: Rule<T> };
+
+const anyUser = (): undefined => undefined;
+const observe: Rule<{ election: string }> = (rights, { election }) =>
+  rights.check('observe', election);
+const operate: Rule<{ election: string }> = (rights, { election }) =>
+  rights.check('operate', election);
+
+const etcdTxn: Rule<{ txn: EtcdTxn }> = (rights, { txn }, state) =>
+  first(
+    etcdAccesses(txn),
+    ({ start, end, reads, writes }) =>
+      (reads ? rights.checkRange('read', start, end) : undefined) ??
+      (writes ? rights.checkRange('write', start, end) : undefined),
+  ) ??
+  first(etcdOperations(txn), (one) =>
+    one.type === 'put' ? checkLease(rights, state, one.lease) : undefined,
+  );
+
+const OPERATIONS: Rules<Operation> = {
+  get: (rights, { key }) => rights.check('read', key),
+  put: (rights, { key, lease }, state) =>
+    rights.check('write', key) ?? checkLease(rights, state, lease),
+  delete: (rights, { key }) => rights.check('write', key),
+  'delete-range': (rights, { start, end }) => rights.checkRange('write', start, end),
+};
+
+const COMMANDS: Rules<ClientCommand> = {
+  put: OPERATIONS.put,
+  delete: OPERATIONS.delete,
+  'delete-range': OPERATIONS['delete-range'],
+  // Both branches count, or the refusal would reveal the outcome of the comparisons.
+  txn: (rights, { compares, success, failure }, state) =>
+    first(compares, ({ key }) => rights.check('read', key)) ??
+    first([...success, ...failure], (operation) => run(OPERATIONS, rights, operation, state)),
+  'lease-grant': (rights) =>
+    rights.prefixes('write').length + rights.prefixes('campaign').length > 0
+      ? undefined
+      : rights.denied('campaign', ''),
+  // Each lease is checked on its own, so that one refusal does not end the others in the batch.
+  'lease-renew': anyUser,
+  'lease-revoke': (rights, { lease }, state) => checkLease(rights, state, lease),
+  campaign: (rights, { election, lease }, state) =>
+    rights.check('campaign', election) ?? checkLease(rights, state, lease),
+  withdraw: (rights, { election, lease, campaignId }, state) => {
+    const isLive = state.leases.get(lease)?.campaigns.get(campaignId) === election;
+    return isLive && rights.has('operate', election) ? undefined : checkLease(rights, state, lease);
+  },
+  reclaim: (rights, command, state) =>
+    rights.check('campaign', command.election) ??
+    checkGuard(rights, state, command) ??
+    checkLease(rights, state, command.lease),
+  'fence-advance': (rights, command, state) => {
+    // FENCED would report the token of the election that first used the resource.
+    const { election } = state.fences.get(command.resource) ?? command;
+    const hidden = rights.has('observe', election) ? undefined : rights.denied('observe', '');
+    return checkGuard(rights, state, command) ?? hidden;
+  },
+  'election-evict': operate,
+  'election-transfer': operate,
+  'election-pause': operate,
+  'election-resume': operate,
+  'election-configure': (rights, command, state) => {
+    // The users of a semaphore may set its size once.
+    const { election, permits, lockDelayMs } = command;
+    const current = state.elections.get(election)?.settings.permits ?? 0;
+    const isFirstSize = lockDelayMs === undefined && (current === 0 || current === permits);
+    const mayResize = isFirstSize && rights.has('campaign', election);
+    return mayResize ? undefined : operate(rights, command, state);
+  },
+  'election-bind': (rights, { election, prefix }) =>
+    rights.check('operate', election) ?? rights.check('write', prefix),
+  'session-touch': anyUser,
+  'session-close': anyUser,
+  'auth-change': (rights) => rights.check('admin'),
+  'lease-release': (rights, { lease }, state) => checkLease(rights, state, lease),
+  'etcd-enable': anyUser,
+  'etcd-txn': etcdTxn,
+  'etcd-compact': (rights) => rights.check('admin'),
+  'etcd-advance': (rights) => rights.check('admin'),
+};
+
+const QUERIES: Rules<Query> = {
+  get: OPERATIONS.get,
+  range: (rights, { start, end }) => rights.checkRange('read', start, end),
+  'range-next': (rights, { cursor }) => {
+    const from = parseCursor(cursor);
+    return from && rights.checkRange('read', from.start, from.end);
+  },
+  'lease-show': (rights, { lease }, state) =>
+    rights.has('monitor') ? undefined : checkLease(rights, state, lease),
+  'lease-list': (rights) => rights.check('monitor'),
+  'election-show': observe,
+  'election-list': (rights, { prefix }) =>
+    listedPrefixes(rights, prefix).length > 0 ? undefined : rights.denied('observe', prefix),
+  'campaign-show': observe,
+  'election-history': observe,
+  // The result is filtered.
+  'auth-show': anyUser,
+  'etcd-read': etcdTxn,
+  'etcd-status': anyUser,
+  'etcd-leases': (rights) => rights.check('monitor'),
+  'etcd-lease-keys': (rights, { lease }, state) => {
+    const mayRead = [...(state.leases.get(lease)?.keys ?? [])].every((key) =>
+      rights.has('read', key),
+    );
+    return checkLease(rights, state, lease) ?? (mayRead ? undefined : rights.denied('read', ''));
+  },
+};
+
+export function checkCommand(
+  rights: Rights,
+  command: ClientCommand,
+  state: State,
+): Refusal | undefined {
+  const guards = 'guards' in command ? command.guards : [];
+  return (
+    run(COMMANDS, rights, command, state) ??
+    first(guards, (guard) => checkGuard(rights, state, guard))
+  );
+}
+
+export function checkQuery(rights: Rights, query: Query, state: State): Refusal | undefined {
+  return run(QUERIES, rights, query, state);
+}
+
+/** Whether the user may still see the data in a cached reply. */
+export function maySee(rights: Rights, result: CommandResult): boolean {
+  if (result.type === 'campaign' && result.state.state === 'granted') {
+    return rights.has('observe', result.state.leader.election);
+  }
+  if (result.type === 'etcd-result') {
+    return result.outputs.every(({ records }) =>
+      records.every(({ key }) => rights.has('read', key)),
+    );
+  }
+  if (result.type !== 'txn') return true;
+  return result.results.every(
+    (part) => part.type !== 'get' || !part.record || rights.has('read', part.record.key),
+  );
+}
+
+/** The parts of `prefix` in which the user may list elections, in order. */
+export function listedPrefixes(rights: Rights | undefined, prefix: string): readonly string[] {
+  if (rights === undefined || rights.has('observe', prefix)) return [prefix];
+  return rights.prefixes('observe').filter((granted) => granted.startsWith(prefix));
+}
+
+function run<R extends { readonly type: string }>(
+  rules: Rules<NoInfer<R>>,
+  rights: Rights,
+  request: R,
+  state: State,
+): Refusal | undefined {
+  return (Reflect.get(rules, request.type) as Rule<R>)(rights, request, state);
+}
+
+function first<T>(
+  items: readonly T[],
+  check: (item: T) => Refusal | undefined,
+): Refusal | undefined {
+  for (const item of items) {
+    const refusal = check(item);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}

@@ -1,0 +1,23 @@
+import type { Stamp } from '../commands/commands.js';
+import type { Refusal } from '../commands/results.js';
+import type { Entry } from '../state/entry.js';
+import type { State } from '../state/state.js';
+import type { Principal } from './records.js';
+
+/**
+ * Sets the entry's user and rights. Returns a refusal if the sender is not a user or names another
+ * user's session. Such a refusal is not cached.
+ */
+export function identifySender(
+  state: State,
+  entry: Entry,
+  stamp: Stamp,
+  principal: Principal | undefined,
+): Refusal | undefined {
+  entry.user = principal?.user;
+  if (!state.auth.record.enabled) return undefined;
+  entry.rights = state.auth.rightsOf(principal);
+  if (entry.rights === undefined) return { code: 'UNAUTHENTICATED' };
+  const owner = state.sessions.get(stamp.session)?.user ?? entry.user;
+  return owner === entry.user ? undefined : entry.rights.denied('session', '');
+}

@@ -1,0 +1,133 @@
+import type {
+  Access,
+  AuthAction,
+  AuthChange,
+  AuthRecord,
+  Lacking,
+  Permission,
+  Secret,
+} from '@raftd/coordinator';
+import { choice, flag, list, name, optional, row, text } from '../wire/fields.js';
+import type { WireLimits } from '../wire/limits.js';
+
+const ANY = Number.MAX_SAFE_INTEGER;
+
+// Positions in these lists are stored and sent. Only append to them.
+export const ACCESSES: readonly Access[] = [
+  'read',
+  'write',
+  'observe',
+  'campaign',
+  'operate',
+  'monitor',
+  'admin',
+];
+export const LACKING: readonly Lacking[] = ['lease', 'session', 'grant', ...ACCESSES];
+const KINDS: readonly Secret['kind'][] = ['password', 'token'];
+const ACTIONS: readonly AuthAction[] = [
+  'auth-enable',
+  'auth-disable',
+  'user-add',
+  'user-remove',
+  'user-grant',
+  'user-revoke',
+  'secret-add',
+  'secret-remove',
+  'role-add',
+  'role-remove',
+  'role-grant',
+  'role-revoke',
+];
+
+export function packAuthChange(change: AuthChange): readonly unknown[] {
+  const { action, roles, permissions, secret } = change;
+  return [
+    ACTIONS.indexOf(action),
+    change.name,
+    roles,
+    permissions.map(packPermission),
+    secret && packSecret(secret),
+  ];
+}
+
+export function readAuthChange(fields: readonly unknown[], limits: WireLimits): AuthChange {
+  const { nameCharsMax, keyBytesMax, txnOperationsMax: itemsMax } = limits;
+  return {
+    type: 'auth-change',
+    action: choice(fields[0], 'action', ACTIONS),
+    name: text(fields[1], 'name', nameCharsMax),
+    roles: list(fields[2], 'roles', itemsMax, (role) => name(role, 'role', nameCharsMax)),
+    permissions: list(fields[3], 'permissions', itemsMax, (one) =>
+      readPermission(one, keyBytesMax),
+    ),
+    secret: optional(fields[4], (secret) => readSecret(secret, nameCharsMax)),
+  };
+}
+
+export function packAuth({ enabled, users, roles }: AuthRecord): readonly unknown[] {
+  return [
+    enabled,
+    users.map((user) => [user.name, user.roles, user.secrets.map(packSecret)]),
+    roles.map((role) => [role.name, role.permissions.map(packPermission)]),
+  ];
+}
+
+/** Reads the three fields of `packAuth`. */
+export function readAuth([enabled, users, roles]: readonly unknown[]): AuthRecord {
+  return {
+    enabled: flag(enabled, 'enabled'),
+    users: list(users, 'users', ANY, (value) => {
+      const fields = row(value, 'user', 3);
+      return {
+        name: name(fields[0], 'name', ANY),
+        roles: list(fields[1], 'roles', ANY, (role) => name(role, 'role', ANY)),
+        secrets: list(fields[2], 'secrets', ANY, (secret) => readSecret(secret, ANY)),
+      };
+    }),
+    roles: list(roles, 'roles', ANY, (value) => {
+      const fields = row(value, 'role', 2);
+      return {
+        name: name(fields[0], 'name', ANY),
+        permissions: list(fields[1], 'permissions', ANY, (one) => readPermission(one, ANY)),
+      };
+    }),
+  };
+}
+
+/** A record's user is its last field. It is omitted if unknown, for members below level 5. */
+export function packUser(user: string | undefined): readonly unknown[] {
+  return user === undefined ? [] : [user];
+}
+
+export function readUser(fields: readonly unknown[], at: number): { readonly user?: string } {
+  return fields.length > at ? { user: name(fields[at], 'user', ANY) } : {};
+}
+
+/** Like `row`, but allows a user after the `length` fields. */
+export function rowWithUser(value: unknown, field: string, length: number): readonly unknown[] {
+  return row(value, field, Array.isArray(value) && value.length > length ? length + 1 : length);
+}
+
+function packPermission({ access, prefix }: Permission): readonly unknown[] {
+  return [ACCESSES.indexOf(access), prefix];
+}
+
+function readPermission(value: unknown, charsMax: number): Permission {
+  const fields = row(value, 'permission', 2);
+  const access = choice(fields[0], 'access', ACCESSES);
+  const hasPrefix = access !== 'monitor' && access !== 'admin';
+  return { access, prefix: text(fields[1], 'prefix', hasPrefix ? charsMax : 0) };
+}
+
+function packSecret({ id, kind, digest }: Secret): readonly unknown[] {
+  return [id, KINDS.indexOf(kind), digest];
+}
+
+function readSecret(value: unknown, charsMax: number): Secret {
+  const fields = row(value, 'secret', 3);
+  return {
+    id: name(fields[0], 'id', charsMax),
+    kind: choice(fields[1], 'kind', KINDS),
+    digest: text(fields[2], 'digest', charsMax),
+  };
+}

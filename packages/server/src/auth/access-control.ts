@@ -1,0 +1,155 @@
+import {
+  type Audited,
+  type AuthTable,
+  type ClientRequest,
+  type CommandResult,
+  errorBody,
+  type ErrorBody,
+  type Query,
+  type QueryResult,
+  type Refusal,
+  refusalBody,
+  type Rights,
+} from '@raftd/protocol';
+import type { ServerOptions } from '../options.js';
+import type { Ports } from '../ports.js';
+import type { Connection, Connections } from '../requests/connections.js';
+import type { Watches } from '../watches/watches.js';
+import { RefusalLog } from './refusal-log.js';
+import { checkRequest, checkWatch } from './request-rules.js';
+
+/** Checks requests on arrival, ends watches that lose their permission, and writes the audit log. */
+export class AccessControl {
+  readonly #options: ServerOptions;
+  readonly #ports: Ports;
+  readonly #connections: Connections;
+  readonly #watches: Watches;
+  readonly #refusals: RefusalLog;
+  /** The users and roles against which all watches have been checked. */
+  #reviewed: AuthTable | undefined;
+
+  constructor(options: ServerOptions, ports: Ports, connections: Connections, watches: Watches) {
+    this.#options = options;
+    this.#ports = ports;
+    this.#connections = connections;
+    this.#watches = watches;
+    this.#refusals = new RefusalLog(ports.log, ports.timers);
+  }
+
+  /** Replies to a request that is not allowed, and returns false. */
+  admit(connection: Connection, request: ClientRequest): boolean {
+    const error = this.#refusal(connection, request);
+    if (error !== undefined) {
+      this.#denied(connection, error);
+      connection.replyError(request.requestId, error);
+      return false;
+    }
+    const act = auditedRequest(request);
+    if (act === undefined) return true;
+    const { principal, remote } = connection;
+    this.#audit({ ...act, user: principal?.user, address: remote?.address, outcome: 'requested' });
+    return true;
+  }
+
+  /** Checks permissions in the state that is read, so that no write after a revocation is seen. */
+  query(connection: Connection, query: Query): QueryResult {
+    const { machine } = this.#ports;
+    const { principal } = connection;
+    const refusal = machine.queryRefusal?.(query, principal);
+    if (refusal === undefined) return machine.query(query, this.#watches.history, principal);
+    this.#denied(connection, refusalBody(refusal));
+    return { type: 'refused', refusal };
+  }
+
+  /** Called for each entry, before the next one is applied. `from` is its sender's connection. */
+  applied(
+    index: number,
+    result: CommandResult,
+    act: Audited | undefined,
+    from: Connection | undefined,
+  ): void {
+    const refusal = result.type === 'refused' ? result.refusal : undefined;
+    if (refusal?.code === 'PERMISSION_DENIED') {
+      if (from !== undefined) this.#denied(from, refusalBody(refusal));
+    } else if (act !== undefined) {
+      this.#audit({
+        ...act,
+        index,
+        address: from?.remote?.address,
+        outcome: refusal?.code ?? 'ok',
+      });
+    }
+    this.reviewWatches();
+  }
+
+  reviewWatches(): void {
+    const { auth } = this.#ports.machine;
+    if (auth === this.#reviewed) return;
+    this.#reviewed = auth;
+    for (const connection of this.#connections.all) {
+      for (const watch of connection.watches.values()) {
+        const error = this.#check(connection, checkWatch, watch.target);
+        if (error === undefined) continue;
+        // The watch's confirmation may still be queued.
+        connection.flush();
+        this.#watches.unsubscribe(watch);
+        connection.sendWatchEnded(watch.watchId, error);
+      }
+    }
+  }
+
+  #denied({ principal, remote }: Connection, { message: reason }: ErrorBody): void {
+    this.#refusals.add({
+      event: 'request_denied',
+      user: principal?.user,
+      address: remote?.address,
+      reason,
+    });
+  }
+
+  #refusal(connection: Connection, request: ClientRequest): ErrorBody | undefined {
+    const node = connection.remote?.node;
+    if (request.type === 'member-change' && request.change.type === 'join') {
+      const { id } = request.change;
+      if (node === id) return undefined;
+      const hasCertificate = (node ?? connection.remote?.user) !== undefined;
+      if (hasCertificate || this.#options.requiresTls === true) {
+        const message = `joining requires a node certificate with CN=${id} and OU=raftd-node`;
+        return errorBody('PERMISSION_DENIED', message, { id });
+      }
+    }
+    const isDiscovery = request.type === 'status' || request.type === 'member-list';
+    if (node !== undefined && isDiscovery) return undefined;
+    return this.#check(connection, checkRequest, request);
+  }
+
+  #check<T>(
+    { principal }: Connection,
+    rule: (rights: Rights, subject: T) => Refusal | undefined,
+    subject: T,
+  ): ErrorBody | undefined {
+    const { auth } = this.#ports.machine;
+    if (auth?.record.enabled !== true) return undefined;
+    const rights = auth.rightsOf(principal);
+    const refusal = rights ? rule(rights, subject) : ({ code: 'UNAUTHENTICATED' } as const);
+    return refusal && refusalBody(refusal);
+  }
+
+  /** At level `warn`, so that quieter logs keep the audit trail. */
+  #audit(act: Audited): void {
+    this.#ports.log.warn(
+      { event: 'audit', ...act, user: act['user'] ?? null },
+      'administrative action',
+    );
+  }
+}
+
+function auditedRequest(request: ClientRequest): Audited | undefined {
+  if (request.type === 'member-change') {
+    const { type, ...member } = request.change;
+    return { action: `member-${type}`, member };
+  }
+  if (request.type === 'transfer') return { action: 'leader-transfer', to: request.to };
+  if (request.type === 'backup' && request.id === undefined) return { action: 'snapshot-save' };
+  return request.type === 'state-check' && request.begin ? { action: 'state-check' } : undefined;
+}

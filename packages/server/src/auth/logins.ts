@@ -1,0 +1,109 @@
+import {
+  type Credentials,
+  errorBody,
+  type ErrorBody,
+  formatApiToken,
+  parseApiToken,
+  type Principal,
+  type Remote,
+} from '@raftd/protocol';
+import type { Ports } from '../ports.js';
+import { Passwords } from './passwords.js';
+import { RefusalLog } from './refusal-log.js';
+
+/** A refusal waits this long, because a follower learns of a new user after its creator does. */
+const REFUSAL_DELAY_MS = 250;
+
+export interface Login {
+  /** Undefined for a node, and for an anonymous client while authentication is off. */
+  readonly principal: Principal | undefined;
+  /** The token that was presented, or the one derived from the password. */
+  readonly token?: string | undefined;
+}
+
+type Done = (result: Login | ErrorBody) => void;
+
+const THROTTLED = errorBody('TOO_MANY_REQUESTS', 'too many password attempts; try again later');
+const CATCHING_UP = errorBody(
+  'UNAVAILABLE',
+  'this node has no leader or is catching up, and cannot verify the credentials',
+);
+
+/** Turns certificates, API tokens and passwords into principals. */
+export class Logins {
+  readonly #ports: Ports;
+  readonly #isUpToDate: () => boolean;
+  readonly #passwords: Passwords | undefined;
+  readonly #refusals: RefusalLog;
+
+  constructor(ports: Ports, isUpToDate: () => boolean) {
+    this.#ports = ports;
+    this.#isUpToDate = isUpToDate;
+    this.#passwords = ports.hashes && new Passwords(ports.hashes, ports.clock);
+    this.#refusals = new RefusalLog(ports.log, ports.timers);
+  }
+
+  /** Calls `done` once, possibly before it returns. */
+  login(remote: Remote | undefined, credentials: Credentials | undefined, done: Done): void {
+    const { machine, timers } = this.#ports;
+    const before = machine.auth;
+    const finish: Done = (result) => {
+      if (!('code' in result)) return done(result);
+      const owner = machine.auth?.secrets.get(parseApiToken(credentials?.token ?? '')?.id ?? '');
+      const user = credentials?.user ?? owner?.user ?? remote?.user;
+      const { message: reason } = result;
+      this.#refusals.add({ event: 'login_refused', user, address: remote?.address, reason });
+      const isAnonymous = credentials === undefined && user === undefined;
+      done(isAnonymous || this.#isUpToDate() ? result : CATCHING_UP);
+    };
+    this.#attempt(remote, credentials, (result) => {
+      if (!('code' in result)) return done(result);
+      timers.after(REFUSAL_DELAY_MS, () => {
+        if (machine.auth === before) finish(result);
+        else this.#attempt(remote, credentials, finish);
+      });
+    });
+  }
+
+  #attempt(remote: Remote | undefined, credentials: Credentials | undefined, done: Done): void {
+    if (credentials === undefined) return done(this.#byCertificate(remote));
+    const { token = '', user, password } = credentials;
+    const login = this.#byToken(token);
+    if (login !== undefined) return done(login);
+    if (user === undefined || password === undefined || this.#passwords === undefined) {
+      return done(refused('the API token is not valid'));
+    }
+    const secrets = this.#ports.machine.auth?.users.get(user)?.secrets;
+    const secret = secrets?.find(({ kind }) => kind === 'password');
+    this.#passwords.verify({ address: remote?.address ?? '', user, password, secret }, (result) => {
+      if (result === 'throttled') return done(THROTTLED);
+      const derived = result !== 'wrong' && secret ? formatApiToken(secret.id, result.key) : '';
+      done(this.#byToken(derived) ?? refused('wrong user name or password'));
+    });
+  }
+
+  #byToken(token: string): Login | undefined {
+    const { machine, hashes } = this.#ports;
+    const parts = parseApiToken(token);
+    const secret = parts && machine.auth?.secrets.get(parts.id);
+    // The time taken to compare digests reveals nothing about the key.
+    if (!parts || !secret || hashes?.digest(parts.key) !== secret.digest) return undefined;
+    return { principal: { user: secret.user, secret: secret.id }, token };
+  }
+
+  #byCertificate(remote: Remote | undefined): Login | ErrorBody {
+    const { auth } = this.#ports.machine;
+    const principal = remote?.user ? { user: remote.user, secret: undefined } : undefined;
+    const isOpen = auth?.record.enabled !== true || remote?.node !== undefined;
+    if (isOpen || auth.rightsOf(principal) !== undefined) return { principal };
+    return refused(
+      principal === undefined
+        ? 'this cluster requires a client certificate, an API token or a password'
+        : `the certificate names ${principal.user}, who is not a user of this cluster`,
+    );
+  }
+}
+
+function refused(message: string): ErrorBody {
+  return errorBody('UNAUTHENTICATED', message);
+}

@@ -1,0 +1,28 @@
+/** The least recently used keys are forgotten above this count. */
+const KEYS_MAX = 10_000;
+
+/** Allows each key `burst` attempts at once, then one per interval. */
+export class RateLimit {
+  readonly #burst: number;
+  readonly #intervalMs: number;
+  /** When each key will have its full burst again. */
+  readonly #restoredAtMs = new Map<string, number>();
+
+  constructor(burst: number, intervalMs: number) {
+    this.#burst = burst;
+    this.#intervalMs = intervalMs;
+  }
+
+  allows(key: string, nowMs: number): boolean {
+    const restoredAtMs = this.#restoredAtMs.get(key) ?? nowMs;
+    return restoredAtMs - nowMs <= (this.#burst - 1) * this.#intervalMs;
+  }
+
+  count(key: string, nowMs: number): void {
+    const fromMs = Math.max(nowMs, this.#restoredAtMs.get(key) ?? nowMs);
+    this.#restoredAtMs.delete(key);
+    this.#restoredAtMs.set(key, fromMs + this.#intervalMs);
+    const [oldest = key] = this.#restoredAtMs.keys();
+    if (this.#restoredAtMs.size > KEYS_MAX) this.#restoredAtMs.delete(oldest);
+  }
+}

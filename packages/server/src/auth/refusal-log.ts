@@ -1,0 +1,51 @@
+import type { Logger, Timers } from '../ports.js';
+
+const WINDOW_MS = 10_000;
+
+/** Distinct lines per window. Further refusals are counted together. */
+const LINES_MAX = 200;
+const USER_CHARS_MAX = 64;
+
+export interface Refused {
+  readonly event: 'login_refused' | 'request_denied';
+  readonly user: string | undefined;
+  readonly address: string | undefined;
+  readonly reason: string;
+}
+
+/** Logs each refusal at once, and its repetitions as a count, so that they cannot fill the disk. */
+export class RefusalLog {
+  readonly #log: Logger;
+  readonly #timers: Timers;
+  readonly #repeats = new Map<string, { readonly line: Refused; count: number }>();
+
+  constructor(log: Logger, timers: Timers) {
+    this.#log = log;
+    this.#timers = timers;
+  }
+
+  add(refused: Refused): void {
+    if (this.#repeats.size === 0) this.#timers.after(WINDOW_MS, () => this.#flush());
+    let line: Refused = { ...refused, user: refused.user?.slice(0, USER_CHARS_MAX) };
+    if (this.#repeats.size >= LINES_MAX && !this.#repeats.has(JSON.stringify(line))) {
+      line = { event: line.event, user: undefined, address: undefined, reason: 'too many to list' };
+    }
+    const key = JSON.stringify(line);
+    const known = this.#repeats.get(key);
+    if (known !== undefined) known.count += 1;
+    else {
+      this.#repeats.set(key, { line, count: 0 });
+      this.#write(line, 1);
+    }
+  }
+
+  #flush(): void {
+    for (const { line, count } of this.#repeats.values()) if (count > 0) this.#write(line, count);
+    this.#repeats.clear();
+  }
+
+  #write({ event, ...fields }: Refused, count: number): void {
+    const message = event === 'login_refused' ? 'refused a login' : 'denied a request';
+    this.#log.warn({ event, ...fields, count }, message);
+  }
+}

@@ -1,0 +1,38 @@
+import type { ClientRequest, Refusal, Rights, WatchTarget } from '@raftd/protocol';
+
+type Rule<R> = (rights: Rights, request: R) => Refusal | undefined;
+
+const anyUser = (): undefined => undefined;
+const admin: Rule<unknown> = (rights) => rights.check('admin');
+
+/** What each request needs on arrival, besides a valid user. */
+const RULES: { readonly [R in ClientRequest as R['type']]: Rule<R> } = {
+  // The state machine checks a command when it is applied, and a query when it is answered.
+  command: anyUser,
+  query: anyUser,
+  watch: (rights, { target }) => checkWatch(rights, target),
+  unwatch: anyUser,
+  // Clients need these two to find the leader.
+  status: anyUser,
+  'member-list': anyUser,
+  'member-change': admin,
+  transfer: admin,
+  backup: admin,
+  'state-check': (rights, { begin }) => rights.check(begin ? 'admin' : 'monitor'),
+};
+
+export function checkRequest(rights: Rights, request: ClientRequest): Refusal | undefined {
+  return (RULES[request.type] as Rule<ClientRequest>)(rights, request);
+}
+
+export function checkWatch(rights: Rights, target: WatchTarget): Refusal | undefined {
+  switch (target.type) {
+    case 'range':
+      return rights.checkRange('read', target.start, target.end);
+    case 'election':
+    case 'campaign':
+      return rights.check('observe', target.election);
+    case 'elections':
+      return rights.check('observe', target.prefix);
+  }
+}

@@ -1,0 +1,47 @@
+import type { ErrorBody } from '@raftd/protocol';
+import { limitReached } from '../requests/error-bodies.js';
+
+const COMMANDS_MAX = 8_192;
+const BYTES_MAX = 8 * 1024 * 1024;
+
+interface Backlog {
+  commands: number;
+  bytes: number;
+}
+
+/** Bounds each user's proposals that are not applied yet, because renewals queue behind them. */
+export class UserBacklog {
+  readonly #users = new Map<string, Backlog>();
+  /** In log order. */
+  readonly #proposed: { index: number; bytes: number; backlog: Backlog }[] = [];
+
+  /** `headroom` multiplies the limits. */
+  refusal(user: string, headroom: number): ErrorBody | undefined {
+    const backlog = this.#users.get(user);
+    if (backlog === undefined) return undefined;
+    if (backlog.commands >= COMMANDS_MAX * headroom) {
+      return limitReached('OVERLOADED', 'pendingCommandsPerUser', COMMANDS_MAX);
+    }
+    if (backlog.bytes < BYTES_MAX * headroom) return undefined;
+    return limitReached('OVERLOADED', 'pendingBytesPerUser', BYTES_MAX);
+  }
+
+  add(user: string, index: number, bytes: number): void {
+    const backlog = this.#users.get(user) ?? { commands: 0, bytes: 0 };
+    this.#users.set(user, backlog);
+    backlog.commands += 1;
+    backlog.bytes += bytes;
+    this.#proposed.push({ index, bytes, backlog });
+  }
+
+  settle(appliedIndex: number): void {
+    let count = 0;
+    for (const { index, bytes, backlog } of this.#proposed) {
+      if (index > appliedIndex) break;
+      backlog.commands -= 1;
+      backlog.bytes -= bytes;
+      count += 1;
+    }
+    if (count > 0) this.#proposed.splice(0, count);
+  }
+}

@@ -1,0 +1,73 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { PeerCertificate } from 'node:tls';
+import type {
+  ClientDialHandlers,
+  ClientHello,
+  ClientRequest,
+  Credentials,
+  Query,
+} from '@raftd/protocol';
+import { verifiedCertificate } from './tls/identity.js';
+
+// The interface between a node and the APIs that it serves over HTTP and gRPC.
+
+/** Returns false to leave the request to the next route. */
+export type HttpRoute = (request: IncomingMessage, response: ServerResponse) => boolean;
+
+/** What a request presents to identify its sender. */
+export interface Presented {
+  /** The IP address, without the port. */
+  readonly address: string;
+  /** `Bearer TOKEN`, `Basic …` or a bare token. */
+  readonly authorization?: string | undefined;
+  /** Must be verified. The listener closes HTTP/2 connections with an invalid one. */
+  readonly certificate?: PeerCertificate | undefined;
+}
+
+/** The sender of a request. */
+export interface Caller {
+  /** Undefined if anonymous, which is possible only while authentication is off. */
+  readonly user: string | undefined;
+  /** Equal for callers that may share a connection. It is not secret. */
+  readonly key: string;
+  /** The API token, or one that is valid on every node until the password changes. */
+  readonly token: string | undefined;
+  /** Uses the current roles on each call. */
+  mayMonitor(): boolean;
+  /** Whether the caller may read this from the local state. False until the node has caught up. */
+  may(query: Query): boolean;
+  /**
+   * Opens a native connection as this caller, to the member that advertises `address`, or to this
+   * node if none does. Handlers are never called synchronously.
+   */
+  readonly dial: (options: {
+    readonly address: string;
+    readonly hello: ClientHello;
+    readonly handlers: ClientDialHandlers;
+  }) => { send(requests: readonly ClientRequest[]): void; close(): void };
+}
+
+export interface Gateway {
+  isAuthEnabled(): boolean;
+  /** Rejects with a `RaftdError`: UNAUTHENTICATED, TOO_MANY_REQUESTS or UNAVAILABLE. */
+  identify(presented: Presented): Promise<Caller>;
+}
+
+export function presentedBy({ socket, headers }: IncomingMessage): Presented {
+  const { authorization } = headers;
+  return {
+    address: socket.remoteAddress ?? '',
+    authorization,
+    certificate: verifiedCertificate(socket),
+  };
+}
+
+/** Browsers can send only Basic credentials, so the password is also tried as an API token. */
+export function parseAuthorization(header: string): Credentials {
+  const basic = /^basic +(\S+)/i.exec(header)?.[1];
+  if (basic === undefined) return { token: header.replace(/^bearer +/i, '').trim() };
+  const [user = '', ...rest] = Buffer.from(basic, 'base64').toString().split(':');
+  const password = rest.join(':');
+  // Without a password, the user field may hold a token, which must not be logged as a name.
+  return password === '' ? { token: user } : { user, password, token: password };
+}

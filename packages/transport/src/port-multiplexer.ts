@@ -1,0 +1,116 @@
+import type { Socket } from 'node:net';
+import { createServer, type Server, type TLSSocket } from 'node:tls';
+import type { Pems } from './tls/certificates.js';
+import { certificateRefusal } from './tls/identity.js';
+
+export interface ListenerTls {
+  /** The current certificates. A new object replaces the old one for later connections. */
+  pems(): Pems;
+  /** Also accepts plain text. */
+  readonly optional: boolean;
+  isMember(id: string): boolean;
+}
+
+export interface MultiplexerOptions {
+  readonly tls: ListenerTls | undefined;
+  /** Applies to the first bytes, and again to the TLS handshake. */
+  readonly timeoutMs: number;
+  readonly http1: (socket: Socket) => void;
+  readonly http2: ((socket: Socket) => void) | undefined;
+}
+
+const TLS_HANDSHAKE = 0x16;
+const HTTP2_PREFACE = 'PRI';
+
+/** A TLS handshake takes milliseconds of the event loop, so a burst must not delay heartbeats. */
+const HANDSHAKES_PER_TURN = 2;
+
+/** Tells TLS, HTTP/1 and HTTP/2 apart by their first bytes, so that they share one port. */
+export class PortMultiplexer {
+  readonly #options: MultiplexerOptions;
+  /** Sockets that the HTTP/1 server does not know, and so would not close. */
+  readonly #own = new Map<string, Socket>();
+  readonly #waitingForTls: Socket[] = [];
+  #tls: { readonly pems: Pems; readonly server: Server } | undefined;
+
+  constructor(options: MultiplexerOptions) {
+    this.#options = options;
+  }
+
+  accept(socket: Socket): void {
+    const id = idOf(socket);
+    const drop = (): void => void socket.destroy();
+    const timer = setTimeout(drop, this.#options.timeoutMs);
+    this.#own.set(id, socket);
+    socket.on('error', drop).on('end', drop);
+    socket.once('close', () => {
+      clearTimeout(timer);
+      if (this.#own.get(id) === socket) this.#own.delete(id);
+    });
+    let head = Buffer.alloc(0);
+    const onData = (bytes: Buffer): void => {
+      head = Buffer.concat([head, bytes]);
+      if (head.length < HTTP2_PREFACE.length) return;
+      clearTimeout(timer);
+      socket.off('data', onData).off('end', drop).pause().unshift(head);
+      this.#route(socket, head);
+      head = Buffer.alloc(0);
+    };
+    socket.on('data', onData);
+  }
+
+  close(): void {
+    for (const socket of this.#own.values()) socket.destroy();
+  }
+
+  #route(socket: Socket, head: Buffer): void {
+    const { tls, http2 } = this.#options;
+    const isHttp2 = head.toString('latin1', 0, HTTP2_PREFACE.length) === HTTP2_PREFACE;
+    if (tls !== undefined && head[0] === TLS_HANDSHAKE) {
+      if (this.#waitingForTls.push(socket) === 1) setImmediate(() => this.#startHandshakes(tls));
+    } else if (isHttp2 && http2 !== undefined && tls?.optional !== false) http2(socket);
+    else this.#toHttp1(socket);
+  }
+
+  #toHttp1(socket: Socket): void {
+    this.#own.delete(idOf(socket));
+    this.#options.http1(socket);
+    socket.resume();
+  }
+
+  #startHandshakes(tls: ListenerTls): void {
+    const pems = tls.pems();
+    if (this.#tls?.pems !== pems) this.#tls = { pems, server: this.#createTlsServer(pems) };
+    for (const socket of this.#waitingForTls.splice(0, HANDSHAKES_PER_TURN)) {
+      if (!socket.destroyed) this.#tls.server.emit('connection', socket);
+    }
+    if (this.#waitingForTls.length > 0) setImmediate(() => this.#startHandshakes(tls));
+  }
+
+  #createTlsServer(pems: Pems): Server {
+    const { http2, timeoutMs } = this.#options;
+    const onSecure = (socket: TLSSocket): void => {
+      socket.on('error', () => socket.destroy());
+      // A second handshake could replace the verified certificate.
+      socket.disableRenegotiation();
+      if (socket.alpnProtocol !== 'h2') this.#toHttp1(socket);
+      else if (http2 === undefined || certificateRefusal(socket)) socket.destroy();
+      else http2(socket);
+    };
+    const options = {
+      ...pems,
+      // Certificates are optional for clients. An invalid one is refused later, with the reason.
+      requestCert: true,
+      rejectUnauthorized: false,
+      // Browsers offer both protocols, and gRPC clients only the second.
+      ALPNProtocols: ['http/1.1', 'h2'],
+      handshakeTimeout: timeoutMs,
+    };
+    return createServer(options, onSecure).on('tlsClientError', (_, socket) => socket.destroy());
+  }
+}
+
+/** The same for a TCP socket and the TLS socket on top of it. */
+function idOf({ localAddress, remoteAddress, remotePort }: Socket): string {
+  return `${localAddress} ${remoteAddress} ${remotePort}`;
+}

@@ -1,0 +1,56 @@
+import type { Socket } from 'node:net';
+import type { PeerCertificate, TLSSocket } from 'node:tls';
+import { errorBody, type ErrorBody, type Remote } from '@raftd/protocol';
+import { certificateProblem } from './problems.js';
+
+/** The organizational unit that marks a node certificate. */
+export const NODE_UNIT = 'raftd-node';
+
+const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
+
+/** Undefined unless the subject has exactly one common name. */
+export function commonName({ subject }: Partial<PeerCertificate>): string | undefined {
+  const name: unknown = subject?.CN;
+  return typeof name === 'string' && name !== '' ? name : undefined;
+}
+
+export function isServerCertificate(certificate: PeerCertificate): boolean {
+  const namesHost = /(^|, )(DNS|IP Address):/.test(certificate.subjectaltname ?? '');
+  return certificate.ext_key_usage?.includes(SERVER_AUTH) ?? namesHost;
+}
+
+/**
+ * Classifies a verified certificate. Many tools allow server use in client certificates too, so a
+ * node's must also have the node unit or name a known member.
+ */
+export function remoteOf(
+  address: string,
+  certificate: PeerCertificate | undefined,
+  isMember: (id: string) => boolean,
+): Remote {
+  const name = certificate && commonName(certificate);
+  if (certificate === undefined || name === undefined) return { address };
+  const isMarked = [certificate.subject.OU].flat().includes(NODE_UNIT);
+  const isNode = isServerCertificate(certificate) && (isMarked || isMember(name));
+  return isNode ? { address, node: name } : { address, user: name };
+}
+
+export function isEncrypted(socket: Socket): socket is TLSSocket {
+  return 'encrypted' in socket;
+}
+
+/** The other side's certificate, if it presented one that the CA has signed. */
+export function verifiedCertificate(socket: Socket): PeerCertificate | undefined {
+  return isEncrypted(socket) && socket.authorized ? socket.getPeerCertificate() : undefined;
+}
+
+/** The error for a certificate that was presented but is not valid. */
+export function certificateRefusal(socket: Socket): ErrorBody | undefined {
+  if (!isEncrypted(socket) || socket.authorized) return undefined;
+  const certificate = socket.getPeerCertificate() as Partial<PeerCertificate> | null;
+  if (certificate?.raw === undefined) return undefined;
+  const reason = String(socket.authorizationError);
+  const name = (commonName(certificate) ?? '').slice(0, 64);
+  const message = `the node rejected the certificate of "${name}": ${certificateProblem(reason)}`;
+  return errorBody('TLS_FAILED', message, { reason, name });
+}

@@ -1,0 +1,46 @@
+import { errorBody, type ErrorBody } from '@raftd/protocol';
+
+/** Marks the response to an unencrypted request on a port that requires TLS. */
+export const TLS_REQUIRED_HEADER = 'raftd-tls-required';
+
+const UNTRUSTED = 'it is not signed by a trusted CA; check --tls-ca';
+
+const PROBLEMS: Readonly<Record<string, string>> = {
+  CERT_HAS_EXPIRED: 'it has expired, or its CA has',
+  CERT_NOT_YET_VALID: 'it is not valid yet; check the clocks',
+  DEPTH_ZERO_SELF_SIGNED_CERT: 'it is self-signed; use one that the CA has signed',
+  INVALID_PURPOSE: 'its extended key usage does not allow this use',
+  SELF_SIGNED_CERT_IN_CHAIN: UNTRUSTED,
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNTRUSTED,
+  UNABLE_TO_GET_ISSUER_CERT: UNTRUSTED,
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: UNTRUSTED,
+  CERT_SIGNATURE_FAILURE: UNTRUSTED,
+};
+
+export function certificateProblem(code: string): string {
+  return PROBLEMS[code] ?? code;
+}
+
+/** Whether the other side answered a TLS handshake in plain text. */
+export function isPlainAnswer({ message }: Error): boolean {
+  return /wrong version number|packet length too long/.test(message);
+}
+
+/** Explains a failed dial, if TLS is the cause. */
+export function tlsError(failure: NodeJS.ErrnoException, address: string): ErrorBody | undefined {
+  const { code: reason = '' } = failure;
+  if (isPlainAnswer(failure)) {
+    const message = `${address} does not use TLS; start it with --tls-cert, or connect without TLS`;
+    return errorBody('TLS_FAILED', message, { address, reason: 'NOT_TLS' });
+  }
+  const isWrongName = reason === 'ERR_TLS_CERT_ALTNAME_INVALID';
+  const problem = isWrongName ? `it has the wrong name. ${failure.message}` : PROBLEMS[reason];
+  if (problem === undefined) return undefined;
+  const message = `rejected the certificate of ${address}: ${problem}`;
+  return errorBody('TLS_FAILED', message, { address, reason });
+}
+
+export function tlsRequired(address: string): ErrorBody {
+  const message = `${address} requires TLS; use wss:// and --tls-ca`;
+  return errorBody('TLS_FAILED', message, { address, reason: 'TLS_REQUIRED' });
+}

@@ -1,0 +1,71 @@
+import type { EventEmitter } from 'node:events';
+import {
+  checkServerIdentity,
+  type ConnectionOptions,
+  type PeerCertificate,
+  type SecureContext,
+} from 'node:tls';
+import { commonName, isServerCertificate } from './identity.js';
+import { isPlainAnswer } from './problems.js';
+
+export interface TlsDialerOptions {
+  /** Called for each connection, so that it uses the latest certificates. */
+  readonly context: () => SecureContext;
+  /** The name that a server's certificate must have. Default: the dialed host. */
+  readonly servername?: string | undefined;
+  /** Falls back to plain text at addresses that do not use TLS. Only for a migration. */
+  readonly optional?: boolean | undefined;
+}
+
+/** Chooses the TLS options of outbound connections. */
+export class TlsDialer {
+  readonly isOptional: boolean;
+  readonly #options: TlsDialerOptions;
+  readonly #plain = new Set<string>();
+
+  constructor(options: TlsDialerOptions) {
+    this.#options = options;
+    this.isOptional = options.optional === true;
+  }
+
+  /**
+   * Undefined means plain text. With `node`, the certificate must name that id instead of the
+   * host, because a node's addresses may change.
+   */
+  optionsFor(address: string, node: string | undefined): ConnectionOptions | undefined {
+    if (this.#plain.has(address)) return undefined;
+    const { context, servername } = this.#options;
+    return {
+      secureContext: context(),
+      // Explicit, so that NODE_TLS_REJECT_UNAUTHORIZED cannot turn verification off.
+      rejectUnauthorized: true,
+      checkServerIdentity: (host, certificate) =>
+        node === undefined
+          ? checkHost(servername ?? host, certificate)
+          : checkNode(node, certificate),
+    };
+  }
+
+  /** Learns from a new connection whether the next one to its address should use TLS. */
+  observe(address: string, socket: EventEmitter): void {
+    if (!this.isOptional) return;
+    if (this.#plain.has(address)) socket.once('close', () => this.#plain.delete(address));
+    else socket.once('error', (error: Error) => isPlainAnswer(error) && this.#plain.add(address));
+  }
+}
+
+/** Node.js would also accept a user's certificate whose common name equals the host. */
+function checkHost(host: string, certificate: PeerCertificate): Error | undefined {
+  if (isServerCertificate(certificate)) return checkServerIdentity(host, certificate);
+  return wrongName(`It has no subject alternative name for ${host}`);
+}
+
+function checkNode(id: string, certificate: PeerCertificate): Error | undefined {
+  const name = commonName(certificate);
+  if (name === id && isServerCertificate(certificate)) return undefined;
+  return wrongName(`Expected node ${id}, found CN=${name}`);
+}
+
+function wrongName(message: string): Error {
+  return Object.assign(new Error(message), { code: 'ERR_TLS_CERT_ALTNAME_INVALID' });
+}
