@@ -43,6 +43,8 @@ export interface PeerHandlers {
   /** The node at the address of `by` rejected this node's hello. Repeats on each redial. */
   onRefused(by: NodeId, error: ErrorBody): void;
   onMessages(from: NodeId, messages: readonly Message[]): void;
+  /** A connection to the peer closed and its port refuses new ones. It may be called repeatedly. */
+  onDown?(peer: NodeId): void;
   onReport(from: NodeId, report: PeerReport): void;
   /** A peer requests a snapshot. Send the parts from `fromPart` on, or fail the stream. */
   onSnapshotRequest(from: NodeId, request: SnapshotRequest, stream: SnapshotStream): void;

@@ -1,3 +1,4 @@
+import { isFastElection } from './leader-loss.js';
 import { lastIndex, lastTerm } from './log.js';
 import { isQuorum, isSingleVoter, mayCampaign, otherVoters } from './membership.js';
 import type { PreVoteRequest, PreVoteResponse, VoteRequest, VoteResponse } from './messages.js';
@@ -84,6 +85,7 @@ export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): voi
   const granted =
     message.term >= term &&
     isVoteFree &&
+    !winsTie(state, message) &&
     isLogUpToDate(message, logEnd(state)) &&
     !isVoteWithheld(state, message.from);
   const envelope = { from: state.options.id, to: message.from };
@@ -93,6 +95,15 @@ export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): voi
     // Reply with the local term, so that a requester with a lower term adopts it.
     sendDurably(state, { type: 'pre-vote-response', ...envelope, term, granted });
   }
+}
+
+/**
+ * In a fast election, pre-votes are likely to cross. Of two pre-candidates with equal logs, only
+ * the one with the lower id gets the other's pre-vote, so that they do not split the vote.
+ */
+function winsTie(state: RaftState, rival: PreVoteRequest): boolean {
+  if (state.role.type !== 'pre-candidate' || !isFastElection(state)) return false;
+  return state.options.id < rival.from && isLogUpToDate(logEnd(state), rival);
 }
 
 export function onPreVoteResponse(state: RaftState, message: PreVoteResponse): void {

@@ -8,6 +8,8 @@ export interface Membership {
   readonly index: LogIndex;
   /** One voter set, or two during joint consensus. Each needs its own majority (§4.3). */
   readonly halves: readonly (readonly NodeId[])[];
+  /** The members of all voter sets. */
+  readonly voters: readonly NodeId[];
 }
 
 export function makeMembership(configuration: Configuration, index: LogIndex): Membership {
@@ -15,7 +17,7 @@ export function makeMembership(configuration: Configuration, index: LogIndex): M
   const isJoint = configuration.members.some(({ role }) => role === 'joining');
   const isLeaving = configuration.members.some(({ role }) => role === 'leaving');
   const halves = isJoint || isLeaving ? [before, votersWho(configuration, 'joining')] : [before];
-  return { configuration, index, halves };
+  return { configuration, index, halves, voters: [...new Set(halves.flat())] };
 }
 
 function votersWho({ members }: Configuration, role: 'joining' | 'leaving'): readonly NodeId[] {

@@ -16,6 +16,7 @@ import {
   sendScheduledHeartbeats,
   startRound,
 } from './heartbeat.js';
+import { onPeerDown } from './leader-loss.js';
 import { mayServeLeaseReads, restorePromise } from './lease.js';
 import { appliedLogBytes, logBytes } from './limits.js';
 import { changeConfiguration, type ChangeProposed, settleMembership } from './membership-change.js';
@@ -113,6 +114,12 @@ export class Raft {
   electionTimeout(nowMs: number): void {
     advanceTime(this.#state, nowMs);
     electionTimeout(this.#state);
+  }
+
+  /** Reports that a peer's process seems to be gone. If it was the leader, an election follows. */
+  peerDown(peer: NodeId, nowMs: number): void {
+    advanceTime(this.#state, nowMs);
+    onPeerDown(this.#state, peer);
   }
 
   /** Fires the heartbeat timer regardless of its deadline. */
@@ -258,7 +265,17 @@ export class Raft {
     const isIdle = write === undefined && restore === undefined && committed.length === 0;
     if (isIdle && isEmpty(outbox)) return undefined;
     state.outbox = makeOutbox();
-    return { write, messagesAfterWrite, restore, committed, ...outbox };
+    const { messages, confirmedReads, abortedReads, fetch } = outbox;
+    return {
+      write,
+      messages,
+      messagesAfterWrite,
+      restore,
+      committed,
+      confirmedReads,
+      abortedReads,
+      fetch,
+    };
   }
 
   /** Size of the log after the last snapshot. */

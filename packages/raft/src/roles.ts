@@ -1,4 +1,5 @@
 import { assert } from './assert.js';
+import { fastRetryMs, isFastElection } from './leader-loss.js';
 import { lastIndex, nextIndex } from './log.js';
 import { adoptTerm } from './persistence.js';
 import { makeProgress } from './progress.js';
@@ -49,7 +50,9 @@ export function becomeFollower(state: RaftState): void {
 
 /** Starts a pre-vote without incrementing the term (§9.6). */
 export function becomePreCandidate(state: RaftState): void {
-  const electionDeadlineMs = drawElectionDeadline(state);
+  const electionDeadlineMs = isFastElection(state)
+    ? fastRetryMs(state)
+    : drawElectionDeadline(state);
   const { id } = state.options;
   state.role = { type: 'pre-candidate', electionDeadlineMs, granted: [id] };
 }
@@ -76,6 +79,7 @@ export function becomeLeader(state: RaftState): LeaderState {
   };
   state.role = role;
   state.failedCandidacies = 0;
+  state.fastElectionUntilMs = undefined;
   return role;
 }
 
@@ -98,5 +102,6 @@ export function followLeader(state: RaftState, id: NodeId): FollowedLeader {
   role.leader.contactMs = state.nowMs;
   role.electionDeadlineMs = drawElectionDeadline(state);
   state.failedCandidacies = 0;
+  state.fastElectionUntilMs = undefined;
   return role.leader;
 }

@@ -49,6 +49,8 @@ export interface RaftState {
   promise: VoterPromise | undefined;
   /** Consecutive elections that no quorum answered. Each doubles the next timeout. */
   failedCandidacies: number;
+  /** Set when the leader is reported down, until there is a new one. See leader-loss.ts. */
+  fastElectionUntilMs: number | undefined;
   readonly persistence: Persistence;
   outbox: Outbox;
   lastReadId: number;
@@ -174,6 +176,7 @@ export function makeState(
     role: { type: 'follower', electionDeadlineMs, leader: undefined },
     promise: undefined,
     failedCandidacies: 0,
+    fastElectionUntilMs: undefined,
     persistence: makePersistence(hardState, start, lastIndex(log)),
     outbox: makeOutbox(),
     lastReadId: 0,

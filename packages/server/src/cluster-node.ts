@@ -197,6 +197,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.onMessages(messages);
   }
 
+  onPeerDown(peer: NodeId): void {
+    this.#replica.onPeerDown(peer);
+  }
+
   onReport(from: NodeId, report: PeerReport): void {
     this.#reports.onReport(from, report, this.#ports.clock.monotonicMs());
     this.#checks.onReport(from, report.checked, this.#replica.membership);
@@ -300,7 +304,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   onServing(): void {
-    this.#quota.observe(this.#replica.membership.halves.flat());
+    this.#quota.observe(this.#replica.membership.voters);
     this.#requests.proposeHeld();
   }
 
@@ -378,7 +382,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#reads.sweep(nowMs);
     this.#administration.sweep(nowMs);
     this.#snapshots.observe(nowMs);
-    const voters = this.#replica.membership.halves.flat();
+    const { voters } = this.#replica.membership;
     this.#quota.observe(voters);
     this.#reports.observe(nowMs, voters, this.#snapshots.logCapBytes);
     this.#observe(nowMs);

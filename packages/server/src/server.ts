@@ -50,6 +50,7 @@ export class Server {
         this.#node?.members.onRefused(error);
       },
       onMessages: (_from, messages) => this.#node?.onMessages(messages),
+      onDown: (peer) => this.#node?.onPeerDown(peer),
       onReport: (from, report) => this.#node?.onReport(from, report),
       onSnapshotRequest: (_from, request, stream) => {
         if (this.#node !== undefined) this.#node.onSnapshotRequest(request, stream);

@@ -18,6 +18,12 @@ export interface PeerLinkOptions extends PeerContext {
   readonly onSilent: () => void;
 }
 
+/**
+ * The delays of the first redials after the control connection closes. If one is refused, the peer
+ * is reported down. There are several because an exiting process closes its sockets one by one.
+ */
+const PROBE_DELAYS_MS: readonly number[] = [1, 10, 25];
+
 /** `waiting` is the back-off before the next dial. */
 type LinkState =
   | { readonly type: 'idle' }
@@ -39,6 +45,8 @@ export class PeerLink {
   #misses = 0;
   #dialled: string;
   #isReached = false;
+  /** Redials since a connection was last open. */
+  #redials = Number.POSITIVE_INFINITY;
 
   constructor(options: PeerLinkOptions) {
     this.#options = options;
@@ -72,7 +80,7 @@ export class PeerLink {
     if (this.#state.type === 'idle') this.#dial();
   }
 
-  /** Queues or drops a message. Messages of one event loop iteration are sent in one frame. */
+  /** Queues or drops a message. Messages of one event loop callback are sent in one frame. */
   send(message: Message): void {
     const dial = this.#openDial();
     const wasEmpty = this.#queue.isEmpty;
@@ -81,7 +89,7 @@ export class PeerLink {
       this.#dropped += 1;
       return;
     }
-    if (wasEmpty) this.#options.timers.defer(() => this.#flush());
+    if (wasEmpty) process.nextTick(this.#flush);
   }
 
   /** Sends immediately if possible. Reports are periodic, so dropping one is harmless. */
@@ -115,7 +123,7 @@ export class PeerLink {
     return state.type === 'dialled' && state.dial.isOpen ? state.dial : undefined;
   }
 
-  #flush(): void {
+  readonly #flush = (): void => {
     const dial = this.#openDial();
     if (dial === undefined) {
       this.#queue.clear();
@@ -136,7 +144,7 @@ export class PeerLink {
         dial.sendBytes(bytes);
       }
     }
-  }
+  };
 
   #dial(): void {
     this.#isReached = false;
@@ -161,6 +169,7 @@ export class PeerLink {
   #onOpen(): void {
     const { peer, lane, log } = this.#options;
     this.#isReached = true;
+    this.#redials = 0;
     this.#backOff.reset();
     this.#warnedOf = undefined;
     log.info({ event: 'peer_connected', peer: peer.id, lane }, 'connected to a peer');
@@ -173,9 +182,15 @@ export class PeerLink {
   }
 
   #redialLater(error: ErrorBody): void {
-    if (!this.#isReached) this.#misses += 1;
-    const { peer, lane, timers, log } = this.#options;
-    const cancel = timers.after(this.#backOff.nextMs(), () => this.#dial());
+    const { peer, lane, timers, log, handlers } = this.#options;
+    const probes = lane === 'control' ? PROBE_DELAYS_MS : [];
+    const isDown = this.#redials <= probes.length && error.details['reason'] === 'ECONNREFUSED';
+    if (isDown) handlers.onDown?.(peer.id);
+    // A peer that sends any other error is running.
+    const probeMs = error.code === 'UNAVAILABLE' ? probes[this.#redials] : undefined;
+    this.#redials = probeMs === undefined ? Number.POSITIVE_INFINITY : this.#redials + 1;
+    if (!this.#isReached && probeMs === undefined) this.#misses += 1;
+    const cancel = timers.after(probeMs ?? this.#backOff.nextMs(), () => this.#dial());
     this.#state = { type: 'waiting', cancel };
     const complaint = `${error.code}: ${error.message}`;
     const details = { peer: peer.id, lane, error: complaint };

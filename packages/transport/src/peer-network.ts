@@ -7,6 +7,7 @@ import {
   type PeerReport,
 } from '@raftd/protocol';
 import { type ClientDial, dialClient } from './client-dial.js';
+import { CommitNotices } from './commit-notices.js';
 import { PeerLink } from './peer-link.js';
 import type { Message, NodeId, PeerContext } from './ports.js';
 import { SnapshotFetch } from './snapshot-fetch.js';
@@ -52,6 +53,7 @@ interface Peer {
   readonly address: string;
   readonly control: PeerLink;
   readonly bulk: PeerLink;
+  readonly notices: CommitNotices;
 }
 
 class LanedNetwork implements PeerNetwork {
@@ -94,7 +96,7 @@ class LanedNetwork implements PeerNetwork {
   }
 
   send(message: Message): void {
-    this.#peers.get(message.to)?.[laneOf(message)].send(message);
+    this.#peers.get(message.to)?.notices.send(message);
   }
 
   report(report: PeerReport): void {
@@ -157,7 +159,10 @@ class LanedNetwork implements PeerNetwork {
       control.start();
       bulk.start();
     }
-    return { address: peer.address, control, bulk };
+    const notices = new CommitNotices(context.timers, (message) => {
+      (laneOf(message) === 'bulk' ? bulk : control).send(message);
+    });
+    return { address: peer.address, control, bulk, notices };
   }
 
   #disconnect(

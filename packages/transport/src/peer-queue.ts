@@ -16,7 +16,7 @@ export function messageBytes(message: Message): number {
 }
 
 /**
- * Buffers one lane's messages until the end of the event loop iteration. Messages over the count or
+ * Buffers one lane's messages until the end of the event loop callback. Messages over the count or
  * byte limit are dropped, which Raft tolerates (R-084).
  */
 export class PeerQueue {

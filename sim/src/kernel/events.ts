@@ -17,6 +17,7 @@ export type Cause =
   | { readonly type: 'change' }
   | { readonly type: 'transfer' }
   | { readonly type: 'step-down' }
+  | { readonly type: 'peer-down' }
   /** A snapshot of its own is durable. */
   | { readonly type: 'compact'; readonly snapshot: Snapshot }
   /** One that it has fetched is. */

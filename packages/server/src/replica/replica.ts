@@ -189,6 +189,12 @@ export class Replica implements ReadSource {
     this.wake();
   }
 
+  onPeerDown(peer: NodeId): void {
+    if (this.#stopped) return;
+    this.#raft.peerDown(peer, this.#ports.clock.monotonicMs());
+    this.wake();
+  }
+
   /** Proposes an entry at the current cluster time. The cluster clock must have been started. */
   propose(
     payload: Uint8Array,

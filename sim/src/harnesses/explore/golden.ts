@@ -14,7 +14,7 @@ export interface Golden {
  */
 const GOLDEN: Partial<Record<ScopeName, Golden>> = {
   elections: { states: 347_320, transitions: 1_490_959, depth: 24 },
-  prevote: { states: 915_182, transitions: 6_491_413, depth: 29 },
+  prevote: { states: 936_374, transitions: 6_565_362, depth: 29 },
   replication: { states: 2_950_875, transitions: 8_125_295, depth: 29 },
   membership: { states: 2_340_068, transitions: 7_275_840, depth: 35 },
   snapshot: { states: 664_679, transitions: 1_865_711, depth: 26 },

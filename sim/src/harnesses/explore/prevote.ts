@@ -38,17 +38,28 @@ const BEATS: ClusterBounds = {
   beatsMax: 3,
 };
 
+/** Both followers may be told that a running leader is down. Heartbeats get no replies. */
+const REPORTED: ClusterBounds = {
+  ...BOUNDS,
+  name: 'the leader is reported down',
+  loss: 'leader-down',
+  silencesMax: 2,
+  beatsMax: 0,
+  carries: (message) => message.type !== 'heartbeat-response' && carries(message),
+};
+
 /** Elections with PreVote, leader stickiness, CheckQuorum and a one-way link failure. */
 export function preVoteBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {
     case 'small':
       return [{ ...BOUNDS, beatsMax: 0, silencesMax: 0 }];
     case 'ci':
-      return [BOUNDS, BEATS];
+      return [BOUNDS, BEATS, REPORTED];
     case 'large':
       return [
         { ...BOUNDS, campaignsMax: 3, silencesMax: 2 },
         { ...BEATS, beatsMax: 4 },
+        { ...REPORTED, campaignsMax: 3 },
       ];
   }
 }

@@ -45,6 +45,8 @@ export interface ClusterBounds {
   readonly contact: 'free' | 'kept';
   /** Times that a follower's contact is lost, where it is kept. */
   readonly silencesMax: number;
+  /** How a follower loses contact. Default: `silence`. */
+  readonly loss?: 'silence' | 'leader-down';
   /**
    * `messages`: votes travel like everything else. `at-once`: a candidate asks one voter, and
    * asking, both writes and the answer are one step; for scopes that look at what leaders do.

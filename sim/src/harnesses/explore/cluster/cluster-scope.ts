@@ -172,7 +172,7 @@ export class ClusterScope implements Scope<ClusterState> {
     const silences = state.silences + 1;
     if (contact === 'free' || silences > silencesMax || isUnheard(node)) return;
     if (node.facts.role !== 'follower') return;
-    this.#give(state, position, { type: 'silence' }, { silences }, visit);
+    this.#give(state, position, { type: this.#bounds.loss ?? 'silence' }, { silences }, visit);
   }
 
   #visitElections(

@@ -18,6 +18,8 @@ export type Input =
   | { readonly type: 'timer' }
   /** Nothing was heard of the leader for an election timeout. */
   | { readonly type: 'silence' }
+  /** The leader is reported down, whether or not it is. */
+  | { readonly type: 'leader-down' }
   /** A leader's heartbeat is due: it looks for its quorum first. */
   | { readonly type: 'beat' }
   | { readonly type: 'propose'; readonly value: number }
@@ -44,6 +46,8 @@ export function describeInput(input: Input, id: NodeId): string {
       return `${id}: the timer fires`;
     case 'silence':
       return `${id} hears nothing for an election timeout`;
+    case 'leader-down':
+      return `${id} is told that its leader is down`;
     case 'beat':
       return `${id}: a heartbeat is due`;
     case 'propose':
@@ -81,6 +85,9 @@ export function giveTo(core: Raft, input: CoreInput, bounds: ClusterBounds): voi
     case 'silence':
       // A follower has no heartbeat to send: it only hears how late it is.
       core.heartbeatDue(nowMs + core.state.options.electionTimeoutMs);
+      return;
+    case 'leader-down':
+      core.peerDown(core.leader() as NodeId, nowMs);
       return;
     case 'beat':
       if (role.type === 'leader') core.tick(role.heartbeatDeadlineMs);

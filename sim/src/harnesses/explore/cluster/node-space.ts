@@ -63,6 +63,7 @@ const LOCAL_TURNS: Record<LocalInput['type'], number> = {
   propose: -8,
   compact: -50,
   install: -51,
+  'leader-down': -52,
   change: -100,
 };
 

@@ -11,12 +11,19 @@ import type { Wire } from './wire.js';
 const REDIAL_FLOOR_MS = 50;
 const REDIAL_CAP_MS = 1_000;
 
+/** How often a peer's crash closes the connection. Otherwise it is silent, like a power failure. */
+const CLOSED_PERCENT = 50;
+/** How often a cut link is taken for a crash, as behind a firewall that rejects packets. */
+const REJECTED_PERCENT = 25;
+
 export interface DialOptions {
   readonly from: PeerEnd;
   readonly handlers: PeerHandlers;
   readonly there: Wire;
   readonly back: Wire;
   readonly draws: RandomStream;
+  /** Decides which failures are reported through `onDown`. */
+  readonly detections: RandomStream;
   readonly encoded: boolean;
 }
 
@@ -28,9 +35,11 @@ export class Dial {
   readonly #options: DialOptions;
   #connection: PeerConnection | undefined;
   /** Open: what it leads to. */
-  #door: InboundHandler | undefined;
+  #inbound: InboundHandler | undefined;
   #boundMs = REDIAL_FLOOR_MS;
   #isClosed = false;
+  #wasCut = false;
+  #stopWatching: (() => void) | undefined;
 
   constructor(options: DialOptions) {
     this.#options = options;
@@ -42,9 +51,10 @@ export class Dial {
     this.#connection = new PeerConnection({
       ...this.#options,
       lane: 'control',
-      onOpen: (door) => {
-        this.#door = door;
+      onOpen: (inbound) => {
+        this.#inbound = inbound;
         this.#boundMs = REDIAL_FLOOR_MS;
+        this.#watchPeer(inbound);
       },
       onClosed: () => {
         this.#redialLater();
@@ -53,29 +63,48 @@ export class Dial {
   }
 
   send(message: Message): void {
-    const { there } = this.#options;
-    if (this.#door !== undefined) there.send(message, this.#door, this.#onReset);
+    const { there, detections, from, handlers } = this.#options;
+    const { isCut } = there;
+    if (isCut && !this.#wasCut && detections.percent(REJECTED_PERCENT)) {
+      from.process.defer(() => handlers.onDown?.(there.to.id));
+    }
+    this.#wasCut = isCut;
+    if (this.#inbound !== undefined) there.send(message, this.#inbound, this.#onReset);
     else there.lose(message, 'not-connected');
   }
 
   report(report: PeerReport): void {
-    if (this.#door !== undefined) this.#options.there.report(report, this.#door, this.#onReset);
+    if (this.#inbound !== undefined)
+      this.#options.there.report(report, this.#inbound, this.#onReset);
   }
 
   /** It is no peer any more, or not at this address. */
   close(): void {
     this.#isClosed = true;
-    this.#door = undefined;
+    this.#inbound = undefined;
     this.#connection?.hangUp();
   }
 
   /** What was sent met a process that knows nothing of this connection. */
-  readonly #onReset = (door: InboundHandler): void => {
-    if (this.#door === door) this.#connection?.reset();
+  readonly #onReset = (inbound: InboundHandler): void => {
+    if (this.#inbound === inbound) this.#connection?.reset();
   };
 
+  #watchPeer(inbound: InboundHandler): void {
+    const { there, back, detections, from, handlers } = this.#options;
+    const { life } = from.process;
+    this.#stopWatching?.();
+    this.#stopWatching = there.to.peerSide?.onDown(() => {
+      if (!detections.percent(CLOSED_PERCENT)) return;
+      this.#onReset(inbound);
+      back.carry(() => {
+        if (from.process.life === life) from.process.deliver(() => handlers.onDown?.(there.to.id));
+      });
+    });
+  }
+
   #redialLater(): void {
-    this.#door = undefined;
+    this.#inbound = undefined;
     const { draws, from } = this.#options;
     const waitMs = Math.max(REDIAL_FLOOR_MS, draws.between(0, this.#boundMs));
     this.#boundMs = Math.min(REDIAL_CAP_MS, 2 * this.#boundMs);

@@ -7,41 +7,41 @@ export interface InboundHandler {
   /** Of the process that it belongs to. */
   readonly life: number;
   isOpen: boolean;
-  /** Tells whoever dialled that it is over; with a reason where he was shown the door. */
+  /** Tells the dialing side that the connection closed, with an error if it was rejected. */
   readonly onClosed: (error: ErrorBody | undefined) => void;
 }
 
 /** The inbound connections of one process. The newest connection per peer and lane wins. */
 export class InboundHandlers {
   readonly #handlers: PeerHandlers;
-  readonly #doors = new Map<string, InboundHandler>();
+  readonly #byPeer = new Map<string, InboundHandler>();
 
   constructor(handlers: PeerHandlers) {
     this.#handlers = handlers;
   }
 
-  admit(door: InboundHandler): void {
-    const { from, lane } = door.hello;
+  admit(inbound: InboundHandler): void {
+    const { from, lane } = inbound.hello;
     const name = `${from.id} ${lane === 'snapshot' ? lane : 'messages'}`;
-    const former = this.#doors.get(name);
-    this.#doors.set(name, door);
+    const former = this.#byPeer.get(name);
+    this.#byPeer.set(name, inbound);
     if (former !== undefined) close(former, undefined);
   }
 
   /** Everybody was let in once: would they be now? */
   review(): void {
-    for (const [name, door] of this.#doors) {
-      if (!door.isOpen) continue;
-      const error = this.#handlers.onHello(door.hello);
+    for (const [name, inbound] of this.#byPeer) {
+      if (!inbound.isOpen) continue;
+      const error = this.#handlers.onHello(inbound.hello);
       if (error === undefined) continue;
-      this.#doors.delete(name);
-      close(door, error);
+      this.#byPeer.delete(name);
+      close(inbound, error);
     }
   }
 }
 
-function close(door: InboundHandler, error: ErrorBody | undefined): void {
-  if (!door.isOpen) return;
-  door.isOpen = false;
-  door.onClosed(error);
+function close(inbound: InboundHandler, error: ErrorBody | undefined): void {
+  if (!inbound.isOpen) return;
+  inbound.isOpen = false;
+  inbound.onClosed(error);
 }

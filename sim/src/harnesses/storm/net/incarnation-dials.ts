@@ -31,6 +31,7 @@ export class IncarnationDials implements PeerDials {
   readonly #around: IncarnationDependencies;
   readonly #redials: RandomStream;
   readonly #parts: RandomStream;
+  readonly #detections: RandomStream;
   readonly #peers = new Map<NodeId, Peer>();
   #isStarted = false;
 
@@ -40,6 +41,7 @@ export class IncarnationDials implements PeerDials {
     this.#around = around;
     const life = `${from.id}/${from.process.life}`;
     this.#redials = new RandomStream(around.seed, `dial/${life}`);
+    this.#detections = new RandomStream(around.seed, `detect/${life}`);
     this.#parts = new RandomStream(around.seed, `parts/${life}`);
   }
 
@@ -56,7 +58,7 @@ export class IncarnationDials implements PeerDials {
       dial.close();
     }
     for (const { id, address } of others) if (!this.#peers.has(id)) this.#connect(id, address);
-    this.#side.doors.review();
+    this.#side.accepted.review();
   }
 
   send(message: Message): void {
@@ -117,6 +119,7 @@ export class IncarnationDials implements PeerDials {
       handlers,
       ...wires,
       draws: this.#redials,
+      detections: this.#detections,
       encoded,
     });
     this.#peers.set(id, { address, dial });

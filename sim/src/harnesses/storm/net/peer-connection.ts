@@ -16,7 +16,7 @@ export interface PeerConnectionOptions {
   readonly encoded: boolean;
   readonly lane: PeerHello['lane'];
   /** Both sides let each other in. */
-  readonly onOpen: (door: InboundHandler) => void;
+  readonly onOpen: (inbound: InboundHandler) => void;
   /** It did not come to that, or it is over: once, last. */
   readonly onClosed: (error: ErrorBody) => void;
 }
@@ -26,7 +26,7 @@ export class PeerConnection {
   readonly #options: PeerConnectionOptions;
   readonly #life: number;
   readonly #cancelTimeout: () => void;
-  #door: InboundHandler | undefined;
+  #inbound: InboundHandler | undefined;
   #isOpen = false;
   #isOver = false;
 
@@ -48,10 +48,10 @@ export class PeerConnection {
   hangUp(): void {
     this.#isOver = true;
     this.#cancelTimeout();
-    const door = this.#door;
-    if (door === undefined) return;
+    const inbound = this.#inbound;
+    if (inbound === undefined) return;
     this.#options.there.carry(() => {
-      door.isOpen = false;
+      inbound.isOpen = false;
     });
   }
 
@@ -62,7 +62,7 @@ export class PeerConnection {
     });
   };
 
-  /** At the other side: a door that is closed, or a process that answers when it comes to it. */
+  /** The hello arrives at a closed port, or at a process that answers when it next runs. */
   #reach(hello: PeerHello): void {
     const { process, peerSide } = this.#options.there.to;
     const { life } = process;
@@ -71,7 +71,7 @@ export class PeerConnection {
       return;
     }
     process.deliver(() => {
-      const { handlers, doors } = peerSide;
+      const { handlers, accepted } = peerSide;
       const refusal = handlers.onHello(hello);
       // A node that must end at what it heard says nothing more.
       if (!process.isUp || process.life !== life) return;
@@ -81,22 +81,22 @@ export class PeerConnection {
         });
         return;
       }
-      const door: InboundHandler = {
+      const inbound: InboundHandler = {
         hello,
         life,
         isOpen: true,
         onClosed: (error) => this.#closed(error),
       };
-      this.#door = door;
-      doors.admit(door);
+      this.#inbound = inbound;
+      accepted.admit(inbound);
       const reply = this.#cross(handlers.hello(hello.from.id, hello.lane));
       this.#answer(() => {
-        this.#onHello(reply, door);
+        this.#onHello(reply, inbound);
       });
     });
   }
 
-  #onHello(reply: PeerHello, door: InboundHandler): void {
+  #onHello(reply: PeerHello, inbound: InboundHandler): void {
     const refusal = this.#options.handlers.onHello(reply);
     if (refusal !== undefined) {
       this.hangUp();
@@ -105,7 +105,7 @@ export class PeerConnection {
     }
     this.#isOpen = true;
     this.#cancelTimeout();
-    this.#options.onOpen(door);
+    this.#options.onOpen(inbound);
   }
 
   #refused(error: ErrorBody): void {

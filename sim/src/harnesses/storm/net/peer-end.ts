@@ -6,7 +6,7 @@ import type { InboundHandlers } from './inbound-handlers.js';
 /** One life of a node, to whoever dials it. */
 export interface PeerSide {
   readonly handlers: PeerHandlers;
-  readonly doors: InboundHandlers;
+  readonly accepted: InboundHandlers;
   /** Calls back once this life is over. Returns a cancel. */
   onDown(callback: () => void): () => void;
 }

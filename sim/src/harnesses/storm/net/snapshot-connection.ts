@@ -56,8 +56,8 @@ export class SnapshotConnection implements PartsWay {
     this.#connection = new PeerConnection({
       ...options,
       lane: 'snapshot',
-      onOpen: (door) => {
-        this.#ask(door);
+      onOpen: (inbound) => {
+        this.#ask(inbound);
       },
       onClosed: (error) => {
         this.#finish({ type: 'failed', error });
@@ -107,12 +107,12 @@ export class SnapshotConnection implements PartsWay {
 
   // ---- the fetcher ----
 
-  #ask(door: InboundHandler): void {
+  #ask(inbound: InboundHandler): void {
     const { from, there, fetch, windowBytes } = this.#options;
     const { position, fromPart } = fetch;
     this.#toOwner.send(() => {
       const { process, peerSide } = there.to;
-      if (peerSide === undefined || process.life !== door.life) {
+      if (peerSide === undefined || process.life !== inbound.life) {
         this.#break();
         return;
       }

@@ -29,8 +29,8 @@ interface Frame {
   readonly turn: number;
   readonly messages: Message[];
   /** Where the connection ends. */
-  readonly door: InboundHandler;
-  readonly onReset: (door: InboundHandler) => void;
+  readonly inbound: InboundHandler;
+  readonly onReset: (inbound: InboundHandler) => void;
 }
 
 type Copy = 'original' | 'duplicate';
@@ -84,28 +84,36 @@ export class Wire {
   }
 
   /**
-   * Sends one message over the connection that ends at that door. `onReset`: the other side knows
+   * Sends one message over the connection that ends at `inbound`. `onReset`: the other side knows
    * nothing of the connection any more.
    */
-  send(message: Message, door: InboundHandler, onReset: (door: InboundHandler) => void): void {
+  send(
+    message: Message,
+    inbound: InboundHandler,
+    onReset: (inbound: InboundHandler) => void,
+  ): void {
     const body = freezeMessage(message);
     const lane: Lane = body.type === 'append-request' ? 1 : 0;
     const turn = this.#around.agenda.happened;
     const open = this.#frames[lane];
-    if (open?.turn === turn && open.door === door) {
+    if (open?.turn === turn && open.inbound === inbound) {
       open.messages.push(body);
       return;
     }
-    const frame: Frame = { turn, messages: [body], door, onReset };
+    const frame: Frame = { turn, messages: [body], inbound, onReset };
     this.#frames[lane] = frame;
     this.#depart(frame, lane);
   }
 
   /** How the sender is, which it says again soon. */
-  report(report: PeerReport, door: InboundHandler, onReset: (door: InboundHandler) => void): void {
+  report(
+    report: PeerReport,
+    inbound: InboundHandler,
+    onReset: (inbound: InboundHandler) => void,
+  ): void {
     this.carry(() => {
-      const handlers = this.#handlersBehind(door);
-      if (handlers === undefined) onReset(door);
+      const handlers = this.#handlersOf(inbound);
+      if (handlers === undefined) onReset(inbound);
       else this.to.process.deliver(() => handlers.onReport(this.#from.id, report));
     });
   }
@@ -147,10 +155,10 @@ export class Wire {
       this.#loseAll(frame, 'cut');
       return;
     }
-    const handlers = this.#handlersBehind(frame.door);
+    const handlers = this.#handlersOf(frame.inbound);
     if (handlers === undefined) {
       this.#loseAll(frame, peerSide === undefined ? 'node-down' : 'stale-connection');
-      frame.onReset(frame.door);
+      frame.onReset(frame.inbound);
       return;
     }
     const { observe, encoded } = this.#around;
@@ -165,9 +173,9 @@ export class Wire {
     for (const message of frame.messages) this.lose(message, reason);
   }
 
-  /** Undefined: the process that the door belonged to is gone, or has closed it. */
-  #handlersBehind(door: InboundHandler): PeerHandlers | undefined {
+  /** Undefined: the process that accepted the connection is gone, or has closed it. */
+  #handlersOf(inbound: InboundHandler): PeerHandlers | undefined {
     const { process, peerSide } = this.to;
-    return door.isOpen && process.life === door.life ? peerSide?.handlers : undefined;
+    return inbound.isOpen && process.life === inbound.life ? peerSide?.handlers : undefined;
   }
 }

@@ -86,7 +86,7 @@ export class NodeIncarnation implements NodeListener {
     const handlers = this.#server.peerHandlers;
     this.#peerSide = {
       handlers,
-      doors: new InboundHandlers(handlers),
+      accepted: new InboundHandlers(handlers),
       onDown: (callback) => this.onDown(callback),
     };
     this.#dials = around.network().connect(host, this.#peerSide);

@@ -27,6 +27,7 @@ export function observeCore(core: Raft, watch: CoreWatch, around: CoreDependenci
 function observeInputs(core: Raft, watch: CoreWatch, { node, observe }: CoreDependencies): void {
   const step = core.step.bind(core);
   const tick = core.tick.bind(core);
+  const peerDown = core.peerDown.bind(core);
   const propose = core.propose.bind(core);
   const persisted = core.persisted.bind(core);
 
@@ -39,6 +40,11 @@ function observeInputs(core: Raft, watch: CoreWatch, { node, observe }: CoreDepe
     const before = watch.before();
     tick(nowMs);
     watch.stepped(TICK, before);
+  };
+  core.peerDown = (peer, nowMs) => {
+    const before = watch.before();
+    peerDown(peer, nowMs);
+    watch.stepped({ type: 'peer-down' }, before);
   };
   core.propose = (payload, kind, clusterTimeMs, nowMs, options) => {
     const before = watch.before();

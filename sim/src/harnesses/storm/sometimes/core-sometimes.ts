@@ -70,6 +70,14 @@ export class CoreSometimes implements StormObserver {
   #onStepped(event: Stepped): void {
     const { before, after, log } = event;
     if (event.cause.type === 'message') this.#onMessage(event, event.cause.message);
+    if (event.cause.type === 'peer-down' && before?.role === 'follower') {
+      const { leaderId } = before;
+      if (leaderId !== undefined && after.leaderId === undefined) {
+        this.#tally.count(
+          `${this.#down.has(leaderId) ? 'crashed' : 'running'} leader reported down`,
+        );
+      }
+    }
     if (log.removed >= 3 && before !== undefined) {
       this.#tally.count('follower truncates three or more');
     }

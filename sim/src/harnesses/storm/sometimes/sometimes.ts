@@ -15,6 +15,8 @@ export const SOMETIMES = [
   'pre-vote refused',
   'leader steps down without a quorum',
   'leader cut off one way',
+  'crashed leader reported down',
+  'running leader reported down',
   // replication
   'follower truncates three or more',
   'old-term entry on a majority, not committed',

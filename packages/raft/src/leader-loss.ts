@@ -1,0 +1,31 @@
+import { otherVoters } from './membership.js';
+import type { RaftState } from './state.js';
+import type { NodeId } from './types.js';
+
+/** Voters start their pre-votes this fraction of a heartbeat interval apart. */
+const STAGGER = 0.2;
+
+/**
+ * Forgets a leader whose process is gone, and moves the election timer forward. This is what an
+ * early timeout would do, so a wrong report cannot affect safety. A lease promise stays in force.
+ */
+export function onPeerDown(state: RaftState, peer: NodeId): void {
+  const { role, options } = state;
+  if (role.type !== 'follower' || role.leader?.id !== peer) return;
+  role.leader = undefined;
+  const freeAtMs = Math.max(state.nowMs, state.promise?.untilMs ?? state.nowMs);
+  const rank = otherVoters(state).filter((id) => id !== peer && id < options.id).length;
+  const startMs = freeAtMs + rank * STAGGER * options.heartbeatMs;
+  role.electionDeadlineMs = Math.min(role.electionDeadlineMs, startMs);
+  state.fastElectionUntilMs = freeAtMs + options.electionTimeoutMs;
+}
+
+/** Whether the leader was reported down within the last election timeout and has no successor. */
+export function isFastElection({ nowMs, fastElectionUntilMs }: RaftState): boolean {
+  return fastElectionUntilMs !== undefined && nowMs < fastElectionUntilMs;
+}
+
+/** When to repeat a pre-vote. Voters that had not noticed the loss yet rejected the last one. */
+export function fastRetryMs(state: RaftState): number {
+  return state.nowMs + otherVoters(state).length * STAGGER * state.options.heartbeatMs;
+}

@@ -1,0 +1,49 @@
+import type { Message, Timers } from './ports.js';
+
+/** The longest that a notice is held, and so the most that it delays a follower's watches. */
+const HOLD_MS = 5;
+
+/**
+ * Filters the messages to one peer. A commit notice is a heartbeat with round 0. An isolated one is
+ * sent at once. In a series of writes it is held, because the next append has the commit index too.
+ */
+export class CommitNotices {
+  readonly #timers: Timers;
+  readonly #send: (message: Message) => void;
+  #held: Message | undefined;
+  #isHolding = false;
+  #hasHeld = false;
+
+  constructor(timers: Timers, send: (message: Message) => void) {
+    this.#timers = timers;
+    this.#send = send;
+  }
+
+  send(message: Message): void {
+    const isNotice = message.type === 'heartbeat' && message.round === 0;
+    if (isNotice && this.#isHolding) {
+      this.#held = message;
+      this.#hasHeld = true;
+      return;
+    }
+    if (message.type === 'append-request') this.#held = undefined;
+    this.#release();
+    this.#send(message);
+    if (isNotice) this.#hold();
+  }
+
+  #hold(): void {
+    this.#isHolding = true;
+    this.#hasHeld = false;
+    this.#timers.after(HOLD_MS, () => {
+      this.#isHolding = false;
+      this.#release();
+      if (this.#hasHeld) this.#hold();
+    });
+  }
+
+  #release(): void {
+    if (this.#held !== undefined) this.#send(this.#held);
+    this.#held = undefined;
+  }
+}

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { CommitNotices } from '../src/commit-notices.js';
+import type { Message } from '../src/ports.js';
+import { append, heartbeat } from './messages.js';
+
+const NOTICE = heartbeat(0);
+
+function filter() {
+  const sent: Message[] = [];
+  const due: (() => void)[] = [];
+  const after = (_: number, callback: () => void) => {
+    due.push(callback);
+    return () => undefined;
+  };
+  const notices = new CommitNotices({ after, defer: () => undefined }, (one) => sent.push(one));
+  const wait = () => {
+    while (due.length > 0) due.shift()?.();
+  };
+  return { sent, notices, wait };
+}
+
+test('a series of writes sends only its first and last notice, and a later one goes at once', () => {
+  const { sent, notices, wait } = filter();
+  for (let write = 0; write < 100; write += 1) {
+    notices.send(append(1));
+    notices.send(NOTICE);
+  }
+  expect(sent).toHaveLength(101);
+  wait();
+  expect(sent.slice(101)).toEqual([NOTICE]);
+  notices.send(NOTICE);
+  expect(sent).toHaveLength(103);
+});
+
+test('a held notice keeps its order with other messages', () => {
+  const { sent, notices, wait } = filter();
+  const messages = [NOTICE, NOTICE, heartbeat(1)];
+  for (const message of messages) notices.send(message);
+  wait();
+  expect(sent).toEqual(messages);
+});
