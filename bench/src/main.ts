@@ -12,6 +12,7 @@ import { measureHandOvers } from './handover/handover.js';
 import { tablesOf, writeDocument } from './report/document.js';
 import { Figures } from './report/figures.js';
 import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
+import { measureSecurity } from './security.js';
 import { measureStartup } from './startup.js';
 import { countSyncs } from './syncs.js';
 import { startEtcd } from './systems/etcd.js';
@@ -34,6 +35,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   growth: () => measureGrowth({ puts: positive('puts'), keys: positive('keys'), say }),
   queue: () => measureHandOvers(flags.waiting.split(',').map(Number), 50, say),
   startup,
+  security: () => measureSecurity(context),
   fencing: () => measureFencing(positive('seconds'), say),
 };
 

@@ -52,6 +52,28 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   elect: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   lock: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   cron: () => ['ticks', '* * * * * *', '--', 'echo', '{ "printed": "by CMD" }'],
+  'cert init': () => ['--peers', 'n1=a:1', '--out', shared.cluster.certificates.directory],
+  'cert node': () => ['n2', 'b', '--out', shared.cluster.certificates.directory],
+  'cert client': () => ['user', '--out', shared.cluster.certificates.directory],
+  'role add': () => ['role'],
+  'role grant': () => ['role', '--read', 'a/'],
+  'role list': () => [],
+  'role revoke': () => ['role', '--read', 'a/'],
+  'user add': () => ['user'],
+  'user grant': () => ['user', 'role'],
+  'user token': () => ['user'],
+  'user revoke-token': async () => ['user', (await shared.client.auth.createToken('user')).id],
+  'user password': async () => ['user', '--new-password-file', await secretFile('password')],
+  'user list': () => [],
+  'user revoke': () => ['user', 'role'],
+  'user remove': () => ['user'],
+  'role remove': () => ['role'],
+  'auth status': () => [],
+  'auth enable': async () => {
+    await shared.client.auth.addUser({ name: 'root', roles: ['admin'], password: 'password' });
+    return [];
+  },
+  'auth disable': async () => ['--user', 'root', '--password-file', await secretFile('password')],
   'member list': () => [],
   'member promote': () => ['n1'],
   'leader transfer': () => [],
@@ -70,6 +92,12 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
 /** They go on until interrupted. */
 const STREAMS = new Set(['cron', 'watch', 'election campaign', 'election observe']);
 
+async function secretFile(secret: string): Promise<string> {
+  const file = join(shared.cluster.directory, 'secret');
+  await writeFile(file, `${secret}\r\n`);
+  return file;
+}
+
 /** The token of a grant that stays. */
 async function held(name: string): Promise<string> {
   return (await shared.client.lock(name).acquire()).token.toString();
@@ -86,7 +114,7 @@ function waiting(name: string, candidate: string): Promise<void> {
 async function commandsBelow(...words: readonly string[]): Promise<readonly string[]> {
   const { stdout } = await shared.raftctl([...words, '--help']);
   const [, list = ''] = stdout.split('\nCommands:\n');
-  const below = [...list.matchAll(/^ {2}(?<name>[a-z]+)(?<takes> [[<])?/gm)]
+  const below = [...list.matchAll(/^ {2}(?<name>[a-z-]+)(?<takes> [[<])?/gm)]
     .map(({ groups }) => ({
       name: groups?.['name'] ?? '',
       isLast: groups?.['takes'] !== undefined,

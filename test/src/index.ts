@@ -27,3 +27,5 @@ export { storedBy } from './stored.js';
 export type { Stubborn } from './stubborn.js';
 export { startStubborn } from './stubborn.js';
 export { childrenOf, commandLineOf, isRunning, parentOf } from './process-state.js';
+export { logged } from './logged.js';
+export { dialerOf, RawClient } from './raw-client.js';

@@ -33,6 +33,7 @@ import {
   token,
   variant,
 } from './basic-arbitraries.js';
+import { auth, authChange, helloWithCredentials } from './auth-arbitraries.js';
 import { election, leader, sharing, campaignOptions } from './election-arbitraries.js';
 import { handOver, history, interventionCause, pause, reasonText } from './history-arbitraries.js';
 import { check, cluster, configuration, error, snapshot } from './peer-arbitraries.js';
@@ -116,6 +117,7 @@ export const clientCommand = as<ClientCommand>(
       permits: option(natural),
       lockDelayMs: option(natural),
     }),
+    authChange,
     variant('session-touch'),
     variant('session-close'),
   ),
@@ -167,6 +169,7 @@ const query = as<Query>(
     variant('range', { start: bound, end: option(bound), limit }),
     variant('range-next', { cursor: name }),
     variant('lease-show', { lease: name }),
+    variant('auth-show'),
     variant('lease-list', { limit }),
     variant('election-show', { election: name }),
     variant('election-list', { prefix: fc.string({ maxLength: 9 }), limit, after: option(name) }),
@@ -225,6 +228,7 @@ export const request = as<ClientRequest>(
 
 export const clientFrame = as<ClientToServerFrame>(
   fc.oneof(
+    helloWithCredentials,
     variant('client-hello', { clusterId: option(name) }),
     variant('requests', { requests: few(request) }),
   ),
@@ -266,6 +270,12 @@ export const anyRefusal = as<Refusal>(
     refusal('CAMPAIGN_EXISTS', { campaignId: name }),
     refusal('CANDIDATE_NOT_FOUND', { election: name, candidate: name }),
     refusal('SESSION_EXPIRED'),
+    refusal('UNAUTHENTICATED'),
+    refusal('PERMISSION_DENIED', {
+      user: name,
+      lacking: fc.constantFrom('lease', 'read', 'admin'),
+      name,
+    }),
     refusal('STALE_REQUEST', { sequence: natural, mark: natural }),
     refusal('SESSION_WINDOW_FULL', { sequence: natural, limit: natural }),
     refusal('REPLY_DROPPED', { sequence: natural }),
@@ -324,6 +334,7 @@ const queryResult = as<QueryResult>(
     variant('get', { revision, record: option(record) }),
     variant('range', { revision, records: few(record), cursor: option(name) }),
     variant('lease-show', { revision, lease: option(lease) }),
+    variant('auth-show', { revision, user: option(name), auth }),
     variant('lease-list', { revision, leases: few(lease), more: flag }),
     variant('election-show', { revision, election: option(election) }),
     variant('election-list', { revision, elections: few(election), more: flag }),
@@ -417,6 +428,7 @@ const ending = fc.record({
   intervention: option(fc.record({ cause: interventionCause, reason: reasonText })),
 });
 const snapshotRecord = fc.oneof(
+  variant('auth', { auth }),
   variant('session', {
     session: fc.record({
       id: name,
@@ -438,6 +450,7 @@ const snapshotRecord = fc.oneof(
         renewals: natural,
         attempt: natural,
         ending: flag,
+        user: name,
         graceMs: natural,
       },
       { requiredKeys: ['id', 'ttlMs', 'owner', 'expiresAtMs', 'renewals', 'attempt', 'ending'] },

@@ -46,9 +46,10 @@ function check(bytes: Uint8Array, counts: { ok: number; refused: number }): void
       continue;
     }
     counts.refused += 1;
-    expect(TYPED).toContain(decoded.error.code);
-    expect(ERRORS[decoded.error.code].class).toBe('invalid');
-    expect(decoded.error.details['field']).toBeTypeOf('string');
+    const { code, details } = decoded.error;
+    // `expect` would take most of the time of a long run.
+    const isTyped = TYPED.has(code) && ERRORS[code].class === 'invalid';
+    if (!isTyped || typeof details['field'] !== 'string') throw new Error(`untyped error ${code}`);
   }
 }
 
@@ -89,11 +90,11 @@ test('mutated frames are refused or read, never a throw', () => {
       for (const { at, byte } of mutations) bytes[at % bytes.length] = byte;
       check(bytes, counts);
     }),
-    { numRuns: 3000 },
+    { numRuns: Number(process.env.RAFTD_FUZZED_FRAMES ?? 3000) },
   );
   expect(counts.ok).toBeGreaterThan(0);
   expect(counts.refused).toBeGreaterThan(0);
-});
+}, 1_800_000);
 
 test('a frame cut anywhere is malformed, and so is one with bytes after its end', () => {
   fc.assert(

@@ -232,5 +232,5 @@ test('two sides speak the newest version that both know', () => {
   expect(chooseSubprotocol(['raftd.v1'])).toBe('raftd.v1');
   expect(chooseSubprotocol(['raftd.v99', 'raftd.v1', 'raftd.v2'])).toBe('raftd.v2');
   expect(chooseSubprotocol(['raftd.v99', 'chat'])).toBeUndefined();
-  expect(SUBPROTOCOLS.map(versionOf)).toEqual([3, 2, 1]);
+  expect(SUBPROTOCOLS.map(versionOf)).toEqual([4, 3, 2, 1]);
 });

@@ -38,6 +38,16 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '10' },
   },
+  fuzz: {
+    about: 'one million mutated frames, each given to every decoder',
+    args: [TEST, 'packages/protocol/test/fuzz.test.ts'],
+    environment: { RAFTD_FUZZED_FRAMES: '1000000' },
+  },
+  overload: {
+    about: 'a minute each of excess writes, idle connections, stalled watchers and failed logins',
+    args: [TEST, 'test/processes/overload.test.ts'],
+    environment: { RAFTD_OVERLOAD_SECONDS: '60' },
+  },
   overlap: {
     about: '100 failovers of real workers for each kind of fault',
     args: [TEST, 'test/processes/overlap.test.ts'],

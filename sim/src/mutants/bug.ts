@@ -17,8 +17,8 @@ export interface Edit {
   readonly replacement: string;
 }
 
-/** The harness that detects a mutant: storms, schedules, or the search of one scope. */
-export type Detector = 'storm' | 'schedule' | `explore:${string}`;
+/** The harness that detects a mutant. `explore` searches one scope; the others try seeds. */
+export type Detector = 'storm' | 'schedule' | 'permissions' | `explore:${string}`;
 
 /** Sizes, and how long a storm rages. */
 export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount'>;

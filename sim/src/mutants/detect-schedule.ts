@@ -1,6 +1,7 @@
 import { InvariantViolation } from '@raftd/raft';
 import { DIRECTED_SCHEDULES } from '../harnesses/directed/schedules.js';
 import { InvariantBroken } from '../checkers/invariants/invariant.js';
+import { runPermissions } from '../harnesses/machines/run-permissions.js';
 import { converge, Stalled } from '../harnesses/schedule/converge.js';
 import { drawBreakage } from '../harnesses/schedule/draw-breakage.js';
 import { drawSchedule } from '../harnesses/schedule/draw-schedule.js';
@@ -24,7 +25,7 @@ const STORY_LINES = 30;
 /** Beside the run that failed. */
 const MORE_TIMES = 2;
 
-/** Runs schedules of bare cores, seed by seed, until the mutant is detected. */
+/** Runs schedules of bare cores or of permission changes until the mutant is detected. */
 export function detectBySchedule(
   orders: DetectionRequest,
   range: SeedRange,
@@ -49,7 +50,7 @@ export function detectBySchedule(
   }
   const used = process.cpuUsage(startedAt);
   return {
-    hunt: 'schedule',
+    hunt: orders.by[0] ?? 'schedule',
     found: found !== undefined,
     tried,
     first: range.first,
@@ -70,6 +71,7 @@ function lookCloser(
   for (let time = 0; time < MORE_TIMES; time += 1) {
     isRepeatable &&= noticedIn(seed, orders)?.sentence === sentence;
   }
+  if (orders.by.includes('permissions')) return { isRepeatable };
   const { lines } = retell(scheduleOf(seed, orders));
   return { isRepeatable, trace: [`seed ${seed}, its end:`, ...lines.slice(-STORY_LINES)] };
 }
@@ -77,8 +79,9 @@ function lookCloser(
 /** Progress is demanded only of a bug that stops it: it takes as long as all the rest. */
 function noticedIn(seed: number, orders: DetectionRequest): Noticed | undefined {
   const { caughtBy, except } = orders;
-  const schedule = scheduleOf(seed, orders);
   try {
+    if (orders.by.includes('permissions')) return void runPermissions(seed);
+    const schedule = scheduleOf(seed, orders);
     const world = runSchedule(schedule, except === undefined ? {} : { except });
     if (isCatch(caughtBy, LIVENESS)) {
       converge(world, { broken: drawBreakage(schedule), timeoutsMax: TIMEOUTS_MAX });

@@ -84,5 +84,5 @@ export function storms(bug: Mutant): boolean {
 
 /** It tries one seed after the other; a search goes through all there is. */
 export function usesSeeds(hunt: Detector): boolean {
-  return hunt === 'storm' || hunt === 'schedule';
+  return !hunt.startsWith('explore:');
 }

@@ -29,7 +29,7 @@ async function hunt(orders: DetectionRequest): Promise<void> {
 }
 
 async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerator<DetectionResult> {
-  if (by !== 'storm' && by !== 'schedule') {
+  if (by.startsWith('explore:')) {
     const search = (): Exploration => searchOf(by.slice('explore:'.length));
     yield detectByScope(by, search, orders.caughtBy);
     return;
@@ -38,7 +38,7 @@ async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerato
     tell({ type: 'progress' });
   };
   for (const range of orders.ranges) {
-    if (by === 'schedule') yield detectBySchedule(orders, range, onSeed);
+    if (by !== 'storm') yield detectBySchedule({ ...orders, by: [by] }, range, onSeed);
     else yield await detectByStorm(STORMS, orders, range, onSeed);
   }
 }

@@ -9,6 +9,7 @@ import { usesSeeds } from '../../src/mutants/orders.js';
 import { patchOf } from '../../src/mutants/patch.js';
 import { markdownRows } from '../../src/mutants/table.js';
 import { planStorm } from '../../src/harnesses/storm/index.js';
+import { PERMISSION_RULES } from '../../src/harnesses/machines/permission-rules.js';
 import { NODE_RULES } from '../../src/harnesses/storm/run.js';
 
 describe('every planted bug', () => {
@@ -65,6 +66,7 @@ describe('the catalogue', () => {
     const known = new Set<string>([
       'liveness',
       ...NODE_RULES,
+      ...PERMISSION_RULES,
       ...allInvariants(emptyHistory(), DEFAULT_LIMITS).map(({ id }) => id),
       ...historyCheckers({ trueMs: 0 }, profile).flatMap(({ ids }) => ids),
     ]);

@@ -24,13 +24,19 @@ const fake = vi.hoisted(() => {
   const client = new Proxy(fixed, {
     get: (_, name) => {
       if (name in fixed) return fixed[name];
-      return name === 'members' ? client : method(name);
+      return name === 'members' || name === 'auth' ? client : method(name);
     },
   });
   return Object.assign(state, { client, method });
 });
 vi.mock('../../src/raftctl/connect.js', () => ({ connectTo: async () => fake.client }));
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
+vi.mock('../../src/raftctl/security/cert-files.js', () => ({
+  init: fake.method('init'),
+  issueNode: fake.method('issueNode'),
+  issueClient: fake.method('issueClient'),
+}));
+vi.mock('../../../client/src/security/environment.js', () => ({ readSecretFile: () => 'secret' }));
 vi.mock('../../src/raftctl/txn-document.js', () => ({
   readTxn: () => ({ txn: {}, guards: [{ election: 'file', token: 1n }] }),
 }));

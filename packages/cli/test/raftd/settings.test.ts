@@ -257,7 +257,7 @@ test.each([
   expect(settingsOf(['--id', 'n4', '--listen', 'd:1', '--join', text]).join).toBe(expected);
 });
 
-test.each(['', 'a', 'http://a:1', 'wss://a:1', 'ws://user@a:1', 'a:1;b:2', 'ws://a:0'])(
+test.each(['', 'a', 'http://a:1', 'ftp://a:1', 'ws://user@a:1', 'a:1;b:2', 'ws://a:0'])(
   'the endpoints %j are refused',
   (text) => {
     expect(() => normalizeEndpoints(text, 'SOURCE')).toThrow(/^SOURCE.*HOST:PORT/);

@@ -10,7 +10,7 @@ import { invalidArgument } from '../errors.js';
 import type { Logger } from '../ports.js';
 import type { TlsOptions } from './options.js';
 
-/** Throws INVALID_ARGUMENT for unusable files. If they become so later, the old ones stay in use. */
+/** Throws INVALID_ARGUMENT for unusable files. After a bad change, the old ones stay in use. */
 export function tlsDialer(options: TlsOptions, log: Logger): TlsDialer {
   let loaded: LoadedCertificates | undefined;
   const context = (): LoadedCertificates['context'] => {

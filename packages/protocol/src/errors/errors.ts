@@ -118,8 +118,8 @@ export function refusalBody(refusal: Refusal): ErrorBody {
     case 'UNAUTHENTICATED':
       return errorBody(refusal.code, 'the credentials are missing or no longer valid');
     case 'PERMISSION_DENIED': {
-      const { code, user, lacking } = refusal;
-      return errorBody(code, denialMessage(refusal), { user, lacking });
+      const { code, user, lacking, name } = refusal;
+      return errorBody(code, denialMessage(refusal), { user, lacking, name });
     }
     case 'SESSION_EXPIRED':
       return errorBody(refusal.code, 'the session is unknown or has expired');

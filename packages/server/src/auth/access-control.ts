@@ -18,7 +18,7 @@ import type { Watches } from '../watches/watches.js';
 import { RefusalLog } from './refusal-log.js';
 import { checkRequest, checkWatch } from './request-rules.js';
 
-/** Checks requests on arrival, ends watches that lose their permission, and writes the audit log. */
+/** Checks requests on arrival, ends watches that lose permission, and writes the audit log. */
 export class AccessControl {
   readonly #options: ServerOptions;
   readonly #ports: Ports;

@@ -18,7 +18,10 @@ import type {
  * An id from docs/internals/invariants.md.
  * `undecided` means that a checker reached its search limit.
  */
-export type InvariantId = `${'S' | 'C' | 'I' | 'L'}${number}` | 'linearizability' | 'undecided';
+export type InvariantId =
+  | `${'S' | 'C' | 'I' | 'L' | 'A'}${number}`
+  | 'linearizability'
+  | 'undecided';
 
 /** An invariant violation. */
 export class InvariantBroken extends Error {

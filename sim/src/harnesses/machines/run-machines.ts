@@ -212,14 +212,14 @@ function placeOf(
   return record?.queue.find((queued) => queued.campaignId === campaignId)?.position ?? 'absent';
 }
 
-function harm(dice: Rng, { world }: MachineCluster): void {
+export function harm(dice: Rng, { world }: MachineCluster): void {
   const node = dice.pick(world.nodes);
   const upCount = world.nodes.filter(({ isUp }) => isUp).length;
   if (upCount > 1 && dice.percent(50)) world.crash(node, dice.whole(0, 1));
   else world.partition((other) => other === node, 'drop');
 }
 
-function recover(cluster: MachineCluster): void {
+export function recover(cluster: MachineCluster): void {
   const { world } = cluster;
   world.heal();
   for (const node of world.nodes) world.restart(node);

@@ -11,6 +11,7 @@ import { MEMBER_BUGS } from './raft-members.js';
 import { READ_BUGS } from './raft-reads.js';
 import { REPLICATION_BUGS } from './raft-replication.js';
 import { SNAPSHOT_BUGS } from './raft-snapshots.js';
+import { PERMISSION_BUGS } from './permissions.js';
 import { RECORD_BUGS } from './records.js';
 import { RELAY_BUGS } from './relays.js';
 import { SERVER_BUGS } from './server.js';
@@ -38,4 +39,5 @@ export const CATALOGUE: readonly Mutant[] = [
   ...ONE_CHECKER_BUGS,
   ...DIRECTED_BUGS,
   ...RELAY_BUGS,
+  ...PERMISSION_BUGS,
 ];

@@ -1,0 +1,238 @@
+import { expect, test } from 'vitest';
+import { FEATURE_LEVEL } from '../src/index.js';
+import { bytes, TestLog } from './support.js';
+
+const put = (key, more = {}) => ({ type: 'put', key, value: bytes('v'), guards: [], ...more });
+const txn = (parts) => ({
+  type: 'txn',
+  compares: [],
+  success: [],
+  failure: [],
+  guards: [],
+  ...parts,
+});
+const change = (action, name = '', more = {}) => ({
+  type: 'auth-change',
+  action,
+  name,
+  roles: [],
+  permissions: [],
+  ...more,
+});
+const campaign = (election, lease) => ({
+  type: 'campaign',
+  election,
+  lease,
+  candidate: 'c',
+  metadata: bytes(''),
+  campaignId: `${election}-${lease}`,
+  shared: false,
+  priority: 0,
+});
+const allow = (prefix, ...accesses) => ({
+  permissions: accesses.map((access) => ({ access, prefix })),
+});
+const secret = (id, kind = 'token') => ({ secret: { id, kind, digest: 'digest' } });
+const outcome = ({ refusal }) => refusal?.lacking ?? refusal?.code ?? 'ok';
+
+/** `owner` and `peer` may use everything under a/. `owner` holds a/job with the lease `held`. */
+function setUp(before = () => undefined) {
+  const log = new TestLog({ featureLevel: FEATURE_LEVEL });
+  const send = (user, command, { stamp = log.nextStamp(user), secret } = {}) =>
+    log.apply(log.codec.encode({ stamp, command, principal: user && { user, secret } }));
+  const admin = (...args) => send('admin', change(...args));
+  const renew = (user, lease, attempt) =>
+    send(user, { type: 'lease-renew', renewals: [{ lease, attempt }] }).renewals[0];
+  before(log);
+  admin('auth-enable');
+  admin('role-add', 'worker', allow('a/', 'read', 'write', 'campaign'));
+  admin('role-add', 'operator', allow('a/', 'operate'));
+  admin('user-add', 'operator', { roles: ['operator'] });
+  admin('user-add', 'other');
+  for (const user of ['owner', 'peer']) admin('user-add', user, { roles: ['worker'] });
+  send('owner', { type: 'lease-grant', lease: 'held', ttlMs: 10_000 });
+  send('owner', campaign('a/job', 'held'));
+  return { log, send, admin, renew, machine: log.coordinator };
+}
+
+const guard = { election: 'a/job', token: 1001n };
+const withdraw = { type: 'withdraw', election: 'a/job', lease: 'held', campaignId: 'a/job-held' };
+const etcd = (operation) => ({
+  type: 'etcd-txn',
+  txn: { type: 'txn', compares: [], success: [], failure: [operation] },
+});
+
+test.each([
+  [undefined, put('a/1'), 'UNAUTHENTICATED'],
+  ['unknown', put('a/1'), 'UNAUTHENTICATED'],
+  ['owner', put('a/1', { guards: [guard], lease: 'held' }), 'ok'],
+  ['owner', put('a'), 'write'],
+  ['peer', put('a/1', { guards: [guard] }), 'grant'],
+  ['peer', put('a/1', { guards: [{ ...guard, token: 5n }] }), 'FENCED'],
+  ['peer', put('a/1', { guards: [{ election: 'b', token: 5n }] }), 'campaign'],
+  ['peer', put('a/1', { lease: 'held' }), 'lease'],
+  ['peer', txn({ failure: [{ type: 'delete', key: 'b' }] }), 'write'],
+  ['peer', etcd({ type: 'put', key: 'a/1', lease: 'held', previous: true }), 'lease'],
+  ['peer', etcd({ type: 'range', start: 'a/', end: 'a0' }), 'ok'],
+  ['peer', withdraw, 'lease'],
+  ['operator', withdraw, 'ok'],
+  ['operator', { ...withdraw, campaignId: 'future' }, 'lease'],
+  ['operator', { type: 'fence-advance', resource: 'r', ...guard }, 'ok'],
+  ['other', { type: 'fence-advance', resource: 'r', ...guard }, 'campaign'],
+  ['other', { type: 'lease-grant', lease: 'new', ttlMs: 1_000 }, 'campaign'],
+  ['owner', { type: 'reclaim', ...guard, lease: 'held', campaignId: 'again' }, 'ok'],
+  ['operator', { type: 'election-bind', election: 'a/job', prefix: 'b', bound: true }, 'write'],
+  ['admin', { type: 'lease-revoke', lease: 'held' }, 'ok'],
+])('%s sends command %#', (user, command, expected) => {
+  expect(outcome(setUp().send(user, command))).toBe(expected);
+});
+
+test.each([
+  ['a/', 'a/', 'a0', true],
+  ['a/', 'a/', 'a0\0', false],
+  ['a/', 'a.', 'a0', false],
+  ['a/', 'a/', undefined, false],
+  ['a\xff', 'a\xff', 'b', true],
+  ['\xff', '\xff', undefined, true],
+  ['', '', undefined, true],
+])('the prefix %j covers the range from %j to %j: %s', (prefix, start, end, isCovered) => {
+  const { admin, machine } = setUp();
+  admin('role-grant', 'operator', allow(prefix, 'read'));
+  const cursor = `1.1.${start.length}.${start}${end === undefined ? '' : `-${end}`}`;
+  for (const query of [
+    { type: 'range', start, end },
+    { type: 'range-next', cursor },
+  ]) {
+    expect(machine.queryRefusal(query, { user: 'operator' }) === undefined).toBe(isCovered);
+  }
+});
+
+test('lists contain only what the user may see, in order and once', () => {
+  const { admin, send, machine } = setUp();
+  for (const election of ['b', 'c/1', 'c/2'])
+    send('admin', { type: 'election-pause', election, reason: '' });
+  for (const prefix of ['c/1', 'c/']) admin('role-grant', 'worker', allow(prefix, 'observe'));
+  const ask = (query, user = 'peer') =>
+    machine.queryRefusal(query, { user }) ?? machine.query(query, undefined, { user });
+  const list = { type: 'election-list', prefix: '', limit: 10 };
+  expect(ask(list).elections.map(({ election }) => election)).toEqual(['a/job', 'c/1', 'c/2']);
+  expect(ask({ ...list, after: 'c/1' }).elections).toMatchObject([{ election: 'c/2' }]);
+  expect(ask(list, 'other').lacking).toBe('observe');
+  expect(ask(list, 'unknown').code).toBe('UNAUTHENTICATED');
+  expect(ask({ type: 'lease-show', lease: 'held' }).lacking).toBe('lease');
+  send('admin', put('b', { lease: 'held' }));
+  expect(ask({ type: 'etcd-lease-keys', lease: 'held', after: '' }, 'owner').lacking).toBe('read');
+  admin('secret-add', 'peer', secret('id'));
+  expect(ask({ type: 'auth-show' }).auth).toMatchObject({
+    users: [{ name: 'peer' }],
+    roles: [{ name: 'worker' }],
+  });
+  expect(ask({ type: 'auth-show' }, 'admin').auth.users.at(-1).secrets).toEqual([
+    { id: 'id', kind: 'token', digest: '' },
+  ]);
+});
+
+test('a retry keeps its first outcome when permissions change, but reveals no data', () => {
+  const { log, send, admin } = setUp();
+  const commands = [
+    put('a/1'),
+    txn({ success: [{ type: 'get', key: 'a/1' }] }),
+    campaign('a/2', 'held'),
+    put('b'),
+  ];
+  const stamps = commands.map(() => ({ ...log.nextStamp('owner'), mark: 1 }));
+  const all = (user) =>
+    commands.map((command, at) => outcome(send(user, command, { stamp: stamps[at] })));
+  expect(all('owner')).toEqual(['ok', 'ok', 'ok', 'write']);
+  expect(new Set(all('admin'))).toEqual(new Set(['session']));
+  admin('role-revoke', 'worker', allow('a/', 'read', 'write', 'campaign'));
+  admin('role-grant', 'worker', allow('b', 'write'));
+  expect(all('owner')).toEqual(['ok', 'REPLY_DROPPED', 'REPLY_DROPPED', 'write']);
+});
+
+test('a lease is renewed only by its user, and only while that user may campaign', () => {
+  const { renew, admin } = setUp();
+  expect(renew('peer', 'held', 99).outcome).toBe('not-found');
+  expect(renew('owner', 'held', 1).applied).toBe(true);
+  admin('user-revoke', 'owner', { roles: ['worker'] });
+  expect(renew('owner', 'held', 2).outcome).toBe('not-found');
+});
+
+test('a lease from before authentication stays usable by users who may use its content', () => {
+  const { renew } = setUp((log) => {
+    log.grantLease('old');
+    log.put('a/old', 'v', { lease: 'old' });
+  });
+  expect(renew('other', 'old', 1).outcome).toBe('not-found');
+  expect(renew('peer', 'old', 1).applied).toBe(true);
+});
+
+test('candidates may size a semaphore once', () => {
+  const { send } = setUp();
+  const size = (permits) =>
+    outcome(send('peer', { type: 'election-configure', election: 'a/s', permits }));
+  expect([2, 2, 3].map(size)).toEqual(['ok', 'ok', 'operate']);
+});
+
+test('a replaced password, a revoked token and a removed role or user stop working', () => {
+  const { send, admin } = setUp();
+  const works = (id) => outcome(send('peer', put('a/1'), { secret: id })) === 'ok';
+  for (const one of [secret('old', 'password'), secret('t'), secret('new', 'password')])
+    admin('secret-add', 'peer', one);
+  expect(['old', 't', 'new'].filter(works)).toEqual(['t', 'new']);
+  expect(outcome(admin('secret-add', 'owner', secret('t')))).toBe('INVALID_ARGUMENT');
+  admin('secret-remove', 'peer', secret('t'));
+  expect(['t', 'new'].filter(works)).toEqual(['new']);
+  admin('role-remove', 'worker');
+  admin('role-add', 'worker', allow('', 'write'));
+  expect(works('new')).toBe(false);
+  admin('user-remove', 'peer');
+  admin('user-add', 'peer', { roles: ['worker'] });
+  expect(works('new')).toBe(false);
+  admin('auth-disable');
+  expect(works('new')).toBe(true);
+});
+
+test.each([
+  ['user-remove', 'admin', {}, 'authentication'],
+  ['user-add', 'owner', {}, 'user'],
+  ['user-add', 'a:b', {}, 'user'],
+  ['user-grant', 'missing', {}, 'user'],
+  ['user-grant', 'owner', { roles: ['missing'] }, 'role'],
+  ['user-revoke', 'owner', { roles: ['admin'] }, 'role'],
+  ['secret-remove', 'owner', secret('missing'), 'token'],
+  ['role-remove', 'admin', {}, 'role'],
+  ['role-grant', 'missing', {}, 'role'],
+  ['role-revoke', 'worker', allow('a', 'read'), 'role'],
+  ['role-add', 'large', allow('x'.repeat(2 ** 20), 'read'), 'users and roles'],
+])('%s %s is refused and changes nothing (%#)', (action, name, more, field) => {
+  const { admin, machine } = setUp();
+  const { auth } = machine;
+  expect(admin(action, name, more).refusal.field).toBe(field);
+  expect(machine.auth).toBe(auth);
+});
+
+test('users need feature level 5', () => {
+  const log = new TestLog({ featureLevel: 4 });
+  expect(outcome(log.run(change('user-add', 'user')))).toBe('FEATURE_UNAVAILABLE');
+  expect(log.coordinator.auth).toBeUndefined();
+});
+
+test('a snapshot keeps users, owners and who evicted a holder', () => {
+  const { log, send, machine, renew } = setUp();
+  send('operator', {
+    type: 'election-evict',
+    election: 'a/job',
+    expectToken: 1001n,
+    now: false,
+    reason: '',
+  });
+  const [snapshot, restore] = [machine.snapshot(), machine.beginRestore()];
+  for (let part = snapshot.next(); part; part = snapshot.next()) restore.add(part);
+  restore.finish();
+  expect(renew('peer', 'held', 1).outcome).toBe('not-found');
+  expect(outcome(send('peer', put('a/1'), { stamp: log.nextStamp('owner') }))).toBe('session');
+  send('owner', withdraw);
+  const { history } = machine.query({ type: 'election-history', election: 'a/job', limit: 1 });
+  expect(history.handOvers).toMatchObject([{ cause: 'evicted', user: 'operator' }]);
+});

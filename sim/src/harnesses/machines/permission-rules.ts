@@ -1,0 +1,147 @@
+import type {
+  Access,
+  ClientCommand,
+  CommandResult,
+  Coordinator,
+  Principal,
+  Query,
+  QueryResult,
+} from '@raftd/coordinator';
+import { InvariantBroken } from '../../checkers/invariants/invariant.js';
+import type { MachineEntry } from './machine-rules.js';
+import { PermissionModel } from './permission-model.js';
+
+export const PERMISSION_RULES: readonly string[] = ['A1', 'A2', 'A3', 'A4'];
+
+/** Compares what each request changed or revealed with its sender's roles at that log position. */
+export class PermissionRules {
+  readonly #model = new PermissionModel();
+  /** The users of sessions, leases and grants, by id or token. */
+  readonly #owners = new Map<string | bigint, string | undefined>();
+  /** The requests that have run. */
+  readonly #ran = new Set<string>();
+  #context = '';
+
+  judge(entry: MachineEntry): void {
+    const { index, logged, result, changes } = entry;
+    this.#context = `entry ${index} (${logged?.command.type})`;
+    if (logged?.stamp !== undefined) {
+      const { stamp, command, principal } = logged;
+      const id = `${stamp.session} ${stamp.sequence}`;
+      const isNew = command.type === 'lease-renew' || !this.#ran.has(id);
+      const code = result.type === 'refused' ? result.refusal.code : undefined;
+      const isDenied = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
+      if (code === undefined) {
+        const user = this.#checkSender(principal);
+        if (user !== undefined) this.#checkReply(user, stamp.session, result);
+        if (user !== undefined && isNew) this.#checkEffects(user, command, entry);
+        if (isNew) this.#follow(command, stamp.session, principal?.user);
+      } else if (isDenied && isNew) this.#checkDenial(command, stamp.session, principal);
+      if (isCached(result) && command.type !== 'lease-renew') this.#ran.add(id);
+    }
+    for (const event of changes?.events ?? []) {
+      if (event.type === 'granted')
+        this.#owners.set(event.leader.token, this.#owners.get(event.leader.lease));
+    }
+  }
+
+  /** `machine` must have applied exactly the entries that were judged. */
+  judgeQuery(machine: Coordinator, query: Query, principal: Principal | undefined): void {
+    this.#context = `${query.type} after entry ${machine.appliedIndex}`;
+    if (machine.queryRefusal(query, principal) !== undefined) return;
+    const user = this.#checkSender(principal);
+    if (user !== undefined) this.#checkRevealed(user, machine.query(query, undefined, principal));
+  }
+
+  #follow(command: ClientCommand, session: string, user: string | undefined): void {
+    if (command.type === 'auth-change') this.#model.follow(command, user);
+    if (command.type === 'lease-grant') this.#owners.set(command.lease, user);
+    if (command.type !== 'lease-renew')
+      this.#owners.set(session, this.#owners.get(session) ?? user);
+  }
+
+  /** Returns the user, or undefined if authentication is off. */
+  #checkSender(principal: Principal | undefined): string | undefined {
+    if (!this.#model.isEnabled) return undefined;
+    if (this.#model.knows(principal)) return principal.user;
+    throw new InvariantBroken('A1', `${this.#context} succeeded without valid credentials`);
+  }
+
+  #checkReply(user: string, session: string, result: CommandResult): void {
+    if ((this.#owners.get(session) ?? user) !== user) {
+      throw new InvariantBroken('A3', `${this.#context}: ${user} used the session ${session}`);
+    }
+    this.#checkRevealed(user, result);
+  }
+
+  /** Finds keys and elections anywhere in a result, whatever its type. */
+  #checkRevealed(user: string, result: CommandResult | QueryResult): void {
+    const visit = (value: unknown): void => {
+      if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return;
+      if ('key' in value) this.#require('A2', user, 'read', String(value.key));
+      if ('election' in value && typeof value.election === 'string')
+        this.#require('A2', user, 'observe', value.election);
+      if ('digest' in value && value.digest !== '')
+        throw new InvariantBroken('A2', `${this.#context} revealed a digest`);
+      Object.values(value).forEach(visit);
+    };
+    if (result.type === 'lease-list') this.#require('A2', user, 'monitor');
+    else if (result.type !== 'lease-show') visit(result);
+    else if (!this.#model.allows(user, 'monitor')) this.#requireOwner(user, result.lease?.lease);
+  }
+
+  #checkEffects(user: string, command: ClientCommand, { result, changes }: MachineEntry): void {
+    for (const event of changes?.events ?? []) {
+      if (event.type === 'put') this.#require('A1', user, 'write', event.record.key);
+      if (event.type === 'delete' && event.reason === 'user')
+        this.#require('A1', user, 'write', event.key);
+    }
+    for (const { election, token } of 'guards' in command ? command.guards : []) {
+      if (this.#model.allows(user, 'operate', election)) continue;
+      this.#require('A1', user, 'campaign', election);
+      this.#requireOwner(user, token);
+    }
+    for (const { key } of command.type === 'txn' ? command.compares : [])
+      this.#require('A2', user, 'read', key);
+    for (const { outcome, lease } of result.type === 'lease-renew' ? result.renewals : []) {
+      if (outcome === 'renewed') this.#requireOwner(user, lease);
+    }
+    const { type } = command;
+    if (type === 'put' || type === 'campaign' || type === 'lease-revoke')
+      this.#requireOwner(user, command.lease);
+    if (type === 'auth-change') this.#require('A1', user, 'admin');
+    if (type === 'campaign') this.#require('A1', user, 'campaign', command.election);
+    if ('reason' in command) this.#require('A1', user, 'operate', command.election);
+  }
+
+  #checkDenial(command: ClientCommand, session: string, principal: Principal | undefined): void {
+    const model = this.#model;
+    if (model.isEnabled) {
+      if (!model.knows(principal) || session !== principal.user) return;
+      const isPlain = command.type === 'delete' && command.guards.length === 0;
+      if (!model.allows(principal.user, isPlain ? 'write' : 'admin', isPlain ? command.key : ''))
+        return;
+    }
+    throw new InvariantBroken('A4', `${this.#context} was denied, although it is allowed`);
+  }
+
+  #require(rule: 'A1' | 'A2', user: string, access: Access, name = ''): void {
+    if (this.#model.allows(user, access, name)) return;
+    throw new InvariantBroken(rule, `${this.#context}: ${user} lacks ${access} for '${name}'`);
+  }
+
+  #requireOwner(user: string, id: string | bigint | undefined): void {
+    const owner = (id === undefined ? undefined : this.#owners.get(id)) ?? user;
+    if (owner === user || this.#model.allows(user, 'admin')) return;
+    throw new InvariantBroken('A3', `${this.#context}: ${user} used ${id} of ${owner}`);
+  }
+}
+
+/** Whether a retry gets the same result. */
+function isCached(result: CommandResult): boolean {
+  if (result.type !== 'refused') return true;
+  const { refusal } = result;
+  return refusal.code === 'PERMISSION_DENIED'
+    ? refusal.lacking !== 'session'
+    : refusal.code !== 'UNAUTHENTICATED';
+}

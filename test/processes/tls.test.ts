@@ -1,0 +1,173 @@
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect as connectTls, createServer } from 'node:tls';
+
+import { connect } from '@raftd/client';
+import {
+  DEFAULT_WIRE_LIMITS,
+  decodePeerFrame,
+  encodePeerFrame,
+  SUBPROTOCOLS,
+} from '@raftd/protocol';
+import { startCluster } from '@raftd/scripts';
+import { readPems } from '@raftd/transport';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { WebSocket } from 'ws';
+
+import { logged, run } from '../src/index.js';
+
+const WAIT = { timeout: 60_000 };
+const BOTH = 'extendedKeyUsage=serverAuth,clientAuth';
+const LOCAL = 'subjectAltName=IP:127.0.0.1';
+let cluster, certificates;
+
+/** Creates FILE.crt and FILE.key. Without a `ca`, the certificate is self-signed. */
+function openssl(
+  file,
+  name,
+  { ca = 'ca', extensions = [], time = 'now', key = 'ed25519', cwd = certificates.directory } = {},
+) {
+  const signer = ca ? `-CA ${ca}.crt -CAkey ${ca}.key` : '';
+  const line =
+    `openssl req -x509 -config /dev/null -newkey ${key} -nodes -days 2 -subj /CN=${name} ` +
+    `-keyout ${file}.key -out ${file}.crt ${signer}`;
+  const args = [time, ...line.trim().split(' '), ...extensions.flatMap((one) => ['-addext', one])];
+  execFileSync('faketime', args, { cwd, stdio: 'pipe' });
+}
+
+beforeAll(async () => {
+  cluster = await startCluster({ nodes: 1, secure: true, flags: ['--log-level', 'info'] });
+  certificates = cluster.certificates;
+  openssl('expired', 'n1', { extensions: [BOTH, LOCAL], time: '9 days ago' });
+  openssl('self-signed', 'n1', { extensions: [BOTH, LOCAL], ca: null });
+  openssl('other', 'other', { extensions: [BOTH, 'subjectAltName=DNS:other.test'] });
+  openssl('client', 'n1', { extensions: ['extendedKeyUsage=clientAuth'] });
+});
+afterAll(() => cluster?.stop());
+
+/** The timeout is longer than `run` waits, so only an early failure can pass. */
+const raftctl = (endpoints, ...flags) =>
+  run('raftctl', ['get', 'key', '--timeout', '1h', '--endpoints', endpoints, ...flags]);
+const failure = (code, cause) => ({ code, stderr: expect.stringMatching(cause) });
+
+test.each([
+  ['expired', /expired/],
+  ['self-signed', /self-signed/],
+  ['other', /name/],
+])('the certificate %s fails for a client, a server and a starting node', async (file, cause) => {
+  const flags = certificates.flags(file);
+  expect(await raftctl(cluster.endpoints, ...flags)).toMatchObject(failure(7, cause));
+  expect(await run('raftd', ['--data-dir', cluster.dataDirectory('n1'), ...flags])).toMatchObject(
+    failure(2, cause),
+  );
+  const server = createServer(readPems(certificates.of(file))).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  expect(
+    await raftctl(`127.0.0.1:${server.address().port}`, '--tls-ca', certificates.ca),
+  ).toMatchObject(failure(7, cause));
+});
+
+test('a mismatch between TLS and plain text is named', async () => {
+  const plain = `ws://${cluster.address('n1')}`;
+  expect(await raftctl(plain)).toMatchObject(failure(7, /requires TLS/));
+  expect(await raftctl(plain, '--tls-ca', certificates.ca)).toMatchObject(failure(2, /wss:/));
+  expect(await raftctl(cluster.endpoints)).toMatchObject(failure(7, /trusted CA/));
+  await using open = await startCluster({ nodes: 1 });
+  expect(await raftctl(`wss://${open.address('n1')}`)).toMatchObject(
+    failure(7, /does not use TLS/),
+  );
+});
+
+test('unusable files and options are named without quoting a key', async () => {
+  const { ca, cert, key } = certificates.of('admin');
+  for (const [tls, field] of [
+    [{ ca: key }, 'tls.ca'],
+    [{ ca, cert }, 'tls.key'],
+    [{ ca, cert, key: certificates.of('n1').key }, 'tls.key'],
+    [{ ca, cert, key: readFileSync(key, 'base64') }, 'tls.key'],
+    [{ rejectUnauthorized: false }, 'tls.rejectUnauthorized'],
+  ]) {
+    await expect(connect(cluster.endpoints, { tls })).rejects.toMatchObject({
+      details: { field },
+      message: expect.not.stringMatching(/\S{60}/),
+    });
+  }
+  expect(await run('raftd', ['--tls-ca', ca])).toMatchObject(failure(2, /--tls-cert is missing/));
+  await expect(certificates.create('init', '--peers', 'n1=a:1')).rejects.toThrow(/exists/);
+  expect(statSync(key).mode & 0o077).toBe(0);
+});
+
+const peerSocket = (tls) => new WebSocket(`${cluster.endpoints}/peer`, SUBPROTOCOLS, readPems(tls));
+
+test.each([undefined, 'admin', 'client', 'other', 'expired', 'self-signed'])(
+  'the certificate %s does not open /peer',
+  async (file) => {
+    const socket = peerSocket(file ? certificates.of(file) : { ca: certificates.ca });
+    await expect(once(socket, 'open')).rejects.toThrow(/403/);
+  },
+);
+
+test("a node cannot use another node's id", async () => {
+  const socket = peerSocket(certificates.of('n1'));
+  await once(socket, 'open');
+  const from = { id: 'n2', incarnation: 'x' };
+  socket.send(
+    encodePeerFrame({
+      type: 'peer-hello',
+      clusterName: 'raftd',
+      from,
+      to: 'n1',
+      lane: 'control',
+      featureLevel: 1,
+      configuredAt: { index: 0, term: 0 },
+      address: '',
+    }),
+  );
+  const [bytes] = await once(socket, 'message');
+  expect(decodePeerFrame(bytes, DEFAULT_WIRE_LIMITS).value.error.code).toBe('TLS_FAILED');
+});
+
+test('certificates reload when replaced and on SIGHUP, and a bad file keeps the old one', async () => {
+  const node = cluster.node('n1');
+  const { cert } = certificates.of('n1');
+  const served = async () => {
+    const [host, port] = cluster.address('n1').split(':');
+    const socket = connectTls({ host, port, ca: readFileSync(certificates.ca) });
+    await once(socket, 'secureConnect');
+    const { serialNumber } = socket.getPeerCertificate();
+    socket.destroy();
+    return serialNumber;
+  };
+  const first = await served();
+  writeFileSync(cert, readFileSync(cert).subarray(0, 200));
+  await expect.poll(() => logged(node, 'tls_reload_failed'), WAIT).not.toEqual([]);
+  expect(await served()).toBe(first);
+  await certificates.create('node', 'n1', '127.0.0.1', '--force');
+  await expect.poll(served, WAIT).not.toBe(first);
+  node.kill('SIGHUP');
+  await expect.poll(() => logged(node, 'tls_reloaded'), WAIT).toHaveLength(2);
+});
+
+test('a cluster runs on certificates from openssl, and raftctl can issue more from that CA', async () => {
+  const directory = join(cluster.directory, 'openssl');
+  const cwd = join(directory, 'certs');
+  mkdirSync(cwd, { recursive: true });
+  openssl('ca', 'root', {
+    cwd,
+    ca: null,
+    key: 'rsa:2048',
+    extensions: ['basicConstraints=CA:true'],
+  });
+  openssl('n1', 'n1', { cwd, extensions: [BOTH, LOCAL], key: 'rsa:2048' });
+  openssl('n2', 'n2', { cwd, extensions: [LOCAL] });
+  openssl('admin', 'admin', { cwd });
+  await using other = await startCluster({ nodes: 2, secure: true, directory });
+  await other.startNode(await other.addNode());
+  await using client = await connect(other.endpoints, other.admin);
+  await expect
+    .poll(async () => (await client.members.list()).members, WAIT)
+    .toMatchObject(Array(3).fill({ role: 'voter' }));
+});
