@@ -13,6 +13,7 @@ const LAYERS = {
   server: { values: ['raft', 'protocol'], libraries: [] },
   client: { values: ['protocol', 'transport'] },
   fencing: {},
+  gateway: { values: ['coordinator', 'protocol', 'transport', 'client'] },
   testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
   cli: {
     values: [
@@ -24,6 +25,7 @@ const LAYERS = {
       'server',
       'client',
       'fencing',
+      'gateway',
     ],
   },
 };

@@ -8,6 +8,9 @@ importers:
 
   .:
     dependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
       '@humanwhocodes/momoa':
         specifier: 3.3.15
         version: 3.3.15
@@ -41,6 +44,9 @@ importers:
       pino:
         specifier: 10.4.0
         version: 10.4.0
+      protobufjs:
+        specifier: 7.6.6
+        version: 7.6.6
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
@@ -157,6 +163,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
       '@humanwhocodes/momoa':
         specifier: 3.3.15
         version: 3.3.15
@@ -172,6 +181,9 @@ importers:
       '@raftd/fencing':
         specifier: workspace:*
         version: link:../fencing
+      '@raftd/gateway':
+        specifier: workspace:*
+        version: link:../gateway
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -196,6 +208,9 @@ importers:
       pino:
         specifier: 10.4.0
         version: 10.4.0
+      protobufjs:
+        specifier: 7.6.6
+        version: 7.6.6
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
@@ -257,6 +272,30 @@ importers:
       pg:
         specifier: 8.23.1
         version: 8.23.1
+
+  packages/gateway:
+    dependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
+      '@raftd/client':
+        specifier: workspace:*
+        version: link:../client
+      '@raftd/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
+      '@raftd/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@raftd/transport':
+        specifier: workspace:*
+        version: link:../transport
+      protobufjs:
+        specifier: 7.6.6
+        version: 7.6.6
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/protocol:
     dependencies:
@@ -412,6 +451,12 @@ importers:
         specifier: 8.23.0
         version: 8.23.0
     devDependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
+      '@grpc/proto-loader':
+        specifier: 0.8.1
+        version: 0.8.1
       '@types/pg':
         specifier: 8.23.1
         version: 8.23.1
@@ -421,6 +466,9 @@ importers:
       better-sqlite3:
         specifier: 12.9.0
         version: 12.9.0
+      etcd3:
+        specifier: 1.1.2
+        version: 1.1.2
       ioredis:
         specifier: 6.2.0
         version: 6.2.0

@@ -5,6 +5,7 @@ import { inspect, parseArgs } from 'node:util';
 import type { Context } from './context.js';
 import { measureDelay } from './delay.js';
 import { measureElections } from './elections.js';
+import { measureEtcdApi } from './etcd-api.js';
 import { KILL, measureFailover, STOP, withClient } from './failover.js';
 import { measureFencing } from './fencing.js';
 import { measureGrowth } from './growth/growth.js';
@@ -31,6 +32,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   failover,
   'large-state': () => measureLargeState(context),
   elections: () => measureElections(context, positive('elections')),
+  'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
   growth: () => measureGrowth({ puts: positive('puts'), keys: positive('keys'), say }),
   queue: () => measureHandOvers(flags.waiting.split(',').map(Number), 50, say),

@@ -3,7 +3,7 @@ export { LocalCluster, startCluster } from './cluster/local-cluster.js';
 export type { Exit, NodeOptions } from './cluster/node-process.js';
 export { NodeExited, NodeProcess } from './cluster/node-process.js';
 export { allocatePorts } from './cluster/ports.js';
-export type { DatabaseServer } from './databases/server.js';
+export { DatabaseServer, unprivilegedUser } from './databases/server.js';
 export {
   findDatabaseProgram,
   startMariaDb,

@@ -79,6 +79,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'leader transfer': () => [],
   version: () => [],
   check: () => [],
+  'import etcd': () => ['--from', shared.cluster.address('n1'), '--prefix', 'key'],
   'snapshot save': () => [join(shared.cluster.directory, 'saved')],
   'snapshot restore': () => {
     const { directory } = shared.cluster;

@@ -74,6 +74,7 @@ export class Client {
 
   constructor(core: ClientCore) {
     this.#core = core;
+    cores.set(this, core);
     this.#queuePositions = new QueuePositions(core);
     this.members = new Members(core);
     this.auth = new Auth(core);
@@ -355,4 +356,11 @@ export class Client {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+const cores = new WeakMap<Client, ClientCore>();
+
+/** Lets other packages send commands that have no public method. */
+export function coreOf(client: Client): ClientCore {
+  return cores.get(client) as ClientCore;
 }

@@ -1,5 +1,5 @@
-/** Hooks for the simulator and raftctl. They are not part of the public API. */
-export { CLOCK_RATE_BOUND, holdMs, stopBudgetMs } from './leases/deadline.js';
+/** Hooks for the simulator, the gateway and raftctl. They are not part of the public API. */
+export { CLOCK_RATE_BOUND, holdMs, stopBudgetMs, workMs } from './leases/deadline.js';
 export type { LeaseListener } from './leases/held-lease.js';
 export { HeldLease } from './leases/held-lease.js';
 export type { WorkerCommand, WorkerReport, WorkerTask } from './keep-alive-thread/messages.js';
@@ -7,3 +7,11 @@ export type { CorePorts } from './timekeeper.js';
 export type { Instant } from './instant.js';
 export { Timekeeper } from './timekeeper.js';
 export { readSecretFile } from './security/environment.js';
+export { administer, command, controlCommand, query } from './calls/caller.js';
+export type { Connection } from './calls/connection.js';
+export { Endpoints } from './calls/endpoints.js';
+export { coreOf } from './client.js';
+export { ClientCore } from './core.js';
+export { DEFAULT_CORE_OPTIONS } from './core-options.js';
+export { realPorts } from './real-ports.js';
+export { type WatchHost, WatchStream } from './watches/watch-stream.js';

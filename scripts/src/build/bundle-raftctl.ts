@@ -8,6 +8,8 @@ const DIRECTORY = 'packages/cli/dist/raftctl';
 
 /** Native or large libraries that only a few commands load. */
 const EXTERNAL = [
+  '@grpc/grpc-js',
+  'protobufjs',
   '@humanwhocodes/momoa',
   '@peculiar/x509',
   'level',

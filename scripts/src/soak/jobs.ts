@@ -33,6 +33,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/damaged-files.test.ts'],
     environment: { RAFTD_HARMS: '48' },
   },
+  etcd: {
+    about: '100 seeds of 1,000 random calls, compared with etcd',
+    args: [TEST, 'test/processes/etcd/differential.test.ts'],
+    environment: { RAFTD_ETCD_SEEDS: '100' },
+  },
   billing: {
     about: 'ten minutes of faults while a scheduled job bills on PostgreSQL; needs root',
     args: [TEST, 'test/processes/billing.test.ts'],

@@ -8,6 +8,7 @@ import { addElectCommand } from './elect/elect-command.js';
 import { addLockCommand } from './elect/lock-command.js';
 import { addElectionCommands } from './election-commands.js';
 import { addFenceCommand } from './fence-command.js';
+import { addImportCommand } from './import-command.js';
 import { addKvCommands } from './kv-commands.js';
 import { addLeaderCommands } from './leader-commands.js';
 import { addLeaseCommands } from './lease-commands.js';
@@ -65,6 +66,7 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   addUserCommands(command, globals);
   addRoleCommands(command, globals);
   addSnapshotCommands(command, globals);
+  addImportCommand(command, globals);
   addCheckCommand(command, globals);
   command
     .command('version')

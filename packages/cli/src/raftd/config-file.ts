@@ -40,6 +40,7 @@ export function readConfigFile(path: string, source: string): ConfigFile {
 /** `peers` and `join` may also be a list, or a map from id to address. */
 function textOf(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
+  if (key === 'etcd-api' && typeof value === 'boolean') return String(value);
   if ((key !== 'peers' && key !== 'join') || typeof value !== 'object' || !value) return undefined;
   const entries = Object.entries(value);
   if (entries.some(([, item]) => typeof item !== 'string')) return undefined;

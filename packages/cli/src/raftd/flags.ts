@@ -62,6 +62,8 @@ export function makeCommand(version: string): Command {
     .option('--election-timeout <duration>', 'minimum election timeout (default: 300ms)')
     .option('--snapshot-log <size>', 'take a snapshot after this much log (default: 64MiB)')
     .option('--state-quota <size>', 'state size limit (default: from heap and cgroup limits)')
+    .option('--etcd-api', 'serve the etcd v3 API (default)')
+    .option('--no-etcd-api', 'do not serve it; in a variable or config file, etcd-api is false')
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')
     .option('--tls-key <file>', 'private key of that certificate')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
@@ -87,21 +89,21 @@ export function parseFlags(args: readonly string[], version: string): Flags {
     const text = error.message.replace(/^error: /, '').replace(/\n/g, ' ');
     throw new UsageError('UNKNOWN_FLAG', `${text}; see raftd --help`);
   }
-  const options: Readonly<Record<string, string | undefined>> = command.opts();
+  const options: Readonly<Record<string, string | boolean | undefined>> = command.opts();
   const switches: { readonly rejoin?: true; readonly forceNewCluster?: true } = command.opts();
   const values: Record<string, string> = {};
   for (const key of KEYS) {
     const value = options[camelCase(key)];
-    if (value !== undefined) values[key] = value;
+    if (value !== undefined) values[key] = String(value);
   }
   const { rejoin = false, forceNewCluster = false } = switches;
-  const fenceAbove = parseFenceAbove(options['fenceAbove']);
+  const fenceAbove = parseFenceAbove(options['fenceAbove']?.toString());
   if (fenceAbove !== undefined && !forceNewCluster) {
     throw new UsageError('INVALID_VALUE', '--fence-above requires --force-new-cluster');
   }
   return {
     values,
-    config: options['config'],
+    config: options['config']?.toString(),
     repair: { rejoin, forceNewCluster, fenceAbove },
     repeated: [...repeated],
   };

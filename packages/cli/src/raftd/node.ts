@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
+import { createApis } from '@raftd/gateway';
 import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
 import {
   createServer,
@@ -91,7 +92,17 @@ async function assemble(
   const gateway = createGateway(server, machine, isMember);
   const { certificates } = context;
   const optional = settings.tls?.optional === true;
+  const apis = createApis({
+    ...gateway,
+    log: context.log,
+    etcdApi: settings.etcdApi ?? true,
+    scheme: certificates === undefined || optional ? 'http' : 'https',
+    electionTimeoutMs: settings.electionTimeoutMs,
+    status: () => server.status(),
+  });
   const listener = makeListener(settings, context, server, {
+    routes: [apis.route],
+    http2: apis.http2,
     tls: certificates && { pems: () => certificates.current.pems, optional, isMember },
   });
   await listening(listener, context.log);
@@ -102,6 +113,7 @@ async function assemble(
   return {
     stop: async () => {
       await closed((done) => server.stop(done));
+      await apis.close();
       await Promise.all([
         closed((done) => listener.close(done)),
         closed((done) => network.close(done)),

@@ -12,6 +12,7 @@ export const KEYS = [
   'election-timeout',
   'snapshot-log',
   'state-quota',
+  'etcd-api',
   'tls-cert',
   'tls-key',
   'tls-ca',

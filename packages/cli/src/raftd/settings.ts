@@ -43,6 +43,8 @@ export interface RaftdSettings {
   readonly snapshotLogBytes: number;
   /** Undefined: derived from the heap and cgroup limits. */
   readonly stateQuotaBytes?: number | undefined;
+  /** Default: true. */
+  readonly etcdApi?: boolean | undefined;
   readonly tls?: TlsSettings | undefined;
   readonly logLevel: LogLevel;
 }
@@ -108,6 +110,7 @@ const schema = z.object({
     .refine((bytes) => bytes >= SNAPSHOT_LOG_MIN, { error: 'is below 1MiB' })
     .default(64 * 1024 * 1024),
   'state-quota': size.optional(),
+  'etcd-api': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
   'tls-mode': keyword
     .pipe(z.enum(['required', 'optional'], { error: 'is neither required nor optional' }))
     .optional(),
@@ -156,6 +159,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     electionTimeoutMs: data['election-timeout'],
     snapshotLogBytes: data['snapshot-log'],
     stateQuotaBytes: data['state-quota'],
+    etcdApi: data['etcd-api'],
     tls: tlsSettings(sourced, data['tls-mode'] === 'optional'),
     logLevel: data['log-level'],
   };

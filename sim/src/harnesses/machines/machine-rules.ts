@@ -48,12 +48,13 @@ export class MachineRules {
   }
 
   /** C25: a refusal changed nothing, and what changed something has a revision of its own. */
-  #revisionsFollow({ index, result, changes }: MachineEntry): void {
+  #revisionsFollow({ index, logged, result, changes }: MachineEntry): void {
     if (changes === undefined) return;
     if (result.type === 'refused') {
       throw new InvariantBroken('C25', `entry ${index} was refused and changed something`);
     }
-    if (changes.revision !== this.#revision + 1) {
+    const isImport = logged?.command.type === 'etcd-advance' && changes.revision > this.#revision;
+    if (changes.revision !== this.#revision + 1 && !isImport) {
       const jump = `from revision ${this.#revision} to ${changes.revision}`;
       throw new InvariantBroken('C25', `entry ${index} led ${jump}`);
     }

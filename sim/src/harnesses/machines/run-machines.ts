@@ -227,7 +227,7 @@ export function recover(cluster: MachineCluster): void {
   cluster.advanceUntilLed();
 }
 
-function someMachine(dice: Rng, cluster: MachineCluster): Coordinator {
+export function someMachine(dice: Rng, cluster: MachineCluster): Coordinator {
   const up = cluster.world.nodes.filter((node) => node.isUp);
   return cluster.machineOf(dice.pick(up));
 }

@@ -1,0 +1,151 @@
+#!/usr/bin/env python3
+"""A worker that counts while it leads a raftd election. It needs only the standard library.
+
+Usage: worker.py URL[,URL...] ELECTION NAME [TTL_MS]
+
+Set RAFTD_TOKEN for a cluster with authentication, and SSL_CERT_FILE for a private CA.
+"""
+
+import contextlib
+import http.client
+import json
+import os
+import secrets
+import signal
+import sys
+import threading
+import time
+import urllib.error
+import urllib.request
+
+
+class Unavailable(Exception):
+    """The node did not answer. The request may have been applied."""
+
+
+class Lost(Exception):
+    """The campaign has ended, or can no longer be confirmed."""
+
+
+class Cluster:
+    def __init__(self, urls, timeout):
+        self.urls = urls
+        self.timeout = timeout
+        self.current = 0
+
+    def post(self, route, **body):
+        """Makes one attempt. After a failure, the next call uses another node."""
+        index = self.current
+        url = f"{self.urls[index].rstrip('/')}/v1/{route}"
+        request = urllib.request.Request(url, json.dumps(body).encode())
+        request.add_header("Content-Type", "application/json")
+        if os.environ.get("RAFTD_TOKEN"):
+            request.add_header("Authorization", f"Bearer {os.environ['RAFTD_TOKEN']}")
+        timeout = self.timeout + body.get("waitMs", 0) / 1000
+        try:
+            with urllib.request.urlopen(request, timeout=timeout) as response:
+                return json.load(response)
+        except (OSError, http.client.HTTPException, ValueError) as error:
+            status = error.code if isinstance(error, urllib.error.HTTPError) else 503
+            if status == 409:
+                raise Lost from error
+            if status < 500 and status != 429:
+                raise RuntimeError(error.read().decode()) from error
+            print(f"{url}: {error}", file=sys.stderr)
+            self.current = (index + 1) % len(self.urls)
+            raise Unavailable from error
+
+
+class Campaign:
+    """Waits for leadership, then renews it in a thread. Once lost, it stays lost."""
+
+    def __init__(self, cluster, election, name, ttl_ms):
+        self.cluster = cluster
+        self.ids = {"election": election, "id": secrets.token_hex(16)}
+        self.name = name
+        self.ttl_ms = ttl_ms
+        self.token = None
+        self.deadlines = (0, 0)
+        self.ended = threading.Event()
+
+    def wait(self):
+        self._send("campaign", candidate=self.name, ttlMs=self.ttl_ms)
+        while self.token is None:
+            self._send("renew", waitMs=self.ttl_ms // 4)
+        threading.Thread(target=self._renew, daemon=True).start()
+
+    def check(self):
+        """Call this before each step of work. It does not depend on the renewal thread."""
+        monotonic, wall = self.deadlines
+        # The monotonic clock may stop during a suspend, and the wall clock may step back.
+        if self.ended.is_set() or time.monotonic() >= monotonic or time.time() >= wall:
+            self.ended.set()
+            raise Lost
+
+    def resign(self):
+        """Call this only after the work has stopped."""
+        self.ended.set()
+        with contextlib.suppress(Unavailable):
+            self.cluster.post("resign", **self.ids)
+
+    def _send(self, route, **fields):
+        while True:
+            if self.token is not None:
+                self.check()
+            # Count from before the request, because the reply may be delayed.
+            sent = (time.monotonic(), time.time())
+            try:
+                reply = self.cluster.post(route, **self.ids, **fields)
+            except Unavailable:
+                time.sleep(0.1)
+                continue
+            if self.token is not None:
+                self.check()
+            if reply["state"] == "leader":
+                self.deadlines = tuple(at + reply["validForMs"] / 1000 for at in sent)
+                self.token = int(reply["token"])
+            return
+
+    def _renew(self):
+        try:
+            with contextlib.suppress(Lost):
+                while not self.ended.wait(self.ttl_ms / 5000):
+                    self._send("renew")
+        finally:
+            self.ended.set()
+
+
+def work(cluster, election, campaign):
+    """Replace this with your own work. Pass campaign.token to every resource that it changes."""
+    key = f"{election}/count"
+    while True:
+        campaign.check()
+        with contextlib.suppress(Unavailable):
+            count = int(cluster.post("read", key=key)["value"] or 0) + 1
+            put = [{"key": key, "value": str(count)}]
+            cluster.post("write", election=election, token=campaign.token, put=put)
+            print(f"wrote {count}", flush=True)
+        time.sleep(0.2)
+
+
+def main(urls, election, name, ttl_ms=10_000):
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+    cluster = Cluster(urls.split(","), timeout=int(ttl_ms) / 5000)
+    while True:
+        campaign = Campaign(cluster, election, name, int(ttl_ms))
+        try:
+            campaign.wait()
+            print(f"leading with token {campaign.token}", flush=True)
+            work(cluster, election, campaign)
+        except Lost:
+            print("lost", flush=True)
+        finally:
+            campaign.resign()
+        time.sleep(0.2)
+
+
+if __name__ == "__main__":
+    if len(sys.argv) not in (4, 5):
+        sys.exit(__doc__)
+    with contextlib.suppress(KeyboardInterrupt):
+        main(*sys.argv[1:])

@@ -1,0 +1,114 @@
+import { readSecretFile } from '@raftd/client/internal';
+import type { ImportPhase, ImportResult, SourceOptions } from '@raftd/gateway/import';
+import type { Command } from 'commander';
+
+import { parseHostPort } from '../addresses.js';
+import { EXIT } from '../exit-codes.js';
+import { jsonBytes, shownBytes } from './bytes.js';
+import { ExitError } from './exit.js';
+import { printable } from './printable.js';
+import { Progress } from './progress.js';
+import { type GlobalOptions, withSession } from './session.js';
+
+interface ImportFlags {
+  readonly from: string;
+  readonly prefix?: string;
+  readonly overwrite?: true;
+  readonly fromCa?: string;
+  readonly fromCert?: string;
+  readonly fromKey?: string;
+  readonly fromUser?: string;
+  readonly fromPasswordFile?: string;
+}
+
+export function addImportCommand(program: Command, globals: () => GlobalOptions): void {
+  program
+    .command('import')
+    .description('copy data from another system')
+    .command('etcd')
+    .description('copy and verify the keys of an etcd cluster, except those with a lease')
+    .requiredOption('--from <LIST>', 'etcd endpoints: [http[s]://]HOST:PORT,…')
+    .option('--prefix <PREFIX>', 'copy only the keys with this prefix')
+    .option('--overwrite', 'replace keys that exist with another value')
+    .option('--from-ca <FILE>', "CA of etcd's certificate")
+    .option('--from-cert <FILE>', 'client certificate for etcd')
+    .option('--from-key <FILE>', 'private key of that certificate')
+    .option('--from-user <NAME>', 'etcd user')
+    .option('--from-password-file <FILE>', 'password of that user; - reads stdin')
+    .action((flags: ImportFlags) => importEtcd(globals(), flags));
+}
+
+function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
+  const source = sourceOf(flags, globals.timeoutMs);
+  return withSession(globals, async ({ client, output }) => {
+    const { importFromEtcd } = await import('@raftd/gateway/import');
+    let shown: { readonly phase: ImportPhase; readonly progress: Progress } | undefined;
+    const onProgress = (phase: ImportPhase, bytes: number, total: number | undefined): void => {
+      if (shown?.phase !== phase) shown = { phase, progress: new Progress(phase, total) };
+      shown.progress.at(bytes);
+    };
+    const { prefix = '', overwrite = false } = flags;
+    const { mismatched, ...result } = await importFromEtcd(client, {
+      ...source,
+      prefix,
+      overwrite,
+      onProgress,
+    }).finally(() => shown?.progress.done());
+    if (mismatched[0] !== undefined) {
+      const fact = `${mismatched.length} keys differ from etcd after the copy`;
+      throw new ExitError(
+        EXIT.refused,
+        `${fact}, starting with ${shownBytes(mismatched[0])}; stop other writers`,
+      );
+    }
+    await output.text({ ...result, skipped: result.skipped.map(jsonBytes) }, summaryOf(result));
+    if (result.etcdRevisionAfter > result.etcdRevision) {
+      process.stderr.write(
+        'raftctl: warning: etcd changed during the import; those changes were not copied\n',
+      );
+    }
+  });
+}
+
+function summaryOf({
+  keys,
+  skipped,
+  etcdRevision,
+  revision,
+}: Omit<ImportResult, 'mismatched'>): string {
+  return [
+    ...skipped.map((key) => `skipped (has a lease): ${printable(shownBytes(key))}`),
+    `keys copied and verified: ${keys}, skipped: ${skipped.length}`,
+    `etcd revision: ${etcdRevision}, raftd revision: ${revision}`,
+  ].join('\n');
+}
+
+function sourceOf(flags: ImportFlags, timeoutMs: number): SourceOptions {
+  const { from, fromCa, fromCert, fromKey, fromUser: name, fromPasswordFile } = flags;
+  const addresses = from
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .map((url) => url.replace(/^https?:\/\/|\/$/gi, ''));
+  if (addresses.length === 0 || !addresses.every((address) => parseHostPort(address))) {
+    throw new ExitError(EXIT.usage, '--from must list endpoints as [http[s]://]HOST:PORT');
+  }
+  if (!fromCert !== !fromKey)
+    throw new ExitError(EXIT.usage, '--from-cert and --from-key must be given together');
+  if (!name !== !fromPasswordFile)
+    throw new ExitError(EXIT.usage, '--from-user and --from-password-file must be given together');
+  const pem = (flag: string, path: string | undefined): Buffer | undefined =>
+    path === undefined ? undefined : Buffer.from(readSecretFile(flag, path));
+  const tls = {
+    ca: pem('--from-ca', fromCa),
+    cert: pem('--from-cert', fromCert),
+    key: pem('--from-key', fromKey),
+  };
+  const password = fromPasswordFile && readSecretFile('--from-password-file', fromPasswordFile);
+  const isSecure = /https:\/\//i.test(from) || (fromCa ?? fromCert) !== undefined;
+  return {
+    addresses,
+    tls: isSecure ? tls : undefined,
+    user: name && password ? { name, password } : undefined,
+    timeoutMs,
+  };
+}

@@ -1,0 +1,143 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RaftdError } from '@raftd/client';
+import {
+  ClientCore,
+  command,
+  DEFAULT_CORE_OPTIONS,
+  Endpoints,
+  query,
+  realPorts,
+} from '@raftd/client/internal';
+import type {
+  ClientCommand,
+  CommandResult,
+  ErrorCode,
+  LeaseId,
+  Query,
+  QueryResult,
+  RenewalResult,
+} from '@raftd/protocol';
+import type { Caller } from '@raftd/transport';
+import { LOCAL_ADDRESS, type LocalNode } from './local-node.js';
+
+/** etcd's request timeout with its default settings. */
+const TIMEOUT_MS = 7_000;
+
+/** A new cluster raises its feature level just after its first election. */
+const LEVEL_RETRIES = 20;
+const LEVEL_RETRY_MS = 100;
+
+const WRITES: ReadonlySet<ClientCommand['type']> = new Set([
+  'put',
+  'delete-range',
+  'txn',
+  'etcd-txn',
+]);
+
+type Result<All, T> = Extract<All, { readonly type: T }>;
+
+export function hasCode(error: unknown, code: ErrorCode): error is RaftdError {
+  return error instanceof RaftdError && error.code === code;
+}
+
+/** A native client that acts as one caller. It finds the leader, and its retries apply once. */
+export class Backend {
+  readonly node: LocalNode;
+  readonly caller: Caller;
+  readonly core: ClientCore;
+  /** The highest attempt number in flight for each lease. */
+  readonly #attempts = new Map<LeaseId, number>();
+
+  constructor(node: LocalNode, caller: Caller) {
+    this.node = node;
+    this.caller = caller;
+    const ports = { ...realPorts(node.options.log), dial: caller.dial, startKeeper: undefined };
+    const endpoints = new Endpoints([LOCAL_ADDRESS], ports.random);
+    this.core = new ClientCore(ports, endpoints, {
+      ...DEFAULT_CORE_OPTIONS,
+      timeoutMs: TIMEOUT_MS,
+    });
+  }
+
+  async command<T extends CommandResult['type']>(
+    type: T,
+    asked: ClientCommand,
+  ): Promise<Result<CommandResult, T>> {
+    const lane = WRITES.has(asked.type) ? 'data' : 'control';
+    const options = { vital: asked.type === 'lease-renew' };
+    for (let retries = 0; ; retries += 1) {
+      try {
+        return this.#seen(
+          await command(
+            this.core.requests,
+            type,
+            { type: 'command', lane, command: asked },
+            options,
+          ),
+        );
+      } catch (error) {
+        const isEarly = hasCode(error, 'FEATURE_UNAVAILABLE') && error.class === 'rejected';
+        if (!isEarly || retries === LEVEL_RETRIES) throw error;
+        await sleep(LEVEL_RETRY_MS);
+      }
+    }
+  }
+
+  /** A linearizable read. */
+  async query<T extends QueryResult['type']>(
+    type: T,
+    asked: Query,
+  ): Promise<Result<QueryResult, T>> {
+    return this.#seen(await query(this.core.requests, type, asked, {}));
+  }
+
+  /** Reads this node's state, which needs no quorum and may be stale. */
+  queryLocally<T extends QueryResult['type']>(
+    type: T,
+    asked: Query,
+  ): Promise<Result<QueryResult, T>> {
+    const connection = this.core.router.connectionTo(LOCAL_ADDRESS);
+    return new Promise((resolve, reject) => {
+      connection.send(
+        { type: 'query', requestId: this.core.nextRequestId(), consistency: 'stale', query: asked },
+        {
+          onReply: (body) => {
+            if (body.type === 'error')
+              reject(new RaftdError(body.error.code, body.error.message, body.error));
+            else if (body.type === 'query' && body.result.type === type)
+              resolve(body.result as Result<QueryResult, T>);
+            else reject(new Error(`unexpected reply to ${asked.type}`));
+          },
+          onLost: ({ code, message }) => reject(new RaftdError(code, message)),
+        },
+      );
+    });
+  }
+
+  /** Extends a lease from now. Returns undefined if it has ended or is ending. */
+  async renew(lease: LeaseId): Promise<Extract<RenewalResult, { outcome: 'renewed' }> | undefined> {
+    // Attempt numbers must rise across all nodes. The clock is only a first guess.
+    let lowest = Date.now();
+    for (;;) {
+      // Concurrent renewals get different numbers, so that all of them apply.
+      const attempt = Math.max(lowest, (this.#attempts.get(lease) ?? 0) + 1);
+      this.#attempts.set(lease, attempt);
+      const forget = (): boolean =>
+        this.#attempts.get(lease) === attempt && this.#attempts.delete(lease);
+      const { renewals } = await this.command('lease-renew', {
+        type: 'lease-renew',
+        renewals: [{ lease, attempt }],
+      }).finally(forget);
+      const [renewal] = renewals;
+      if (renewal?.outcome !== 'renewed' || renewal.ending) return undefined;
+      if (renewal.applied) return renewal;
+      lowest = renewal.lastAttempt + 1;
+    }
+  }
+
+  #seen<R extends CommandResult | QueryResult>(result: R): R {
+    if ('revision' in result)
+      this.node.seenRevision = Math.max(this.node.seenRevision, result.revision);
+    return result;
+  }
+}

@@ -1,0 +1,36 @@
+import type { Backend } from './backend.js';
+
+/** One request, over gRPC or HTTP. */
+export interface Call {
+  readonly backend: Backend;
+  /** Aborts when the client cancels or disconnects, and when the call ends. */
+  signal(): AbortSignal;
+}
+
+/** A request whose response is a stream. The stream ends when the handler settles. */
+export interface StreamCall extends Call {
+  /** Whether the client can send more requests after it has read a response. */
+  readonly isDuplex: boolean;
+  /** Returns false if the sender should wait for `drained`. */
+  send(message: object): boolean;
+  /** Resolves when the client has read enough, or has gone. */
+  drained(): Promise<void>;
+}
+
+/** Runs `start`, and rejects with the error that it reports or when the signal aborts. */
+export function untilAborted<T>(
+  signal: AbortSignal,
+  start: (resolve: (value: T) => void, reject: (error: unknown) => void) => () => void,
+): Promise<T> {
+  let cleanUp: (() => void) | undefined;
+  return new Promise<T>((resolve, reject) => {
+    signal.throwIfAborted();
+    const onAbort = (): void => reject(signal.reason);
+    const stop = start(resolve, reject);
+    signal.addEventListener('abort', onAbort);
+    cleanUp = () => {
+      signal.removeEventListener('abort', onAbort);
+      stop();
+    };
+  }).finally(() => cleanUp?.());
+}

@@ -1,0 +1,196 @@
+import type { EtcdOperation, EtcdPut, EtcdRange, EtcdResult, KeyRange } from '@raftd/coordinator';
+import { type ByteString, type KeyRecord, prefixEnd } from '@raftd/protocol';
+import { type Backend, hasCode } from '../backend.js';
+import type { Call, StreamCall } from '../call.js';
+import { nextChange } from '../feed.js';
+import { EtcdError, etcdError } from './errors.js';
+import { grant } from './leases.js';
+import type { Int64 } from './messages.js';
+import { oneKey, rangeOf, toKey, toLease, toNumber, toValue, txnOf } from './operations.js';
+import { header, keyBytes, keyValue } from './responses.js';
+import { read, write } from './store.js';
+
+// The Election and Lock services. They use the same keys as etcd's client libraries, so that both
+// exclude each other: each candidate creates NAME/LEASE, and the oldest key holds the name.
+
+/** The TTL of the lease that is granted for a request without one. */
+const DEFAULT_TTL = '60';
+
+interface Named {
+  readonly name: Buffer;
+}
+
+interface Candidate extends Named {
+  readonly lease: Int64;
+  readonly value?: Buffer;
+}
+
+interface LeaderKey extends Named {
+  readonly key: Buffer;
+  readonly rev: Int64;
+  readonly lease: Int64;
+}
+
+interface LeaderRequest {
+  readonly leader: LeaderKey | null;
+}
+
+export async function campaign(
+  call: Call,
+  request: Candidate,
+): Promise<{ header: object; leader: LeaderKey }> {
+  const { backend, signal } = call;
+  const candidates = candidatesOf(request);
+  const lease =
+    request.lease === '0' ? (await grant(call, { ID: '0', TTL: DEFAULT_TTL })).ID : request.lease;
+  const key = toKey(keyBytes(candidates.start + BigInt(lease).toString(16)));
+  const put = putOf(key, request.value ?? new Uint8Array(), lease);
+  const get = rangeOf(oneKey(key));
+  const entered = await write(backend, {
+    ...ifCreatedAt(key, 0),
+    success: [put, get],
+    failure: [get],
+  });
+  const own = entered.outputs.at(-1)?.records[0] as KeyRecord;
+  const ifOwn = ifCreatedAt(key, own.createRevision);
+  try {
+    if (request.value?.equals(own.value) === false)
+      await write(backend, { ...ifOwn, success: [put] });
+    const ahead = firstOf(candidates, { descending: true, maxCreate: own.createRevision - 1 });
+    for (;;) {
+      const result = await read(backend, { ...ifOwn, success: [ahead] });
+      signal().throwIfAborted();
+      if (!result.branches[0]) throw etcdError('leaseNotFound');
+      const predecessor = result.outputs[0]?.records[0];
+      if (predecessor === undefined) {
+        const leader = {
+          name: request.name,
+          key: keyBytes(key),
+          rev: String(own.createRevision),
+          lease,
+        };
+        return { header: header(backend.node, result.revision), leader };
+      }
+      await nextChange(call, { type: 'range', ...oneKey(predecessor.key) }, result.revision);
+    }
+  } catch (error) {
+    // A key from an earlier call may hold the name. If the delete fails, the lease removes the key.
+    if (entered.branches[0])
+      await write(backend, { ...ifOwn, success: [deleteOf(key)] }).catch(() => undefined);
+    throw error;
+  }
+}
+
+export async function proclaim(
+  { backend }: Call,
+  request: LeaderRequest & { readonly value: Buffer },
+): Promise<object> {
+  const result = await asLeader(backend, request, (key, lease) => putOf(key, request.value, lease));
+  if (!result.branches[0]) throw new EtcdError('Unknown', 'election: not leader');
+  return { header: header(backend.node, result.revision) };
+}
+
+export async function resign({ backend }: Call, request: LeaderRequest): Promise<object> {
+  const { revision } = await asLeader(backend, request, deleteOf);
+  return { header: header(backend.node, revision) };
+}
+
+export async function leader({ backend }: Call, request: Named): Promise<object> {
+  const { revision, record } = await leaderAt(backend, candidatesOf(request), 0);
+  if (record === undefined) throw new EtcdError('Unknown', 'election: no leader');
+  return { header: header(backend.node, revision), kv: keyValue(record) };
+}
+
+/** Sends the current leader, then each new leader and each proclaimed value. */
+export async function observe(call: StreamCall, requests: AsyncIterable<Named>): Promise<void> {
+  for await (const request of requests) {
+    const candidates = candidatesOf(request);
+    let sent: KeyRecord | undefined;
+    for (let next = 0; ; ) {
+      const { revision, record } = await leaderAt(call.backend, candidates, next);
+      if (
+        record !== undefined &&
+        (record.key !== sent?.key || record.modRevision !== sent.modRevision)
+      ) {
+        sent = record;
+        call.send({ header: header(call.backend.node, revision), kv: keyValue(record) });
+        await call.drained();
+      }
+      next = await nextChange(
+        call,
+        { type: 'range', ...(record ? oneKey(record.key) : candidates) },
+        revision,
+      );
+    }
+  }
+}
+
+export async function lock(call: Call, request: Candidate): Promise<object> {
+  const won = await campaign(call, request);
+  return { header: won.header, key: won.leader.key };
+}
+
+export async function unlock(
+  { backend }: Call,
+  request: { readonly key: Buffer },
+): Promise<object> {
+  const { revision } = await write(backend, txnOf(deleteOf(toKey(request.key))));
+  return { header: header(backend.node, revision) };
+}
+
+/** Reads the current leader instead if `revision` is 0 or compacted. */
+async function leaderAt(
+  backend: Backend,
+  candidates: KeyRange,
+  revision: number,
+): Promise<{ revision: number; record: KeyRecord | undefined }> {
+  try {
+    const result = await read(backend, txnOf(firstOf(candidates, { revision })));
+    return { revision: revision || result.revision, record: result.outputs[0]?.records[0] };
+  } catch (error) {
+    if (revision === 0 || !hasCode(error, 'INVALID_ARGUMENT')) throw error;
+    return leaderAt(backend, candidates, 0);
+  }
+}
+
+function asLeader(
+  backend: Backend,
+  request: LeaderRequest,
+  operationFor: (key: ByteString, lease: Int64) => EtcdOperation,
+): Promise<EtcdResult> {
+  if (request.leader === null) throw new EtcdError('Unknown', '"leader" field must be provided');
+  const key = toKey(request.leader.key);
+  return write(backend, {
+    ...ifCreatedAt(key, toNumber(request.leader.rev)),
+    success: [operationFor(key, request.leader.lease)],
+  });
+}
+
+function candidatesOf({ name }: Named): KeyRange {
+  const start = toKey(Buffer.concat([name, Buffer.from('/')]));
+  return { start, end: prefixEnd(start) };
+}
+
+function firstOf(candidates: KeyRange, options: Partial<EtcdRange>): EtcdRange {
+  return rangeOf(candidates, { sortBy: 'createRevision', limit: 1, ...options });
+}
+
+function ifCreatedAt(key: ByteString, operand: number): Extract<EtcdOperation, { type: 'txn' }> {
+  const compare = { ...oneKey(key), target: 'createRevision', operator: '=', operand } as const;
+  return { type: 'txn', compares: [compare], success: [], failure: [] };
+}
+
+function putOf(key: ByteString, value: Uint8Array, lease: Int64): EtcdPut {
+  return {
+    type: 'put',
+    key,
+    value: toValue(value),
+    lease: toLease(lease),
+    keepLease: false,
+    previous: false,
+  };
+}
+
+function deleteOf(key: ByteString): EtcdOperation {
+  return { type: 'delete-range', ...oneKey(key), previous: false };
+}

@@ -1,0 +1,111 @@
+import { RaftdError } from '@raftd/client';
+import { ETCD_REASONS } from '@raftd/coordinator';
+import type { ErrorCode } from '@raftd/protocol';
+
+/** The gRPC status codes in use, each with its number and its HTTP status. */
+const STATUSES = {
+  Canceled: [1, 408],
+  Unknown: [2, 500],
+  InvalidArgument: [3, 400],
+  NotFound: [5, 404],
+  PermissionDenied: [7, 403],
+  ResourceExhausted: [8, 429],
+  FailedPrecondition: [9, 412],
+  OutOfRange: [11, 400],
+  Unimplemented: [12, 501],
+  Internal: [13, 500],
+  Unavailable: [14, 503],
+  Unauthenticated: [16, 401],
+} as const;
+
+export class EtcdError extends Error {
+  readonly status: keyof typeof STATUSES;
+  readonly code: number;
+  readonly httpStatus: number;
+
+  constructor(status: keyof typeof STATUSES, message: string) {
+    super(message);
+    this.status = status;
+    [this.code, this.httpStatus] = STATUSES[status];
+  }
+}
+
+/** Clients recognize these errors by their exact text. */
+const KNOWN = {
+  emptyKey: ['InvalidArgument', 'key is not provided'],
+  keyNotFound: ['InvalidArgument', 'key not found'],
+  valueProvided: ['InvalidArgument', 'value is provided'],
+  leaseProvided: ['InvalidArgument', 'lease is provided'],
+  tooManyOperations: ['InvalidArgument', 'too many operations in txn request'],
+  duplicateKey: ['InvalidArgument', 'duplicate key given in txn request'],
+  tooLarge: ['InvalidArgument', 'request is too large'],
+  compacted: ['OutOfRange', 'mvcc: required revision has been compacted'],
+  futureRevision: ['OutOfRange', 'mvcc: required revision is a future revision'],
+  noSpace: ['ResourceExhausted', 'mvcc: database space exceeded'],
+  tooManyRequests: ['ResourceExhausted', 'too many requests'],
+  leaseNotFound: ['NotFound', 'requested lease not found'],
+  leaseExists: ['FailedPrecondition', 'lease already exists'],
+  ttlTooLarge: ['OutOfRange', 'too large lease TTL'],
+  noUser: ['InvalidArgument', 'user name is empty'],
+  authFailed: ['InvalidArgument', 'authentication failed, invalid user ID or password'],
+  authDisabled: ['FailedPrecondition', 'authentication is not enabled'],
+  invalidToken: ['Unauthenticated', 'invalid auth token'],
+  permissionDenied: ['PermissionDenied', 'permission denied'],
+  noLeader: ['Unavailable', 'no leader'],
+  notCapable: ['Unavailable', 'not capable'],
+  stopped: ['Unavailable', 'server stopped'],
+  timedOut: ['Unavailable', 'request timed out'],
+} as const;
+
+export function etcdError(name: keyof typeof KNOWN): EtcdError {
+  const [status, text] = KNOWN[name];
+  return new EtcdError(status, `etcdserver: ${text}`);
+}
+
+const BY_CODE: Partial<Record<ErrorCode, keyof typeof KNOWN>> = {
+  COMPACTED: 'compacted',
+  LEASE_NOT_FOUND: 'leaseNotFound',
+  LEASE_ENDING: 'leaseNotFound',
+  LEASE_EXISTS: 'leaseExists',
+  QUOTA_EXCEEDED: 'noSpace',
+  OVERLOADED: 'tooManyRequests',
+  TOO_MANY_REQUESTS: 'tooManyRequests',
+  SESSION_WINDOW_FULL: 'tooManyRequests',
+  FEATURE_UNAVAILABLE: 'notCapable',
+  UNKNOWN_REQUEST: 'notCapable',
+  SHUTTING_DOWN: 'stopped',
+  CLIENT_CLOSED: 'stopped',
+  UNAUTHENTICATED: 'invalidToken',
+  PERMISSION_DENIED: 'permissionDenied',
+};
+
+const BY_REASON = new Map<unknown, keyof typeof KNOWN>([
+  [ETCD_REASONS.compacted, 'compacted'],
+  [ETCD_REASONS.future, 'futureRevision'],
+  [ETCD_REASONS.missing, 'keyNotFound'],
+]);
+
+/** Errors that etcd does not have keep their native message. */
+const NATIVE: Partial<Record<ErrorCode, keyof typeof STATUSES>> = {
+  INVALID_ARGUMENT: 'InvalidArgument',
+  LIMIT_EXCEEDED: 'InvalidArgument',
+  GUARD_REQUIRED: 'FailedPrecondition',
+  CAPACITY_REACHED: 'ResourceExhausted',
+  TOO_MANY_WATCHES: 'ResourceExhausted',
+};
+
+export function toEtcdError(error: unknown): EtcdError {
+  if (error instanceof EtcdError) return error;
+  if (!(error instanceof RaftdError)) {
+    const isAbort = error instanceof Error && error.name === 'AbortError';
+    return isAbort
+      ? new EtcdError('Canceled', 'context canceled')
+      : new EtcdError('Internal', 'raftd: internal error');
+  }
+  // A write that may have been applied must not look rejected.
+  if (error.class === 'indeterminate') return etcdError('timedOut');
+  const known = BY_CODE[error.code] ?? BY_REASON.get(error.details['reason']);
+  const status = NATIVE[error.code];
+  if (known !== undefined || status === undefined) return etcdError(known ?? 'timedOut');
+  return new EtcdError(status, `raftd: ${error.message}`);
+}

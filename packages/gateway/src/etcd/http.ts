@@ -1,0 +1,87 @@
+import { STATUS_CODES } from 'node:http';
+import { presentedBy } from '@raftd/transport';
+import type { BackendPool } from '../backend-pool.js';
+import { hasCode } from '../backend.js';
+import { HttpExchange, type HttpHandler } from '../http-exchange.js';
+import { VERSIONS } from './cluster.js';
+import { dispatch, type Incoming } from './dispatch.js';
+import { EtcdError, etcdError, toEtcdError } from './errors.js';
+import { parseMessages, toJson } from './json.js';
+import { type Method, METHODS } from './methods.js';
+
+const ROUTES = new Map(METHODS.map((method) => [method.route, method]));
+
+/** Serves `/version` and the JSON form of the etcd API. */
+export function serveJson(pool: BackendPool): HttpHandler {
+  return async (request, response, path) => {
+    const exchange = new HttpExchange(request, response);
+    if (path === '/version') return exchange.end(200, VERSIONS);
+    // The lease routes also exist under kv/.
+    const method = ROUTES.get(path.replace(/^\/\w+\/(kv\/(?=lease\/))?/, ''));
+    if (method === undefined)
+      return exchange.end(404, errorJson(new EtcdError('NotFound', 'Not Found')));
+    const refusal = exchange.refusal();
+    if (refusal !== undefined) {
+      const status = refusal.status === 403 ? 'PermissionDenied' : 'Unimplemented';
+      return exchange.end(
+        refusal.status,
+        errorJson(new EtcdError(status, `raftd: ${refusal.message}`)),
+      );
+    }
+    try {
+      const requiresLeader = request.headers['grpc-metadata-hasleader'] === 'true';
+      const incoming = {
+        presented: presentedBy(request),
+        requiresLeader,
+        ...messagesOf(method, exchange),
+      };
+      const result = await dispatch(pool, method, incoming);
+      exchange.end(200, result && toJson(method.response, result));
+    } catch (cause) {
+      const error = toEtcdError(cause);
+      exchange.end(
+        error.httpStatus,
+        method.kind === 'stream' ? streamErrorJson(error) : errorJson(error),
+      );
+    }
+  };
+}
+
+function messagesOf(
+  method: Method,
+  exchange: HttpExchange,
+): Pick<Incoming, 'signal' | 'request' | 'stream'> {
+  const parse = async (max: number): Promise<readonly object[]> => {
+    const body = await exchange.body().catch((error: unknown) => {
+      throw hasCode(error, 'LIMIT_EXCEEDED') ? etcdError('tooLarge') : error;
+    });
+    return parseMessages(method.request, body.toString(), max);
+  };
+  return {
+    signal: () => exchange.signal,
+    request: async () => (await parse(1))[0] as object,
+    stream: {
+      isDuplex: false,
+      send: (message) => exchange.send({ result: toJson(method.response, message) }),
+      drained: exchange.drained,
+      async *requests() {
+        yield* await parse(Number.POSITIVE_INFINITY);
+      },
+    },
+  };
+}
+
+function errorJson({ code, message }: EtcdError): object {
+  return { error: message, message, code };
+}
+
+function streamErrorJson({ code, message, httpStatus }: EtcdError): object {
+  return {
+    error: {
+      grpc_code: code,
+      http_code: httpStatus,
+      message,
+      http_status: STATUS_CODES[httpStatus],
+    },
+  };
+}

@@ -1,0 +1,104 @@
+import protobuf from 'protobufjs';
+import { EtcdError, etcdError } from './errors.js';
+import { decode, encode } from './schema.js';
+
+// etcd's JSON mapping: proto field names, base64 bytes, 64-bit integers as strings, no defaults.
+
+/** Strings, numbers and brackets. An unterminated string also matches, to keep the scan linear. */
+const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*|[{}]/gs;
+const BASE64 = /^[\w+/-]*={0,2}$/;
+const DEPTH_MAX = 64;
+const TOKENS_MAX = 50_000;
+
+/** Parses one or more concatenated JSON objects. An empty body is one empty message. */
+export function parseMessages(type: protobuf.Type, body: string, max: number): readonly object[] {
+  let depth = 0;
+  let tokens = 0;
+  const items = body.replace(TOKENS, (token) => {
+    tokens += 1;
+    if (tokens > TOKENS_MAX) throw etcdError('tooLarge');
+    if (token === '{' || token === '}') depth += token === '{' ? 1 : -1;
+    if (depth > DEPTH_MAX) throw invalid('the body', `must not be nested deeper than ${DEPTH_MAX}`);
+    if (token === '}' && depth === 0) return '},';
+    // JSON.parse would round a lease id.
+    return /^-?\d{16,}$/.test(token) ? `"${token}"` : token;
+  });
+  let values: readonly unknown[];
+  try {
+    values = JSON.parse(`[${items.trim().replace(/,$/, '') || '{}'}]`) as unknown[];
+  } catch {
+    throw invalid('the body', 'must be valid JSON');
+  }
+  if (values.length > max) throw invalid('the body', 'must be one JSON object');
+  return values.map((value) => decode(type, encode(type, readMessage(type, value, 'the body'))));
+}
+
+/** protobufjs would convert invalid values to 0, which means "no lease" or "no limit". */
+function readMessage(type: protobuf.Type, json: unknown, name: string): object {
+  if (typeof json !== 'object' || json === null || Array.isArray(json))
+    throw invalid(name, 'must be an object');
+  const message: Record<string, unknown> = {};
+  for (const field of type.fieldsArray) {
+    const value: unknown =
+      Reflect.get(json, field.name) ?? Reflect.get(json, protobuf.util.camelCase(field.name));
+    if (value === undefined || value === null) continue;
+    if (!field.repeated) message[field.name] = readValue(field, value);
+    else if (Array.isArray(value))
+      message[field.name] = value.map((item) => readValue(field, item));
+    else throw invalid(field.name, 'must be an array');
+  }
+  return message;
+}
+
+function readValue({ name, type, resolvedType }: protobuf.Field, value: unknown): unknown {
+  if (resolvedType instanceof protobuf.Type) return readMessage(resolvedType, value, name);
+  if (resolvedType instanceof protobuf.Enum) {
+    const found = Object.entries(resolvedType.values).find((entry) =>
+      entry.includes(value as string),
+    );
+    if (found !== undefined) return found[1];
+    throw invalid(name, `must be one of ${Object.keys(resolvedType.values).join(', ')}`);
+  }
+  if (type === 'bytes') {
+    if (typeof value === 'string' && isBase64(value)) return Buffer.from(value, 'base64');
+    throw invalid(name, 'must be base64 with padding');
+  }
+  if (type === 'int64') {
+    const text = typeof value === 'object' ? '' : String(value);
+    if (/^-?\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text)) return text;
+    throw invalid(name, 'must be a 64-bit integer');
+  }
+  const expected = type === 'bool' ? 'boolean' : 'string';
+  if (typeof value === expected) return value;
+  throw invalid(name, `must be a ${expected}`);
+}
+
+/** Allows line breaks, which the `base64` command inserts. */
+function isBase64(text: string): boolean {
+  const joined = text.replace(/[\r\n]/g, '');
+  return joined.length % 4 === 0 && BASE64.test(joined);
+}
+
+function invalid(field: string, reason: string): EtcdError {
+  return new EtcdError('InvalidArgument', `raftd: ${field} ${reason}`);
+}
+
+export function toJson(type: protobuf.Type, message: object): object {
+  const json: Record<string, unknown> = {};
+  for (const field of type.fieldsArray) {
+    const value: unknown = Reflect.get(message, field.name);
+    const isDefault = !value || (field.long && value === '0') || (value as unknown[]).length === 0;
+    if (isDefault) continue;
+    json[field.name] = Array.isArray(value)
+      ? value.map((item) => valueJson(field, item))
+      : valueJson(field, value);
+  }
+  return json;
+}
+
+function valueJson({ long, resolvedType }: protobuf.Field, value: unknown): unknown {
+  if (resolvedType instanceof protobuf.Type) return toJson(resolvedType, value as object);
+  if (resolvedType instanceof protobuf.Enum) return resolvedType.valuesById[value as number];
+  if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
+  return long ? String(value) : value;
+}

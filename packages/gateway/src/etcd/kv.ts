@@ -1,0 +1,128 @@
+import {
+  type EtcdOperation,
+  etcdOperations,
+  type EtcdOutput,
+  type EtcdResult,
+  type KeyRange,
+} from '@raftd/coordinator';
+import { type Backend, hasCode } from '../backend.js';
+import type { Call } from '../call.js';
+import { etcdError } from './errors.js';
+import type {
+  DeleteRangeRequest,
+  Int64,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+} from './messages.js';
+import { toDelete, toNumber, toPut, toRange, toTxn, txnOf } from './operations.js';
+import { header, keyValue } from './responses.js';
+import { Pager, read, write } from './store.js';
+
+const RESPONSE_FIELDS = {
+  range: 'response_range',
+  put: 'response_put',
+  'delete-range': 'response_delete_range',
+  txn: 'response_txn',
+} as const;
+
+export function range({ backend }: Call, request: RangeRequest): Promise<object> {
+  return run(backend, toRange(request), request.serializable);
+}
+
+export async function put({ backend }: Call, request: PutRequest): Promise<object> {
+  const operation = toPut(request);
+  const { key, value, lease, keepLease, previous } = operation;
+  if (value === undefined && lease !== undefined) {
+    // Outside a transaction, etcd reports a missing lease before a missing key.
+    const shown = await backend.query('lease-show', { type: 'lease-show', lease });
+    if (shown.lease === undefined) throw etcdError('leaseNotFound');
+  }
+  if (value === undefined || keepLease || previous) return run(backend, operation, false);
+  // Without options, the native command does the same and costs less.
+  const { revision } = await backend.command('put', { type: 'put', key, value, lease, guards: [] });
+  return { header: header(backend.node, revision) };
+}
+
+export async function deleteRange({ backend }: Call, request: DeleteRangeRequest): Promise<object> {
+  const operation = toDelete(request);
+  try {
+    return await run(backend, operation, false);
+  } catch (error) {
+    if (operation.previous || !hasCode(error, 'LIMIT_EXCEEDED')) throw error;
+    return deleteInBatches(backend, operation);
+  }
+}
+
+/** One log entry deletes a limited number of keys, so that applying it cannot stall the nodes. */
+async function deleteInBatches(backend: Backend, { start, end }: KeyRange): Promise<object> {
+  let deleted = 0;
+  for (;;) {
+    const result = await backend
+      .command('delete-range', { type: 'delete-range', start, end, guards: [] })
+      .catch((error: unknown) => {
+        // Once keys are deleted, the call must not look rejected.
+        throw deleted > 0 ? etcdError('timedOut') : error;
+      });
+    deleted += result.deleted;
+    if (!result.more) return { header: header(backend.node, result.revision), deleted };
+  }
+}
+
+export function txn({ backend }: Call, request: TxnRequest): Promise<object> {
+  const operations: readonly RequestOp[] = [...request.success, ...request.failure];
+  const serializable = operations.every((operation) => operation.request_range?.serializable);
+  return run(backend, toTxn(request), serializable && operations.length > 0);
+}
+
+export async function compact(
+  { backend }: Call,
+  request: { readonly revision: Int64 },
+): Promise<object> {
+  const revision = toNumber(request.revision);
+  if (revision < 0) throw etcdError('compacted');
+  const result = await backend.command('etcd-result', { type: 'etcd-compact', revision });
+  return { header: header(backend.node, result.revision) };
+}
+
+async function run(
+  backend: Backend,
+  operation: EtcdOperation,
+  serializable: boolean,
+): Promise<object> {
+  const all = etcdOperations(operation);
+  const writes = all.some(({ type }) => type === 'put' || type === 'delete-range');
+  // This node may not have applied a compaction that it has acknowledged.
+  const isPast = all.some((each) => each.type === 'range' && each.revision > 0);
+  const isLocal = serializable && !(isPast && backend.node.hasLeader);
+  const whole = operation.type === 'txn' ? operation : txnOf(operation);
+  const result = await (writes ? write(backend, whole) : read(backend, whole, isLocal));
+  const response = await respond(operation, result, new Pager(backend, isLocal));
+  return { ...response, header: header(backend.node, result.revision) };
+}
+
+/** Rebuilds the nesting of the request from the flat result. */
+function respond(root: EtcdOperation, result: EtcdResult, pager: Pager): Promise<object> {
+  const branches = [...result.branches];
+  const outputs = [...result.outputs];
+  const visit = async (operation: EtcdOperation): Promise<object> => {
+    if (operation.type === 'txn') {
+      const succeeded = branches.shift();
+      const responses: object[] = [];
+      for (const nested of succeeded ? operation.success : operation.failure) {
+        responses.push({ [RESPONSE_FIELDS[nested.type]]: await visit(nested) });
+      }
+      return { header: {}, succeeded, responses };
+    }
+    const output = outputs.shift() as EtcdOutput;
+    const { revision, records, count, truncated } =
+      operation.type === 'range' ? await pager.complete(operation, output) : output;
+    const kvs = records.map(keyValue);
+    if (operation.type === 'put') return { header: { revision }, prev_kv: kvs[0] };
+    if (operation.type === 'range')
+      return { header: { revision }, kvs, more: truncated === 'limit', count };
+    return { header: { revision }, deleted: count, prev_kvs: kvs };
+  };
+  return visit(root);
+}

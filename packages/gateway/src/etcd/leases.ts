@@ -1,0 +1,108 @@
+import { randomBytes } from 'node:crypto';
+import { DEFAULT_SETTINGS, etcdLeaseId, etcdLeaseNumber } from '@raftd/coordinator';
+import type { ByteString, Query } from '@raftd/protocol';
+import type { Backend } from '../backend.js';
+import { type Call, type StreamCall, untilAborted } from '../call.js';
+import { etcdError } from './errors.js';
+import type { Int64 } from './messages.js';
+import { header, keyBytes } from './responses.js';
+import { storeStatus } from './store.js';
+
+/** etcd raises shorter TTLs to this with its default election timeout. */
+const TTL_MIN_SECONDS = 2;
+
+/** A keep-alive stream stops reading while this many of its renewals are pending. */
+const RENEWALS_MAX = 256;
+
+interface LeaseRequest {
+  readonly ID: Int64;
+}
+
+export async function grant(
+  { backend }: Call,
+  request: LeaseRequest & { readonly TTL: Int64 },
+): Promise<{ header: object; ID: Int64; TTL: number }> {
+  const TTL = Math.max(Number(request.TTL), TTL_MIN_SECONDS);
+  if (TTL * 1000 > DEFAULT_SETTINGS.leaseTtlMaxMs) throw etcdError('ttlTooLarge');
+  const id = BigInt(request.ID) || (randomBytes(8).readBigUInt64BE() >> 1n) | 1n;
+  await backend.command('lease-grant', {
+    type: 'lease-grant',
+    lease: etcdLeaseId(id),
+    ttlMs: TTL * 1000,
+  });
+  return { header: header(backend.node), ID: id.toString(), TTL };
+}
+
+export async function revoke({ backend }: Call, { ID }: LeaseRequest): Promise<object> {
+  await backend.command('lease-revoke', { type: 'lease-revoke', lease: etcdLeaseId(BigInt(ID)) });
+  // The result has no revision. If this read fails, the revoke has still succeeded.
+  await storeStatus(backend).catch(() => undefined);
+  return { header: header(backend.node) };
+}
+
+/** Renews concurrently and responds in order. An ended lease gets a TTL of 0. */
+export function keepAlive(call: StreamCall, requests: AsyncIterable<LeaseRequest>): Promise<void> {
+  const { backend, signal } = call;
+  const serve = async (fail: (error: unknown) => void): Promise<void> => {
+    const pending: Promise<unknown>[] = [];
+    for await (const { ID } of requests) {
+      signal().throwIfAborted();
+      const sent = Promise.all([backend.renew(etcdLeaseId(BigInt(ID))), pending.at(-1)]).then(
+        ([renewal]) =>
+          call.send({ header: header(backend.node), ID, TTL: (renewal?.ttlMs ?? 0) / 1000 }),
+      );
+      sent.catch(fail);
+      if (pending.push(sent) > RENEWALS_MAX) await pending.shift();
+      await call.drained();
+    }
+    await pending.at(-1);
+  };
+  return untilAborted(signal(), (resolve, reject) => {
+    serve(reject).then(resolve, reject);
+    return () => undefined;
+  });
+}
+
+export async function timeToLive(
+  { backend }: Call,
+  { ID, keys }: LeaseRequest & { readonly keys: boolean },
+): Promise<object> {
+  const lease = etcdLeaseId(BigInt(ID));
+  const shown = await backend.query('lease-show', { type: 'lease-show', lease });
+  const response = { header: header(backend.node, shown.revision), ID };
+  if (shown.lease === undefined) return { ...response, TTL: -1 };
+  const names = keys
+    ? await allNames(backend, (after) => ({ type: 'etcd-lease-keys', lease, after }))
+    : [];
+  // Some time has always passed since the last log entry, so a whole number is rounded down too.
+  const TTL = Math.max(0, Math.ceil(shown.lease.remainingMs / 1000) - 1);
+  return {
+    ...response,
+    TTL,
+    grantedTTL: Math.floor(shown.lease.ttlMs / 1000),
+    keys: names.map(keyBytes),
+  };
+}
+
+export async function list({ backend }: Call): Promise<object> {
+  const names = await allNames(backend, (after) => ({ type: 'etcd-leases', after }));
+  return {
+    header: header(backend.node),
+    leases: names.map((name) => ({ ID: etcdLeaseNumber(name).toString() })),
+  };
+}
+
+async function allNames(
+  backend: Backend,
+  pageAfter: (after: ByteString) => Query,
+): Promise<readonly ByteString[]> {
+  let all: readonly ByteString[] = [];
+  for (;;) {
+    const { names, more } = await backend.query(
+      'etcd-names',
+      pageAfter(all.at(-1) ?? ('' as ByteString)),
+    );
+    all = all.concat(names);
+    if (!more) return all;
+  }
+}

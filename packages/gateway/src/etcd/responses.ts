@@ -1,0 +1,46 @@
+import { createHash } from 'node:crypto';
+import { etcdLeaseNumber } from '@raftd/coordinator';
+import type { KeyRecord } from '@raftd/protocol';
+import protobuf from 'protobufjs';
+import type { LocalNode } from '../local-node.js';
+
+const ids = new Map<string, protobuf.Long>();
+
+/** The stable 64-bit id of a cluster or member name. */
+export function numericId(name: string): protobuf.Long {
+  let id = ids.get(name);
+  if (id === undefined) {
+    id = protobuf.util.longFromHash(
+      createHash('sha256').update(name).digest('binary'),
+      true,
+    ) as protobuf.Long;
+    ids.set(name, id);
+  }
+  return id;
+}
+
+/** By default, the revision is the newest that this node knows. */
+export function header(node: LocalNode, revision?: number): object {
+  const status = node.status();
+  return {
+    cluster_id: numericId(status.clusterId),
+    member_id: numericId(status.id),
+    revision: revision ?? Math.max(1, status.revision, node.seenRevision),
+    raft_term: status.term,
+  };
+}
+
+export function keyBytes(key: string): Buffer {
+  return Buffer.from(key, 'latin1');
+}
+
+export function keyValue(record: KeyRecord): object {
+  return {
+    key: keyBytes(record.key),
+    create_revision: record.createRevision,
+    mod_revision: record.modRevision,
+    version: record.version,
+    value: record.value.length === 0 ? undefined : record.value,
+    lease: record.lease && etcdLeaseNumber(record.lease).toString(),
+  };
+}

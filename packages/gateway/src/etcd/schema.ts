@@ -1,0 +1,183 @@
+import protobuf from 'protobufjs';
+
+const HEADER = 'ResponseHeader header';
+
+/**
+ * The messages that the gateway serves. A field is `TYPE NAME`, with `[]` after a repeated type and
+ * `?` after a member of the message's oneof. Fields are numbered from 1, unless a number follows.
+ */
+const MESSAGES: Readonly<Record<string, readonly string[]>> = {
+  Empty: [],
+  HeaderOnly: [HEADER],
+  ResponseHeader: ['uint64 cluster_id', 'uint64 member_id', 'int64 revision', 'uint64 raft_term'],
+  KeyValue: [
+    'bytes key',
+    'int64 create_revision',
+    'int64 mod_revision',
+    'int64 version',
+    'bytes value',
+    'int64 lease',
+  ],
+  RangeRequest: [
+    'bytes key',
+    'bytes range_end',
+    'int64 limit',
+    'int64 revision',
+    'SortOrder sort_order',
+    'SortTarget sort_target',
+    'bool serializable',
+    'bool keys_only',
+    'bool count_only',
+    'int64 min_mod_revision',
+    'int64 max_mod_revision',
+    'int64 min_create_revision',
+    'int64 max_create_revision',
+  ],
+  RangeResponse: [HEADER, 'KeyValue[] kvs', 'bool more', 'int64 count'],
+  PutRequest: [
+    'bytes key',
+    'bytes value',
+    'int64 lease',
+    'bool prev_kv',
+    'bool ignore_value',
+    'bool ignore_lease',
+  ],
+  PutResponse: [HEADER, 'KeyValue prev_kv'],
+  DeleteRangeRequest: ['bytes key', 'bytes range_end', 'bool prev_kv'],
+  DeleteRangeResponse: [HEADER, 'int64 deleted', 'KeyValue[] prev_kvs'],
+  RequestOp: [
+    'RangeRequest? request_range',
+    'PutRequest? request_put',
+    'DeleteRangeRequest? request_delete_range',
+    'TxnRequest? request_txn',
+  ],
+  ResponseOp: [
+    'RangeResponse? response_range',
+    'PutResponse? response_put',
+    'DeleteRangeResponse? response_delete_range',
+    'TxnResponse? response_txn',
+  ],
+  Compare: [
+    'CompareResult result',
+    'CompareTarget target',
+    'bytes key',
+    'int64? version',
+    'int64? create_revision',
+    'int64? mod_revision',
+    'bytes? value',
+    'int64? lease',
+    'bytes range_end 64',
+  ],
+  TxnRequest: ['Compare[] compare', 'RequestOp[] success', 'RequestOp[] failure'],
+  TxnResponse: [HEADER, 'bool succeeded', 'ResponseOp[] responses'],
+  CompactionRequest: ['int64 revision', 'bool physical'],
+  WatchRequest: [
+    'WatchCreateRequest? create_request',
+    'WatchCancelRequest? cancel_request',
+    'Empty? progress_request',
+  ],
+  WatchCreateRequest: [
+    'bytes key',
+    'bytes range_end',
+    'int64 start_revision',
+    'bool progress_notify',
+    'FilterType[] filters',
+    'bool prev_kv',
+    'int64 watch_id',
+    'bool fragment',
+  ],
+  WatchCancelRequest: ['int64 watch_id'],
+  WatchResponse: [
+    HEADER,
+    'int64 watch_id',
+    'bool created',
+    'bool canceled',
+    'int64 compact_revision',
+    'string cancel_reason',
+    'bool fragment',
+    'Event[] events 11',
+  ],
+  Event: ['EventType type', 'KeyValue kv', 'KeyValue prev_kv'],
+  LeaseId: ['int64 ID'],
+  LeaseGrantRequest: ['int64 TTL', 'int64 ID'],
+  LeaseResponse: [HEADER, 'int64 ID', 'int64 TTL'],
+  LeaseTimeToLiveRequest: ['int64 ID', 'bool keys'],
+  LeaseTimeToLiveResponse: [HEADER, 'int64 ID', 'int64 TTL', 'int64 grantedTTL', 'bytes[] keys'],
+  LeaseLeasesResponse: [HEADER, 'LeaseId[] leases'],
+  Member: [
+    'uint64 ID',
+    'string name',
+    'string[] peerURLs',
+    'string[] clientURLs',
+    'bool isLearner',
+  ],
+  MemberListResponse: [HEADER, 'Member[] members'],
+  StatusResponse: [
+    HEADER,
+    'string version',
+    'int64 dbSize',
+    'uint64 leader',
+    'uint64 raftIndex',
+    'uint64 raftTerm',
+    'uint64 raftAppliedIndex',
+    'string[] errors',
+    'int64 dbSizeInUse',
+    'bool isLearner',
+  ],
+  AlarmRequest: ['AlarmAction action'],
+  AuthenticateRequest: ['string name', 'string password'],
+  AuthenticateResponse: [HEADER, 'string token'],
+  CampaignRequest: ['bytes name', 'int64 lease', 'bytes value'],
+  CampaignResponse: [HEADER, 'LeaderKey leader'],
+  LeaderKey: ['bytes name', 'bytes key', 'int64 rev', 'int64 lease'],
+  LeaderRequest: ['bytes name'],
+  LeaderResponse: [HEADER, 'KeyValue kv'],
+  ProclaimRequest: ['LeaderKey leader', 'bytes value'],
+  ResignRequest: ['LeaderKey leader'],
+  LockRequest: ['bytes name', 'int64 lease'],
+  LockResponse: [HEADER, 'bytes key'],
+  UnlockRequest: ['bytes key'],
+};
+
+/** Values are numbered from 0. */
+const ENUMS: Readonly<Record<string, readonly string[]>> = {
+  SortOrder: ['NONE', 'ASCEND', 'DESCEND'],
+  SortTarget: ['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'],
+  CompareResult: ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'],
+  CompareTarget: ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'],
+  FilterType: ['NOPUT', 'NODELETE'],
+  EventType: ['PUT', 'DELETE'],
+  AlarmAction: ['GET', 'ACTIVATE', 'DEACTIVATE'],
+};
+
+function buildType(name: string, fields: readonly string[]): protobuf.Type {
+  const message = new protobuf.Type(name);
+  const choices: string[] = [];
+  for (const [at, text] of fields.entries()) {
+    const [type = '', field = '', id = at + 1] = text.split(' ');
+    const rule = type.endsWith('[]') ? 'repeated' : undefined;
+    message.add(new protobuf.Field(field, Number(id), type.replace(/\W+$/, ''), rule));
+    if (type.endsWith('?')) choices.push(field);
+  }
+  return choices.length === 0 ? message : message.add(new protobuf.OneOf('choice', choices));
+}
+
+const root = new protobuf.Root();
+for (const [name, values] of Object.entries(ENUMS)) {
+  root.add(new protobuf.Enum(name, Object.fromEntries(values.map((value, at) => [value, at]))));
+}
+for (const [name, fields] of Object.entries(MESSAGES)) root.add(buildType(name, fields));
+root.resolveAll();
+
+export function messageType(name: string): protobuf.Type {
+  return root.lookupType(name);
+}
+
+export function encode(type: protobuf.Type, message: object): Buffer {
+  return type.encode(message).finish() as Buffer;
+}
+
+/** Returns the form that `messages.ts` describes. Throws if the bytes are malformed. */
+export function decode(type: protobuf.Type, bytes: Uint8Array): object {
+  return type.toObject(type.decode(bytes), { longs: String, defaults: true });
+}

@@ -1,0 +1,106 @@
+import {
+  type EtcdOutput,
+  type EtcdRange,
+  type EtcdResult,
+  type EtcdTxn,
+  needsScan,
+} from '@raftd/coordinator';
+import { type ByteString, DEFAULT_WIRE_LIMITS, etcdBytes, type QueryResult } from '@raftd/protocol';
+import type { Backend } from '../backend.js';
+import { EtcdError, etcdError } from './errors.js';
+import { oneKey, txnOf } from './operations.js';
+
+type Status = Extract<QueryResult, { readonly type: 'etcd-status' }>;
+
+const STATUS = { type: 'etcd-status', progress: false } as const;
+
+/** A response is built in memory and encoded in one step, which delays heartbeats. */
+const RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
+const RECORD_OVERHEAD_BYTES = 256;
+
+/** Linearizable if there is a leader, so that watches can also be created without one. */
+export function storeStatus(backend: Backend): Promise<Status> {
+  return backend.node.hasLeader
+    ? backend.query('etcd-status', STATUS)
+    : backend.queryLocally('etcd-status', STATUS);
+}
+
+/** Applies `etcd-enable`, unless this node's state shows that it has been applied. */
+export async function enableEtcd(backend: Backend): Promise<void> {
+  const status = await backend.queryLocally('etcd-status', STATUS).catch(() => undefined);
+  if (status?.compacted === undefined)
+    await backend.command('etcd-result', { type: 'etcd-enable' });
+  backend.node.isEtcdEnabled = true;
+}
+
+export function write(backend: Backend, txn: EtcdTxn): Promise<EtcdResult> {
+  checkSize(txn);
+  return backend.command('etcd-result', { type: 'etcd-txn', txn });
+}
+
+export async function read(
+  backend: Backend,
+  txn: EtcdTxn,
+  serializable = false,
+): Promise<EtcdResult> {
+  checkSize(txn);
+  const query = { type: 'etcd-read', txn } as const;
+  if (serializable) {
+    const { hasLeader, seenRevision } = backend.node;
+    const reading = backend.queryLocally('etcd-result', query);
+    if (!hasLeader) return reading;
+    // As in etcd, a member's reads include the writes that it has acknowledged.
+    const result = await reading.catch(() => undefined);
+    if (result !== undefined && result.revision >= seenRevision) return result;
+  }
+  return backend.query('etcd-result', query);
+}
+
+function checkSize(txn: EtcdTxn): void {
+  if (etcdBytes(txn) > DEFAULT_WIRE_LIMITS.txnBytesMax) throw etcdError('tooLarge');
+}
+
+/** Completes the ranges of one response that did not fit in a native reply. */
+export class Pager {
+  readonly #backend: Backend;
+  readonly #serializable: boolean;
+  #bytes = 0;
+
+  constructor(backend: Backend, serializable: boolean) {
+    this.#backend = backend;
+    this.#serializable = serializable;
+  }
+
+  /** Reads all further pages at the revision of the first. */
+  async complete(range: EtcdRange, first: EtcdOutput): Promise<EtcdOutput> {
+    if (first.truncated !== 'size') return first;
+    const records = [...first.records];
+    const revision = range.revision || first.revision;
+    let page = first;
+    while (page.truncated === 'size') {
+      const last = records.at(-1);
+      const position =
+        needsScan(range) || last === undefined
+          ? { skip: records.length }
+          : { start: oneKey(last.key).end as ByteString };
+      const rest = {
+        ...range,
+        ...position,
+        revision,
+        limit: range.limit && range.limit - records.length,
+      };
+      page = (await read(this.#backend, txnOf(rest), this.#serializable)).outputs[0] as EtcdOutput;
+      for (const record of page.records) {
+        records.push(record);
+        this.#bytes += RECORD_OVERHEAD_BYTES + record.key.length + record.value.length;
+      }
+      if (this.#bytes > RESPONSE_BYTES_MAX) {
+        throw new EtcdError(
+          'ResourceExhausted',
+          'raftd: the response exceeds 64 MiB; read the range in pages with a limit',
+        );
+      }
+    }
+    return { ...first, records, truncated: page.truncated };
+  }
+}

@@ -1,0 +1,240 @@
+import type { RaftdError } from '@raftd/client';
+import type { KeyRange } from '@raftd/coordinator';
+import type { ChangeEvent, Changes } from '@raftd/protocol';
+import { type StreamCall, untilAborted } from '../call.js';
+import { Feed } from '../feed.js';
+import { EtcdError, etcdError, toEtcdError } from './errors.js';
+import type { Int64, WatchCreateRequest, WatchRequest } from './messages.js';
+import { rangeOf, toKeyRange, toNumber, txnOf } from './operations.js';
+import { header, keyBytes, keyValue } from './responses.js';
+import { read, storeStatus } from './store.js';
+
+/** The watch id of responses that concern the whole stream. */
+const NO_WATCH = '-1';
+
+/** Indexed by the values of both EventType and FilterType. */
+const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
+
+const WATCHES_PER_STREAM_MAX = 10_000;
+const FRAGMENT_BYTES = 1024 * 1024;
+const PROGRESS_POLL_MS = 20;
+const PROGRESS_NOTIFY_MS = 10_000;
+
+interface Watch {
+  readonly feed: Feed;
+  readonly request: WatchCreateRequest;
+  /** Whether no event was sent since the last periodic notification. */
+  isIdle: boolean;
+}
+
+/** Watches continue after the client has closed its side of the stream. */
+export function watch(call: StreamCall, requests: AsyncIterable<WatchRequest>): Promise<void> {
+  return untilAborted(call.signal(), (resolve, reject) => {
+    const stream = new WatchSet(call, resolve, reject);
+    stream.serve(requests).catch(reject);
+    return () => stream.close();
+  });
+}
+
+/** The watches of one stream. */
+class WatchSet {
+  readonly #call: StreamCall;
+  readonly #end: () => void;
+  readonly #fail: (error: unknown) => void;
+  readonly #watches = new Map<Int64, Watch>();
+  readonly #notifier = setInterval(() => this.#notifyIdle(), PROGRESS_NOTIFY_MS);
+  #nextId = 0;
+  #hasAllRequests = false;
+  #isClosed = false;
+  /** The lowest revision that a progress response may report. Clients resume from it. */
+  #progressRevision = 0;
+  /** Set while a progress request is unanswered. */
+  #progressPoll: NodeJS.Timeout | undefined;
+
+  constructor(call: StreamCall, end: () => void, fail: (error: unknown) => void) {
+    this.#call = call;
+    this.#end = end;
+    this.#fail = fail;
+  }
+
+  async serve(requests: AsyncIterable<WatchRequest>): Promise<void> {
+    for await (const request of requests) {
+      if (this.#isClosed) return;
+      if (request.create_request) await this.#create(request.create_request);
+      else if (request.progress_request) await this.#requestProgress();
+      else if (request.cancel_request && this.#watches.has(request.cancel_request.watch_id)) {
+        this.#cancel(request.cancel_request.watch_id, {});
+      }
+      await this.#call.drained();
+    }
+    this.#hasAllRequests = true;
+    this.#endIfUnused();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearInterval(this.#notifier);
+    clearInterval(this.#progressPoll);
+    for (const { feed } of this.#watches.values()) feed.close();
+  }
+
+  async #create(request: WatchCreateRequest): Promise<void> {
+    const { backend } = this.#call;
+    const { revision, compacted = -1 } = await storeStatus(backend);
+    const keys = await this.#admit(request).catch(toEtcdError);
+    if (this.#isClosed) return;
+    if (keys instanceof EtcdError) {
+      if (keys.status === 'Unavailable') throw keys;
+      this.#send(NO_WATCH, revision, {
+        created: true,
+        canceled: true,
+        cancel_reason: reasonOf(keys),
+      });
+      return;
+    }
+    const id = request.watch_id === '0' ? this.#freeId() : request.watch_id;
+    this.#send(id, revision, { created: true });
+    const from = toNumber(request.start_revision) || revision + 1;
+    if (from < compacted) return this.#cancel(id, { compact_revision: compacted }, 0);
+    const feed = new Feed(backend, {
+      target: { type: 'range', ...keys },
+      from: Math.max(1, from),
+      view: { only: undefined, previous: request.prev_kv },
+      onChanges: (changes) => this.#deliver(id, created, changes),
+      onFailed: (error) => this.#onFailed(id, error),
+    });
+    const created: Watch = { feed, request, isIdle: true };
+    this.#watches.set(id, created);
+  }
+
+  async #admit({ key, range_end, watch_id }: WatchCreateRequest): Promise<KeyRange> {
+    const { backend } = this.#call;
+    const keys = toKeyRange({ key: key.length === 0 ? Buffer.of(0) : key, range_end });
+    if (keys.end !== undefined && keys.end <= keys.start)
+      throw new EtcdError('Unknown', 'mvcc: watcher range is empty');
+    if (watch_id !== '0' && this.#watches.has(watch_id)) {
+      throw new EtcdError('Unknown', 'mvcc: duplicate watch ID provided on the WatchStream');
+    }
+    if (this.#watches.size >= WATCHES_PER_STREAM_MAX) throw etcdError('tooManyRequests');
+    // Clients expect a missing permission in the first response.
+    if (backend.caller.user !== undefined)
+      await read(backend, txnOf(rangeOf(keys, { returns: 'count' })), true);
+    return keys;
+  }
+
+  #freeId(): Int64 {
+    while (this.#watches.has(String(this.#nextId))) this.#nextId += 1;
+    this.#nextId += 1;
+    return String(this.#nextId - 1);
+  }
+
+  #deliver(id: Int64, watch: Watch, { revision, events }: Changes): void {
+    const { filters, fragment } = watch.request;
+    let batch: object[] = [];
+    let bytes = 0;
+    for (const event of events) {
+      const type = EVENT_TYPES.indexOf(event.type);
+      if ((event.type !== 'put' && event.type !== 'delete') || filters.includes(type)) continue;
+      if (fragment && bytes >= FRAGMENT_BYTES) {
+        this.#send(id, revision, { events: batch, fragment });
+        batch = [];
+        bytes = 0;
+      }
+      const { previous } = event;
+      const kv =
+        event.type === 'put'
+          ? keyValue(event.record)
+          : { key: keyBytes(event.key), mod_revision: revision };
+      batch.push({ type, kv, prev_kv: previous && keyValue(previous) });
+      bytes +=
+        sizeOf(event.type === 'put' ? event.record : event) + (previous ? sizeOf(previous) : 0);
+    }
+    if (batch.length > 0) {
+      watch.isIdle = false;
+      this.#progressRevision = Math.max(this.#progressRevision, revision);
+      if (!this.#send(id, revision, { events: batch })) watch.feed.pauseUntil(this.#call.drained());
+    }
+    this.#answerProgress();
+  }
+
+  #onFailed(id: Int64, error: RaftdError): void {
+    if (error.code === 'UNAUTHENTICATED') this.#fail(error);
+    else if (error.code === 'COMPACTED')
+      this.#cancel(id, { compact_revision: error.details['revision'] }, 0);
+    else this.#cancel(id, { cancel_reason: reasonOf(toEtcdError(error)) });
+  }
+
+  #cancel(id: Int64, fields: object, revision?: number): void {
+    this.#watches.get(id)?.feed.close();
+    this.#watches.delete(id);
+    this.#send(id, revision, { canceled: true, ...fields });
+    this.#endIfUnused();
+  }
+
+  /** Patroni ignores cancellations, and would keep a stale cache if its stream stayed open. */
+  #endIfUnused(): void {
+    if (!this.#call.isDuplex && this.#hasAllRequests && this.#watches.size === 0) this.#end();
+  }
+
+  async #requestProgress(): Promise<void> {
+    const { revision } = await storeStatus(this.#call.backend);
+    if (this.#isClosed) return;
+    this.#progressRevision = Math.max(this.#progressRevision, revision);
+    this.#progressPoll ??= setInterval(() => this.#pollProgress(), PROGRESS_POLL_MS);
+    this.#pollProgress();
+  }
+
+  /** Asks the nodes that serve lagging watches to send their revision. */
+  #pollProgress(): void {
+    const lagging = [...this.#watches.values()].filter(
+      ({ feed }) => feed.revision < this.#progressRevision,
+    );
+    const query = { type: 'etcd-status', progress: true } as const;
+    const ignore = (): void => undefined;
+    for (const connection of new Set(lagging.map(({ feed }) => feed.connection))) {
+      const requestId = this.#call.backend.core.nextRequestId();
+      connection?.send(
+        { type: 'query', requestId, consistency: 'stale', query },
+        { onReply: ignore, onLost: ignore },
+      );
+    }
+    this.#answerProgress();
+  }
+
+  #answerProgress(): void {
+    if (this.#progressPoll === undefined) return;
+    for (const { feed } of this.#watches.values())
+      if (feed.revision < this.#progressRevision) return;
+    clearInterval(this.#progressPoll);
+    this.#progressPoll = undefined;
+    this.#send(NO_WATCH, this.#progressRevision, {});
+  }
+
+  #notifyIdle(): void {
+    const { revision } = this.#call.backend.node.status();
+    for (const [id, watch] of this.#watches) {
+      // A watch that starts in the future has no progress to report yet.
+      const isDue =
+        watch.request.progress_notify && watch.isIdle && watch.feed.revision <= revision;
+      if (isDue && !this.#send(id, watch.feed.revision, {})) return;
+      watch.isIdle = true;
+    }
+  }
+
+  #send(id: Int64, revision: number | undefined, fields: object): boolean {
+    return this.#call.send({
+      header: header(this.#call.backend.node, revision),
+      watch_id: id,
+      ...fields,
+    });
+  }
+}
+
+function sizeOf({ key, value }: { readonly key: string; readonly value?: Uint8Array }): number {
+  return key.length + (value?.length ?? 0);
+}
+
+/** The Go client compares the reason with a gRPC error in this format. */
+function reasonOf({ status, message }: EtcdError): string {
+  return status === 'Unknown' ? message : `rpc error: code = ${status} desc = ${message}`;
+}

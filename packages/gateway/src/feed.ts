@@ -1,0 +1,110 @@
+import type { RaftdError } from '@raftd/client';
+import { type Connection, type WatchHost, WatchStream } from '@raftd/client/internal';
+import type { Changes, Revision, WatchTarget, WatchView } from '@raftd/protocol';
+import type { Backend } from './backend.js';
+import { type Call, untilAborted } from './call.js';
+
+export interface FeedOptions {
+  readonly target: WatchTarget;
+  readonly from: number;
+  readonly view?: WatchView;
+  /** Receives whole revisions in order. One without events reports progress. */
+  onChanges(changes: Changes): void;
+  onFailed(error: RaftdError): void;
+}
+
+/** A gapless native watch. It uses this node, and other members while this one cannot serve it. */
+export class Feed {
+  readonly #backend: Backend;
+  readonly #options: FeedOptions;
+  #stream: WatchStream;
+  #connection: Connection | undefined;
+  #revision: number;
+  /** The members tried since the last delivery. */
+  #attempts = 0;
+
+  constructor(backend: Backend, options: FeedOptions) {
+    this.#backend = backend;
+    this.#options = options;
+    this.#revision = options.from - 1;
+    this.#stream = this.#open();
+  }
+
+  /** All changes up to this revision have been delivered. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  get connection(): Connection | undefined {
+    return this.#connection;
+  }
+
+  /** Buffers nothing meanwhile: the changes are replayed from the node's history. */
+  pauseUntil(ready: Promise<void>): void {
+    this.#stream.pause();
+    void ready.then(() => this.#stream.resume());
+  }
+
+  close(): void {
+    this.#stream.close();
+  }
+
+  #open(): WatchStream {
+    const { core, node } = this.#backend;
+    const { target, view, onChanges, onFailed } = this.#options;
+    const host: WatchHost = {
+      ports: core.ports,
+      options: core.options,
+      idle: core.idle,
+      nextRequestId: () => core.nextRequestId(),
+      nextWatchId: () => core.nextWatchId(),
+      whenReady: (waiter) => core.whenReady(waiter),
+      leave: () => undefined,
+      connection: () => {
+        if (core.closing.aborted) return undefined;
+        const addresses = node.addresses();
+        this.#connection = core.router.connectionTo(
+          addresses[this.#attempts % addresses.length] as string,
+        );
+        this.#attempts += 1;
+        return this.#connection;
+      },
+    };
+    const handlers = {
+      onChanges: (changes: Changes): void => {
+        this.#attempts = 0;
+        this.#revision = changes.revision;
+        onChanges(changes);
+      },
+      onFailed: (error: RaftdError): void => {
+        // A member that has not restarted may have a longer history.
+        const hasOthers = this.#attempts < node.addresses().length;
+        if (error.code === 'COMPACTED' && hasOthers) this.#stream = this.#open();
+        else onFailed(error);
+      },
+    };
+    return new WatchStream(host, target, (this.#revision + 1) as Revision, handlers, view);
+  }
+}
+
+/** Waits for the first change after a revision. Returns its revision, or 0 if that is unknown. */
+export function nextChange(
+  { backend, signal }: Call,
+  target: WatchTarget,
+  after: number,
+  timeoutMs?: number,
+): Promise<number> {
+  return untilAborted(signal(), (resolve, reject) => {
+    const timer = timeoutMs === undefined ? undefined : setTimeout(resolve, timeoutMs, 0);
+    const feed = new Feed(backend, {
+      target,
+      from: after + 1,
+      onChanges: ({ revision, events }) => events.length > 0 && resolve(revision),
+      onFailed: (error) => (error.code === 'COMPACTED' ? resolve(0) : reject(error)),
+    });
+    return () => {
+      clearTimeout(timer);
+      feed.close();
+    };
+  });
+}

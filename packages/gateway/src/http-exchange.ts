@@ -1,0 +1,85 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { RaftdError } from '@raftd/client';
+import { drainWaiter } from './drain.js';
+
+export type HttpHandler = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  path: string,
+) => Promise<void>;
+
+/** Enough for the largest request in base64. */
+const BODY_BYTES_MAX = 3 * 1024 * 1024;
+
+/** Detects clients of idle streams that have gone without closing the connection. */
+const TCP_KEEP_ALIVE_MS = 60_000;
+
+const HEADERS = {
+  'content-type': 'application/json',
+  'x-content-type-options': 'nosniff',
+  'cache-control': 'no-store',
+};
+
+/** One HTTP request, answered with a JSON document or a stream of JSON lines. */
+export class HttpExchange {
+  readonly signal: AbortSignal;
+  readonly drained: () => Promise<void>;
+  readonly #request: IncomingMessage;
+  readonly #response: ServerResponse;
+
+  constructor(request: IncomingMessage, response: ServerResponse) {
+    const closed = new AbortController();
+    if (request.socket.destroyed) closed.abort();
+    response.once('close', () => closed.abort());
+    this.signal = closed.signal;
+    this.drained = drainWaiter(response, this.signal);
+    this.#request = request;
+    this.#response = response;
+  }
+
+  /** Browsers send Origin with every POST, so requiring POST without it keeps web pages out. */
+  refusal(): { readonly status: number; readonly message: string } | undefined {
+    const { headers, method } = this.#request;
+    if (headers.origin !== undefined)
+      return { status: 403, message: 'requests with an Origin header are refused' };
+    if (method === 'POST') return undefined;
+    this.#response.setHeader('allow', 'POST');
+    return { status: 405, message: 'the method must be POST' };
+  }
+
+  /** An oversized body is read to its end and discarded, so that the client gets the error. */
+  async body(): Promise<Buffer> {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    try {
+      for await (const chunk of this.#request as AsyncIterable<Buffer>) {
+        bytes += chunk.length;
+        if (bytes <= BODY_BYTES_MAX) chunks.push(chunk);
+      }
+    } catch (cause) {
+      throw new RaftdError('INVALID_ARGUMENT', 'the body is incomplete', { cause });
+    }
+    if (bytes <= BODY_BYTES_MAX) return Buffer.concat(chunks);
+    throw new RaftdError('LIMIT_EXCEEDED', `the body must be at most ${BODY_BYTES_MAX} bytes`);
+  }
+
+  /** Writes one line as one chunk, because some clients parse each chunk separately. */
+  send(message: object): boolean {
+    const response = this.#response;
+    if (response.writableEnded) return true;
+    if (!response.headersSent) {
+      response.writeHead(200, HEADERS);
+      this.#request.socket.setKeepAlive(true, TCP_KEEP_ALIVE_MS);
+    }
+    return response.write(`${JSON.stringify(message)}\n`);
+  }
+
+  /** Ends the response. If a stream has started, its status cannot change. */
+  end(status: number, message?: object): void {
+    const body = message === undefined ? '' : `${JSON.stringify(message)}\n`;
+    if (!this.#response.headersSent) {
+      this.#response.writeHead(status, { ...HEADERS, 'content-length': Buffer.byteLength(body) });
+    }
+    this.#response.end(body);
+  }
+}

@@ -1,0 +1,97 @@
+import { type Client, RaftdError } from '@raftd/client';
+import { command, controlCommand, coreOf } from '@raftd/client/internal';
+import { DEFAULT_WIRE_LIMITS, prefixEnd, utf8ByteString } from '@raftd/protocol';
+import { Source, type SourceKey, type SourceOptions } from './source.js';
+
+export type { SourceOptions };
+export type ImportPhase = 'checking' | 'copying' | 'verifying';
+
+export interface ImportOptions extends SourceOptions {
+  readonly prefix: string;
+  /** Replaces keys that exist with another value. Otherwise they fail the import. */
+  readonly overwrite: boolean;
+  /** `totalBytes` is known after the first phase. */
+  onProgress(phase: ImportPhase, bytes: number, totalBytes: number | undefined): void;
+}
+
+export interface ImportResult {
+  readonly keys: number;
+  /** Keys that were not copied because they have a lease. */
+  readonly skipped: readonly Uint8Array[];
+  /** Keys that did not have etcd's value when they were read back. */
+  readonly mismatched: readonly Uint8Array[];
+  /** The revision of etcd that was copied, and its revision at the end. */
+  readonly etcdRevision: number;
+  readonly etcdRevisionAfter: number;
+  /** The revision of raftd at the end. It is above both. */
+  readonly revision: number;
+}
+
+/** Copies etcd's keys as they are at one revision. It can be repeated after an interruption. */
+export async function importFromEtcd(
+  client: Client,
+  options: ImportOptions,
+): Promise<ImportResult> {
+  const start = utf8ByteString(options.prefix);
+  const source = new Source(options, { start, end: prefixEnd(start) });
+  try {
+    return await copy(client, source, options);
+  } finally {
+    source.close();
+  }
+}
+
+async function copy(client: Client, source: Source, options: ImportOptions): Promise<ImportResult> {
+  const etcdRevision = await source.revision();
+  const skipped: Uint8Array[] = [];
+  const mismatched: Uint8Array[] = [];
+  let totalBytes: number | undefined;
+  const forEachKey = async (
+    phase: ImportPhase,
+    visit: (key: SourceKey) => Promise<unknown>,
+  ): Promise<number> => {
+    let keys = 0;
+    let bytes = 0;
+    for await (const page of source.pages(etcdRevision)) {
+      const copied = page.filter(({ lease }) => lease === '0');
+      await Promise.all(copied.map(visit));
+      keys += copied.length;
+      for (const { key, value, lease } of page) {
+        bytes += key.length + value.length;
+        if (phase === 'copying' && lease !== '0') skipped.push(Buffer.from(key));
+      }
+      options.onProgress(phase, bytes, totalBytes);
+    }
+    totalBytes = bytes;
+    return keys;
+  };
+  await forEachKey('checking', (key) => check(client, key, options.overwrite));
+  // Advance first, so that every copied key has a higher revision than it had in etcd.
+  await advance(client, etcdRevision + 1);
+  const keys = await forEachKey('copying', ({ key, value }) => client.put(key, value));
+  await forEachKey('verifying', async ({ key, value }) => {
+    const stored = await client.get(key);
+    if (stored === undefined || !value.equals(stored.value)) mismatched.push(Buffer.from(key));
+  });
+  const etcdRevisionAfter = await source.revision();
+  const revision = await advance(client, etcdRevisionAfter + 1);
+  return { keys, skipped, mismatched, etcdRevision, etcdRevisionAfter, revision };
+}
+
+async function check(client: Client, { key, value }: SourceKey, overwrite: boolean): Promise<void> {
+  const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
+  const refuse = (reason: string): never => {
+    const name = JSON.stringify(key.toString('utf8', 0, 200));
+    throw new RaftdError('INVALID_ARGUMENT', `nothing was imported: key ${name} ${reason}`);
+  };
+  if (key.length > keyBytesMax) refuse(`is longer than ${keyBytesMax} bytes`);
+  if (value.length > valueBytesMax) refuse(`has a value of more than ${valueBytesMax} bytes`);
+  const stored = overwrite ? undefined : await client.get(key);
+  if (stored !== undefined && !value.equals(stored.value))
+    refuse('exists with another value; use --overwrite to replace it');
+}
+
+async function advance(client: Client, revision: number): Promise<number> {
+  const body = controlCommand({ type: 'etcd-advance', revision });
+  return (await command(coreOf(client).requests, 'etcd-result', body, {})).revision;
+}

@@ -1,0 +1,123 @@
+import { Client, credentials, Metadata, type ServiceError, status } from '@grpc/grpc-js';
+import { RaftdError } from '@raftd/client';
+import type { KeyRange } from '@raftd/coordinator';
+import { decode, encode, messageType } from '../etcd/schema.js';
+
+export interface SourceOptions {
+  /** HOST:PORT of each etcd member. */
+  readonly addresses: readonly string[];
+  readonly tls: { readonly [File in 'ca' | 'cert' | 'key']: Buffer | undefined } | undefined;
+  readonly user: { readonly name: string; readonly password: string } | undefined;
+  readonly timeoutMs: number;
+}
+
+export interface SourceKey {
+  readonly key: Buffer;
+  readonly value: Buffer;
+  readonly lease: string;
+}
+
+interface RangeResponse {
+  readonly header: { readonly revision: string };
+  readonly kvs: readonly SourceKey[];
+  readonly more: boolean;
+}
+
+const PAGE_KEYS = 2_000;
+const PAGE_BYTES_MAX = 32 * 1024 * 1024;
+
+/** Reads a range of keys from an etcd cluster. */
+export class Source {
+  readonly #options: SourceOptions;
+  readonly #range: { readonly key: Buffer; readonly range_end: Buffer };
+  /** The first is in use. One that fails moves to the end. */
+  readonly #clients: Client[];
+  readonly #metadata = new Metadata();
+  #pageKeys = PAGE_KEYS;
+
+  constructor(options: SourceOptions, { start, end }: KeyRange) {
+    const { addresses, tls } = options;
+    this.#options = options;
+    this.#range = {
+      key: Buffer.from(start || '\0', 'latin1'),
+      range_end: Buffer.from(end ?? '\0', 'latin1'),
+    };
+    const security = tls
+      ? credentials.createSsl(tls.ca, tls.key, tls.cert)
+      : credentials.createInsecure();
+    const channel = {
+      'grpc.max_receive_message_length': PAGE_BYTES_MAX,
+      'grpc.enable_http_proxy': 0,
+    };
+    this.#clients = addresses.map((address) => new Client(address, security, channel));
+  }
+
+  async revision(): Promise<number> {
+    return Number((await this.#read({ count_only: true })).header.revision);
+  }
+
+  async *pages(revision: number): AsyncGenerator<readonly SourceKey[], void> {
+    for (let { key } = this.#range; ; ) {
+      const { kvs, more } = await this.#read({ key, revision });
+      yield kvs;
+      const last = kvs.at(-1);
+      if (!more || last === undefined) return;
+      key = Buffer.concat([last.key, Buffer.of(0)]);
+    }
+  }
+
+  close(): void {
+    for (const client of this.#clients) client.close();
+  }
+
+  async #read(request: object): Promise<RangeResponse> {
+    const { user, addresses } = this.#options;
+    for (let failures = 0; ; ) {
+      try {
+        if (user !== undefined && this.#metadata.get('token').length === 0) {
+          const { token } = await this.#call<{ token: string }>('Auth', 'Authenticate', user);
+          this.#metadata.set('token', token);
+        }
+        return await this.#call('KV', 'Range', {
+          ...this.#range,
+          limit: this.#pageKeys,
+          ...request,
+        });
+      } catch (cause) {
+        const { code, details } = cause as ServiceError;
+        if (code === status.RESOURCE_EXHAUSTED && this.#pageKeys > 1) {
+          this.#pageKeys = Math.ceil(this.#pageKeys / 4);
+          continue;
+        }
+        failures += 1;
+        const isTransient = [
+          status.UNAVAILABLE,
+          status.DEADLINE_EXCEEDED,
+          status.UNAUTHENTICATED,
+        ].includes(code);
+        if (!isTransient || failures > addresses.length) {
+          const message = `cannot read from etcd at ${addresses.join(', ')}: ${details}`;
+          throw new RaftdError(isTransient ? 'UNAVAILABLE' : 'INVALID_ARGUMENT', message, {
+            cause,
+          });
+        }
+        this.#metadata.remove('token');
+        this.#clients.push(this.#clients.shift() as Client);
+      }
+    }
+  }
+
+  #call<T>(service: string, method: string, request: object): Promise<T> {
+    return new Promise((resolve, reject) => {
+      (this.#clients[0] as Client).makeUnaryRequest(
+        `/etcdserverpb.${service}/${method}`,
+        (message: object) => encode(messageType(`${method}Request`), message),
+        (bytes) => decode(messageType(`${method}Response`), bytes),
+        request,
+        this.#metadata,
+        { deadline: Date.now() + this.#options.timeoutMs },
+        (error, response) => (error ? reject(error) : resolve(response as T)),
+      );
+    });
+  }
+}

@@ -1,0 +1,13 @@
+import type { Logger, NodeStatus } from '@raftd/protocol';
+import type { Gateway } from '@raftd/transport';
+
+/** What the APIs need from the node that serves them. */
+export interface GatewayOptions extends Gateway {
+  readonly log: Logger;
+  /** If false, only `/v1` is served. */
+  readonly etcdApi: boolean;
+  /** The scheme of the members' URLs. */
+  readonly scheme: 'http' | 'https';
+  readonly electionTimeoutMs: number;
+  status(): NodeStatus;
+}

@@ -1,0 +1,166 @@
+import { startCluster } from '@raftd/scripts';
+import { expect, test, vi } from 'vitest';
+import {
+  base64,
+  type EtcdClient,
+  type EtcdStream,
+  GrpcClient,
+  JsonClient,
+} from '../../src/etcd/clients.js';
+import { EVENTUALLY } from '../../src/etcd/program.js';
+import { RandomCalls } from '../../src/etcd/random-calls.js';
+import { followerAddress, startEtcd } from '../../src/etcd/servers.js';
+import { requireProgram } from '../../src/index.js';
+
+const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
+const SEEDS = Array.from(
+  { length: Number(process.env['RAFTD_ETCD_SEEDS'] ?? 2) },
+  (_, at) => FIRST_SEED + at,
+);
+const CALLS = 1_000;
+const SOON = { ...EVENTUALLY, timeout: 30_000, interval: 10 };
+
+/** Masks cluster data and the remaining TTL, and sorts the lists that have no specified order. */
+function comparable(response) {
+  return JSON.parse(JSON.stringify(response), function (name, value) {
+    if (['cluster_id', 'member_id', 'raft_term'].includes(name)) return value !== '0';
+    if (name === 'TTL' && Number(this.grantedTTL) > 0) return this.grantedTTL - value < 600;
+    return name === 'keys' || name === 'leases'
+      ? value.map((item) => JSON.stringify(item)).sort()
+      : value;
+  });
+}
+
+/** The same watch on both systems. */
+interface WatchPair {
+  readonly request: object;
+  readonly streams: readonly EtcdStream[];
+  /** The compaction revision when the watch was created. */
+  readonly compacted: number;
+}
+
+/** Flattens events, because the systems group revisions into responses differently. */
+function received({ responses }: EtcdStream, compacted: number) {
+  return responses.flatMap((response) => {
+    if (!response.events?.length) return [comparable(response)];
+    // Difference: etcd has lost the deletes and previous values of the compaction revision.
+    return response.events.flatMap((event) => {
+      if (Number(event.kv.mod_revision) !== compacted) return [{ id: response.watch_id, ...event }];
+      return event.type ? [] : [event.kv];
+    });
+  });
+}
+
+async function expectEqualWatches(pairs: readonly WatchPair[]) {
+  for (const {
+    request,
+    streams: [theirs, ours],
+    compacted,
+  } of pairs) {
+    const check = () =>
+      expect(received(ours, compacted), JSON.stringify(request)).toEqual(
+        received(theirs, compacted),
+      );
+    await vi.waitFor(check, SOON);
+  }
+}
+
+test.for(SEEDS)(
+  'seed %i: random calls get the same responses as from etcd',
+  async (seed, context) => {
+    await using etcd = await startEtcd(requireProgram(context, 'etcd'));
+    await using cluster = await startCluster({ nodes: 3 });
+    const follower = await followerAddress(cluster);
+    using theirs = new GrpcClient(etcd.url);
+    using ours = new GrpcClient(follower);
+    const transports: EtcdClient[][] = [
+      [theirs, ours],
+      [new JsonClient(etcd.url), new JsonClient(follower)],
+    ];
+    const random = new RandomCalls(seed);
+    const watches: WatchPair[] = [];
+    const errors = new Set();
+    let compacted = 0;
+    let hasNewWatch = false;
+    const watch = async (clients: EtcdClient[], request: object) => {
+      const streams = clients.map((client) => client.stream('Watch', { create_request: request }));
+      await expect
+        .poll(() => streams.every(({ responses }) => responses.length > 0), SOON)
+        .toBe(true);
+      watches.push({ request, streams, compacted });
+      hasNewWatch = true;
+    };
+    // etcd serves watches of past revisions on a timer, and a compaction would cancel them until
+    // then. They have been served once a later watch of the same kind has had its response.
+    const settle = async () => {
+      if (hasNewWatch && random.revision > 1) {
+        const probe = theirs.stream('Watch', {
+          create_request: { ...everything, start_revision: Math.max(1, compacted - 1) },
+        });
+        await expect.poll(() => probe.responses.length, SOON).toBeGreaterThan(1);
+        probe.close();
+        hasNewWatch = false;
+      }
+      await expectEqualWatches(watches);
+    };
+    const everything = { key: base64('\0'), range_end: base64('\0'), prev_kv: true };
+    await watch(transports[seed % 2], everything);
+    for (let call = 0; call < CALLS; call += 1) {
+      const clients = random.pick(transports);
+      const [method, request] = random.call();
+      if (method === 'Watch') {
+        await watch(clients, request);
+        continue;
+      }
+      if (method === 'Compact') await settle();
+      const [expected, actual] = await Promise.all(
+        clients.map((client) => client.call(method, request)),
+      );
+      expect(comparable(actual), `call ${call}: ${method} ${JSON.stringify(request)}`).toEqual(
+        comparable(expected),
+      );
+      if (expected.code) errors.add(expected.message);
+      else if (method === 'Compact') compacted = request.revision;
+      random.revision = Number(expected.header?.revision ?? random.revision);
+    }
+    await settle();
+    await expect
+      .poll(() => received(watches[0].streams[1], 0).at(-1).kv.mod_revision, SOON)
+      .toBe(String(random.revision));
+    for (const { streams } of watches) for (const stream of streams) stream.close();
+    expect(random.revision).toBeGreaterThan(CALLS / 10);
+    expect(errors.size).toBeGreaterThan(6);
+  },
+);
+
+test('elections, locks and limits get the same responses as from etcd', async (context) => {
+  await using etcd = await startEtcd(requireProgram(context, 'etcd'));
+  await using cluster = await startCluster({ nodes: 3 });
+  const clients = [etcd.url, await followerAddress(cluster)].map(
+    (address) => new JsonClient(address),
+  );
+  const same = async (method, request) => {
+    const [expected, actual] = await Promise.all(
+      clients.map((client) => client.call(method, request)),
+    );
+    expect.soft(comparable(actual), method).toEqual(comparable(expected));
+    return expected;
+  };
+  const [name, value] = ['job', 'v'].map(base64);
+  await same('LeaseGrant', '{"ID": 9007199254740993, "TTL": 600, "unknown": 1}');
+  const lease = '9007199254740993';
+  await same('/v3/election/leader', { name });
+  const { leader } = await same('/v3/election/campaign', { name, lease });
+  for (const route of ['proclaim', 'leader', 'observe', 'resign', 'resign', 'proclaim']) {
+    await same(`/v3/election/${route}`, { name, leader, value });
+  }
+  await same('/v3/election/resign', {});
+  const { key } = await same('/v3/lock/lock', { name, lease });
+  await same('/v3/lock/lock', { name, lease });
+  await same('/v3beta/kv/range', { key: name, rangeEnd: 'AA==', sort_order: 'DESCEND' });
+  await same('/v3/lock/unlock', { key });
+  await same('Put', { key, value: base64('x'.repeat(1_600_000)) });
+  await same('Put', '');
+  await same('/v3/auth/authenticate', { name: 'a', password: 'b' });
+  await same('LeaseGrant', { ID: 5, TTL: -1 });
+});
