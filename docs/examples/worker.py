@@ -3,7 +3,7 @@
 
 Usage: worker.py URL[,URL...] ELECTION NAME [TTL_MS]
 
-Set RAFTD_TOKEN for a cluster with authentication, and SSL_CERT_FILE for a private CA.
+Set RAFTD_API_TOKEN for a cluster with authentication, and SSL_CERT_FILE for a private CA.
 """
 
 import contextlib
@@ -39,8 +39,8 @@ class Cluster:
         url = f"{self.urls[index].rstrip('/')}/v1/{route}"
         request = urllib.request.Request(url, json.dumps(body).encode())
         request.add_header("Content-Type", "application/json")
-        if os.environ.get("RAFTD_TOKEN"):
-            request.add_header("Authorization", f"Bearer {os.environ['RAFTD_TOKEN']}")
+        if os.environ.get("RAFTD_API_TOKEN"):
+            request.add_header("Authorization", f"Bearer {os.environ['RAFTD_API_TOKEN']}")
         timeout = self.timeout + body.get("waitMs", 0) / 1000
         try:
             with urllib.request.urlopen(request, timeout=timeout) as response:

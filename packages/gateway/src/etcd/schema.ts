@@ -179,5 +179,36 @@ export function encode(type: protobuf.Type, message: object): Buffer {
 
 /** Returns the form that `messages.ts` describes. Throws if the bytes are malformed. */
 export function decode(type: protobuf.Type, bytes: Uint8Array): object {
+  checkWireTypes(type, protobuf.Reader.create(bytes), bytes.length, { fields: FIELDS_MAX });
   return type.toObject(type.decode(bytes), { longs: String, defaults: true });
+}
+
+const VARINT = 0;
+const DELIMITED = 2;
+
+/** Bounds the objects that one message can create. */
+const FIELDS_MAX = 50_000;
+
+/** protobufjs reads a known field as its declared type, whatever wire type it was sent with. */
+function checkWireTypes(
+  type: protobuf.Type,
+  reader: protobuf.Reader,
+  end: number,
+  budget: { fields: number },
+): void {
+  while (reader.pos < end) {
+    budget.fields -= 1;
+    if (budget.fields < 0) throw new RangeError('too many fields');
+    const tag = reader.uint32();
+    const wireType = tag & 7;
+    const field = type.fieldsById[tag >>> 3];
+    const nested = field?.resolvedType instanceof protobuf.Type ? field.resolvedType : undefined;
+    const expected = nested || field?.bytes || field?.type === 'string' ? DELIMITED : VARINT;
+    const isPacked = field?.repeated && wireType === DELIMITED;
+    if (field && wireType !== expected && !isPacked)
+      throw new TypeError(`${field.name} has the wrong wire type`);
+    if (nested === undefined) reader.skipType(wireType);
+    else checkWireTypes(nested, reader, reader.uint32() + reader.pos, budget);
+  }
+  if (reader.pos > end) throw new RangeError(`a field exceeds its ${type.name}`);
 }
