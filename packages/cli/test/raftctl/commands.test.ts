@@ -31,6 +31,7 @@ const fake = vi.hoisted(() => {
 });
 vi.mock('../../src/raftctl/connect.js', () => ({ connectTo: async () => fake.client }));
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
+vi.mock('@raftd/gateway/import', () => ({ importFromEtcd: fake.method('importFromEtcd') }));
 vi.mock('../../src/raftctl/security/cert-files.js', () => ({
   init: fake.method('init'),
   issueNode: fake.method('issueNode'),
