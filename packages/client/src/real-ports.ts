@@ -23,13 +23,24 @@ export function realPorts(log: Logger, security: SecurityOptions = {}): ClientPo
     clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
     timers: TIMERS,
     random: Math.random,
-    randomId: () => randomBytes(16).toString('hex'),
+    randomId,
     dial: auth ? withCredentials(dial, auth) : dial,
     hashes,
     log,
     endProcess,
     startKeeper: (task, handlers) => startKeeper({ ...task, security }, handlers),
   };
+}
+
+const ID_BYTES = 16;
+let entropy: Buffer = Buffer.alloc(0);
+
+/** Draws the bytes of many ids at once, because a call costs far more than its bytes. */
+function randomId(): string {
+  if (entropy.length === 0) entropy = randomBytes(64 * ID_BYTES);
+  const id = entropy.toString('hex', 0, ID_BYTES);
+  entropy = entropy.subarray(ID_BYTES);
+  return id;
 }
 
 const TIMERS: Timers = {

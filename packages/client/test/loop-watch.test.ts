@@ -1,5 +1,6 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Client } from '../src/client.js';
+import { HeldLease } from '../src/leases/held-lease.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { World } from './harness/world.js';
@@ -29,6 +30,20 @@ describe('an event loop stall', () => {
     await world.advance(100);
     expect(leadership.state).toBe('leading');
     expect(seen).toEqual(['suspect', 'leading']);
+  });
+
+  it('costs a constant amount of work per lease', async () => {
+    const leaderships = [];
+    for (let count = 0; count < 100; count += 1) {
+      const campaign = client.election(`e${count}`).campaign({ ttlMs: TTL });
+      await world.advance(20);
+      leaderships.push(await campaign);
+    }
+    const stoodStill = vi.spyOn(HeldLease.prototype, 'stoodStill');
+    world.block(TTL * 0.35);
+    expect(leaderships.filter(({ state }) => state === 'suspect')).toHaveLength(100);
+    expect(stoodStill.mock.calls.length).toBeLessThan(1_000);
+    stoodStill.mockRestore();
   });
 
   it('emits a state event', async () => {

@@ -26,13 +26,19 @@ export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): voi
   throw invalidArgument(field, `must be a number of ms from ${minMs} to ${TIMER_MAX_MS}`);
 }
 
+/** Shared by all waits without a timeout and never thrown. A new error costs a stack trace. */
+const NEVER_LATE = new RaftdError('TIMEOUT', 'the wait has no timeout');
+
 export function waitLimit(
   core: CallContext,
   election: string,
   { signal, timeoutMs }: WaitLimitOptions,
 ): WaitLimit {
   const within = timeoutMs === 0 ? 'at once' : `within ${timeoutMs} ms`;
-  const late = new RaftdError('TIMEOUT', `${election} was not acquired ${within}`);
+  const late =
+    timeoutMs === undefined
+      ? NEVER_LATE
+      : new RaftdError('TIMEOUT', `${election} was not acquired ${within}`);
   const controller = new AbortController();
   const onCaller = (): void => controller.abort(signal?.reason);
   const onClosing = (): void => controller.abort(core.closing.reason);
@@ -40,7 +46,7 @@ export function waitLimit(
   if (signal?.aborted) onCaller();
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onCaller);
-  core.closing.addEventListener('abort', onClosing, { once: true });
+  const unlistenClosing = whenAborted(core.closing, onClosing);
   // A timeout of 0 needs no timer: it waits for the first reply, however long that takes.
   const { timers } = core.ports;
   const cancel = timeoutMs ? afterReading(timers, timeoutMs, onLate, { ref: true }) : undefined;
@@ -52,7 +58,7 @@ export function waitLimit(
     },
     unlink: () => {
       unlisten();
-      core.closing.removeEventListener('abort', onClosing);
+      unlistenClosing();
       cancel?.();
     },
   };

@@ -78,6 +78,7 @@ export class Candidacy {
     lease.listen({
       onGrants: (grants) => this.#onGrants(grants),
       onLost: (reason) => {
+        if (this.#over) return;
         const message = `the lease of this campaign is lost: ${reason}`;
         this.fail(new RaftdError('LEASE_LOST', message, { details: { reason } }));
       },

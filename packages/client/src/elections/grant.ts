@@ -40,7 +40,9 @@ export class Grant {
   /** The last renewal attempt that was built before the grant was known. */
   readonly #knownAtAttempt: number;
   readonly #controller = new AbortController();
-  readonly #writing = new AbortController();
+  /** Created on first use, because most grants make no guarded write. */
+  #writing: AbortController | undefined;
+  #isRenewing = true;
   readonly #listeners = new Set<() => void>();
   readonly #stopPushes: () => void;
   readonly #unlisten: Cancel;
@@ -107,6 +109,8 @@ export class Grant {
   /** Aborts with the same reason as `signal`, once `assertWritable()` throws. */
   get writing(): AbortSignal {
     this.#check();
+    this.#writing ??= new AbortController();
+    if (!this.#isRenewing) this.#writing.abort(this.#loss);
     return this.#writing.signal;
   }
 
@@ -226,7 +230,7 @@ export class Grant {
   /** Updates the state from the clocks, and returns whether the grant is held. */
   #check(): boolean {
     if (this.#end !== 'none') return false;
-    this.#core.loop.refresh();
+    this.#core.loop.refresh(this.lease instanceof LeaseShare ? this.lease.whole : this.lease);
     if (!this.lease.check()) {
       this.lose(this.lease.lost ?? 'expired');
       return false;
@@ -281,7 +285,8 @@ export class Grant {
     this.#unlisten();
     this.#stopPushes();
     this.lease.lose(this.#loss?.reason ?? 'resigned');
-    this.#writing.abort(this.#loss);
+    this.#isRenewing = false;
+    this.#writing?.abort(this.#loss);
   }
 
   #notify(): void {

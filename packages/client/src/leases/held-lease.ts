@@ -172,8 +172,9 @@ export class HeldLease {
 
   /** Makes the lease suspect after an event-loop stall of a quarter TTL without a renewal. */
   stoodStill(ms: number): void {
+    if (ms < this.ttlMs / 4) return;
     const sinceMs = this.#standing().sinceAcknowledgedMs(this.#now());
-    if (ms >= this.ttlMs / 4 && sinceMs >= ms) this.shake();
+    if (sinceMs >= ms) this.shake();
   }
 
   lose(reason: LossReason, cause?: unknown): void {

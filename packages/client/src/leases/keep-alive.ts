@@ -87,7 +87,9 @@ export class KeepAlive implements Renewals {
     lease.listen({ onLost: () => this.remove(lease) });
     this.#carrier ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
-    this.#scheduleAt(Math.min(this.#dueAtMs, sentAtMs + this.#jittered(lease.ttlMs / 4)));
+    const dueAtMs = sentAtMs + this.#jittered(lease.ttlMs / 4);
+    // Setting a timer that is already due again would let a stream of new leases postpone it.
+    if (dueAtMs < this.#dueAtMs) this.#scheduleAt(dueAtMs);
     if (lease.grace !== undefined) this.#pings.add(lease);
   }
 

@@ -33,14 +33,15 @@ export class LoopWatch {
         if (this.#leases.size === 0) this.#rest();
       },
     });
-    if (this.#ports.clock.monotonicMs() + this.#periodMs() < this.#dueAtMs) this.#arm();
+    if (this.#ports.clock.monotonicMs() + lease.ttlMs / TICKS < this.#dueAtMs) this.#arm();
   }
 
-  refresh(): void {
+  /** Tells one lease of a current stall. The others learn of it when they are used or at the tick. */
+  refresh(lease: HeldLease): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     if (lateMs <= 0) return;
     this.#lagMaxMs = Math.max(this.#lagMaxMs, lateMs);
-    for (const lease of [...this.#leases]) lease.stoodStill(lateMs);
+    lease.stoodStill(lateMs);
   }
 
   #rest(): void {
@@ -57,7 +58,7 @@ export class LoopWatch {
   }
 
   #tick(): void {
-    this.refresh();
+    for (const lease of [...this.#leases]) this.refresh(lease);
     if (this.#leases.size > 0) this.#arm();
   }
 
