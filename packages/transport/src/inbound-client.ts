@@ -79,8 +79,10 @@ export class InboundClient implements ClientConnection {
     if (!this.#socket.isOpen) return;
     const bytes = encodeServerFrame(frame, this.#socket.version);
     const { frameBytesMax } = this.#options.limits;
-    if (bytes.length <= frameBytesMax) this.#socket.send(bytes);
-    else this.#sendOversize(frame, bytes.length);
+    if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);
+    // Each watch has its own frames, so a connection may get thousands at once.
+    else if (frame.type === 'events') this.#socket.sendBatched(bytes);
+    else this.#socket.send(bytes);
   }
 
   bufferedBytes(): number {

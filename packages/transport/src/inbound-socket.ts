@@ -26,6 +26,8 @@ export interface InboundSocketOptions {
 
 type PauseReason = 'inbox' | 'relay';
 
+const BATCH_BYTES_MAX = 32 * 1024;
+
 /** Maximum size of a ping or pong frame. */
 const CONTROL_FRAME_BYTES_MAX = 131;
 
@@ -101,6 +103,19 @@ export class InboundSocket {
 
   send(bytes: Uint8Array): void {
     this.#frames.send(bytes);
+    // A batch counts as unread data, so it must stay small.
+    const { stream } = this.#options;
+    if (stream.writableLength >= BATCH_BYTES_MAX) stream.uncork();
+  }
+
+  /** Like `send`, but the frames of one event loop callback share a system call. */
+  sendBatched(bytes: Uint8Array): void {
+    const { stream } = this.#options;
+    if (stream.writableCorked === 0) {
+      stream.cork();
+      queueMicrotask(() => stream.uncork());
+    }
+    this.send(bytes);
   }
 
   bufferedBytes(): number {

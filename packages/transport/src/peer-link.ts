@@ -89,7 +89,7 @@ export class PeerLink {
       this.#dropped += 1;
       return;
     }
-    if (wasEmpty) process.nextTick(this.#flush);
+    if (wasEmpty) queueMicrotask(this.#flush);
   }
 
   /** Sends immediately if possible. Reports are periodic, so dropping one is harmless. */

@@ -1,5 +1,6 @@
 import type { Changes } from '@raftd/protocol';
 import { keptBytes } from '../requests/sizes.js';
+import { electionOf } from './watch-index.js';
 
 /** Compact the array only after this many slots have been dropped. */
 const CUT_AFTER = 1_024;
@@ -21,6 +22,8 @@ export class EventWindow {
   #events = 0;
   #bytes = 0;
   #lowestRevision = 1;
+  /** The latest revision of each election that has an event in the window. */
+  readonly #elections = new Map<string, number>();
 
   constructor(eventsMax: number, bytesMax: number) {
     this.#eventsMax = eventsMax;
@@ -46,6 +49,7 @@ export class EventWindow {
     this.#firstPosition = this.endPosition;
     this.#changes = [];
     this.#sizes = [];
+    this.#elections.clear();
     this.#head = 0;
     this.#events = 0;
     this.#bytes = 0;
@@ -56,9 +60,18 @@ export class EventWindow {
     const bytes = keptBytes(changes.events);
     this.#changes.push(changes);
     this.#sizes.push(bytes);
+    for (const event of changes.events) {
+      const election = electionOf(event);
+      if (election !== undefined) this.#elections.set(election, changes.revision);
+    }
     this.#events += changes.events.length;
     this.#bytes += bytes;
     while (this.#events > this.#eventsMax || this.#bytes > this.#bytesMax) this.#dropFirst();
+  }
+
+  /** Whether the window has an event of this election at or above `revision`. */
+  hasEventsOf(election: string, revision: number): boolean {
+    return (this.#elections.get(election) ?? -1) >= revision;
   }
 
   at(position: number): Changes | undefined {
@@ -86,12 +99,20 @@ export class EventWindow {
     return this.#firstPosition + low - this.#head;
   }
 
+  #forgetElections({ events, revision }: Changes): void {
+    for (const event of events) {
+      const name = electionOf(event);
+      if (name !== undefined && !this.hasEventsOf(name, revision + 1)) this.#elections.delete(name);
+    }
+  }
+
   #dropFirst(): void {
     const first = this.#changes[this.#head];
     if (first === undefined) throw new Error('event window counters are inconsistent');
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;
+    if (this.#elections.size > 0) this.#forgetElections(first);
     // Clear the slot now, because dropped slots could retain a gigabyte until compaction.
     this.#changes[this.#head] = undefined;
     this.#head += 1;

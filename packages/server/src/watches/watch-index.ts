@@ -30,6 +30,12 @@ function subjectOf(event: ChangeEvent): Subject {
   }
 }
 
+/** The election that an event belongs to, or undefined for a key event. */
+export function electionOf(event: ChangeEvent): string | undefined {
+  const subject = subjectOf(event);
+  return subject.type === 'key' ? undefined : subject.election;
+}
+
 /**
  * Matches one event against one target. Watches that are catching up use this instead of the index.
  */

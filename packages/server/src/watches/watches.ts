@@ -112,8 +112,11 @@ export class Watches {
     if (refusal !== undefined) return refusal;
     const fromRevision = from ?? this.#revision + 1;
     if (fromRevision < this.#window.lowestRevision) return this.#compacted();
-    const position =
-      fromRevision <= this.#revision ? this.#window.positionOf(fromRevision) : undefined;
+    // After a failover every holder resumes a watch, and most elections have nothing to replay.
+    const isUnchanged =
+      'election' in target && !this.#window.hasEventsOf(target.election, fromRevision);
+    const isBehind = fromRevision <= this.#revision && !isUnchanged;
+    const position = isBehind ? this.#window.positionOf(fromRevision) : undefined;
     const watch: Watch = {
       owner,
       watchId,

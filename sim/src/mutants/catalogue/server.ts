@@ -170,10 +170,8 @@ export const SERVER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: WATCHES,
-        anchor:
-          'fromRevision <= this.#revision ? this.#window.positionOf(fromRevision) : undefined;',
-        replacement:
-          'fromRevision <= this.#revision ? this.#window.positionOf(fromRevision + 1) : undefined;',
+        anchor: 'isBehind ? this.#window.positionOf(fromRevision) : undefined;',
+        replacement: 'isBehind ? this.#window.positionOf(fromRevision + 1) : undefined;',
       },
     ],
     caughtBy: ['L9'],
