@@ -127,8 +127,11 @@ export class Coordinator {
    */
   apply(index: number, clusterTimeMs: number, payload: Uint8Array): Applied {
     const state = this.#state;
-    assert(index === state.appliedIndex + 1, `entry ${index} after ${state.appliedIndex}`);
-    assert(Number.isSafeInteger(clusterTimeMs), `cluster time ${clusterTimeMs} is not an integer`);
+    // Build the messages only on failure, because this runs for every entry.
+    if (index !== state.appliedIndex + 1)
+      assert(false, `entry ${index} after ${state.appliedIndex}`);
+    if (!Number.isSafeInteger(clusterTimeMs))
+      assert(false, `cluster time ${clusterTimeMs} is not an integer`);
     const logged = payload.length === 0 ? undefined : this.#codec.decode(payload);
     state.appliedIndex = index;
     if (clusterTimeMs > state.clusterTimeMs) state.clusterTimeMs = clusterTimeMs;

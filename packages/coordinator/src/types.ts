@@ -21,6 +21,8 @@ export type FencingToken = bigint & { readonly brand: 'FencingToken' };
 export interface KeyRecord {
   readonly key: ByteString;
   readonly value: Uint8Array;
+  /** The length of `value`. It is set where reading `value` makes a copy. */
+  readonly valueBytes?: number;
   readonly createRevision: Revision;
   readonly modRevision: Revision;
   /** 1 at creation, +1 at each put. */

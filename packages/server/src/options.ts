@@ -101,6 +101,8 @@ export interface ServerLimits {
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
+  /** A state under an eighth of the log is saved from this log size on, which frees memory. */
+  readonly earlySnapshotLogBytes?: number | undefined;
   /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;
   /** The interval between automatic state checks. */

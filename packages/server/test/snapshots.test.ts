@@ -67,6 +67,23 @@ describe('a snapshot', () => {
     }
   });
 
+  test.each([
+    [0, true],
+    [MIN, false],
+  ])('of a state of %i bytes is made early: %s', (stateBytes, isEarly) => {
+    const limits = { ...DEFAULT_SERVER_LIMITS, earlySnapshotLogBytes: MIN };
+    cluster = new TestCluster(time, 1, { limits });
+    leader = cluster.start();
+    client = cluster.client(leader);
+    Object.defineProperty(leader.machine, 'sizeBytes', {
+      get: () => stateBytes,
+      set: () => undefined,
+    });
+    write(40);
+    time.advance(200);
+    expect(snapshotIndexes()[0] !== 0).toBe(isEarly);
+  });
+
   test('waits for a log as large as the state, and no longer than the upper bound', () => {
     for (const { machine } of cluster.nodes.values()) machine.size = 46_000;
     write(35);

@@ -81,7 +81,8 @@ export class LevelStore implements LogStore {
     if (!this.#begin(done)) return;
     assert(this.#seal.identity === 0, 'cluster identity is already stored');
     const value = encodeDocument(identity);
-    const seal: Seal = { ...this.#seal, identity: recordChecksum(value) };
+    const sequence = this.#seal.sequence + 1;
+    const seal: Seal = { ...this.#seal, sequence, identity: recordChecksum(value) };
     this.#write([{ type: 'put', key: IDENTITY_KEY, value }], seal, done);
   }
 
@@ -109,10 +110,9 @@ export class LevelStore implements LogStore {
   }
 
   /** Writes a synced batch with its seal, then the mark file, then calls `done`. */
-  #write(operations: Operation[], next: Omit<Seal, 'sequence'>, done: Done): void {
+  #write(operations: Operation[], seal: Seal, done: Done): void {
     this.#isWriting = true;
     const before = this.#seal;
-    const seal: Seal = { ...next, sequence: before.sequence + 1 };
     this.#seal = seal;
     const encodedSeal = encodeSeal(seal);
     operations.push({ type: 'put', key: SEAL_KEY, value: encodedSeal });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { parseDocument } from 'yaml';
+import { createRequire } from 'node:module';
+import type * as Yaml from 'yaml';
 import { decodeText, type ParsedDocument, parseJson, type RepeatedKey } from '../json-text.js';
 import { UsageError } from '../usage-error.js';
 import { expandHome } from './home-path.js';
@@ -64,6 +65,8 @@ function parseFile(path: string, source: string): ParsedDocument {
 }
 
 function parseYaml(text: string): ParsedDocument {
+  // Loaded on first use, because the library takes several megabytes in every node.
+  const { parseDocument } = createRequire(import.meta.url)('yaml') as typeof Yaml;
   // Scalars stay strings, so that `id: 01` is not 1. Only null is recognized, to be refused.
   const document = parseDocument(text, { schema: 'failsafe', customTags: ['null'] });
   const [error] = [...document.errors, ...document.warnings];

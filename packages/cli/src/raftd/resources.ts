@@ -46,7 +46,7 @@ function memoryLimit(): number {
 
 /** LevelDB holds up to two write buffers in memory. */
 export function writeBufferBytes(): number {
-  return Math.min(64 * MIB, Math.floor(memoryLimit() / 32));
+  return Math.min(4 * MIB, Math.floor(memoryLimit() / 32));
 }
 
 /** Lowers the default limits so that the state, the log, buffers and sockets fit together. */
@@ -69,6 +69,8 @@ export function limitsFor(
       stateQuotaBytes: settings.stateQuotaBytes ?? Math.floor((budget - IDLE_HEAP_BYTES) / 4),
       snapshotLogBytesMin: least(snapshotLogBytes, logBudget),
       snapshotLogBytesMax: least(LARGEST_LOG * snapshotLogBytes, logBudget),
+      earlySnapshotLogBytes:
+        snapshotLogBytes !== defaults.snapshotLogBytesMin ? undefined : 8 * MIB,
       windowEventsMax: least(defaults.windowEventsMax, budget / 8_192),
       windowBytesMax: least(defaults.windowBytesMax, budget / 16),
       heldBytesMax: least(defaults.heldBytesMax, budget / 8),

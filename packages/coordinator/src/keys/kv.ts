@@ -3,7 +3,7 @@ import type { EndReason } from '../commands/events.js';
 import { capacityReached, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
 import { type Entry, revisionAfter } from '../state/entry.js';
-import { ownBytes } from '../state/own-bytes.js';
+import { storedRecord } from '../state/stored-record.js';
 import { recordBytes } from '../state/sizes.js';
 import type { State } from '../state/state.js';
 import type { ByteString, KeyRecord, LeaseId, Revision, Settings } from '../types.js';
@@ -62,15 +62,15 @@ export function nextRecord(
   { key, value, lease }: PutOperation,
   revision: Revision,
 ): KeyRecord {
-  return {
+  return storedRecord({
     // Reuse the map's string, so that the key is stored only once.
     key: previous === undefined ? key : previous.key,
-    value: ownBytes(value),
+    value,
     createRevision: previous === undefined ? revision : previous.createRevision,
     modRevision: revision,
     version: previous === undefined ? 1 : previous.version + 1,
     lease,
-  };
+  });
 }
 
 /** Call `putRefusal` first. A put without a lease detaches the key from its previous lease. */

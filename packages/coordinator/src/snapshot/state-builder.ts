@@ -6,6 +6,7 @@ import { addHandOver } from '../elections/history.js';
 import { addLease } from '../leases/leases.js';
 import { addSession, endsAtMs } from '../leases/sessions.js';
 import { ownBytes } from '../state/own-bytes.js';
+import { storedRecord } from '../state/stored-record.js';
 import {
   campaignBytes,
   prefixBytes,
@@ -247,7 +248,7 @@ export class StateBuilder {
 
   #addKey(record: KeyRecord): void {
     this.#begin('key', record.key, this.#state.keys, 0);
-    this.#state.keys.set(record.key, { ...record, value: ownBytes(record.value) });
+    this.#state.keys.set(record.key, storedRecord(record));
     this.#state.keyBytes += recordBytes(record);
     if (record.lease === undefined) return;
     const lease = this.#state.leases.get(record.lease);

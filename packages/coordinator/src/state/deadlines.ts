@@ -56,6 +56,7 @@ export class Deadlines<T extends Timed> {
    */
   due(nowMs: number, max: number): T[] {
     const found: T[] = [];
+    if (this.#heap.length === 0 || (this.#heap[0] as T).dueAtMs > nowMs) return found;
     // Best-first search: the next earliest item is always a child of one already found.
     const open: T[] = [];
     this.#open(open, 0);

@@ -30,8 +30,8 @@ function operationBytes(result: OperationResult): number {
   return OVERHEAD_BYTES + recordBytes(result.record);
 }
 
-export function recordBytes(record: Pick<KeyRecord, 'key' | 'value'>): number {
-  return OVERHEAD_BYTES + record.key.length + record.value.byteLength;
+export function recordBytes(record: Pick<KeyRecord, 'key' | 'value' | 'valueBytes'>): number {
+  return OVERHEAD_BYTES + record.key.length + (record.valueBytes ?? record.value.byteLength);
 }
 
 /** The size of a campaign, whether queued or granted. */

@@ -20,8 +20,11 @@ export function bytesOf(text: ByteString): Uint8Array {
   return bytes;
 }
 
+const NOT_ASCII = /[\u0080-\uffff]/;
+
 /** Encodes text as a UTF-8 key. */
 export function utf8ByteString(text: string): ByteString {
+  if (!NOT_ASCII.test(text)) return text as ByteString;
   return Buffer.from(text, 'utf8').toString('latin1') as ByteString;
 }
 

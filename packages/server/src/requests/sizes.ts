@@ -34,7 +34,12 @@ function unitBytes(unit: number): number {
 /** A key has one character for each of its bytes. */
 function recordBytes(record: KeyRecord | undefined): number {
   if (record === undefined) return ROW_BYTES;
-  return ROW_BYTES + record.key.length + record.value.length + textBytes(record.lease);
+  return (
+    ROW_BYTES +
+    record.key.length +
+    (record.valueBytes ?? record.value.length) +
+    textBytes(record.lease)
+  );
 }
 
 type Leader = Extract<ChangeEvent, { readonly type: 'granted' }>['leader'];

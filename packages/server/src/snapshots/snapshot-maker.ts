@@ -23,6 +23,9 @@ const LOG_CAP_FACTOR = 2;
 /** At this multiple, a leader that cannot write snapshots transfers leadership. */
 const TRANSFER_FACTOR = 1.5;
 
+/** An early snapshot needs a log of this multiple of the state. */
+const EARLY_FACTOR = 8;
+
 /** The delay after a failed snapshot. */
 const RETRY_MS = 10_000;
 
@@ -78,7 +81,11 @@ export class SnapshotMaker {
     this.#replica.limitLog(this.logCapBytes);
     if (this.#making !== undefined || nowMs < this.#retryAtMs) return;
     const { appliedLogBytes } = this.#replica;
-    const isWorth = appliedLogBytes >= this.thresholdBytes;
+    const { earlySnapshotLogBytes = Number.POSITIVE_INFINITY } = this.#limits;
+    const isCheap =
+      appliedLogBytes >= earlySnapshotLogBytes &&
+      appliedLogBytes >= EARLY_FACTOR * this.#machine.sizeBytes;
+    const isWorth = isCheap || appliedLogBytes >= this.thresholdBytes;
     if (isWorth || (this.#isDamaged && appliedLogBytes > 0)) this.#begin(nowMs);
   }
 

@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { randomFill } from 'node:crypto';
 import { rmSync, statfsSync } from 'node:fs';
 import { appendFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -7,7 +7,7 @@ import { StorageError } from '../storage-error.js';
 import { freeBytesOf } from './free-bytes.js';
 
 const STEP_BYTES = 1024 * 1024;
-const random = promisify(randomBytes);
+const random = promisify<Buffer, Buffer>(randomFill);
 
 /**
  * A file that reserves disk space. Deleting it lets a node start on a full disk, which it must do
@@ -17,6 +17,8 @@ export class Ballast {
   readonly #path: string;
   readonly #bytes: number;
   #isWhole: boolean;
+  /** Reused, because an idle node rarely collects garbage. */
+  readonly #buffer = Buffer.allocUnsafeSlow(STEP_BYTES);
   #step: Promise<void> | undefined = undefined;
 
   /** A size of 0 disables the ballast. */
@@ -74,7 +76,7 @@ export class Ballast {
     if (left <= 0) return;
     try {
       // Use random bytes, because zeros take no space on a compressing file system.
-      await appendFile(this.#path, await random(Math.min(left, STEP_BYTES)));
+      await appendFile(this.#path, await random(this.#buffer.subarray(0, left)));
     } catch {
       this.#isWhole = false;
       // The disk is probably full, so free the space.

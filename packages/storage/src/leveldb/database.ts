@@ -39,8 +39,10 @@ const SCAN_RECORDS = 1000;
 const TABLE_FILE_BYTES = 32 * 1024 * 1024;
 const SYNCED = { sync: true } as const;
 
-/** A LevelDB method that the types of `level` omit, because browsers lack it. */
-interface Compacting {
+/** Methods of the LevelDB binding that the types of `level` omit. */
+interface Binding {
+  /** From the implementer's interface of abstract-level. The database must be open. */
+  _batch(operations: Operation[], options: typeof SYNCED): Promise<void>;
   compactRange(from: Uint8Array, to: Uint8Array): Promise<void>;
 }
 
@@ -54,10 +56,10 @@ export function isOpenInThisProcess(path: string): boolean {
 
 /** LevelDB with byte keys and byte values. */
 export class LevelDatabase implements Database {
-  readonly #level: Level<Uint8Array, Uint8Array> & Compacting;
+  readonly #level: Level<Uint8Array, Uint8Array> & Binding;
 
   private constructor(level: Level<Uint8Array, Uint8Array>) {
-    this.#level = level as Level<Uint8Array, Uint8Array> & Compacting;
+    this.#level = level as Level<Uint8Array, Uint8Array> & Binding;
   }
 
   static async open(options: LevelOptions): Promise<LevelDatabase> {
@@ -83,7 +85,9 @@ export class LevelDatabase implements Database {
   }
 
   async writeSynced(operations: Operation[]): Promise<void> {
-    await this.#level.batch(operations, SYNCED);
+    // The public method copies and inspects every operation, which doubles the CPU time of a write.
+    if (this.#level.status === 'open') await this.#level._batch(operations, SYNCED);
+    else await this.#level.batch(operations, SYNCED);
     if (platform() === 'darwin') await flushDriveCache(this.#level.location);
   }
 

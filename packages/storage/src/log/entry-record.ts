@@ -40,7 +40,7 @@ export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain
   target.writeDoubleBE(entry.clusterTimeMs, at + CLUSTER_TIME_AT);
   target.writeUInt32BE(entry.payload.length, at + LENGTH_AT);
   target.set(entry.payload, at + PAYLOAD_AT);
-  const own = crc32(target.subarray(at, at + entryRecordBytes(entry)));
+  const own = crc32(new Uint8Array(target.buffer, target.byteOffset + at, entryRecordBytes(entry)));
   target.writeUInt32BE(own, at);
   return own;
 }

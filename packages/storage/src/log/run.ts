@@ -47,7 +47,8 @@ export class RunEncoder {
       chain = writeEntryRecord(buffer, at, entry, chain);
       at += entryRecordBytes(entry);
       if (at - startsAt < RUN_BYTES && entry.index !== lastIndex) continue;
-      runs.push({ ...start, bytes: buffer.subarray(startsAt, at) });
+      const bytes = buffer.subarray(startsAt, at);
+      runs.push({ firstIndex: start.firstIndex, before: start.before, bytes });
       start = { firstIndex: entry.index + 1, before: { chain, term: entry.term } };
       startsAt = at;
     }

@@ -13,7 +13,7 @@ import { assertContinues, assertTermContinues } from './write-check.js';
 
 export interface LogChange {
   readonly operations: Operation[];
-  readonly seal: Omit<Seal, 'sequence'>;
+  readonly seal: Seal;
   /** First indexes of the runs that this write compacted. */
   readonly passed: readonly number[];
 }
@@ -51,6 +51,7 @@ export class StoredLog {
       operations,
       passed: begun.passed,
       seal: {
+        sequence: seal.sequence + 1,
         origin: begun.origin,
         start: begun.start,
         hardState: write.hardState ?? hardState,

@@ -1,0 +1,51 @@
+import type { ByteString, KeyRecord, LeaseId, Revision } from '../types.js';
+import { ownBytes } from './own-bytes.js';
+
+/** V8 keeps smaller typed arrays in its heap, where they need no separate allocation. */
+const COMPACT_BYTES_MIN = 65;
+/** Larger values stay outside the heap, and are not copied on every read. */
+const COMPACT_BYTES_MAX = 512;
+
+/**
+ * Keeps its value as a one-byte string. An ArrayBuffer costs about 350 bytes more, and the garbage
+ * collector has to track each one. `value` is an own property, so spreading the record copies it.
+ */
+class CompactRecord implements KeyRecord {
+  static readonly #VALUE: PropertyDescriptor = {
+    enumerable: true,
+    get(this: CompactRecord): Uint8Array {
+      const { buffer, byteOffset, length } = Buffer.from(this.#text, 'latin1');
+      return new Uint8Array(buffer, byteOffset, length);
+    },
+  };
+
+  readonly #text: string;
+  readonly key: ByteString;
+  declare readonly value: Uint8Array;
+  readonly createRevision: Revision;
+  readonly modRevision: Revision;
+  readonly version: number;
+  readonly lease: LeaseId | undefined;
+
+  constructor({ key, value, createRevision, modRevision, version, lease }: KeyRecord) {
+    this.#text = Buffer.from(value.buffer, value.byteOffset, value.length).toString('latin1');
+    this.key = key;
+    this.createRevision = createRevision;
+    this.modRevision = modRevision;
+    this.version = version;
+    this.lease = lease;
+    Object.defineProperty(this, 'value', CompactRecord.#VALUE);
+  }
+
+  get valueBytes(): number {
+    return this.#text.length;
+  }
+}
+
+/** Returns an equal record that does not keep the buffer of a log entry or snapshot alive. */
+export function storedRecord(record: KeyRecord): KeyRecord {
+  const { key, value, createRevision, modRevision, version, lease } = record;
+  const isCompact = value.length >= COMPACT_BYTES_MIN && value.length <= COMPACT_BYTES_MAX;
+  if (isCompact) return new CompactRecord(record);
+  return { key, value: ownBytes(value), createRevision, modRevision, version, lease };
+}
