@@ -16,7 +16,8 @@ export function extendChain(chain: ChainHash, entry: Entry): ChainHash {
   hash = Math.imul(hash ^ (entry.kind === 'command' ? 1 : 2), MIX);
   hash = Math.imul(hash ^ entry.clusterTimeMs, MIX);
   hash = Math.imul(hash ^ entry.payload.length, MIX);
-  for (const byte of entry.payload) hash = Math.imul(hash ^ byte, MIX);
+  const { payload } = entry;
+  for (let at = 0; at < payload.length; at += 1) hash = Math.imul(hash ^ (payload[at] ?? 0), MIX);
   return (hash ^ (hash >>> 15)) >>> 0;
 }
 
@@ -66,7 +67,8 @@ export class LogMirror {
   }
 
   termAt(index: LogIndex): number | undefined {
-    return this.#terms[index - 1];
+    // Reading a negative array index is slow.
+    return index < 1 ? undefined : this.#terms[index - 1];
   }
 
   /** The hash of the log up to `index`; undefined past its end. */
@@ -151,6 +153,7 @@ export class LogMirror {
   }
 
   #cutAfter(index: number): void {
+    if (index === this.#terms.length) return;
     this.#terms.length = index;
     this.#chains.length = index;
     while (this.configuration.index > index) this.#configurations.pop();

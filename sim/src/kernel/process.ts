@@ -13,19 +13,14 @@ export class SimProcess {
   readonly clock: ProcessClock;
   readonly #agenda: EventQueue;
   /** Called after anything ran inside: a host of promises asks for a drain here. */
-  readonly #afterRun: () => void;
+  readonly #afterRun: (() => void) | undefined;
   #life = 0;
   #isUp = false;
   #frozenAtMs: number | undefined;
   #timersDue: (() => void)[] = [];
   #inbox: (() => void)[] = [];
 
-  constructor(
-    name: string,
-    agenda: EventQueue,
-    clock: ProcessClock,
-    afterRun: () => void = () => undefined,
-  ) {
+  constructor(name: string, agenda: EventQueue, clock: ProcessClock, afterRun?: () => void) {
     this.name = name;
     this.#agenda = agenda;
     this.clock = clock;
@@ -70,12 +65,19 @@ export class SimProcess {
 
   /** A timer on this process's own clock; returns its cancel. */
   after(delayMs: number, callback: () => void): () => void {
-    return this.#book(this.clock.trueMsAfter(delayMs), callback);
+    let cancelled = false;
+    const booking = this.#schedule(this.clock.trueMsAfter(delayMs), () => {
+      if (!cancelled) callback();
+    });
+    return () => {
+      cancelled = true;
+      booking.cancel();
+    };
   }
 
   /** Runs once what is here already was handled; `laterMs` of true time are spent before. */
   defer(callback: () => void, laterMs = 0): void {
-    this.#book(this.#agenda.nowMs + laterMs, callback);
+    this.#schedule(this.#agenda.nowMs + laterMs, callback);
   }
 
   freeze(): void {
@@ -98,25 +100,17 @@ export class SimProcess {
     return this.#agenda.nowMs - frozenAtMs;
   }
 
-  #book(dueMs: number, callback: () => void): () => void {
+  #schedule(dueMs: number, run: () => void): Booking {
     const life = this.#life;
-    let cancelled = false;
-    const run = (): void => {
-      if (!cancelled) callback();
-    };
-    const booking: Booking = this.#agenda.at(dueMs, () => {
+    return this.#agenda.at(dueMs, () => {
       if (!this.#isUp || this.#life !== life) return;
       if (this.isFrozen) this.#timersDue.push(run);
       else this.#run(run);
     });
-    return () => {
-      cancelled = true;
-      booking.cancel();
-    };
   }
 
   #run(act: () => void): void {
     act();
-    this.#afterRun();
+    this.#afterRun?.();
   }
 }

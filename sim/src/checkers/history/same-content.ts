@@ -29,7 +29,13 @@ function isSameList(one: readonly unknown[], other: readonly unknown[]): boolean
 
 /** A field that is absent equals one that is undefined. */
 function isSameRecord(one: PlainRecord, other: PlainRecord): boolean {
-  for (const field in one) if (!isSameContent(one[field], other[field])) return false;
-  for (const field in other) if (!(field in one) && other[field] !== undefined) return false;
-  return true;
+  let unmatched = 0;
+  for (const field in one) {
+    const value = one[field];
+    if (value === undefined) continue;
+    if (!isSameContent(value, other[field])) return false;
+    unmatched -= 1;
+  }
+  for (const field in other) if (other[field] !== undefined) unmatched += 1;
+  return unmatched === 0;
 }

@@ -91,6 +91,8 @@ export class Checkers implements WorldObserver {
   readonly #cluster: ClusterProbe;
   /** By the type of event: those that have a handler for it. Most have one or two. */
   readonly #concerned: Readonly<Record<Handled, readonly Invariant[]>>;
+  /** The handlers of the most frequent event, which saves a lookup for each. */
+  readonly #stepChecks: readonly NonNullable<Invariant['onStepped']>[];
 
   constructor(cluster: ClusterProbe, bounds: Bounds, options: CheckerOptions = {}) {
     const { except = [], clocksHold = true } = options;
@@ -100,6 +102,7 @@ export class Checkers implements WorldObserver {
     );
     const having = (handler: HandlerName): readonly Invariant[] =>
       invariants.filter((invariant) => invariant[handler] !== undefined);
+    this.#stepChecks = invariants.flatMap(({ onStepped }) => onStepped ?? []);
     this.#concerned = {
       stepped: having('onStepped'),
       sent: having('onSent'),
@@ -115,6 +118,10 @@ export class Checkers implements WorldObserver {
   }
 
   observe(event: WorldEvent): void {
+    if (event.type === 'stepped') {
+      for (const check of this.#stepChecks) check(event, this.#cluster);
+      return;
+    }
     const concerned = this.#concerned[event.type as Handled] as readonly Invariant[] | undefined;
     if (concerned === undefined) return;
     for (const invariant of concerned) inform(invariant, event, this.#cluster);

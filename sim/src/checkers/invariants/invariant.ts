@@ -62,7 +62,7 @@ export interface Invariant {
   readonly id: InvariantId;
   /** Promises something only as long as all clocks keep their bound. */
   readonly restsOnClocks?: true;
-  onStepped?(event: Stepped, cluster: ClusterProbe): void;
+  onStepped?(this: void, event: Stepped, cluster: ClusterProbe): void;
   onSent?(event: Sent, cluster: ClusterProbe): void;
   onWriteStarted?(event: WriteStarted, cluster: ClusterProbe): void;
   onWriteDone?(event: WriteDone, cluster: ClusterProbe): void;

@@ -12,7 +12,7 @@ export class Recorder {
   readonly #nowMs: () => number;
   readonly #observers: StormObserver[] = [];
   /** Who is shown what; made when an event of a type comes for the first time. */
-  #concerned: Partial<Record<StormEvent['type'], readonly StormObserver[]>> = {};
+  readonly #concerned = new Map<StormEvent['type'], readonly StormObserver[]>();
   readonly #hash = new TraceHash();
   readonly #faults: Record<FaultKind, number>;
   #failure: StormFailure | undefined;
@@ -49,14 +49,14 @@ export class Recorder {
 
   attach(observer: StormObserver): void {
     this.#observers.push(observer);
-    this.#concerned = {};
+    this.#concerned.clear();
   }
 
   readonly observe = (event: StormEvent): void => {
     if (this.#failure !== undefined) return;
     this.#hash.add(event, this.#nowMs());
     this.#count(event);
-    const concerned = (this.#concerned[event.type] ??= this.#whoWants(event.type));
+    const concerned = this.#concerned.get(event.type) ?? this.#whoWants(event.type);
     try {
       for (const observer of concerned) observer.observe(event);
     } catch (error) {
@@ -86,7 +86,9 @@ export class Recorder {
   }
 
   #whoWants(type: StormEvent['type']): readonly StormObserver[] {
-    return this.#observers.filter(({ wants }) => wants?.includes(type) ?? true);
+    const concerned = this.#observers.filter(({ wants }) => wants?.includes(type) ?? true);
+    this.#concerned.set(type, concerned);
+    return concerned;
   }
 
   #count(event: StormEvent): void {

@@ -188,7 +188,14 @@ class Storm {
   async #advance(toMs: number): Promise<boolean> {
     const { agenda } = this.#cluster;
     for (;;) {
-      if (this.#isTouched) await this.#rest();
+      if (this.#isTouched) {
+        this.#isTouched = false;
+        try {
+          await this.#drain();
+        } catch (error) {
+          this.#recorder.caught(error);
+        }
+      }
       if (this.#recorder.failure !== undefined) return false;
       if (this.#step(toMs)) continue;
       agenda.clock.moveTo(Math.max(agenda.nowMs, toMs));
@@ -203,15 +210,6 @@ class Storm {
     } catch (error) {
       this.#recorder.caught(error);
       return true;
-    }
-  }
-
-  async #rest(): Promise<void> {
-    this.#isTouched = false;
-    try {
-      await this.#drain();
-    } catch (error) {
-      this.#recorder.caught(error);
     }
   }
 }

@@ -22,19 +22,18 @@ type WatchEvent = Extract<WatchSeen, { readonly type: 'watch-event' }>;
 export class TraceHash {
   readonly #time = new Float64Array(1);
   readonly #words = new Uint32Array(this.#time.buffer);
-  /** By text: names and types come again and again. */
-  readonly #texts = new Map<string, number>();
-  #hash = 0x811c9dc5;
+  #hash = 0x811c9dc5 | 0;
 
   get value(): number {
     return (this.#hash ^ (this.#hash >>> 15)) >>> 0;
   }
 
   add(event: StormEvent, nowMs: number): void {
-    if (event.type === 'sent' || event.type === 'write-started') return;
+    const { type } = event;
+    if (type === 'sent' || type === 'write-started') return;
     this.#number(nowMs);
-    this.#text(event.type);
-    switch (event.type) {
+    this.#text(type);
+    switch (type) {
       case 'stepped':
         this.#stepped(event);
         return;
@@ -313,12 +312,7 @@ export class TraceHash {
   }
 
   #text(text: string): void {
-    let hash = this.#texts.get(text);
-    if (hash === undefined) {
-      hash = hashOf(text);
-      this.#texts.set(text, hash);
-    }
-    this.#word(hash);
+    this.#word(hashOf(text));
   }
 
   #number(value: number): void {
@@ -340,7 +334,7 @@ type WorldType = Exclude<
 >;
 
 function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
+  let hash = 0x811c9dc5 | 0;
   for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), MIX);
-  return hash >>> 0;
+  return hash;
 }
