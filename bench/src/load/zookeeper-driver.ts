@@ -2,22 +2,9 @@ import zookeeper from 'node-zookeeper-client';
 
 import type { Driver } from './driver.js';
 
-const CONNECT_TIMEOUT_MS = 5_000;
-
 export async function connectZooKeeper(addresses: readonly string[]): Promise<Driver> {
-  const client = zookeeper.createClient(addresses.join(','));
-  await new Promise<void>((resolve, reject) => {
-    const fail = (): void => {
-      client.close();
-      reject(new Error(`ZooKeeper at ${addresses.join()} gave no session`));
-    };
-    const timer = setTimeout(fail, CONNECT_TIMEOUT_MS);
-    client.once('connected', () => {
-      clearTimeout(timer);
-      resolve();
-    });
-    client.connect();
-  });
+  const client = zookeeper.createClient(addresses.join(','), { spinDelay: 10 });
+  await new Promise<void>((resolve) => client.once('connected', resolve).connect());
   return {
     put: (key, value) =>
       new Promise<void>((resolve, reject) => {
@@ -35,7 +22,12 @@ export async function connectZooKeeper(addresses: readonly string[]): Promise<Dr
           else reject(failure(error));
         });
       }),
-    close: () => Promise.resolve(client.close()),
+    close: () => {
+      // The library throws from a socket handler if it is closed while it connects.
+      if (client.getState() === zookeeper.State.SYNC_CONNECTED) client.close();
+      else client.once('connected', () => client.close());
+      return Promise.resolve();
+    },
   };
 }
 

@@ -11,6 +11,7 @@ import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './sy
 
 export const ZOOKEEPER_JAR = '/usr/share/java/zookeeper.jar';
 const MAIN = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
+const CONNECTING_MAX = 2;
 
 /** Debian's timeouts. The connection limit per address is off, because all clients are local. */
 const SETTINGS = [
@@ -53,6 +54,7 @@ export async function startZooKeeper(options: SystemOptions = {}): Promise<Clust
   const leader = (): Promise<number> => awaitLeader(name, () => Promise.all(NODES.map(leads)));
   await Promise.all(NODES.map(start));
   await leader();
+  let connecting = 0;
   return {
     name,
     clients: ['Go', 'Node.js'],
@@ -63,9 +65,11 @@ export async function startZooKeeper(options: SystemOptions = {}): Promise<Clust
     leader,
     restart: start,
     probe: async (node, key) => {
-      // Fail at once during an election, where the client would keep reconnecting.
-      await leads(node);
+      // Waiting clients reconnect every 10 ms, so more of them would only add load.
+      if (connecting >= CONNECTING_MAX) throw new Error('enough clients are waiting');
+      connecting += 1;
       const client = await connectZooKeeper(addresses.slice(node, node + 1));
+      connecting -= 1;
       await client.put(key, Buffer.from('1')).finally(() => client.close());
     },
     [Symbol.asyncDispose]: processes.stop,
