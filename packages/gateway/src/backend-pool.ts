@@ -3,8 +3,10 @@ import type { Caller } from '@raftd/transport';
 import { Backend } from './backend.js';
 import { LocalNode } from './local-node.js';
 import type { GatewayOptions } from './options.js';
+import { TurnBudget } from './turn-budget.js';
 
 const IDLE_MS = 60_000;
+const CALLS_PER_TURN = 256;
 
 interface Pooled {
   readonly backend: Backend;
@@ -17,6 +19,7 @@ export class BackendPool {
   readonly node: LocalNode;
   readonly #pooled = new Map<string, Pooled>();
   readonly #sweeper = setInterval(() => this.#closeIdle(), IDLE_MS).unref();
+  readonly #budget = new TurnBudget(CALLS_PER_TURN);
   #isClosed = false;
 
   constructor(options: GatewayOptions) {
@@ -24,6 +27,7 @@ export class BackendPool {
   }
 
   async use<T>(caller: Caller, work: (backend: Backend) => Promise<T>): Promise<T> {
+    await this.#budget.take();
     if (this.#isClosed) throw new RaftdError('SHUTTING_DOWN', 'this node is shutting down');
     let pooled = this.#pooled.get(caller.key);
     if (pooled === undefined) {

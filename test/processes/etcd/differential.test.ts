@@ -17,6 +17,7 @@ const SEEDS = Array.from(
   { length: Number(process.env['RAFTD_ETCD_SEEDS'] ?? 2) },
   (_, at) => FIRST_SEED + at,
 );
+const SEEDS_PER_STORE = 10;
 const CALLS = 1_000;
 const SOON = { ...EVENTUALLY, timeout: 30_000, interval: 10 };
 
@@ -24,7 +25,7 @@ const SOON = { ...EVENTUALLY, timeout: 30_000, interval: 10 };
 function comparable(response) {
   return JSON.parse(JSON.stringify(response), function (name, value) {
     if (['cluster_id', 'member_id', 'raft_term'].includes(name)) return value !== '0';
-    if (name === 'TTL' && Number(this.grantedTTL) > 0) return this.grantedTTL - value < 600;
+    if (name === 'TTL' && Number(this.grantedTTL) > 0) return this.grantedTTL - value < 1_200;
     return name === 'keys' || name === 'leases'
       ? value.map((item) => JSON.stringify(item)).sort()
       : value;
@@ -65,71 +66,86 @@ async function expectEqualWatches(pairs: readonly WatchPair[]) {
   }
 }
 
-test.for(SEEDS)(
-  'seed %i: random calls get the same responses as from etcd',
-  async (seed, context) => {
+/** Continues from the stores that the previous seed left. Each transport lists etcd first. */
+async function compareSeed(seed: number, transports: EtcdClient[][], before) {
+  const [[theirs]] = transports;
+  const random = new RandomCalls(seed);
+  const watches: WatchPair[] = [];
+  const errors = new Set();
+  random.revision = before.revision;
+  let { compacted } = before;
+  let hasNewWatch = false;
+  const watch = async (clients: EtcdClient[], request: object) => {
+    const streams = clients.map((client) => client.stream('Watch', { create_request: request }));
+    await expect
+      .poll(() => streams.every(({ responses }) => responses.length > 0), SOON)
+      .toBe(true);
+    watches.push({ request, streams, compacted });
+    hasNewWatch = true;
+  };
+  // etcd serves watches of past revisions on a timer, and a compaction would cancel them until
+  // then. They have been served once a later watch of the same kind has had its response.
+  const settle = async () => {
+    if (hasNewWatch && random.revision > 1) {
+      const probe = theirs.stream('Watch', {
+        create_request: { ...everything, start_revision: Math.max(1, compacted - 1) },
+      });
+      await expect.poll(() => probe.responses.length, SOON).toBeGreaterThan(1);
+      probe.close();
+      hasNewWatch = false;
+    }
+    await expectEqualWatches(watches);
+  };
+  const everything = { key: base64('\0'), range_end: base64('\0'), prev_kv: true };
+  await watch(transports[seed % 2], everything);
+  for (let call = 0; call < CALLS; call += 1) {
+    const clients = random.pick(transports);
+    const [method, request] = random.call();
+    if (method === 'Watch') {
+      await watch(clients, request);
+      continue;
+    }
+    if (method === 'Compact') await settle();
+    const [expected, actual] = await Promise.all(
+      clients.map((client) => client.call(method, request)),
+    );
+    expect(
+      comparable(actual),
+      `seed ${seed}, call ${call}: ${method} ${JSON.stringify(request)}`,
+    ).toEqual(comparable(expected));
+    if (expected.code) errors.add(expected.message);
+    else if (method === 'Compact') compacted = request.revision;
+    random.revision = Number(expected.header?.revision ?? random.revision);
+  }
+  await settle();
+  await expect
+    .poll(() => received(watches[0].streams[1], 0).at(-1).kv.mod_revision, SOON)
+    .toBe(String(random.revision));
+  for (const { streams } of watches) for (const stream of streams) stream.close();
+  expect(random.revision - before.revision).toBeGreaterThan(CALLS / 10);
+  expect(errors.size).toBeGreaterThan(6);
+  return { revision: random.revision, compacted };
+}
+
+const GROUPS = SEEDS.flatMap((_, at) =>
+  at % SEEDS_PER_STORE === 0 ? [{ seeds: SEEDS.slice(at, at + SEEDS_PER_STORE) }] : [],
+);
+
+test.for(GROUPS)(
+  'random calls get the same responses as from etcd: $seeds',
+  { timeout: 1_200_000 },
+  async ({ seeds }, context) => {
     await using etcd = await startEtcd(requireProgram(context, 'etcd'));
     await using cluster = await startCluster({ nodes: 3 });
     const follower = await followerAddress(cluster);
     using theirs = new GrpcClient(etcd.url);
     using ours = new GrpcClient(follower);
-    const transports: EtcdClient[][] = [
+    const transports = [
       [theirs, ours],
       [new JsonClient(etcd.url), new JsonClient(follower)],
     ];
-    const random = new RandomCalls(seed);
-    const watches: WatchPair[] = [];
-    const errors = new Set();
-    let compacted = 0;
-    let hasNewWatch = false;
-    const watch = async (clients: EtcdClient[], request: object) => {
-      const streams = clients.map((client) => client.stream('Watch', { create_request: request }));
-      await expect
-        .poll(() => streams.every(({ responses }) => responses.length > 0), SOON)
-        .toBe(true);
-      watches.push({ request, streams, compacted });
-      hasNewWatch = true;
-    };
-    // etcd serves watches of past revisions on a timer, and a compaction would cancel them until
-    // then. They have been served once a later watch of the same kind has had its response.
-    const settle = async () => {
-      if (hasNewWatch && random.revision > 1) {
-        const probe = theirs.stream('Watch', {
-          create_request: { ...everything, start_revision: Math.max(1, compacted - 1) },
-        });
-        await expect.poll(() => probe.responses.length, SOON).toBeGreaterThan(1);
-        probe.close();
-        hasNewWatch = false;
-      }
-      await expectEqualWatches(watches);
-    };
-    const everything = { key: base64('\0'), range_end: base64('\0'), prev_kv: true };
-    await watch(transports[seed % 2], everything);
-    for (let call = 0; call < CALLS; call += 1) {
-      const clients = random.pick(transports);
-      const [method, request] = random.call();
-      if (method === 'Watch') {
-        await watch(clients, request);
-        continue;
-      }
-      if (method === 'Compact') await settle();
-      const [expected, actual] = await Promise.all(
-        clients.map((client) => client.call(method, request)),
-      );
-      expect(comparable(actual), `call ${call}: ${method} ${JSON.stringify(request)}`).toEqual(
-        comparable(expected),
-      );
-      if (expected.code) errors.add(expected.message);
-      else if (method === 'Compact') compacted = request.revision;
-      random.revision = Number(expected.header?.revision ?? random.revision);
-    }
-    await settle();
-    await expect
-      .poll(() => received(watches[0].streams[1], 0).at(-1).kv.mod_revision, SOON)
-      .toBe(String(random.revision));
-    for (const { streams } of watches) for (const stream of streams) stream.close();
-    expect(random.revision).toBeGreaterThan(CALLS / 10);
-    expect(errors.size).toBeGreaterThan(6);
+    let store = { revision: 1, compacted: 0 };
+    for (const seed of seeds) store = await compareSeed(seed, transports, store);
   },
 );
 

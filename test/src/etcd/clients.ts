@@ -1,6 +1,7 @@
+import { once } from 'node:events';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
-import { Readable } from 'node:stream';
 import {
   Client,
   type ClientDuplexStream,
@@ -183,21 +184,21 @@ export class JsonClient implements EtcdClient {
 
   async *#post(method: string, body: string, signal: AbortSignal): AsyncGenerator<Message> {
     const path = method.startsWith('/') ? method : `/v3/${ROUTES[method]}`;
-    const response = await fetch(`http://${this.#address}${path}`, {
+    const sent = httpRequest(`http://${this.#address}${path}`, {
       method: 'POST',
       headers: this.#headers,
-      body,
       signal,
-    });
-    const input = Readable.fromWeb(response.body as never).on('error', () => undefined);
+    }).on('error', () => undefined);
+    const [input] = (await once(sent.end(body), 'response')) as [IncomingMessage];
     try {
       for await (const line of createInterface({ input }).on('error', () => undefined)) {
         const json = JSON.parse(line) as Message;
         const fields = 'result' in json ? { ...(json['result'] as Message), streamed: true } : json;
-        yield { status: response.status, ...fields };
+        yield { status: input.statusCode, ...fields };
       }
     } finally {
-      input.destroy();
+      if (input.complete) input.resume();
+      else input.destroy();
     }
   }
 }

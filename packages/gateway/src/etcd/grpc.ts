@@ -8,6 +8,7 @@ import {
 } from '@grpc/grpc-js';
 import type { BackendPool } from '../backend-pool.js';
 import { drainWaiter } from '../drain.js';
+import { repairAuthority } from './authority.js';
 import { dispatch, type Incoming } from './dispatch.js';
 import { EtcdError } from './errors.js';
 import { type Method, METHODS } from './methods.js';
@@ -18,7 +19,8 @@ type DuplexCall = ServerDuplexStream<Buffer, object>;
 
 const SERVER_OPTIONS = {
   'grpc.max_receive_message_length': 2 * 1024 * 1024,
-  'grpc.max_concurrent_streams': 10_000,
+  // Node.js parses all requests that have arrived on a connection without yielding.
+  'grpc.max_concurrent_streams': 1_000,
   // Pings detect clients that have gone without closing their connection.
   'grpc.keepalive_time_ms': 60_000,
   'grpc.enable_channelz': 0,
@@ -43,7 +45,9 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
       server.register(method.grpcPath, handler, serialize, keepBytes, 'unary');
     }
   }
-  return server.createConnectionInjector(ServerCredentials.createInsecure()).injectConnection;
+  const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
+  const streamsMax = SERVER_OPTIONS['grpc.max_concurrent_streams'];
+  return (socket) => repairAuthority(socket, streamsMax, () => injector.injectConnection(socket));
 }
 
 function onStream(pool: BackendPool, method: Method, call: DuplexCall): void {

@@ -16,7 +16,7 @@ const NO_WATCH = '-1';
 const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
 
 const WATCHES_PER_STREAM_MAX = 10_000;
-const FRAGMENT_BYTES = 1024 * 1024;
+const BATCH_BYTES = 512 * 1024;
 const PROGRESS_POLL_MS = 20;
 const PROGRESS_NOTIFY_MS = 10_000;
 
@@ -25,6 +25,15 @@ interface Watch {
   readonly request: WatchCreateRequest;
   /** Whether no event was sent since the last periodic notification. */
   isIdle: boolean;
+}
+
+/** Events of one watch that have not been sent yet. */
+interface Batch {
+  readonly id: Int64;
+  readonly watch: Watch;
+  readonly events: object[];
+  revision: number;
+  bytes: number;
 }
 
 /** Watches continue after the client has closed its side of the stream. */
@@ -43,6 +52,7 @@ class WatchSet {
   readonly #fail: (error: unknown) => void;
   readonly #watches = new Map<Int64, Watch>();
   readonly #notifier = setInterval(() => this.#notifyIdle(), PROGRESS_NOTIFY_MS);
+  #batch: Batch | undefined;
   #nextId = 0;
   #hasAllRequests = false;
   #isClosed = false;
@@ -128,33 +138,40 @@ class WatchSet {
     return String(this.#nextId - 1);
   }
 
+  /** Revisions that arrive together share a response, because each response is costly. */
   #deliver(id: Int64, watch: Watch, { revision, events }: Changes): void {
     const { filters, fragment } = watch.request;
-    let batch: object[] = [];
-    let bytes = 0;
     for (const event of events) {
       const type = EVENT_TYPES.indexOf(event.type);
       if ((event.type !== 'put' && event.type !== 'delete') || filters.includes(type)) continue;
-      if (fragment && bytes >= FRAGMENT_BYTES) {
-        this.#send(id, revision, { events: batch, fragment });
-        batch = [];
-        bytes = 0;
+      if (this.#batch?.watch !== watch) this.#flush();
+      else if (fragment && this.#batch.bytes >= BATCH_BYTES) this.#flush(true);
+      if (this.#batch === undefined) {
+        this.#batch = { id, watch, revision, events: [], bytes: 0 };
+        queueMicrotask(() => this.#flush());
       }
       const { previous } = event;
       const kv =
         event.type === 'put'
           ? keyValue(event.record)
           : { key: keyBytes(event.key), mod_revision: revision };
-      batch.push({ type, kv, prev_kv: previous && keyValue(previous) });
-      bytes +=
+      this.#batch.events.push({ type, kv, prev_kv: previous && keyValue(previous) });
+      this.#batch.bytes +=
         sizeOf(event.type === 'put' ? event.record : event) + (previous ? sizeOf(previous) : 0);
-    }
-    if (batch.length > 0) {
-      watch.isIdle = false;
+      this.#batch.revision = revision;
       this.#progressRevision = Math.max(this.#progressRevision, revision);
-      if (!this.#send(id, revision, { events: batch })) watch.feed.pauseUntil(this.#call.drained());
     }
+    if (this.#batch !== undefined && this.#batch.bytes >= BATCH_BYTES) this.#flush();
     this.#answerProgress();
+  }
+
+  #flush(fragment = false): void {
+    if (this.#batch === undefined) return;
+    const { id, watch, revision, events } = this.#batch;
+    this.#batch = undefined;
+    watch.isIdle = false;
+    if (!this.#send(id, revision, { events, fragment }))
+      watch.feed.pauseUntil(this.#call.drained());
   }
 
   #onFailed(id: Int64, error: RaftdError): void {
@@ -222,6 +239,7 @@ class WatchSet {
   }
 
   #send(id: Int64, revision: number | undefined, fields: object): boolean {
+    this.#flush();
     return this.#call.send({
       header: header(this.#call.backend.node, revision),
       watch_id: id,

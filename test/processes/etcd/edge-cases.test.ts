@@ -1,0 +1,215 @@
+import { startCluster } from '@raftd/scripts';
+import { beforeAll, expect, test } from 'vitest';
+import { base64, GrpcClient, JsonClient } from '../../src/etcd/clients.js';
+import { EVENTUALLY } from '../../src/etcd/program.js';
+import { followerAddress } from '../../src/etcd/servers.js';
+import { SharedCluster } from '../../src/index.js';
+
+const shared = new SharedCluster();
+const under = (name: string) => ({ key: base64(`${name}/`), range_end: base64(`${name}0`) });
+const key = base64('key');
+let follower: string;
+let grpc: GrpcClient;
+let json: JsonClient;
+
+beforeAll(async () => {
+  follower = await followerAddress(shared.cluster);
+  grpc = new GrpcClient(follower);
+  json = new JsonClient(follower);
+  return () => grpc[Symbol.dispose]();
+});
+
+test('malformed, oversized and browser requests change nothing', async () => {
+  const { header } = await grpc.call('Range', { key });
+  const fields = [
+    { value: 'not base64' },
+    { lease: 'x' },
+    { lease: 1.5 },
+    { lease: '9'.repeat(19) },
+    { prev_kv: 'no' },
+  ];
+  for (const field of fields) {
+    expect(await json.call('Put', { key, ...field })).toMatchObject({
+      status: 400,
+      code: 3,
+      message: expect.stringContaining(Object.keys(field)[0]),
+    });
+  }
+  for (const body of [
+    '{',
+    '[]',
+    'null',
+    `{"key":"${key}"}{}`,
+    '{"a":'.repeat(1e4),
+    ' '.repeat(4e6),
+    `"${'\\"'.repeat(1e6)}`,
+  ]) {
+    expect(await json.call('Put', body)).toMatchObject({ status: 400, code: 3 });
+  }
+  for (const request of [{ key: Buffer.alloc(4_097) }, { key, value: Buffer.alloc(2 ** 20 + 1) }]) {
+    expect(await grpc.call('Put', request)).toEqual({
+      code: 3,
+      message: 'etcdserver: request is too large',
+    });
+  }
+  expect(await grpc.call('Put', { key, value: Buffer.alloc(3e6) })).toMatchObject({ code: 8 });
+  for (const path of ['KV/Put', 'Watch/Watch', 'Lease/LeaseKeepAlive']) {
+    expect(await grpc.call(`/etcdserverpb.${path}`, Buffer.of(10, 99))).toMatchObject({ code: 13 });
+  }
+  const page = new JsonClient(follower, { origin: 'null' });
+  expect(await page.call('Put', { key })).toMatchObject({ status: 403 });
+  expect(await page.call('/v1/campaign', { election: 'e', candidate: 'c' })).toMatchObject({
+    status: 403,
+  });
+  for (const path of ['/v3/lease/grant', '/v1/campaign'])
+    expect((await fetch(`http://${follower}${path}`)).status).toBe(405);
+  expect(await grpc.call('Range', { key })).toMatchObject({
+    header: { revision: header.revision },
+  });
+});
+
+test('the longest key and the deepest transaction work', async () => {
+  const longest = { key: base64('k'.repeat(4_096)) };
+  const nested = (depth) => ({
+    success: depth === 1 ? [{ request_put: longest }] : [{ request_txn: nested(depth - 1) }],
+  });
+  expect(await json.call('Txn', nested(17))).toMatchObject({ code: 3 });
+  expect(await json.call('Txn', nested(16))).toMatchObject({ succeeded: true });
+  expect(await grpc.call('DeleteRange', longest)).toMatchObject({ deleted: '1' });
+});
+
+test('large ranges and revisions arrive whole, also for a watcher that stops reading', async () => {
+  const watch = grpc.stream('Watch', {
+    create_request: { ...under('big'), prev_kv: true, fragment: true },
+  });
+  await expect.poll(() => watch.responses, EVENTUALLY).toHaveLength(1);
+  watch.call.pause();
+  const keys = Array.from({ length: 60 }, (_, at) => base64(`big/${10 + at}`));
+  for (const each of keys) await grpc.call('Put', { key: each, value: Buffer.alloc(100_000) });
+  const { header } = await grpc.call('DeleteRange', under('big'));
+  const past = { ...under('big'), revision: header.revision - 1 };
+  const { responses } = await grpc.call('Txn', {
+    success: [past, { ...past, sort_order: 2, limit: 50 }].map((request_range) => ({
+      request_range,
+    })),
+  });
+  const ranges = responses.map(({ response_range: { kvs, more } }) => [
+    kvs.map((kv) => kv.key),
+    more,
+  ]);
+  expect(ranges).toEqual([
+    [keys, false],
+    [keys.toReversed().slice(0, 50), true],
+  ]);
+
+  const { revision } = await shared.client.put('elsewhere', '');
+  watch.call.write({ progress_request: {} });
+  watch.call.resume();
+  await expect.poll(() => watch.responses.at(-1).watch_id, EVENTUALLY).toBe('-1');
+  expect(watch.responses.at(-1).header.revision).toBe(String(revision));
+  expect(watch.responses.flatMap(({ events }) => events.map(({ kv }) => kv.key))).toEqual([
+    ...keys,
+    ...keys,
+  ]);
+  expect(watch.responses.slice(-3, -1).map(({ fragment }) => fragment)).toEqual([true, false]);
+  watch.close();
+});
+
+test('watch ids are unique in a stream, and a canceled watch gets no events', async () => {
+  const create = (watch_id) => ({ create_request: { key, watch_id } });
+  const watch = grpc.stream('Watch', create(1), create(0), create(0), create(1), {
+    cancel_request: { watch_id: 0 },
+  });
+  const ids = () => watch.responses.map(({ watch_id }) => watch_id);
+  await expect.poll(ids, EVENTUALLY).toEqual(['1', '0', '2', '-1', '0']);
+  await grpc.call('Put', { key });
+  watch.call.write({ progress_request: {} });
+  await expect.poll(() => ids().slice(5).sort(), EVENTUALLY).toEqual(['-1', '1', '2']);
+  watch.close();
+});
+
+test('a JSON watch ends when its revision is compacted', async () => {
+  const { revision } = (await grpc.call('Put', { key })).header;
+  await grpc.call('Compact', { revision });
+  const watch = json.stream('Watch', { create_request: { key, start_revision: 1 } });
+  await watch.ended;
+  expect(watch.responses).toMatchObject([
+    { created: true },
+    { canceled: true, compact_revision: revision },
+  ]);
+});
+
+test('more than 10,000 keys are deleted in batches, but not in a transaction', async () => {
+  for (let batch = 0; batch < 80; batch += 1) {
+    await grpc.call('Txn', {
+      success: Array.from({ length: 128 }, (_, at) => ({
+        request_put: { key: base64(`many/${batch}/${at}`) },
+      })),
+    });
+  }
+  expect(
+    await grpc.call('Txn', { success: [{ request_delete_range: under('many') }] }),
+  ).toMatchObject({ code: 3 });
+  expect(await grpc.call('DeleteRange', under('many'))).toMatchObject({ deleted: '10240' });
+});
+
+test('a waiter that disconnects or loses its lease does not get the lock', async () => {
+  const name = base64('lock');
+  const waiters = (count) =>
+    expect
+      .poll(() => grpc.call('Range', under('lock')), EVENTUALLY)
+      .toMatchObject({ count: String(count + 1) });
+  const held = await json.call('/v3/lock/lock', { name });
+  const { ID } = await grpc.call('LeaseGrant', { TTL: 600 });
+  const revoked = json.call('/v3/lock/lock', { name, lease: ID });
+  const leaving = [
+    json.stream('/v3/lock/lock', { name }),
+    grpc.stream('/v3lockpb.Lock/Lock', Buffer.from('\n\x04lock')),
+  ];
+  leaving[1].call.end();
+  await waiters(3);
+  for (const stream of leaving) stream.close();
+  await waiters(1);
+  await grpc.call('LeaseRevoke', { ID });
+  await json.call('/v3/lock/unlock', { key: held.key });
+  expect(await revoked).toMatchObject({ code: 5 });
+});
+
+test('bound prefixes and native leases are protected', async () => {
+  await shared.raftctl(['election', 'bind', 'owner', 'bound/']);
+  expect(await grpc.call('Put', { key: base64('bound/a') })).toMatchObject({ code: 9 });
+  expect(await grpc.call('DeleteRange', under('bound'))).toMatchObject({ code: 9 });
+  await using lease = await shared.client.lease({ ttlMs: 600_000 });
+  await shared.client.put('key', '', { lease });
+  const [{ lease: ID }] = (await grpc.call('Range', { key })).kvs;
+  expect(ID).not.toBe('0');
+  expect(await grpc.call('LeaseRevoke', { ID })).toMatchObject({ code: 5 });
+});
+
+test('the state quota refuses puts until keys are deleted', async () => {
+  await using cluster = await startCluster({ nodes: 1, flags: ['--state-quota', '4MiB'] });
+  using client = new GrpcClient(cluster.address('n1'));
+  const put = (at, prev_kv) =>
+    client.call('Put', { key: base64(`q/${at}`), value: Buffer.alloc(1e6), prev_kv });
+  for (const at of [1, 2, 3, 4]) await put(at, false);
+  for (const prev_kv of [false, true])
+    expect(await put(5, prev_kv)).toEqual({
+      code: 8,
+      message: 'etcdserver: mvcc: database space exceeded',
+    });
+  await client.call('DeleteRange', under('q'));
+  expect(await put(5, true)).toHaveProperty('header');
+});
+
+test('--no-etcd-api leaves only /v1', async () => {
+  await using cluster = await startCluster({ nodes: 1, flags: ['--no-etcd-api'] });
+  const address = cluster.address('n1');
+  using client = new GrpcClient(address);
+  expect(await client.call('Put', { key })).toHaveProperty('code');
+  expect((await fetch(`http://${address}/v3/kv/put`, { method: 'POST' })).status).toBe(404);
+  expect(await new JsonClient(address).call('/v1/read', { key: 'key' })).toEqual({
+    status: 200,
+    value: null,
+    revision: 0,
+  });
+});
