@@ -2,7 +2,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftdError } from '@raftd/client';
 import {
   ClientCore,
-  command,
   DEFAULT_CORE_OPTIONS,
   Endpoints,
   query,
@@ -64,17 +63,18 @@ export class Backend {
     asked: ClientCommand,
   ): Promise<Result<CommandResult, T>> {
     const lane = WRITES.has(asked.type) ? 'data' : 'control';
-    const options = { vital: asked.type === 'lease-renew' };
+    const vital = asked.type === 'lease-renew';
     for (let retries = 0; ; retries += 1) {
       try {
-        return this.#seen(
-          await command(
-            this.core.requests,
-            type,
+        // `submit` would copy the options, which takes a few percent of a put's CPU time.
+        const answer = await new Promise<{ readonly type: string }>((resolve, reject) => {
+          this.core.requests.start(
             { type: 'command', lane, command: asked },
-            options,
-          ),
-        );
+            { vital, resolve, reject },
+          );
+        });
+        if (answer.type !== type) throw new Error(`unexpected reply to ${asked.type}`);
+        return this.#seen(answer as Result<CommandResult, T>);
       } catch (error) {
         const isEarly = hasCode(error, 'FEATURE_UNAVAILABLE') && error.class === 'rejected';
         if (!isEarly || retries === LEVEL_RETRIES) throw error;

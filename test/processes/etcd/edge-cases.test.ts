@@ -124,7 +124,15 @@ test('watch ids are unique in a stream, and a canceled watch gets no events', as
   await expect.poll(ids, EVENTUALLY).toEqual(['1', '0', '2', '-1', '0']);
   await grpc.call('Put', { key });
   watch.call.write({ progress_request: {} });
-  await expect.poll(() => ids().slice(5).sort(), EVENTUALLY).toEqual(['-1', '1', '2']);
+  await expect
+    .poll(
+      () =>
+        ids()
+          .slice(5)
+          .sort((a, b) => a - b),
+      EVENTUALLY,
+    )
+    .toEqual(['-1', '1', '2']);
   watch.close();
 });
 
