@@ -14,6 +14,11 @@ const LAYERS = {
   client: { values: ['protocol', 'transport'] },
   fencing: {},
   gateway: { values: ['coordinator', 'protocol', 'transport', 'client'] },
+  dashboard: { libraries: ['preact'] },
+  monitor: {
+    types: ['protocol', 'server'],
+    values: ['raft', 'coordinator', 'transport', 'dashboard'],
+  },
   testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
   cli: {
     values: [
@@ -23,6 +28,7 @@ const LAYERS = {
       'storage',
       'transport',
       'server',
+      'monitor',
       'client',
       'fencing',
       'gateway',
@@ -67,7 +73,8 @@ export default {
     ),
     forbid(
       'library-not-installed-for-users',
-      { path: '^packages/[^/]+/src/' },
+      // Browser code is bundled with its libraries.
+      { path: '^packages/[^/]+/src/', pathNot: '\\.tsx$' },
       {
         path: 'node_modules/',
         dependencyTypesNot: ['npm', 'npm-peer', 'type-only', 'type-import'],

@@ -39,7 +39,7 @@ const TEST_TITLE = /^\s*((test|it|describe)(\.\w+)?\(|\)\()?['"`].*, (async )?\(
 export default tseslint.config(
   { ignores: ['**/dist/**', '**/node_modules/**', '**/*.js', '**/*.mjs', 'coverage/**'] },
   {
-    files: ['**/*.ts'],
+    files: ['**/*.{ts,tsx}'],
     plugins: { '@typescript-eslint': tseslint.plugin, '@stylistic': stylistic, vitest },
     languageOptions: {
       parser: tseslint.parser,
@@ -74,6 +74,10 @@ export default tseslint.config(
       'vitest/no-disabled-tests': 'error',
       'vitest/warn-todo': 'error',
     },
+  },
+  {
+    files: ['**/*.tsx'],
+    languageOptions: { parserOptions: { project: ['./packages/dashboard/tsconfig.json'] } },
   },
   { files: ['*.config.ts'], rules: { 'no-restricted-syntax': 'off' } },
   {

@@ -82,6 +82,7 @@ function compileSources(installStamp) {
   for (const project of projects) {
     hashFile(hash, join(project, 'tsconfig.json'));
     hashTimes(hash, join(project, 'src'));
+    hashTimes(hash, join(project, 'deploy'));
   }
   const stamp = hash.digest('hex');
   const complete = projects.every((project) => existsSync(join(project, 'dist', '.tsbuildinfo')));

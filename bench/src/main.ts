@@ -10,6 +10,7 @@ import { KILL, measureFailover, STOP, withClient } from './failover.js';
 import { measureFencing } from './fencing.js';
 import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
+import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
 import { tablesOf, writeDocument } from './report/document.js';
 import { Figures } from './report/figures.js';
 import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
@@ -34,6 +35,8 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   elections: () => measureElections(context, positive('elections')),
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
+  'monitoring-cost': () => measureMonitoringCost(context),
+  'monitoring-scale': () => measureMonitoringScale(context, positive('elections')),
   growth: () => measureGrowth({ puts: positive('puts'), keys: positive('keys'), say }),
   queue: () => measureHandOvers(flags.waiting.split(',').map(Number), 50, say),
   startup,

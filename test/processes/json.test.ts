@@ -12,6 +12,8 @@ type Arguments = readonly string[];
 /** What each command is called with, one after the other. */
 const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> = {
   status: () => [],
+  doctor: () => [],
+  completion: () => ['bash'],
   put: () => ['key', 'value'],
   get: () => ['key'],
   range: () => [],

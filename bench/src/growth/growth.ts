@@ -70,7 +70,7 @@ export async function measureGrowth(options: GrowthOptions): Promise<GrowthSumma
   }
 }
 
-function delaysWrapper(id: string): readonly string[] {
+export function delaysWrapper(id: string): readonly string[] {
   const file = `BENCH_LOOP_DELAYS=${delaysFile(id)}`;
   return ['env', `NODE_OPTIONS=--import=${LOOP_DELAYS}`, file];
 }
@@ -78,7 +78,7 @@ function delaysWrapper(id: string): readonly string[] {
 const delaysFile = (id: string): string => join('/tmp', `bench-loop-${process.pid}-${id}`);
 
 /** Those since the last call. */
-async function loopDelays(cluster: LocalCluster, id: string): Promise<LoopDelays> {
+export async function loopDelays(cluster: LocalCluster, id: string): Promise<LoopDelays> {
   const file = delaysFile(id);
   await rm(file, { force: true });
   cluster.node(id).kill('SIGUSR2');

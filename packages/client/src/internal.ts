@@ -15,3 +15,4 @@ export { ClientCore } from './core.js';
 export { DEFAULT_CORE_OPTIONS } from './core-options.js';
 export { realPorts } from './real-ports.js';
 export { type WatchHost, WatchStream } from './watches/watch-stream.js';
+export { authFrom, tlsFrom } from './security/environment.js';

@@ -32,6 +32,7 @@ export type {
   SystemCommand,
 } from './commands/commands.js';
 export type { Carried } from './state/entry.js';
+export type { Election, Lease, State } from './state/state.js';
 export type { ChangeEvent, Changes, EndReason } from './commands/events.js';
 export type {
   CampaignState,

@@ -276,6 +276,11 @@ export class Coordinator {
     return this.#state.leases.size > 0;
   }
 
+  /** For monitoring. Callers must not modify it, or keep it across a restore. */
+  get state(): Readonly<State> {
+    return this.#state;
+  }
+
   get revision(): Revision {
     return this.#state.revision;
   }

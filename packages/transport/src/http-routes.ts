@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { chooseSubprotocol, SUBPROTOCOLS } from '@raftd/protocol';
+import type { HttpRoute } from './gateway.js';
 
 export function pathOf(request: IncomingMessage): string {
   const url = request.url ?? '/';
@@ -55,6 +56,23 @@ export function answerHttp(
   if (path !== '/health') return send(status, reason ?? 'ok');
   const health = JSON.stringify({ health: String(reason === undefined), reason: reason ?? '' });
   send(status, health, { 'content-type': 'application/json' });
+}
+
+/** Serves `/readyz?verbose`. Each check is the reason why it fails, or undefined if it passes. */
+export function verboseReadiness(
+  read: () => Readonly<Record<string, string | undefined>>,
+): HttpRoute {
+  return (request, response) => {
+    if (!/^\/readyz\?(.*&)?verbose($|[=&])/.test(request.url ?? '')) return false;
+    const checks = Object.entries(read());
+    const isReady = checks.every(([, reason]) => reason === undefined);
+    const lines = checks.map(([name, reason]) =>
+      reason === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${reason}\n`,
+    );
+    response.writeHead(isReady ? 200 : 503, { 'content-type': 'text/plain; charset=utf-8' });
+    response.end(`${lines.join('')}${isReady ? 'ok' : 'not ready'}\n`);
+    return true;
+  };
 }
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {

@@ -26,3 +26,5 @@ export type { LoadedCertificates, Pems, TlsSources } from './tls/certificates.js
 export { CertificateError, isSamePems, loadCertificates, readPems } from './tls/certificates.js';
 export { commonName, isServerCertificate, NODE_UNIT, remoteOf } from './tls/identity.js';
 export { TlsDialer } from './tls/tls-dialer.js';
+export { browserRefusal, hostOf } from './browser-check.js';
+export { verboseReadiness } from './http-routes.js';

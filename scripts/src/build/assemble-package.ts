@@ -11,7 +11,7 @@ import { dirname, join, relative } from 'node:path';
 import { type Packages, readPackages } from './manifests.js';
 
 const MODULE = /\.(js|d\.ts)$/;
-const BUNDLE = /\.(cjs|LICENSES\.txt)$/;
+const BUNDLE = /\.(cjs|LICENSES\.txt)$|^assets\//;
 const WORKSPACE_IMPORT = /(?<=\b(?:from |import |import\()['"])@raftd\/([\w-]+)([\w/-]*)/g;
 const COMMENT = /^\s*(\/\/|\/\*|\* )/;
 
@@ -23,6 +23,11 @@ const COMMENT = /^\s*(\/\/|\/\*|\* )/;
 export function assemblePackage(root: string): void {
   const packages = readPackages(root);
   rmSync(join(root, 'dist'), { recursive: true, force: true });
+  cpSync(join(root, 'packages/cli/deploy'), join(root, 'dist/cli/deploy'), {
+    recursive: true,
+    // Certificates and archives that a user has put beside the Dockerfile.
+    filter: (path) => !/\/tls$|\.(tgz|key)$/.test(path),
+  });
   for (const [name, { version, sideEffects, bin }] of packages) {
     const from = join(root, 'packages', name);
     const to = join(root, 'dist', name);
@@ -30,7 +35,7 @@ export function assemblePackage(root: string): void {
     if (bin !== undefined) cpSync(join(from, 'bin'), join(to, 'bin'), { recursive: true });
     for (const file of readdirSync(join(from, 'dist'), { recursive: true, encoding: 'utf8' })) {
       if (BUNDLE.test(file)) cpSync(join(from, 'dist', file), join(to, 'dist', file));
-      if (!MODULE.test(file) || isStale(from, file)) continue;
+      if (BUNDLE.test(file) || !MODULE.test(file) || isStale(from, file)) continue;
       const text = readFileSync(join(from, 'dist', file), 'utf8');
       write(join(to, 'dist', file), relocate(text, join(name, 'dist', file), packages));
     }

@@ -38,6 +38,8 @@ export const EXAMPLES: readonly string[] = [
   'raftctl member remove n3',
   'raftctl member promote n4',
   'raftctl leader transfer --to n2',
+  'raftctl doctor',
+  'raftctl completion bash',
   'raftctl cert init --peers n1=a:7400,n2=b:7400,n3=c:7400 --out certs',
   'raftctl cert node n4 10.0.0.4 --out certs',
   'raftctl cert client billing --out certs',

@@ -3,6 +3,8 @@ import { Command, Option } from 'commander';
 import { normalizeEndpoints } from '../addresses.js';
 import { repeatedWarning, watchRepeatedFlags } from '../repeated-flags.js';
 import { addCheckCommand } from './check-command.js';
+import { addCompletionCommand } from './completion-command.js';
+import { addDoctorCommand } from './doctor/doctor-command.js';
 import { addCronCommand } from './elect/cron-command.js';
 import { addElectCommand } from './elect/elect-command.js';
 import { addLockCommand } from './elect/lock-command.js';
@@ -68,6 +70,8 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   addSnapshotCommands(command, globals);
   addImportCommand(command, globals);
   addCheckCommand(command, globals);
+  addDoctorCommand(command, globals);
+  addCompletionCommand(command, globals);
   command
     .command('version')
     .description('print the version of raftctl (also -V, --version)')

@@ -1,8 +1,10 @@
-import type { NodeReport } from '@raftd/client';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClusterStatus, NodeReport } from '@raftd/client';
 import type { Command } from 'commander';
 
 import type { Cell } from './table.js';
-import { type GlobalOptions, withSession } from './session.js';
+import type { Output } from './output.js';
+import { type GlobalOptions, withSession, withStream } from './session.js';
 import { EXIT } from '../exit-codes.js';
 import { shownSize } from '../size.js';
 import { ExitError } from './exit.js';
@@ -11,8 +13,14 @@ export function addStatusCommand(program: Command, globals: () => GlobalOptions)
   program
     .command('status')
     .description('show the state of every node; exit code 5 if there is no leader')
-    .action(() => status({ ...globals(), explainsWait: true }));
+    .option('-w, --watch', 'repeat every second until interrupted')
+    .action((options: { readonly watch?: true }) =>
+      (options.watch ? watch : status)({ ...globals(), explainsWait: true }),
+    );
 }
+
+const WATCH_EVERY_MS = 1_000;
+const CLEAR_SCREEN = '\x1b[H\x1b[J';
 
 const HEADINGS = [
   'NODE',
@@ -32,14 +40,31 @@ const HEADINGS = [
 
 function status(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
-    const { cluster, leader, nodes } = await client.status();
-    await output.rows(
-      { cluster: cluster ?? null, leader: leader ?? null, nodes: nodes.map(jsonNode) },
-      HEADINGS,
-      nodes.map(rowOf),
-    );
-    if (leader === undefined) throw new ExitError(EXIT.unavailable, 'the cluster has no leader');
+    const found = await client.status();
+    await print(output, found);
+    if (found.leader !== undefined) return;
+    throw new ExitError(EXIT.unavailable, 'the cluster has no leader');
   });
+}
+
+function watch(globals: GlobalOptions): Promise<void> {
+  const { stdout } = globals;
+  return withStream(globals, async ({ client, output, signal }) => {
+    for (;;) {
+      const found = await client.status({ signal });
+      if (globals.output === 'table') {
+        await stdout.write(stdout.isTTY ? CLEAR_SCREEN : '\n', signal);
+        await output.value(null, `${new Date().toISOString()}  leader: ${found.leader ?? 'none'}`);
+      }
+      await print(output, found);
+      await sleep(WATCH_EVERY_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
+    }
+  });
+}
+
+function print(output: Output, { cluster, leader, nodes }: ClusterStatus): Promise<void> {
+  const json = { cluster: cluster ?? null, leader: leader ?? null, nodes: nodes.map(jsonNode) };
+  return output.rows(json, HEADINGS, nodes.map(rowOf));
 }
 
 function jsonNode(node: NodeReport): object {

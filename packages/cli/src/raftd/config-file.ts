@@ -38,11 +38,12 @@ export function readConfigFile(path: string, source: string): ConfigFile {
   return { path, values, repeated };
 }
 
-/** `peers` and `join` may also be a list, or a map from id to address. */
+/** A comma-separated setting may also be a list, or a map from id to address. */
 function textOf(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
-  if (key === 'etcd-api' && typeof value === 'boolean') return String(value);
-  if ((key !== 'peers' && key !== 'join') || typeof value !== 'object' || !value) return undefined;
+  if (['etcd-api', 'monitoring'].includes(key) && typeof value === 'boolean') return String(value);
+  if (!['peers', 'join', 'http-hosts'].includes(key) || typeof value !== 'object' || !value)
+    return undefined;
   const entries = Object.entries(value);
   if (entries.some(([, item]) => typeof item !== 'string')) return undefined;
   return (Array.isArray(value) ? value : entries.map((entry) => entry.join('='))).join(',');

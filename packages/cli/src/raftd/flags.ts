@@ -7,6 +7,7 @@ import { UsageError } from '../usage-error.js';
 export interface Flags {
   readonly values: RawSettings;
   readonly config: string | undefined;
+  readonly checkConfig?: boolean;
   readonly repair: Repair;
   /** Names of the flags that were given with different values. */
   readonly repeated: readonly string[];
@@ -68,6 +69,9 @@ export function makeCommand(version: string): Command {
     .option('--tls-key <file>', 'private key of that certificate')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
     .option('--tls-mode <mode>', 'required (default), or optional while moving a cluster to TLS')
+    .option('--monitoring <mode>', 'serve /metrics, /status and the dashboard: on (default) or off')
+    .option('--http-hosts <list>', 'further host names at which to serve them without TLS')
+    .option('--check-config', 'validate and print the settings, then exit')
     .option('--config <file>', 'read settings from a YAML or JSON file')
     .option('--log-level <level>', 'trace, debug, info (default), warn, error, fatal, silent')
     .addHelpText('after', HELP)
@@ -104,6 +108,7 @@ export function parseFlags(args: readonly string[], version: string): Flags {
   return {
     values,
     config: options['config']?.toString(),
+    checkConfig: 'checkConfig' in options,
     repair: { rejoin, forceNewCluster, fenceAbove },
     repeated: [...repeated],
   };

@@ -2,12 +2,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { createApis } from '@raftd/gateway';
+import type { Monitor } from '@raftd/monitor';
 import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
 import {
   createServer,
   type Logger,
   NodeFault,
   type PeerTransport,
+  type Ports,
   type Server,
 } from '@raftd/server';
 import { type LoadedStore, StorageError } from '@raftd/storage';
@@ -27,6 +29,7 @@ import { type EnteredCluster, enterCluster } from './enter-cluster.js';
 import { warnIfUnsecured } from './exposure.js';
 import { createGateway } from './gateway.js';
 import { ListenFailure } from './listen-failure.js';
+import { createMonitor, startMonitoring } from './monitoring.js';
 import type { NodeCertificates } from './node-certificates.js';
 import { limitsFor, type NodeLimits, readResources } from './resources.js';
 import type { RaftdSettings } from './settings.js';
@@ -36,6 +39,8 @@ import { clusterHash, systemClock, systemRandom, systemTimers } from '../system.
 /** At boot, the listen address or its DNS name may appear after raftd has started. */
 const LISTEN_RETRY_FOR_MS = 30_000;
 const LISTEN_RETRY_EVERY_MS = 250;
+
+const CODECS = { codec: commandCodec, snapshotCodec };
 
 export interface NodeContext {
   readonly log: Logger;
@@ -47,6 +52,7 @@ export interface NodeContext {
 
 interface LimitedContext extends NodeContext {
   readonly limits: NodeLimits;
+  readonly monitor: Monitor | undefined;
 }
 
 export interface RunningNode {
@@ -60,9 +66,10 @@ export async function startNode(
   context: NodeContext,
 ): Promise<RunningNode> {
   const limits = chooseLimits(settings, context.log);
+  const monitor = await createMonitor(settings, CODECS);
   const entered = await enterCluster(settings, context.log);
   try {
-    return await assemble(settings, { ...context, limits }, entered);
+    return await assemble(settings, { ...context, limits, monitor }, entered);
   } catch (error) {
     await closeStorage(entered.store);
     throw error;
@@ -74,7 +81,7 @@ async function assemble(
   context: LimitedContext,
   entered: EnteredCluster,
 ): Promise<RunningNode> {
-  const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
+  const machine = context.monitor?.machine ?? new Coordinator(CODECS);
   const isMember = (id: string): boolean =>
     [...server.status().members, ...settings.peers, ...entered.joined].some((one) => one.id === id);
   // The three components refer to each other. None sends anything before it is started.
@@ -101,7 +108,10 @@ async function assemble(
     status: () => server.status(),
   });
   const listener = makeListener(settings, context, server, {
-    routes: [apis.route],
+    routes: [
+      apis.route,
+      ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
+    ],
     http2: apis.http2,
     tls: certificates && { pems: () => certificates.current.pems, optional, isMember },
   });
@@ -112,6 +122,7 @@ async function assemble(
   network.start();
   return {
     stop: async () => {
+      context.monitor?.stop();
       await closed((done) => server.stop(done));
       await apis.close();
       await Promise.all([
@@ -131,6 +142,7 @@ function makeServer(
   peers: PeerTransport,
 ): Server {
   const { store, loaded, identity, members } = entered;
+  const observed = (ports: Ports): Ports => context.monitor?.observePorts(ports) ?? ports;
   return createServer(
     {
       id: settings.id,
@@ -154,7 +166,7 @@ function makeServer(
       limits: context.limits.server,
       requiresTls: settings.tls?.optional === false,
     },
-    {
+    observed({
       clock: systemClock,
       timers: systemTimers,
       random: systemRandom,
@@ -171,7 +183,7 @@ function makeServer(
           context.fatal(error);
         }
       },
-    },
+    }),
   );
 }
 
@@ -249,7 +261,7 @@ function makeListener(
     port: settings.listen.port,
     limits: DEFAULT_WIRE_LIMITS,
     settings: context.limits.transport,
-    peer: server.peerHandlers,
+    peer: context.monitor?.observePeers(server.peerHandlers) ?? server.peerHandlers,
     client: (connection) => server.acceptClient(connection),
     notReady: () => server.notReady(),
     timers: systemTimers,

@@ -28,6 +28,11 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
   process.stdout.on('error', () => undefined);
   const flags = parseFlags(process.argv.slice(2), version);
   const { settings, warnings } = loadSettings(flags, process.env);
+  if (flags.checkConfig) {
+    const { checkConfig } = await import('./check-config.js');
+    process.stdout.write(checkConfig({ settings, warnings }));
+    return;
+  }
   const certificates = settings.tls && new NodeCertificates(settings.id, settings.tls);
   const log = makeLogger(settings, output);
   if (certificates !== undefined) {

@@ -17,6 +17,8 @@ export const KEYS = [
   'tls-key',
   'tls-ca',
   'tls-mode',
+  'monitoring',
+  'http-hosts',
   'log-level',
 ] as const;
 

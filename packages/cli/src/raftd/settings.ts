@@ -46,6 +46,10 @@ export interface RaftdSettings {
   /** Default: true. */
   readonly etcdApi?: boolean | undefined;
   readonly tls?: TlsSettings | undefined;
+  /** Default: true. */
+  readonly monitoring?: boolean | undefined;
+  /** Further host names that unencrypted HTTP requests may use. */
+  readonly httpHosts?: readonly string[] | undefined;
   readonly logLevel: LogLevel;
 }
 
@@ -114,6 +118,13 @@ const schema = z.object({
   'tls-mode': keyword
     .pipe(z.enum(['required', 'optional'], { error: 'is neither required nor optional' }))
     .optional(),
+  monitoring: keyword.pipe(z.stringbool({ error: 'is neither on nor off' })).optional(),
+  'http-hosts': keyword
+    .transform((text) => text.split(/[\s,]+/).filter(Boolean))
+    .refine((hosts) => hosts.every((host) => /^(\*|(\*\.)?[\w.-]+(:\d+)?)$/.test(host)), {
+      error: 'is not a list of host names, such as raftd.example.com,*.internal',
+    })
+    .optional(),
   'log-level': keyword
     .pipe(
       z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
@@ -161,6 +172,8 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     stateQuotaBytes: data['state-quota'],
     etcdApi: data['etcd-api'],
     tls: tlsSettings(sourced, data['tls-mode'] === 'optional'),
+    monitoring: data.monitoring,
+    httpHosts: data['http-hosts'],
     logLevel: data['log-level'],
   };
   checkTimes(settings);

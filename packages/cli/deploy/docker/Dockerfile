@@ -1,0 +1,11 @@
+# Put the archive that `npm pack` makes into this directory first.
+FROM node:22-bookworm-slim
+COPY raftd-*.tgz /tmp/raftd.tgz
+RUN npm install --global --ignore-scripts /tmp/raftd.tgz \
+  && npm cache clean --force \
+  && install -d -o 1000 -g 1000 /var/lib/raftd
+USER 1000:1000
+ENV RAFTD_DATA_DIR=/var/lib/raftd/data
+VOLUME /var/lib/raftd
+EXPOSE 7400
+ENTRYPOINT ["raftd"]

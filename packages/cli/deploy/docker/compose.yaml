@@ -1,0 +1,61 @@
+# Three nodes with TLS. Create the certificates first, and let user 1000 read them:
+#   raftctl cert init --peers n1=raftd-1:7400,n2=raftd-2:7400,n3=raftd-3:7400 --out tls
+x-node: &node
+  build: .
+  restart: unless-stopped
+  read_only: true
+  cap_drop: [ALL]
+  stop_grace_period: 15s
+  ulimits:
+    nofile: 65536
+  environment:
+    RAFTD_PEERS: n1=raftd-1:7400,n2=raftd-2:7400,n3=raftd-3:7400
+    RAFTD_LISTEN: 0.0.0.0:7400
+    RAFTD_TLS_CA: /etc/raftd/tls/ca.crt
+    RAFTD_TLS_CERT: /etc/raftd/tls/node.crt
+    RAFTD_TLS_KEY: /etc/raftd/tls/node.key
+  healthcheck:
+    test:
+      - CMD
+      - node
+      - -e
+      - >-
+        https.get('https://127.0.0.1:7400/readyz', { ca: fs.readFileSync(process.env.RAFTD_TLS_CA) },
+        ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))
+    interval: 10s
+    timeout: 5s
+    start_period: 60s
+
+services:
+  raftd-1:
+    <<: *node
+    command: [--id, n1]
+    ports: ["127.0.0.1:7401:7400"]
+    volumes:
+      - n1:/var/lib/raftd
+      - ./tls/ca.crt:/etc/raftd/tls/ca.crt:ro
+      - ./tls/n1.crt:/etc/raftd/tls/node.crt:ro
+      - ./tls/n1.key:/etc/raftd/tls/node.key:ro
+  raftd-2:
+    <<: *node
+    command: [--id, n2]
+    ports: ["127.0.0.1:7402:7400"]
+    volumes:
+      - n2:/var/lib/raftd
+      - ./tls/ca.crt:/etc/raftd/tls/ca.crt:ro
+      - ./tls/n2.crt:/etc/raftd/tls/node.crt:ro
+      - ./tls/n2.key:/etc/raftd/tls/node.key:ro
+  raftd-3:
+    <<: *node
+    command: [--id, n3]
+    ports: ["127.0.0.1:7403:7400"]
+    volumes:
+      - n3:/var/lib/raftd
+      - ./tls/ca.crt:/etc/raftd/tls/ca.crt:ro
+      - ./tls/n3.crt:/etc/raftd/tls/node.crt:ro
+      - ./tls/n3.key:/etc/raftd/tls/node.key:ro
+
+volumes:
+  n1:
+  n2:
+  n3:

@@ -1,0 +1,210 @@
+# promtool test rules alerts.test.yaml
+# In each test the cluster is healthy for 20 minutes, and then one fault starts.
+rule_files: [alerts.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'up{job="raftd",instance="a"}'
+        values: 1x41
+      - series: 'raftd_has_leader{job="raftd",instance="a"}'
+        values: 1x20 0x20
+    alert_rule_test:
+      - { alertname: RaftdQuorumLost, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdQuorumLost
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: raftd }
+            exp_annotations:
+              summary: No node of raftd has a Raft leader.
+              runbook_url: docs/runbook.md#raftdquorumlost
+  - interval: 1m
+    input_series:
+      - series: 'up{job="raftd",instance="a"}'
+        values: 1x20 0x20
+    alert_rule_test:
+      - { alertname: RaftdNodeDown, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdNodeDown
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a }
+            exp_annotations:
+              summary: a cannot be scraped.
+              runbook_url: docs/runbook.md#raftdnodedown
+  - interval: 1m
+    input_series:
+      - series: 'raftd_ready{job="raftd",instance="a"}'
+        values: 1x20 0x20
+    alert_rule_test:
+      - { alertname: RaftdNodeNotReady, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdNodeNotReady
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a }
+            exp_annotations:
+              summary: a has no leader or is catching up.
+              runbook_url: docs/runbook.md#raftdnodenotready
+  - interval: 1m
+    input_series:
+      - series: 'raftd_failure_tolerance{job="raftd",instance="a"}'
+        values: 1x20 0x20
+      - series: 'raftd_voters{job="raftd",instance="a"}'
+        values: 3x41
+    alert_rule_test:
+      - { alertname: RaftdNoFailureTolerance, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdNoFailureTolerance
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: raftd }
+            exp_annotations:
+              summary: One more node failure stops raftd.
+              runbook_url: docs/runbook.md#raftdnofailuretolerance
+  - interval: 1m
+    input_series:
+      - series: 'raftd_peer_lag_entries{job="raftd",instance="a",peer="n2"}'
+        values: 5x20 20000x20
+      - series: 'raftd_peer_up{job="raftd",instance="a",peer="n2"}'
+        values: 1x41
+    alert_rule_test:
+      - { alertname: RaftdFollowerLagging, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdFollowerLagging
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a, peer: n2 }
+            exp_annotations:
+              summary: n2 is far behind the leader.
+              runbook_url: docs/runbook.md#raftdfollowerlagging
+  - interval: 1m
+    input_series:
+      - series: 'raftd_leader_changes_total{job="raftd",instance="a"}'
+        values: 0x10 1x9 1+1x20
+    alert_rule_test:
+      - { alertname: RaftdFrequentLeaderChanges, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdFrequentLeaderChanges
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd }
+            exp_annotations:
+              summary: The Raft leader of raftd changes often.
+              runbook_url: docs/runbook.md#raftdfrequentleaderchanges
+  - interval: 1m
+    input_series:
+      - series: 'raftd_fsync_duration_seconds_bucket{job="raftd",instance="a",le="0.008"}'
+        values: 0+60x20 1200x20
+      - series: 'raftd_fsync_duration_seconds_bucket{job="raftd",instance="a",le="0.512"}'
+        values: 0+60x41
+      - series: 'raftd_fsync_duration_seconds_bucket{job="raftd",instance="a",le="+Inf"}'
+        values: 0+60x41
+    alert_rule_test:
+      - { alertname: RaftdSlowFsync, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdSlowFsync
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a }
+            exp_annotations:
+              summary: Log writes on a take more than 100 ms.
+              runbook_url: docs/runbook.md#raftdslowfsync
+  - interval: 1m
+    input_series:
+      - series: 'raftd_peer_round_trip_seconds_bucket{job="raftd",instance="a",peer="n2",le="0.008"}'
+        values: 0+60x20 1200x20
+      - series: 'raftd_peer_round_trip_seconds_bucket{job="raftd",instance="a",peer="n2",le="0.512"}'
+        values: 0+60x41
+      - series: 'raftd_peer_round_trip_seconds_bucket{job="raftd",instance="a",peer="n2",le="+Inf"}'
+        values: 0+60x41
+    alert_rule_test:
+      - { alertname: RaftdSlowPeer, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdSlowPeer
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, peer: n2 }
+            exp_annotations:
+              summary: Heartbeats to n2 take more than 150 ms.
+              runbook_url: docs/runbook.md#raftdslowpeer
+  - interval: 1m
+    input_series:
+      - series: 'raftd_event_loop_delay_seconds_bucket{job="raftd",instance="a",le="0.008"}'
+        values: 0+60x20 1200x20
+      - series: 'raftd_event_loop_delay_seconds_bucket{job="raftd",instance="a",le="0.512"}'
+        values: 0+60x41
+      - series: 'raftd_event_loop_delay_seconds_bucket{job="raftd",instance="a",le="+Inf"}'
+        values: 0+60x41
+    alert_rule_test:
+      - { alertname: RaftdEventLoopDelay, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdEventLoopDelay
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a }
+            exp_annotations:
+              summary: a stalls for more than 100 ms.
+              runbook_url: docs/runbook.md#raftdeventloopdelay
+  - interval: 1m
+    input_series:
+      - series: 'raftd_quota_used_bytes{job="raftd",instance="a"}'
+        values: 79x20 81x20
+      - series: 'raftd_quota_bytes{job="raftd",instance="a"}'
+        values: 100x41
+    alert_rule_test:
+      - { alertname: RaftdQuotaNearlyFull, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdQuotaNearlyFull
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd }
+            exp_annotations:
+              summary: raftd uses more than 80% of its state quota.
+              runbook_url: docs/runbook.md#raftdquotanearlyfull
+  - interval: 1m
+    input_series:
+      - series: 'raftd_disk_free_bytes{job="raftd",instance="a"}'
+        values: 2000000000x20 1000000000x20
+      - series: 'raftd_quota_used_bytes{job="raftd",instance="a"}'
+        values: 100x41
+    alert_rule_test:
+      - { alertname: RaftdDiskNearlyFull, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdDiskNearlyFull
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: raftd, instance: a }
+            exp_annotations:
+              summary: a is running out of disk space.
+              runbook_url: docs/runbook.md#raftddisknearlyfull
+  - interval: 1m
+    input_series:
+      - series: 'raftd_certificate_expiry_time_seconds{job="raftd",instance="a"}'
+        values: 2593260x41
+    alert_rule_test:
+      - { alertname: RaftdCertificateExpiring, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdCertificateExpiring
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a }
+            exp_annotations:
+              summary: The certificate of a expires within 30 days.
+              runbook_url: docs/runbook.md#raftdcertificateexpiring
+  - interval: 1m
+    input_series:
+      - series: 'raftd_fencing_rejections_total{job="raftd",instance="a"}'
+        values: 0x35 1x5
+    alert_rule_test:
+      - { alertname: RaftdStaleWritesRefused, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdStaleWritesRefused
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: info, job: raftd }
+            exp_annotations:
+              summary: raftd refused a write from a former leader.
+              runbook_url: docs/runbook.md#raftdstalewritesrefused
+  - interval: 1m
+    input_series:
+      - series: 'raftd_election_queue_length{job="raftd",instance="a",election="billing"}'
+        values: 2x41
+      - series: 'raftd_election_holders{job="raftd",instance="a",election="billing"}'
+        values: 1x20 0x20
+    alert_rule_test:
+      - { alertname: RaftdElectionStuck, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdElectionStuck
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, election: billing }
+            exp_annotations:
+              summary: billing has candidates but no holder.
+              runbook_url: docs/runbook.md#raftdelectionstuck

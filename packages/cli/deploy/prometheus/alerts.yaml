@@ -1,0 +1,101 @@
+# Each runbook_url is relative to the raftd package. Prefix it with the URL of your copy.
+groups:
+  - name: raftd
+    rules:
+      - alert: RaftdQuorumLost
+        expr: count by (job) (up{job=~"raftd.*"}) unless on (job) raftd_has_leader == 1
+        for: 15s
+        labels: { severity: critical }
+        annotations:
+          summary: "No node of {{ $labels.job }} has a Raft leader."
+          runbook_url: docs/runbook.md#raftdquorumlost
+      - alert: RaftdNodeDown
+        expr: up{job=~"raftd.*"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot be scraped."
+          runbook_url: docs/runbook.md#raftdnodedown
+      - alert: RaftdNodeNotReady
+        expr: raftd_ready == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has no leader or is catching up."
+          runbook_url: docs/runbook.md#raftdnodenotready
+      - alert: RaftdNoFailureTolerance
+        expr: min by (job) (raftd_failure_tolerance < 1 and raftd_voters > 2)
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "One more node failure stops {{ $labels.job }}."
+          runbook_url: docs/runbook.md#raftdnofailuretolerance
+      - alert: RaftdFollowerLagging
+        expr: raftd_peer_lag_entries > 10000 and raftd_peer_up == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.peer }} is far behind the leader."
+          runbook_url: docs/runbook.md#raftdfollowerlagging
+      - alert: RaftdFrequentLeaderChanges
+        expr: max by (job) (increase(raftd_leader_changes_total[15m])) > 4
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The Raft leader of {{ $labels.job }} changes often."
+          runbook_url: docs/runbook.md#raftdfrequentleaderchanges
+      - alert: RaftdSlowFsync
+        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(raftd_fsync_duration_seconds_bucket[5m]))) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Log writes on {{ $labels.instance }} take more than 100 ms."
+          runbook_url: docs/runbook.md#raftdslowfsync
+      - alert: RaftdSlowPeer
+        expr: histogram_quantile(0.99, sum by (job, peer, le) (rate(raftd_peer_round_trip_seconds_bucket[5m]))) > 0.15
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Heartbeats to {{ $labels.peer }} take more than 150 ms."
+          runbook_url: docs/runbook.md#raftdslowpeer
+      - alert: RaftdEventLoopDelay
+        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(raftd_event_loop_delay_seconds_bucket[5m]))) > 0.1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} stalls for more than 100 ms."
+          runbook_url: docs/runbook.md#raftdeventloopdelay
+      - alert: RaftdQuotaNearlyFull
+        expr: max by (job) (raftd_quota_used_bytes / raftd_quota_bytes) > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} uses more than 80% of its state quota."
+          runbook_url: docs/runbook.md#raftdquotanearlyfull
+      - alert: RaftdDiskNearlyFull
+        expr: raftd_disk_free_bytes < raftd_quota_used_bytes + 2 ^ 30
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} is running out of disk space."
+          runbook_url: docs/runbook.md#raftddisknearlyfull
+      - alert: RaftdCertificateExpiring
+        expr: raftd_certificate_expiry_time_seconds - time() < 30 * 86400
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires within 30 days."
+          runbook_url: docs/runbook.md#raftdcertificateexpiring
+      - alert: RaftdStaleWritesRefused
+        expr: max by (job) (increase(raftd_fencing_rejections_total[10m])) > 0
+        labels: { severity: info }
+        annotations:
+          summary: "{{ $labels.job }} refused a write from a former leader."
+          runbook_url: docs/runbook.md#raftdstalewritesrefused
+      - alert: RaftdElectionStuck
+        expr: max by (job, election) (raftd_election_queue_length > 0 and raftd_election_holders == 0)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.election }} has candidates but no holder."
+          runbook_url: docs/runbook.md#raftdelectionstuck

@@ -1,0 +1,128 @@
+import type { NodeReport, ReachableNode } from '@raftd/client';
+import type { StatusDocument } from '@raftd/monitor';
+
+import { CERTIFICATE_WARN_MS } from '../../certificate-expiry.js';
+import { shownSize } from '../../size.js';
+
+/** The result of requesting `/status` at a node's advertised address. */
+export type Probe =
+  | {
+      readonly type: 'status';
+      readonly status: StatusDocument;
+      /** The node's clock minus this machine's, accurate to within half of `roundTripMs`. */
+      readonly offsetMs: number;
+      readonly roundTripMs: number;
+    }
+  | { readonly type: 'no-status' | 'denied' | 'failed'; readonly reason: string };
+
+export interface Examined {
+  readonly node: NodeReport;
+  readonly probe: Probe;
+}
+
+export interface Finding {
+  readonly check: string;
+  readonly node: string | null;
+  readonly result: 'ok' | 'warning' | 'failed';
+  readonly detail: string;
+  readonly remedy: string | null;
+}
+
+const CLOCK_SKEW_MAX_MS = 1_000;
+const FSYNC_WARN_MS = 100;
+const DISK_SPARE_BYTES = 1024 ** 3;
+
+const REMEDIES = {
+  quorum: 'Start a majority of the nodes. If their data is lost, see docs/recovery.md.',
+  reachable: 'Start the node, or check its log, certificate and firewall.',
+  address:
+    'Set --advertise to an address that clients can reach, or open the port. ' +
+    'Ignore this if clients connect only through a proxy.',
+  ready: 'Check that the node and the others reach each other at their --peers addresses.',
+  status: 'Upgrade the node or start it with --monitoring on, to run the remaining checks.',
+  fsync: 'Move --data-dir to a faster disk, or to one that other programs do not use.',
+  'event loop': 'Give the node more CPU, or raise --election-timeout.',
+  clock: 'Run NTP on the node and on this machine. Schedules and certificates need wall time.',
+  version: 'Finish the upgrade. New features stay off until all nodes support them.',
+  quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
+  disk: 'Free disk space. Writes stop when any voter has no room for a snapshot.',
+  certificate: 'Issue a new certificate with raftctl cert and replace the files.',
+  'client certificate': 'Issue a new certificate with raftctl cert and pass it as --tls-cert.',
+  tls: 'Anyone who reaches the port has full access. See docs/security.md.',
+};
+
+type Check = readonly [check: keyof typeof REMEDIES, result: Finding['result'], detail: string];
+
+function grade(isWarning: boolean, isFailure = false): Finding['result'] {
+  return isFailure ? 'failed' : isWarning ? 'warning' : 'ok';
+}
+
+export function diagnose(
+  examined: readonly Examined[],
+  nowMs: number,
+  clientExpiryMs?: number,
+): readonly Finding[] {
+  const findings = (node: string | null, checks: readonly Check[]): Finding[] =>
+    checks.map(([check, result, detail]) => {
+      return { check, node, result, detail, remedy: result === 'ok' ? null : REMEDIES[check] };
+    });
+  const general = clusterChecks(examined.flatMap(({ node }) => (node.reachable ? [node] : [])));
+  if (clientExpiryMs !== undefined)
+    general.push(expiry('client certificate', clientExpiryMs, nowMs));
+  return [
+    ...findings(null, general),
+    ...examined.flatMap((it) => findings(it.node.id ?? it.node.address, nodeChecks(it, nowMs))),
+  ];
+}
+
+function clusterChecks(nodes: readonly ReachableNode[]): Check[] {
+  const leader = nodes.find(({ role }) => role === 'leader');
+  const versions = nodes.map(({ id, version }) => `${id} ${version}`).join(', ');
+  const checks: Check[] = [
+    ['quorum', grade(false, !leader), leader ? `${leader.id} is the leader` : 'there is no leader'],
+    ['version', grade(new Set(nodes.map(({ version }) => version)).size > 1), versions],
+  ];
+  const { quotaUsedBytes, quotaBytes } = leader ?? nodes[0] ?? {};
+  if (quotaUsedBytes === undefined || quotaBytes === undefined) return checks;
+  const percent = Math.floor((100 * quotaUsedBytes) / quotaBytes);
+  const detail = `${percent}% of ${shownSize(quotaBytes)} used`;
+  return [...checks, ['quota', grade(percent >= 80, percent >= 95), detail]];
+}
+
+function nodeChecks({ node, probe }: Examined, nowMs: number): readonly Check[] {
+  const { address } = node;
+  if (!node.reachable) {
+    const reason = probe.type === 'failed' ? probe.reason : node.error.message;
+    return [['reachable', 'failed', `${address}: ${reason}`]];
+  }
+  if (probe.type !== 'status') {
+    const check = probe.type === 'failed' ? 'address' : 'status';
+    return [[check, 'warning', `${address}: ${probe.reason}`]];
+  }
+  const { status, offsetMs, roundTripMs } = probe;
+  if (status.id !== node.id) return [['address', 'warning', `${address} reaches ${status.id}`]];
+  const { fsync, eventLoopDelay: loop, electionTimeoutMs = Number.POSITIVE_INFINITY } = status;
+  const { freeBytes = Number.POSITIVE_INFINITY, stateBytes = 0, certificateExpiryMs } = status;
+  const skew = `${Math.abs(Math.round(offsetMs))} ms ${offsetMs < 0 ? 'behind' : 'ahead of'}`;
+  const isSkewed = Math.abs(offsetMs) - roundTripMs / 2 > CLOCK_SKEW_MAX_MS;
+  const isLoopback = /^(127\.[\d.]+|localhost|\[::1\]):/.test(address);
+  const syncs = `median ${fsync.p50Ms} ms, p99 ${fsync.p99Ms} ms over ${fsync.samples} writes`;
+  const free = `${shownSize(status.freeBytes) ?? 'unknown space'} free`;
+  return [
+    ['address', 'ok', `${address} answers in ${Math.ceil(roundTripMs)} ms`],
+    ['ready', grade(false, !status.ready), status.reason || `${node.role}, lag ${node.lag}`],
+    ['fsync', grade(fsync.p99Ms > FSYNC_WARN_MS, fsync.p50Ms > electionTimeoutMs), syncs],
+    ['event loop', grade(loop.p99Ms > electionTimeoutMs / 2), `p99 delay ${loop.p99Ms} ms`],
+    ['clock', grade(isSkewed), `${skew} this machine`],
+    ['disk', grade(freeBytes < stateBytes + DISK_SPARE_BYTES), free],
+    certificateExpiryMs === null
+      ? ['tls', grade(!isLoopback), isLoopback ? 'off, loopback address' : 'off']
+      : expiry('certificate', certificateExpiryMs, nowMs),
+  ];
+}
+
+function expiry(check: Check[0], expiryMs: number, nowMs: number): Check {
+  const leftMs = expiryMs - nowMs;
+  const detail = `${leftMs < 0 ? 'expired' : 'expires'} ${new Date(expiryMs).toISOString()}`;
+  return [check, grade(leftMs < CERTIFICATE_WARN_MS, leftMs < 0), detail];
+}

@@ -1,0 +1,54 @@
+import { authFrom, tlsFrom } from '@raftd/client/internal';
+import { loadCertificates, readPems, TlsDialer } from '@raftd/transport';
+import type { Command } from 'commander';
+
+import { certificateExpiryMs } from '../../certificate-expiry.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
+import { type GlobalOptions, withSession } from '../session.js';
+import { diagnose } from './checks.js';
+
+const PROBE_TIMEOUT_MS = 5_000;
+
+export function addDoctorCommand(program: Command, globals: () => GlobalOptions): void {
+  program
+    .command('doctor')
+    .description('find problems in the cluster and suggest remedies; exit code 5 if a check fails')
+    .action(() => doctor({ ...globals(), explainsWait: true }));
+}
+
+function doctor(globals: GlobalOptions): Promise<void> {
+  return withSession(globals, async ({ client, output }) => {
+    const { nodes } = await client.status();
+    const { probe } = await import('./probe.js');
+    // The credential flags have been copied to the environment.
+    const auth = authFrom(process.env);
+    const tls = tlsFrom(process.env) ?? (/wss:/i.test(globals.endpoints) ? {} : undefined);
+    const loaded = tls && loadCertificates(readPems(tls));
+    const dialer = loaded && new TlsDialer({ ...tls, context: () => loaded.context });
+    const options = { dialer, auth, timeoutMs: Math.min(globals.timeoutMs, PROBE_TIMEOUT_MS) };
+    const examined = await Promise.all(
+      nodes.map(async (node) => ({ node, probe: await probe(node.address, options) })),
+    );
+    if (examined.some((it) => it.probe.type === 'denied')) {
+      throw new ExitError(EXIT.notPermitted, 'doctor needs the monitor permission');
+    }
+    const checks = diagnose(examined, Date.now(), loaded && certificateExpiryMs(loaded));
+    const problems = checks.filter(({ result }) => result !== 'ok');
+    const failed = problems.filter(({ result }) => result === 'failed').length;
+    const results = {
+      headings: ['NODE', 'CHECK', 'RESULT', 'DETAIL'],
+      rows: checks.map(({ node, check, result, detail }) => [node ?? 'all', check, result, detail]),
+    };
+    const remedies = {
+      headings: ['CHECK', 'REMEDY'],
+      rows: [...new Map(problems.map(({ check, remedy }) => [check, remedy ?? '']))],
+    };
+    await output.tables(
+      { ok: failed === 0, checks },
+      problems.length > 0 ? [results, remedies] : [results],
+    );
+    if (failed > 0)
+      throw new ExitError(EXIT.unavailable, `${failed} of ${checks.length} checks failed`);
+  });
+}

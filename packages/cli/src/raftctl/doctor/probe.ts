@@ -1,0 +1,50 @@
+import * as http from 'node:http';
+import * as https from 'node:https';
+import { text } from 'node:stream/consumers';
+import type { ConnectOptions } from '@raftd/client';
+import type { StatusDocument } from '@raftd/monitor';
+import type { TlsDialer } from '@raftd/transport';
+
+import type { Probe } from './checks.js';
+
+export interface ProbeOptions {
+  readonly dialer: TlsDialer | undefined;
+  readonly auth: ConnectOptions['auth'];
+  readonly timeoutMs: number;
+}
+
+/** Requests `/status` directly. The client would hide a wrong address by using a relay. */
+export async function probe(address: string, options: ProbeOptions): Promise<Probe> {
+  const { dialer, auth, timeoutMs } = options;
+  const tls = dialer?.optionsFor(address, undefined);
+  const signal = AbortSignal.timeout(timeoutMs);
+  const login =
+    auth && ('token' in auth ? `:${auth.token.trim()}` : `${auth.user}:${auth.password}`);
+  const sentMs = Date.now();
+  try {
+    const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+      const url = `${tls ? 'https' : 'http'}://${address}/status`;
+      const request = { ...tls, auth: login, signal, agent: false };
+      (tls ? https : http).get(url, request, resolve).on('error', reject);
+    });
+    const roundTripMs = Date.now() - sentMs;
+    const body = await text(response);
+    const status = response.statusCode === 200 ? (JSON.parse(body) as StatusDocument) : undefined;
+    if (status?.wallMs === undefined) {
+      return {
+        type: body.includes('monitor permission') ? 'denied' : 'no-status',
+        reason: `HTTP ${response.statusCode}: ${body.trim().slice(0, 120)}`,
+      };
+    }
+    const offsetMs = status.wallMs - (sentMs + roundTripMs / 2);
+    return { type: 'status', status, offsetMs, roundTripMs };
+  } catch (error) {
+    const { code = '', message } = error as NodeJS.ErrnoException;
+    if (code === 'EPROTO' && dialer?.isOptional)
+      return probe(address, { ...options, dialer: undefined });
+    return {
+      type: 'failed',
+      reason: signal.aborted ? `no answer in ${timeoutMs} ms` : message || code,
+    };
+  }
+}

@@ -1,0 +1,58 @@
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { CERTIFICATE_WARN_MS, certificateExpiryMs } from '../certificate-expiry.js';
+import { shownSize } from '../size.js';
+import { UsageError } from '../usage-error.js';
+import { type LoadedSettings, startsSingleNodeCluster } from './load-settings.js';
+import { NodeCertificates } from './node-certificates.js';
+import { limitsFor, readResources } from './resources.js';
+
+/**
+ * Returns the effective settings and any warnings. It opens no port and writes nothing, so it can
+ * run beside the node.
+ *
+ * @throws {UsageError}
+ */
+export function checkConfig({ settings, warnings }: LoadedSettings): string {
+  const { id, listen, tls, peers, join } = settings;
+  checkDirectory(settings.dataDirectory);
+  const expiryMs = tls && certificateExpiryMs(new NodeCertificates(id, tls).current);
+  const expiry = expiryMs && `the certificate expires ${new Date(expiryMs).toISOString()}`;
+  const members = peers.map((peer) => `${peer.id}=${peer.address}`).join();
+  const effective = {
+    id,
+    cluster: settings.clusterName,
+    ...(join === undefined ? { peers: members } : { join }),
+    listen: `${listen.host.includes(':') ? `[${listen.host}]` : listen.host}:${listen.port}`,
+    advertise: settings.advertise,
+    'data-dir': settings.dataDirectory,
+    reads: settings.reads,
+    heartbeat: `${settings.heartbeatMs}ms`,
+    'election-timeout': `${settings.electionTimeoutMs}ms`,
+    'snapshot-log': shownSize(settings.snapshotLogBytes),
+    'state-quota': shownSize(limitsFor(settings, readResources()).server.stateQuotaBytes),
+    monitoring: settings.monitoring === false ? 'off' : 'on',
+    tls: tls === undefined ? 'off' : `${tls.optional ? 'optional' : 'required'}; ${expiry}`,
+  };
+  const all = [...warnings];
+  if (expiryMs !== undefined && expiryMs - Date.now() < CERTIFICATE_WARN_MS) all.push(`${expiry}`);
+  if (startsSingleNodeCluster(settings)) all.push('this starts a new single node cluster');
+  return [
+    ...Object.entries(effective).map(([name, value]) => `${name}: ${value}`),
+    ...all.map((warning) => `warning: ${warning}`),
+    'the configuration is valid\n',
+  ].join('\n');
+}
+
+function checkDirectory(directory: string): void {
+  let existing = directory;
+  while (!existsSync(existing)) existing = dirname(existing);
+  const invalid = (problem: string): UsageError =>
+    new UsageError('INVALID_VALUE', `--data-dir ${directory}: ${existing} ${problem}`);
+  if (!statSync(existing).isDirectory()) throw invalid('is not a directory');
+  try {
+    accessSync(existing, constants.W_OK | constants.X_OK);
+  } catch {
+    throw invalid('is not writable by this user');
+  }
+}

@@ -1,0 +1,61 @@
+import { hostname } from 'node:os';
+import type { CoordinatorOptions } from '@raftd/coordinator';
+import type { Monitor } from '@raftd/monitor';
+import type { Logger, Server } from '@raftd/server';
+import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
+import { certificateExpiryMs } from '../certificate-expiry.js';
+import { withHeapTuning } from './heap-tuning.js';
+import type { NodeCertificates } from './node-certificates.js';
+import type { RaftdSettings } from './settings.js';
+
+export interface MonitoredNode {
+  readonly settings: RaftdSettings;
+  readonly server: Server;
+  readonly gateway: Gateway;
+  readonly log: Logger;
+  readonly certificates?: NodeCertificates | undefined;
+}
+
+/** Loads the code at start-up, because loading it for the first scrape would stall the node. */
+export async function createMonitor(
+  settings: RaftdSettings,
+  options: CoordinatorOptions,
+): Promise<Monitor | undefined> {
+  if (settings.monitoring === false) return undefined;
+  const loaded = await withHeapTuning(() => import('@raftd/monitor'));
+  return new loaded.Monitor(options);
+}
+
+/** Starts the monitor, if there is one, and returns the monitoring routes. */
+export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNode): HttpRoute[] {
+  const { settings, server, gateway, log, certificates } = node;
+  const readiness = verboseReadiness(() => {
+    const { clusterId, leader } = server.status();
+    return {
+      cluster: clusterId === '' ? 'the cluster has not formed yet' : undefined,
+      leader: leader === undefined ? 'the node knows no leader' : undefined,
+      serving: server.notReady(),
+    };
+  });
+  if (monitor === undefined) return [readiness];
+  const sources = {
+    server,
+    process,
+    clusterName: settings.clusterName,
+    certificateExpiryMs: () => certificates && certificateExpiryMs(certificates.current),
+  };
+  const isKnownHost = knownHosts(settings, server);
+  return [readiness, monitor.start(sources, { gateway, log, isKnownHost })];
+}
+
+/** Returns the test for host names that unencrypted HTTP requests may use. */
+function knownHosts(settings: RaftdSettings, server: Server): (host: string) => boolean {
+  const { httpHosts = [], advertise, listen, peers } = settings;
+  const fixed = [...httpHosts, hostname(), advertise, listen.host];
+  return (host) => {
+    const members = [...peers, ...server.status().members].map(({ address }) => address);
+    return [...fixed, ...members]
+      .map(hostOf)
+      .some((known) => (known.startsWith('*') ? host.endsWith(known.slice(1)) : host === known));
+  };
+}

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '../../src/raftctl/doctor/checks.js';
+
+const DAY_MS = 86_400_000;
+const FAST = { samples: 9, p50Ms: 1, p99Ms: 2 };
+
+function examined(id: string, { node = {}, probe = {}, status = {} }) {
+  const quota = { quotaUsedBytes: 1, quotaBytes: 100 };
+  const healthy = { id, ready: true, fsync: FAST, eventLoopDelay: FAST, electionTimeoutMs: 300 };
+  const document = { ...healthy, certificateExpiryMs: 90 * DAY_MS, ...status };
+  return {
+    node: { reachable: true, id, address: 'db:1', role: 'leader', version: '1', ...quota, ...node },
+    probe: { type: 'status', offsetMs: 0, roundTripMs: 2, status: document, ...probe },
+  };
+}
+
+test.each([
+  ['', {}],
+  ['', { probe: { offsetMs: 2_000, roundTripMs: 4_000 } }],
+  ['clock warning', { probe: { offsetMs: -2_000 } }],
+  ['quorum failed', { node: { role: 'candidate' } }],
+  ['version warning', { node: { version: '2' } }],
+  ['quota warning', { node: { quotaUsedBytes: 80 } }],
+  ['quota failed', { node: { quotaUsedBytes: 99 } }],
+  ['address warning', { status: { id: 'n2' } }],
+  ['ready failed', { status: { ready: false } }],
+  ['fsync warning', { status: { fsync: { p50Ms: 5, p99Ms: 150 } } }],
+  ['fsync failed', { status: { fsync: { p50Ms: 400, p99Ms: 500 } } }],
+  ['event loop warning', { status: { eventLoopDelay: { p99Ms: 200 } } }],
+  ['disk warning', { status: { freeBytes: 5e8 } }],
+  ['certificate warning', { status: { certificateExpiryMs: 29 * DAY_MS } }],
+  ['certificate failed', { status: { certificateExpiryMs: -1 } }],
+  ['tls warning', { status: { certificateExpiryMs: null } }],
+])('doctor finds "%s" for %j', (expected, fault) => {
+  const nodes = [examined('n1', fault), examined('n2', { node: { role: 'follower' } })];
+  const problems = diagnose(nodes, 0).filter(({ remedy }) => remedy);
+  expect(problems.map(({ check, result }) => `${check} ${result}`).join()).toBe(expected);
+});

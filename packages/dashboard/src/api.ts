@@ -1,0 +1,144 @@
+// Tokens are decimal strings. Fields named `atMs` or `sinceMs` are Unix times.
+
+export interface Page<Row> {
+  readonly rows: readonly Row[];
+  /** The `from` parameter of the next page, if there is one. */
+  readonly next?: string | undefined;
+}
+
+export interface NodeRow {
+  readonly id: string;
+  readonly address: string;
+  /** A Raft role, `learner` or `unreachable`. */
+  readonly role: string;
+  readonly term?: number;
+  readonly lag?: number;
+  readonly version?: string;
+}
+
+export interface ClusterView {
+  readonly name: string;
+  /** The node that answered. */
+  readonly node: string;
+  readonly health: 'healthy' | 'degraded' | 'catching-up' | 'electing' | 'no-quorum' | 'forming';
+  /** How many more voters can fail before the quorum is lost. */
+  readonly failureTolerance: number;
+  readonly nodes: readonly NodeRow[];
+  readonly elections: number;
+  readonly leases: number;
+  readonly keys: number;
+  readonly quotaUsedBytes: number | undefined;
+  readonly quotaBytes: number | undefined;
+}
+
+export interface Holder {
+  readonly candidate: string;
+  readonly token: string;
+  readonly sinceMs: number;
+  readonly ttlMs: number;
+  readonly remainingMs: number;
+  readonly ending: boolean;
+}
+
+export interface ElectionRow {
+  readonly name: string;
+  /** The oldest of `holderCount` holders. */
+  readonly holders: readonly Holder[];
+  readonly holderCount: number;
+  readonly queueLength: number;
+  readonly paused: boolean;
+  readonly refusedWrites: number;
+}
+
+export interface ElectionDetail extends ElectionRow {
+  /** The first of `queueLength` candidates. */
+  readonly queue: readonly string[];
+}
+
+interface PastHolder {
+  readonly candidate: string;
+  readonly token: string;
+}
+
+/** Writes with the same stale token. `atMs` is the time of the latest. */
+export interface RefusedWrite {
+  readonly type: 'refused';
+  readonly atMs: number;
+  readonly election: string;
+  readonly token: string;
+  readonly candidate: string | undefined;
+  readonly currentToken: string | undefined;
+  readonly count: number;
+}
+
+export type ActivityEvent =
+  | RefusedWrite
+  | {
+      readonly type: 'holder';
+      readonly atMs: number;
+      readonly election: string;
+      readonly from: PastHolder | undefined;
+      readonly to: PastHolder | undefined;
+      readonly cause: string;
+      readonly reason: string;
+      /** The operator who caused the change. */
+      readonly user: string | undefined;
+    }
+  | {
+      readonly type: 'raft';
+      readonly atMs: number;
+      readonly leader: string;
+      readonly term: number;
+      /** Time since the last contact with the previous leader. */
+      readonly gapMs: number | undefined;
+    };
+
+export interface JobRow {
+  readonly name: string;
+  /** Undefined if the viewer may not observe the job's election, and null if it is vacant. */
+  readonly worker: string | null | undefined;
+  readonly atMs: number;
+  readonly attempt: number;
+  readonly completed: number;
+  readonly failed: number;
+  readonly duplicateAttempts: number;
+}
+
+export interface KeyRow {
+  /** The key in base64url. */
+  readonly id: string;
+  readonly key: string;
+  /** Text, or hexadecimal bytes if `isBinary`. */
+  readonly value: string;
+  readonly isBinary: boolean;
+  readonly isTruncated: boolean;
+  readonly bytes: number;
+  readonly version: number;
+  readonly modRevision: number;
+  /** Time left on the key's lease. */
+  readonly remainingMs: number | undefined;
+}
+
+export type ProcessState = 'running' | 'frozen' | 'partitioned' | 'killed';
+
+export interface LedgerRow {
+  readonly invoice: number;
+  readonly worker: string;
+  readonly token: string;
+  readonly outcome: 'charged' | 'refused' | 'duplicate';
+}
+
+export interface PlaygroundView {
+  readonly nodes: readonly { readonly id: string; readonly state: ProcessState }[];
+  readonly workers: readonly {
+    readonly id: string;
+    readonly state: ProcessState;
+    readonly leads: boolean;
+  }[];
+  readonly fencing: boolean;
+  /** Newest first. */
+  readonly ledger: readonly LedgerRow[];
+  /** The first refused or duplicate charge since a worker was last frozen. */
+  readonly incident: LedgerRow | undefined;
+  readonly totals: Readonly<Record<LedgerRow['outcome'], number>>;
+}

@@ -1,0 +1,16 @@
+export type {
+  ActivityEvent,
+  ClusterView,
+  ElectionDetail,
+  ElectionRow,
+  Holder,
+  JobRow,
+  KeyRow,
+  LedgerRow,
+  NodeRow,
+  Page,
+  PlaygroundView,
+  ProcessState,
+  RefusedWrite,
+} from './api.js';
+export { ASSET_PATHS, send, sendAsset, sendJson } from './assets.js';

@@ -1,0 +1,116 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { ClusterView } from '../api.js';
+import { Activity, RecentActivity } from './activity.js';
+import { Health, Nodes } from './cluster.js';
+import { Election, Elections } from './elections.js';
+import { link } from './format.js';
+import { Jobs } from './jobs.js';
+import { Key, Keys } from './keys.js';
+import { useLive } from './live.js';
+
+const VIEWS = { overview: 'Overview', activity: 'Activity', jobs: 'Jobs', keys: 'Keys' };
+
+/** `aside` is shown beside every view. */
+export function App({ aside }: { aside?: ComponentChildren }): VNode {
+  const hash = useHash();
+  const [[view, item] = ['overview', '']] = new URLSearchParams(hash.slice(1));
+  const tab = view in VIEWS ? view : 'overview';
+  const cluster = useLive<ClusterView>('cluster');
+  useEffect(() => {
+    addEventListener('keydown', focusSearch);
+    return () => removeEventListener('keydown', focusSearch);
+  }, []);
+  return (
+    <>
+      <header class="top">
+        <h1>
+          <img src="icon.svg" alt="" width="26" height="26" />
+          raftd
+        </h1>
+        <nav aria-label="Views">
+          {Object.entries(VIEWS).map(([name, title]) => (
+            <a key={name} href={link(name)} aria-current={name === tab ? 'page' : undefined}>
+              {title}
+            </a>
+          ))}
+        </nav>
+        <span class="source muted">
+          {cluster.data && `Cluster ${cluster.data.name}, node ${cluster.data.node}`}
+        </span>
+        <ThemeButton />
+      </header>
+      <div class="layout">
+        <main tabIndex={-1}>
+          <Health live={cluster} />
+          <View key={hash} view={view} item={item} cluster={cluster.data} />
+        </main>
+        {aside}
+      </div>
+    </>
+  );
+}
+
+function View(props: { view: string; item: string; cluster: ClusterView | undefined }): VNode {
+  const { view, item, cluster } = props;
+  if (view === 'election' && item !== '') return <Election name={item} />;
+  if (view === 'activity') return <Activity />;
+  if (view === 'jobs') return <Jobs />;
+  if (view === 'keys') return item === '' ? <Keys /> : <Key id={item} />;
+  return (
+    <>
+      {cluster && <Nodes nodes={cluster.nodes} />}
+      <Elections />
+      <RecentActivity />
+    </>
+  );
+}
+
+function useHash(): string {
+  const [hash, setHash] = useState(location.hash);
+  useEffect(() => {
+    const onChange = (): void => {
+      setHash(location.hash);
+      document.querySelector('main')?.focus();
+    };
+    setHash(location.hash);
+    addEventListener('hashchange', onChange);
+    return () => removeEventListener('hashchange', onChange);
+  }, []);
+  return hash;
+}
+
+function focusSearch(event: KeyboardEvent): void {
+  const search = document.querySelector<HTMLElement>('input[type=search]');
+  if (event.key !== '/' || search === null || event.target === search) return;
+  event.preventDefault();
+  search.focus();
+}
+
+/** The page follows the system theme until this button is used. */
+function ThemeButton(): VNode {
+  const { dataset } = document.documentElement;
+  const apply = (theme?: string): void => {
+    if (theme !== undefined) dataset['theme'] = theme;
+    try {
+      if (theme === undefined) dataset['theme'] = localStorage.getItem('raftd-theme') ?? '';
+      else localStorage.setItem('raftd-theme', theme);
+    } catch {
+      // Without storage, the choice lasts until the page is reloaded.
+    }
+  };
+  useEffect(apply, []);
+  const toggle = (): void => {
+    const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+    apply((dataset['theme'] || system) === 'dark' ? 'light' : 'dark');
+  };
+  return (
+    <button
+      type="button"
+      class="theme"
+      aria-label="Switch theme"
+      title="Switch theme"
+      onClick={toggle}
+    />
+  );
+}

@@ -1,0 +1,65 @@
+import type { VNode } from 'preact';
+import type { KeyRow } from '../api.js';
+import { count, duration, link, size } from './format.js';
+import { type Columns, SearchableTable } from './list.js';
+import { useLive } from './live.js';
+import { Badge, Card, Facts, Loaded } from './parts.js';
+
+function expiry({ remainingMs }: KeyRow): string | undefined {
+  return remainingMs === undefined ? undefined : duration(remainingMs);
+}
+
+const KEYS: Columns<KeyRow> = {
+  Key: ({ id, key }) => <a href={link('keys', id)}>{key}</a>,
+  Value: ({ value, isBinary, isTruncated }) => (
+    <code class="preview">
+      {isBinary && <Badge tone="plain">hex</Badge>} {value}
+      {isTruncated && '…'}
+    </code>
+  ),
+  Size: ({ bytes }) => size(bytes),
+  Revision: ({ modRevision }) => modRevision,
+  'Lease left': expiry,
+};
+
+export function Keys(): VNode {
+  return (
+    <SearchableTable
+      title="Keys"
+      route="keys"
+      hint="Filter by prefix"
+      empty="No keys to show. Write one with raftctl put."
+      columns={KEYS}
+      keyOf={({ id }) => id}
+    />
+  );
+}
+
+export function Key({ id }: { id: string }): VNode {
+  const live = useLive<KeyRow | null>('key', { id });
+  return (
+    <Card title={live.data?.key ?? 'Key'} tools={<a href={link('keys')}>All keys</a>}>
+      <Loaded live={live}>
+        {(row) => (
+          <>
+            <Facts
+              of={{
+                Size: size(row.bytes),
+                'Shown as': row.isBinary ? 'hex' : 'text',
+                Version: count(row.version),
+                Revision: row.modRevision,
+                'Lease left': expiry(row),
+              }}
+            />
+            {row.isTruncated && (
+              <p class="notice plain">
+                This is the start of the value. raftctl get prints all of it.
+              </p>
+            )}
+            <pre>{row.value}</pre>
+          </>
+        )}
+      </Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,104 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Page } from '../api.js';
+import { useLive } from './live.js';
+import { Card, Loaded } from './parts.js';
+
+export type Columns<Row> = Readonly<Record<string, (row: Row) => ComponentChildren>>;
+
+interface TableProps<Row> {
+  columns: Columns<Row>;
+  keyOf: (row: Row) => string;
+}
+
+export function Table<Row>(props: TableProps<Row> & { rows: readonly Row[] }): VNode {
+  const columns = Object.entries(props.columns);
+  return (
+    <table>
+      <thead>
+        <tr>
+          {columns.map(([name]) => (
+            <th key={name} scope="col">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {props.rows.map((row) => (
+          <tr key={props.keyOf(row)}>
+            {columns.map(([name, cell]) => (
+              <td key={name} data-label={name}>
+                {cell(row) ?? '–'}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** A live list with page buttons. It returns to the first page when the parameters change. */
+export function Paged<Row>(props: {
+  route: string;
+  parameters: Readonly<Record<string, string>>;
+  empty: string;
+  children: (rows: readonly Row[]) => ComponentChildren;
+}): VNode {
+  const query = JSON.stringify(props.parameters);
+  const [position, setPosition] = useState({ query, starts: [] as readonly string[] });
+  if (position.query !== query) setPosition({ query, starts: [] });
+  const { starts } = position;
+  const from = starts.at(-1);
+  const live = useLive<Page<Row>>(props.route, { ...props.parameters, ...(from && { from }) });
+  const go = (to: readonly string[]) => () => setPosition({ query, starts: [...new Set(to)] });
+  return (
+    <Loaded live={live}>
+      {({ rows, next }) => (
+        <>
+          {rows.length === 0 ? <p class="empty">{props.empty}</p> : props.children(rows)}
+          {(next ?? from) !== undefined && (
+            <footer>
+              <span class="muted">Page {starts.length + 1}</span>
+              <button type="button" disabled={!from} onClick={go(starts.slice(0, -1))}>
+                Previous
+              </button>
+              <button type="button" disabled={!next} onClick={go([...starts, next ?? ''])}>
+                Next
+              </button>
+            </footer>
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+export function SearchableTable<Row>(
+  props: TableProps<Row> & { title: string; route: string; hint: string; empty: string },
+): VNode {
+  const [search, setSearch] = useState('');
+  const input = (
+    <input
+      type="search"
+      aria-label={props.hint}
+      aria-keyshortcuts="/"
+      placeholder={props.hint}
+      maxLength={1_024}
+      value={search}
+      onInput={(event) => setSearch(event.currentTarget.value)}
+    />
+  );
+  return (
+    <Card title={props.title} tools={input}>
+      <Paged<Row>
+        route={props.route}
+        parameters={{ search }}
+        empty={search ? 'No matches.' : props.empty}
+      >
+        {(rows) => <Table rows={rows} columns={props.columns} keyOf={props.keyOf} />}
+      </Paged>
+    </Card>
+  );
+}

@@ -1,0 +1,81 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { time } from './format.js';
+import type { Live } from './live.js';
+
+export type Tone = 'good' | 'warn' | 'bad' | 'accent' | 'plain';
+
+export function Badge(props: { tone: Tone; children: ComponentChildren }): VNode {
+  return <span class={`badge ${props.tone}`}>{props.children}</span>;
+}
+
+export function Card(props: {
+  title: string;
+  tools?: ComponentChildren;
+  children: ComponentChildren;
+}): VNode {
+  return (
+    <section class="card" aria-label={props.title}>
+      <header>
+        <h2>{props.title}</h2>
+        {props.tools}
+      </header>
+      {props.children}
+    </section>
+  );
+}
+
+/** Tokens are long and differ at the end, so the last digits are emphasized. */
+export function Token({ value }: { value: string }): VNode {
+  return (
+    <code class="token">
+      {value.slice(0, -4)}
+      <b>{value.slice(-4)}</b>
+    </code>
+  );
+}
+
+export function Time({ atMs }: { atMs: number }): VNode {
+  const iso = new Date(atMs).toISOString();
+  return (
+    <time dateTime={iso} title={iso}>
+      {time(atMs)}
+    </time>
+  );
+}
+
+export function Bar({ share, tone }: { share: number; tone: Tone }): VNode {
+  return (
+    <span class={`bar ${tone}`}>
+      <span style={{ width: `${Math.min(1, share) * 100}%` }} />
+    </span>
+  );
+}
+
+export function Facts({ of }: { of: Readonly<Record<string, ComponentChildren>> }): VNode {
+  return (
+    <dl class="facts">
+      {Object.entries(of).map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value ?? '–'}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** Renders polled data, or says why there is none. */
+export function Loaded<Data>(props: {
+  live: Live<Data | null>;
+  children: (data: Data) => ComponentChildren;
+}): VNode {
+  const { data, error } = props.live;
+  return (
+    <>
+      {error !== undefined && <p class="notice warn">Not updating: {error}.</p>}
+      {data === undefined && error === undefined && <p class="empty">Loading…</p>}
+      {data === null && <p class="empty">It does not exist, or your roles do not allow it.</p>}
+      {data !== undefined && data !== null && props.children(data)}
+    </>
+  );
+}

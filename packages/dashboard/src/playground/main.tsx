@@ -1,0 +1,147 @@
+import { render, type VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { LedgerRow, PlaygroundView, ProcessState } from '../api.js';
+import { App } from '../page/app.js';
+import { request, useLive } from '../page/live.js';
+import { Badge, Card, Facts, Loaded, type Tone } from '../page/parts.js';
+
+const OUTCOMES: Record<LedgerRow['outcome'], Tone> = {
+  charged: 'good',
+  refused: 'bad',
+  duplicate: 'bad',
+};
+
+const RESTORE = { frozen: 'Wake', partitioned: 'Reconnect', killed: 'Restart' };
+
+function explain({ workers, incident }: PlaygroundView): readonly [Tone, string] {
+  if (incident !== undefined) {
+    const { worker, invoice, outcome } = incident;
+    const text = `${worker} woke up and sent invoice ${invoice} again.`;
+    return outcome === 'refused'
+      ? ['good', `${text} Its token was stale, so the write was refused. Now try without fencing.`]
+      : ['bad', `${text} Nothing checked its token, so the customer was charged twice.`];
+  }
+  const frozen = workers.find(({ state, leads }) => state === 'frozen' && leads);
+  return frozen === undefined
+    ? [
+        'plain',
+        'One worker at a time charges invoices. Freeze it just before a write, as a long ' +
+          'garbage collection would.',
+      ]
+    : [
+        'warn',
+        `${frozen.id} is frozen. When its lease expires, another worker takes over. ` +
+          `Then ${frozen.id} wakes up and sends its write.`,
+      ];
+}
+
+function Controls({ view }: { view: PlaygroundView }): VNode {
+  const [error, setError] = useState('');
+  const act = (action: string, target: string) => (): void => {
+    setError('');
+    request(`api/playground/${target}/${action}`, { method: 'POST', signal: null }).catch(
+      (failure: Error) => setError(failure.message),
+    );
+  };
+  const row = (
+    id: string,
+    state: ProcessState,
+    faults: readonly string[],
+    label: string,
+  ): VNode => (
+    <li key={id}>
+      <b>{id}</b>
+      {state === 'running' ? (
+        <Badge tone={label === 'leading' ? 'accent' : 'plain'}>{label}</Badge>
+      ) : (
+        <Badge tone="bad">{state}</Badge>
+      )}
+      {(state === 'running' ? faults : [RESTORE[state]]).map((name) => (
+        <button
+          type="button"
+          aria-label={`${name} ${id}`}
+          onClick={act(state === 'running' ? name.toLowerCase() : 'restore', id)}
+        >
+          {name}
+        </button>
+      ))}
+    </li>
+  );
+  const leader = view.workers.find(({ state, leads }) => leads && state === 'running');
+  const [tone, text] = explain(view);
+  const fencing = (
+    <label>
+      <input
+        type="checkbox"
+        checked={view.fencing}
+        onChange={act(view.fencing ? 'off' : 'on', 'fencing')}
+      />
+      Fencing
+    </label>
+  );
+  return (
+    <Card title="Playground" tools={fencing}>
+      <div class="scenario">
+        <p class={`notice ${error ? 'bad' : tone}`} role="status">
+          {error || text}
+        </p>
+        <button
+          type="button"
+          class="primary"
+          disabled={!leader}
+          onClick={act('freeze', leader?.id ?? '')}
+        >
+          Freeze the leading worker
+        </button>
+      </div>
+      <ul class="rows" aria-label="Worker controls">
+        {view.workers.map(({ id, state, leads }) =>
+          row(id, state, ['Freeze'], leads ? 'leading' : 'standby'),
+        )}
+      </ul>
+      <ul class="rows" aria-label="Node controls">
+        {view.nodes.map(({ id, state }) => row(id, state, ['Kill', 'Freeze', 'Partition'], 'up'))}
+      </ul>
+    </Card>
+  );
+}
+
+function Ledger({ view: { ledger, totals } }: { view: PlaygroundView }): VNode {
+  return (
+    <Card title="Invoices">
+      <Facts
+        of={{ Charged: totals.charged, Refused: totals.refused, 'Charged twice': totals.duplicate }}
+      />
+      <ol class="rows ledger">
+        {ledger.map(({ invoice, worker, token, outcome }) => (
+          <li>
+            <code>#{invoice}</code>
+            {worker}
+            <code class="muted" title={`Token ${token}`}>
+              …{token.slice(-4)}
+            </code>
+            <Badge tone={OUTCOMES[outcome]}>{outcome}</Badge>
+          </li>
+        ))}
+      </ol>
+    </Card>
+  );
+}
+
+function Playground(): VNode {
+  const live = useLive<PlaygroundView>('playground', {}, 300);
+  return (
+    <aside>
+      <Loaded live={live}>
+        {(view) => (
+          <>
+            <Controls view={view} />
+            <Ledger view={view} />
+          </>
+        )}
+      </Loaded>
+    </aside>
+  );
+}
+
+render(<App aside={<Playground />} />, document.body);

@@ -1,0 +1,2 @@
+export { Monitor } from './monitor.js';
+export type { StatusDocument } from './views/status.js';

@@ -1,0 +1,147 @@
+import {
+  type Applied,
+  type ChangeEvent,
+  type CommandCodec,
+  Coordinator,
+  type CoordinatorOptions,
+  type Lease,
+  type LoggedCommand,
+  type Refusal,
+} from '@raftd/coordinator';
+import type { RefusedWrite } from '@raftd/dashboard';
+import type { Counter, Histogram } from 'prom-client';
+import type { Instruments } from './instruments.js';
+
+const REFUSED_KEPT = 1_000;
+const END_REASONS = ['user', 'lease-expired', 'lease-revoked'];
+const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 300];
+
+/** A coordinator that records metrics and refused writes. Its results and state are unchanged. */
+export class ObservedCoordinator extends Coordinator {
+  /** By token and election, oldest first. */
+  readonly refused: Map<string, RefusedWrite> = new Map();
+  /** Entries up to this index are replayed at start-up, and are not counted again. */
+  replayedIndex = 0;
+  readonly #codec: CommandCodec;
+  readonly #granted: Counter;
+  readonly #ended: Counter;
+  readonly #expiries: Counter;
+  readonly #rejections: Counter;
+  readonly #failover: Histogram;
+  /** The last renewal time of each lease that the current entry may expire. */
+  readonly #expiring = new Map<Lease['id'], number>();
+  /** A grace period changes the expiry time, from which the renewal time is otherwise derived. */
+  readonly #shortened = new WeakMap<Lease, { renewals: number; renewedMs: number }>();
+  /** By election that waits for a successor, the last renewal time of the expired holder. */
+  readonly #failingOver = new WeakMap<object, number>();
+  /** A retried request gets the same refusal object from the session's reply cache. */
+  readonly #seenRefusals = new WeakSet<Refusal>();
+
+  constructor(options: CoordinatorOptions, metrics: Instruments) {
+    const codec = { ...options.codec };
+    super({ ...options, codec });
+    this.#codec = options.codec;
+    codec.decode = (payload) => {
+      const logged = options.codec.decode(payload);
+      if (logged.stamp === undefined) this.#beforeApply(logged);
+      return logged;
+    };
+    this.#granted = metrics.counter('grants_issued_total', 'Grants and fencing tokens issued.');
+    this.#ended = metrics.counter('grants_ended_total', 'Grants that ended.', ['reason']);
+    for (const reason of END_REASONS) this.#ended.inc({ reason }, 0);
+    this.#expiries = metrics.counter('lease_expiries_total', 'Leases that expired.');
+    this.#rejections = metrics.counter(
+      'fencing_rejections_total',
+      'Writes that the cluster refused because of a stale token.',
+    );
+    this.#failover = metrics.histogram(
+      'failover_duration_seconds',
+      'Time from the last renewal of an expired holder to the grant of a waiting successor.',
+      { buckets: FAILOVER_BUCKETS },
+    );
+  }
+
+  override apply(...entry: Parameters<Coordinator['apply']>): Applied {
+    const applied = super.apply(...entry);
+    const { result, changes } = applied;
+    const isNew = entry[0] > this.replayedIndex;
+    if (result.type === 'refused') this.#onRefusal(result.refusal, entry[2], isNew);
+    if (isNew && changes !== undefined) for (const event of changes.events) this.#onEvent(event);
+    if (this.#expiring.size > 0) {
+      const expired = [...this.#expiring.keys()].filter((id) => !this.state.leases.has(id));
+      if (isNew) this.#expiries.inc(expired.length);
+      this.#expiring.clear();
+    }
+    return applied;
+  }
+
+  #beforeApply({ command }: LoggedCommand): void {
+    if (command.type !== 'expire-leases' && command.type !== 'shorten-leases') return;
+    for (const { lease: id } of command.leases) {
+      const lease = this.state.leases.get(id);
+      if (lease === undefined) continue;
+      const { renewals, expiresAtMs, ttlMs } = lease;
+      const before = this.#shortened.get(lease);
+      const renewedMs = before?.renewals === renewals ? before.renewedMs : expiresAtMs - ttlMs;
+      if (command.type === 'expire-leases') this.#expiring.set(id, renewedMs);
+      else this.#shortened.set(lease, { renewals, renewedMs });
+    }
+  }
+
+  #onEvent(event: ChangeEvent): void {
+    if (event.type !== 'granted' && event.type !== 'ended' && event.type !== 'left') return;
+    const name = event.type === 'granted' ? event.leader.election : event.election;
+    const election = this.state.elections.get(name);
+    if (election === undefined) return;
+    if (event.type === 'granted') {
+      this.#granted.inc();
+      const sinceMs = this.#failingOver.get(election);
+      if (sinceMs === undefined) return;
+      this.#failingOver.delete(election);
+      this.#failover.observe((this.clusterTimeMs - sinceMs) / 1_000);
+      return;
+    }
+    if (event.type === 'ended') this.#ended.inc({ reason: event.reason });
+    const renewedMs = event.type === 'ended' ? this.#expiring.get(event.lease) : undefined;
+    if (renewedMs === undefined && !this.#failingOver.has(election)) return;
+    const oldest = election.grants.values().next().value;
+    const hasSuccessor =
+      election.queue.size > 0 || oldest?.leader.grantedAtMs === this.clusterTimeMs;
+    if (!hasSuccessor || election.pause !== undefined) this.#failingOver.delete(election);
+    else if (renewedMs !== undefined) this.#failingOver.set(election, renewedMs);
+  }
+
+  #onRefusal(refusal: Refusal, payload: Uint8Array, isNew: boolean): void {
+    if (refusal.code !== 'FENCED' || this.#seenRefusals.has(refusal)) return;
+    this.#seenRefusals.add(refusal);
+    const { election, current } = refusal;
+    const { command } = this.#codec.decode(payload);
+    const guards = 'guards' in command ? command.guards : [];
+    const stale = guards.filter((guard) => guard.election === election);
+    const token = (stale.find((guard) => guard.token !== current) ?? stale[0])?.token;
+    if (token === undefined) return;
+    if (isNew) this.#rejections.inc();
+    const key = `${token} ${election}`;
+    const earlier = this.refused.get(key);
+    this.refused.delete(key);
+    this.refused.set(key, {
+      type: 'refused',
+      atMs: this.clusterTimeMs + this.state.wallOffsetMs,
+      election,
+      token: String(token),
+      candidate: earlier === undefined ? this.#holderOf(election, token) : earlier.candidate,
+      currentToken: current?.toString(),
+      count: (earlier?.count ?? 0) + 1,
+    });
+    const [oldest = ''] = this.refused.keys();
+    if (this.refused.size > REFUSED_KEPT) this.refused.delete(oldest);
+  }
+
+  #holderOf(election: string, token: bigint): string | undefined {
+    for (const { handOver } of this.state.elections.get(election)?.handOvers ?? []) {
+      if (handOver.to?.token === token) return handOver.to.candidate;
+      if (handOver.from?.token === token) return handOver.from.candidate;
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,131 @@
+import { getHeapStatistics } from 'node:v8';
+import type { State } from '@raftd/coordinator';
+import type { ElectionRow } from '@raftd/dashboard';
+import { lastIndex, type NodeId, type Raft } from '@raftd/raft';
+import { nextSlice, scan } from '../scan.js';
+import type { Sources } from '../sources.js';
+import { mayObserve, type Viewer } from '../viewer.js';
+import { electionRow } from '../views/elections.js';
+import { Instruments } from './instruments.js';
+import { failureTolerance } from './raft-observer.js';
+
+/** With the longest names, the series of this many elections take about 650 kB. */
+const ELECTIONS_MAX = 100;
+
+/** All metrics in the Prometheus text format. Elections with one of `prefixes` get own series. */
+export async function scrape(
+  sources: Sources,
+  viewer: Viewer,
+  prefixes: readonly string[],
+): Promise<string> {
+  const current = new Instruments();
+  addNode(current, sources);
+  if (sources.consensus.raft !== undefined) addQuorum(current, sources.consensus.raft);
+  addProcess(current, sources);
+  if (sources.server.hasState())
+    await addElections(current, sources.machine.state, viewer, prefixes);
+  let text = '';
+  for (const { registry } of [current, sources.recorded]) {
+    await nextSlice();
+    text += await registry.metrics();
+  }
+  return text;
+}
+
+function addNode(metrics: Instruments, { server, machine, clusterName }: Sources): void {
+  const status = server.status();
+  const { state } = machine;
+  const info = { node: status.id, cluster_name: clusterName, version: status.version };
+  metrics.gauge('info', 'Always 1. The labels identify the node.', Object.keys(info)).set(info, 1);
+  const gauges = [
+    ['ready', '1 if /readyz succeeds.', server.notReady() === undefined],
+    ['has_leader', '1 if the node knows a Raft leader.', status.leader !== undefined],
+    ['is_leader', '1 on the Raft leader.', status.role === 'leader'],
+    ['term', 'The current Raft term.', status.term],
+    ['commit_index', 'The last log entry known to be committed.', status.commitIndex],
+    ['applied_index', 'The last log entry applied.', status.appliedIndex],
+    ['snapshot_index', 'The last log entry in the latest snapshot.', status.snapshotIndex],
+    ['log_bytes', 'Size of the log since the latest snapshot.', status.logBytes],
+    ['disk_free_bytes', 'Free space for the data directory.', status.freeBytes],
+    ['quota_used_bytes', 'Estimated memory use of the state.', status.quotaUsedBytes],
+    ['quota_bytes', 'The state quota of the smallest voter.', status.quotaBytes],
+    ['revision', 'The revision of keys and elections.', status.revision],
+    ['keys', 'Stored keys.', state.keys.size],
+    ['leases', 'Live leases.', state.leases.size],
+    ['sessions', 'Client sessions, including recently closed ones.', state.sessions.size],
+    ['elections', 'Elections and locks, including vacant ones.', state.elections.size],
+    ['grants', 'Current holders of all elections and locks.', state.grants.size],
+  ] as const;
+  for (const [name, help, value] of gauges) metrics.value(name, help, value);
+}
+
+function addQuorum(metrics: Instruments, raft: Raft): void {
+  const { role, membership, nowMs, options, commitIndex, log } = raft.state;
+  metrics.value('voters', 'Voting members.', new Set(membership.halves.flat()).size);
+  metrics.value('pending_entries', 'Entries not yet committed.', lastIndex(log) - commitIndex);
+  if (role.type !== 'leader') return;
+  const up = metrics.gauge('peer_up', '1 if the peer answers the leader.', ['peer']);
+  const lag = metrics.gauge('peer_lag_entries', 'Committed entries that the peer lacks.', ['peer']);
+  const live = new Set<NodeId>([options.id]);
+  for (const { id: peer, contactMs, ackedRound, match } of role.progress) {
+    if (ackedRound > 0 && nowMs - contactMs <= options.electionTimeoutMs) live.add(peer);
+    up.set({ peer }, Number(live.has(peer)));
+    lag.set({ peer }, Math.max(0, commitIndex - match));
+  }
+  const tolerance = failureTolerance(raft, (id) => live.has(id));
+  metrics.value('failure_tolerance', 'Voters that can fail before the quorum is lost.', tolerance);
+}
+
+function addProcess(metrics: Instruments, sources: Sources): void {
+  const { user, system } = sources.process.cpuUsage();
+  const heap = getHeapStatistics();
+  const expiryMs = sources.certificateExpiryMs();
+  metrics.counter('process_cpu_seconds_total', 'CPU time used.').inc((user + system) / 1e6);
+  const gauges = [
+    ['process_start_time_seconds', 'Unix time of the start.', performance.timeOrigin / 1_000],
+    ['process_resident_memory_bytes', 'Resident memory.', sources.process.memoryUsage.rss()],
+    ['heap_used_bytes', 'JavaScript heap in use.', heap.used_heap_size],
+    ['heap_limit_bytes', 'JavaScript heap limit.', heap.heap_size_limit],
+    ['certificate_expiry_time_seconds', 'Unix time of the expiry.', expiryMs && expiryMs / 1_000],
+  ] as const;
+  for (const [name, help, value] of gauges) metrics.value(name, help, value);
+}
+
+async function addElections(
+  metrics: Instruments,
+  state: State,
+  viewer: Viewer,
+  prefixes: readonly string[],
+): Promise<void> {
+  const chosen = new Map<string, ElectionRow>();
+  let isTruncated = false;
+  for (const prefix of prefixes) {
+    await nextSlice();
+    const range = { prefix, from: '', limit: ELECTIONS_MAX - chosen.size };
+    const { rows, next } = await scan(state.electionNames, range, (election) => {
+      const isWanted = !chosen.has(election.name) && mayObserve(viewer, election.name);
+      return isWanted ? electionRow(state, election) : undefined;
+    });
+    for (const row of rows) chosen.set(row.name, row);
+    isTruncated ||= next !== undefined;
+  }
+  await nextSlice();
+  metrics.value('election_series_truncated', '1 if some elections have no series.', isTruncated);
+  const by = ['election'];
+  const holders = metrics.gauge('election_holders', 'Current holders.', by);
+  const queue = metrics.gauge('election_queue_length', 'Waiting candidates.', by);
+  const paused = metrics.gauge('election_paused', '1 if an operator paused the election.', by);
+  const token = metrics.gauge('election_token', 'Token of the oldest holder.', [...by, 'holder']);
+  const left = metrics.gauge('election_lease_remaining_seconds', 'Its lease time left.', by);
+  const refused = metrics.counter('election_refused_writes_total', 'Stale writes refused.', by);
+  for (const [election, row] of chosen) {
+    holders.set({ election }, row.holderCount);
+    queue.set({ election }, row.queueLength);
+    paused.set({ election }, Number(row.paused));
+    refused.inc({ election }, row.refusedWrites);
+    for (const holder of row.holders) {
+      token.set({ election, holder: holder.candidate }, Number(holder.token));
+      left.set({ election }, holder.remainingMs / 1_000);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+import type { CoordinatorOptions } from '@raftd/coordinator';
+import { lastIndex, Raft } from '@raftd/raft';
+import type { PeerHandlers, Ports } from '@raftd/server';
+import type { HttpRoute } from '@raftd/transport';
+import { Instruments } from './metrics/instruments.js';
+import { Latency } from './metrics/latency.js';
+import { ObservedCoordinator } from './metrics/observed-coordinator.js';
+import { RaftObserver } from './metrics/raft-observer.js';
+import { type Access, createRoute } from './routes.js';
+import type { NodeSources, Sources } from './sources.js';
+
+const LOOP_SAMPLE_MS = 100;
+
+/** Observes one node through its ports, and serves the results over HTTP. */
+export class Monitor {
+  /** The state machine that the server must use. */
+  readonly machine: ObservedCoordinator;
+  readonly #recorded = new Instruments();
+  readonly #consensus = new RaftObserver(this.#recorded);
+  readonly #fsync = new Latency(
+    this.#recorded.histogram('fsync_duration_seconds', 'Time to write and sync a log batch.'),
+  );
+  readonly #loopDelay = new Latency(
+    this.#recorded.histogram('event_loop_delay_seconds', 'How late a 100 ms timer runs.'),
+  );
+  #loopTimer: NodeJS.Timeout | undefined;
+
+  constructor(options: CoordinatorOptions) {
+    this.machine = new ObservedCoordinator(options, this.#recorded);
+  }
+
+  observePorts(ports: Ports): Ports {
+    const { storage, peers } = ports;
+    const consensus = this.#consensus;
+    return {
+      ...ports,
+      createRaft: (options, loaded, nowMs) => {
+        consensus.raft = new Raft(options, loaded, nowMs);
+        this.machine.replayedIndex = lastIndex(consensus.raft.state.log);
+        return consensus.raft;
+      },
+      storage: {
+        append: (write, done) => {
+          const startMs = performance.now();
+          storage.append(write, (error) => {
+            this.#fsync.observe(performance.now() - startMs);
+            done(error);
+          });
+        },
+        saveIdentity: (identity, done) => storage.saveIdentity(identity, done),
+        snapshots: storage.snapshots,
+        freeBytes: (done) => storage.freeBytes(done),
+      },
+      peers: {
+        ...peers,
+        send: (message) => {
+          consensus.onSend(message);
+          peers.send(message);
+        },
+        setPeers: (members) => {
+          consensus.keepPeers(members);
+          peers.setPeers(members);
+        },
+      },
+    };
+  }
+
+  observePeers(handlers: PeerHandlers): PeerHandlers {
+    return {
+      ...handlers,
+      onMessages: (from, messages) => {
+        for (const message of messages) this.#consensus.onReceive(message);
+        handlers.onMessages(from, messages);
+      },
+    };
+  }
+
+  /** Starts sampling. Returns the route for `/metrics`, `/status` and the dashboard. */
+  start(node: NodeSources, access: Access): HttpRoute {
+    const sources: Sources = {
+      ...node,
+      recorded: this.#recorded,
+      machine: this.machine,
+      consensus: this.#consensus,
+      fsync: this.#fsync,
+      loopDelay: this.#loopDelay,
+    };
+    let dueMs = performance.now() + LOOP_SAMPLE_MS;
+    this.#loopTimer = setInterval(() => {
+      const nowMs = performance.now();
+      this.#loopDelay.observe(Math.max(0, nowMs - dueMs));
+      dueMs = nowMs + LOOP_SAMPLE_MS;
+    }, LOOP_SAMPLE_MS).unref();
+    return createRoute(sources, access);
+  }
+
+  stop(): void {
+    clearInterval(this.#loopTimer);
+  }
+}

@@ -1,0 +1,23 @@
+import type { Server } from '@raftd/server';
+import type { Instruments } from './metrics/instruments.js';
+import type { Latency } from './metrics/latency.js';
+import type { ObservedCoordinator } from './metrics/observed-coordinator.js';
+import type { RaftObserver } from './metrics/raft-observer.js';
+
+/** What the daemon tells the monitor about its node. */
+export interface NodeSources {
+  readonly server: Pick<Server, 'status' | 'notReady' | 'hasState'>;
+  readonly clusterName: string;
+  readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
+  /** Unix time at which the node's certificate expires. Undefined without TLS. */
+  certificateExpiryMs(): number | undefined;
+}
+
+/** Everything that the routes read. */
+export interface Sources extends NodeSources {
+  readonly recorded: Instruments;
+  readonly machine: ObservedCoordinator;
+  readonly consensus: RaftObserver;
+  readonly fsync: Latency;
+  readonly loopDelay: Latency;
+}

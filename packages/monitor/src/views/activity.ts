@@ -1,0 +1,74 @@
+import type { HandOver, PastLeader, State } from '@raftd/coordinator';
+import type { ActivityEvent, Page } from '@raftd/dashboard';
+import { inSlices } from '../scan.js';
+import type { Sources } from '../sources.js';
+import { mayObserve } from '../viewer.js';
+import { type ListQuery, PAGE_ROWS } from './list-query.js';
+
+export interface ActivityQuery extends ListQuery {
+  /** One election, or empty for the whole cluster. */
+  readonly election: string;
+  /** Omits normal campaigns and resignations. */
+  readonly incidentsOnly: boolean;
+}
+
+/**
+ * Holder changes, refused writes and Raft leader changes, newest first. `from` is `TIME` or
+ * `TIME-COUNT`: the page starts at that Unix time, after COUNT events.
+ */
+export async function listActivity(
+  { machine, consensus }: Pick<Sources, 'machine' | 'consensus'>,
+  query: ActivityQuery,
+): Promise<Page<ActivityEvent>> {
+  const { state, viewer, election, incidentsOnly, from } = query;
+  const [untilMs = Number.POSITIVE_INFINITY, skip = 0] = from ? from.split('-').map(Number) : [];
+  const isShown = (name: string): boolean =>
+    (election === '' || name === election) && mayObserve(viewer, name);
+  const changes: ActivityEvent[] = [];
+  const history = election === '' ? clusterHistory(state) : electionHistory(state, election);
+  await inSlices(() => {
+    const { done, value: change } = history.next();
+    if (change === undefined) return done !== true;
+    const isNormal = change.cause === 'campaigned' || change.cause === 'resigned';
+    if (change.atWallMs > untilMs || (incidentsOnly && isNormal)) return true;
+    if (isShown(change.election)) changes.push(eventOf(change));
+    return changes.length <= skip + PAGE_ROWS;
+  });
+  const refused = [...machine.refused.values()].filter((write) => isShown(write.election));
+  const events = [...refused.reverse(), ...changes, ...(election ? [] : consensus.leaderChanges)]
+    .filter(({ atMs }) => atMs <= untilMs)
+    .sort((a, b) => b.atMs - a.atMs);
+  const end = skip + PAGE_ROWS;
+  const nextMs = events[end]?.atMs;
+  const shownAtNextMs = events.slice(0, end).filter(({ atMs }) => atMs === nextMs).length;
+  const next = nextMs === undefined ? undefined : `${nextMs}-${shownAtNextMs}`;
+  return { rows: events.slice(skip, end), next };
+}
+
+type History = Iterator<HandOver | undefined, undefined>;
+
+/** Follows the sequential ids, because records can be deleted between steps. */
+function* clusterHistory({ handOvers, handOversNoted }: State): History {
+  const [oldest] = handOvers.values();
+  const oldestId = Number(oldest?.id ?? Number.POSITIVE_INFINITY);
+  for (let id = handOversNoted; id >= oldestId; ) {
+    const record = handOvers.get(String(id));
+    id = record === undefined ? id - 1 : Number(record.previous?.id ?? 0);
+    yield record?.handOver;
+  }
+  return undefined;
+}
+
+function electionHistory(state: State, election: string): History {
+  const records = state.elections.get(election)?.handOvers ?? [];
+  return Array.from(records, ({ handOver }) => handOver)
+    .reverse()
+    .values();
+}
+
+function eventOf(change: HandOver): ActivityEvent {
+  const { election, from, to, cause, reason, user, atWallMs: atMs } = change;
+  const shown = (holder: PastLeader | undefined) =>
+    holder && { candidate: holder.candidate, token: String(holder.token) };
+  return { type: 'holder', atMs, election, from: shown(from), to: shown(to), cause, reason, user };
+}

@@ -1,0 +1,101 @@
+import type { ClusterView, NodeRow } from '@raftd/dashboard';
+import type { MemberAddress, NodeStatus } from '@raftd/protocol';
+import type { Caller } from '@raftd/transport';
+import { failureTolerance } from '../metrics/raft-observer.js';
+import type { Sources } from '../sources.js';
+
+const PEER_TIMEOUT_MS = 1_000;
+const REUSE_MS = 500;
+
+type Dial = Caller['dial'];
+
+/** Collects the status of all members. Viewers share one round of requests. */
+export class ClusterViews {
+  readonly #sources: Sources;
+  #view: Promise<ClusterView> | undefined;
+
+  constructor(sources: Sources) {
+    this.#sources = sources;
+  }
+
+  get(dial: Dial): Promise<ClusterView> {
+    this.#view ??= this.#collect(dial).finally(() => {
+      setTimeout(() => (this.#view = undefined), REUSE_MS).unref();
+    });
+    return this.#view;
+  }
+
+  async #collect(dial: Dial): Promise<ClusterView> {
+    const { server, consensus, machine, clusterName } = this.#sources;
+    const own = server.status();
+    const statuses = await Promise.all(
+      own.members.map(async (member) =>
+        member.id === own.id ? own : askStatus(dial, member, own.clusterId),
+      ),
+    );
+    const { raft } = consensus;
+    const voters = raft?.state.membership.halves.flat();
+    // The answers are from different moments, so a follower can appear ahead of the leader.
+    const commitIndex =
+      statuses.find((status) => status?.id === own.leader?.id)?.commitIndex ??
+      Math.max(...statuses.map((status) => status?.commitIndex ?? 0));
+    const nodes = own.members.map(({ id, address }, at): NodeRow => {
+      const status = statuses[at];
+      if (status === undefined) return { id, address, role: 'unreachable' };
+      const role = voters?.includes(id) === false ? 'learner' : status.role;
+      const lag = Math.max(0, commitIndex - status.appliedIndex);
+      return { id, address, role, term: status.term, lag, version: status.version };
+    });
+    // A node that answers but does not follow the leader is not part of the quorum.
+    const live = statuses.filter((it) => it && (!own.leader || it.leader?.id === own.leader.id));
+    const tolerance = raft && failureTolerance(raft, (id) => live.some((it) => it?.id === id));
+    return {
+      name: clusterName,
+      node: own.id,
+      health: this.#health(tolerance, live.length === nodes.length),
+      failureTolerance: Math.max(0, tolerance ?? 0),
+      nodes,
+      elections: machine.state.elections.size,
+      leases: machine.state.leases.size,
+      keys: machine.state.keys.size,
+      quotaUsedBytes: own.quotaUsedBytes,
+      quotaBytes: own.quotaBytes,
+    };
+  }
+
+  #health(tolerance: number | undefined, areAllLive: boolean): ClusterView['health'] {
+    const { server } = this.#sources;
+    if (tolerance === undefined) return 'forming';
+    if (server.status().leader === undefined) return tolerance < 0 ? 'no-quorum' : 'electing';
+    if (server.notReady() !== undefined) return 'catching-up';
+    return areAllLive ? 'healthy' : 'degraded';
+  }
+}
+
+/** Resolves with undefined if the member does not answer. */
+function askStatus(
+  dial: Dial,
+  { id, address }: MemberAddress,
+  clusterId: string,
+): Promise<NodeStatus | undefined> {
+  return new Promise((resolve) => {
+    const finish = (status?: NodeStatus): void => {
+      clearTimeout(timer);
+      resolve(status?.id === id ? status : undefined);
+      wire.close();
+    };
+    const wire = dial({
+      address,
+      hello: { type: 'client-hello', clusterId: clusterId || undefined, target: id },
+      handlers: {
+        onWelcome: () => wire.send([{ type: 'status', requestId: 1 }]),
+        onReplies: ([reply]) =>
+          finish(reply?.body.type === 'status' ? reply.body.status : undefined),
+        onEvents: () => undefined,
+        onWatchEnded: () => undefined,
+        onClose: () => resolve(undefined),
+      },
+    });
+    const timer = setTimeout(finish, PEER_TIMEOUT_MS).unref();
+  });
+}

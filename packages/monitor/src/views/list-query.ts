@@ -1,0 +1,12 @@
+import type { State } from '@raftd/coordinator';
+import type { Viewer } from '../viewer.js';
+
+export const PAGE_ROWS = 50;
+
+export interface ListQuery {
+  readonly state: State;
+  readonly viewer: Viewer;
+  readonly search: string;
+  /** `next` of the previous page, or empty. */
+  readonly from: string;
+}

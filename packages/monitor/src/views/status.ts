@@ -1,0 +1,31 @@
+import type { NodeStatus } from '@raftd/protocol';
+import type { RecentLatency } from '../metrics/latency.js';
+import type { Sources } from '../sources.js';
+
+/** The body of `/status`. */
+export interface StatusDocument extends Omit<NodeStatus, 'leader'> {
+  readonly leader: string | null;
+  readonly ready: boolean;
+  readonly reason: string;
+  readonly featureLevel: number;
+  readonly electionTimeoutMs: number | undefined;
+  readonly fsync: RecentLatency;
+  readonly eventLoopDelay: RecentLatency;
+  readonly certificateExpiryMs: number | null;
+}
+
+export function statusDocument(sources: Sources): StatusDocument {
+  const status = sources.server.status();
+  const reason = sources.server.notReady();
+  return {
+    ...status,
+    leader: status.leader?.id ?? null,
+    ready: reason === undefined,
+    reason: reason ?? '',
+    featureLevel: sources.machine.featureLevel,
+    electionTimeoutMs: sources.consensus.raft?.state.options.electionTimeoutMs,
+    fsync: sources.fsync.recent(),
+    eventLoopDelay: sources.loopDelay.recent(),
+    certificateExpiryMs: sources.certificateExpiryMs() ?? null,
+  };
+}

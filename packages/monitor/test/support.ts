@@ -1,0 +1,41 @@
+import { FEATURE_LEVEL } from '@raftd/coordinator';
+import { commandCodec, snapshotCodec } from '@raftd/protocol';
+import { Instruments } from '../src/metrics/instruments.js';
+import { ObservedCoordinator } from '../src/metrics/observed-coordinator.js';
+import { RaftObserver } from '../src/metrics/raft-observer.js';
+
+const WALL_MS = Date.UTC(2026, 0, 1);
+
+/** An observed state machine that a test drives directly. */
+export function observed() {
+  const recorded = new Instruments();
+  const machine = new ObservedCoordinator({ codec: commandCodec, snapshotCodec }, recorded);
+  let nowMs = 0;
+  let sequence = 0;
+  const apply = (payload) => machine.apply(machine.appliedIndex + 1, nowMs, payload).result;
+  const advance = (ms: number): void => {
+    nowMs += ms;
+    for (const payload of machine.due(nowMs, WALL_MS + nowMs)) apply(payload);
+  };
+  const run = (command, { isRetry = false } = {}) => {
+    if (!isRetry) sequence += 1;
+    const stamp = { session: 's', openedAtMs: 0, sequence, mark: sequence };
+    return apply(commandCodec.encode({ stamp, command }));
+  };
+  const campaign = (election: string, candidate: string, options = {}): string => {
+    const lease = `lease-${sequence}`;
+    run({ type: 'lease-grant', lease, ttlMs: 60_000, ...options });
+    const plain = { metadata: new Uint8Array(), shared: false, priority: 0 };
+    run({ type: 'campaign', election, candidate, lease, campaignId: lease, ...plain });
+    return lease;
+  };
+  const metric = async (name: string): Promise<number> => {
+    const text = await recorded.registry.metrics();
+    return Number(new RegExp(`^raftd_${name} (.+)`, 'm').exec(text)?.[1]);
+  };
+  advance(0);
+  apply(machine.raiseFeatureLevel(FEATURE_LEVEL));
+  const query = { state: machine.state, viewer: { may: () => true }, search: '', from: '' };
+  const consensus = new RaftObserver(recorded);
+  return { machine, recorded, consensus, query, apply, advance, run, campaign, metric };
+}

@@ -1,0 +1,32 @@
+import type { IncomingMessage } from 'node:http';
+import { isIP } from 'node:net';
+
+/** The lowercase host of `HOST` or `HOST:PORT`, without brackets or a trailing dot. */
+export function hostOf(address: string): string {
+  return address
+    .toLowerCase()
+    .replace(/:\d*$/, '')
+    .replace(/^\[|\]$|\.$/g, '');
+}
+
+/**
+ * Why a request may come from another site's page, or undefined if it does not. Such a page can
+ * also point its own DNS name at this server, so without TLS the host name must be known.
+ */
+export function browserRefusal(
+  { headers, socket, method }: IncomingMessage,
+  isKnownHost: (host: string) => boolean,
+): string | undefined {
+  const { host = 'localhost', origin, 'sec-fetch-site': site = 'none' } = headers;
+  const name = hostOf(host);
+  if (!('encrypted' in socket) && name !== 'localhost' && isIP(name) === 0 && !isKnownHost(name)) {
+    return `the host name ${name} is not allowed; use an IP address, or add it to --http-hosts`;
+  }
+  // Browsers set this themselves, and it stays valid behind a proxy that changes Host.
+  if (site === 'same-origin') return undefined;
+  const isLink = method === 'GET' && headers['sec-fetch-mode'] === 'navigate';
+  const isOwnOrigin = origin === undefined || origin.split('//')[1] === host.toLowerCase();
+  return isOwnOrigin && (site === 'none' || isLink)
+    ? undefined
+    : 'cross-origin requests are not allowed';
+}

@@ -1,0 +1,55 @@
+import { renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { ProcessState } from '@raftd/dashboard';
+import type { LocalCluster } from '../cluster/local-cluster.js';
+
+const PARTITIONS = 'partitions.json';
+
+/** Returns the script that starts a node which `NodeFaults` can partition. */
+export function prepareNodes(scratch: string): string {
+  process.env['PLAYGROUND_PARTITIONS'] = join(scratch, PARTITIONS);
+  writeFileSync(join(scratch, PARTITIONS), '{}');
+  return fileURLToPath(new URL('node-main.js', import.meta.url));
+}
+
+/** Kills, freezes, partitions and restores the nodes of a local cluster. */
+export class NodeFaults {
+  readonly #cluster: LocalCluster;
+  readonly #file: string;
+  readonly #states = new Map<string, ProcessState>();
+
+  constructor(cluster: LocalCluster, scratch: string) {
+    this.#cluster = cluster;
+    this.#file = join(scratch, PARTITIONS);
+  }
+
+  list(): { readonly id: string; readonly address: string; readonly state: ProcessState }[] {
+    return this.#cluster.ids.map((id) => ({
+      id,
+      address: this.#cluster.address(id),
+      state: this.#cluster.node(id).running ? (this.#states.get(id) ?? 'running') : 'killed',
+    }));
+  }
+
+  async set(id: string, state: ProcessState): Promise<void> {
+    const node = this.#cluster.node(id);
+    this.#states.set(id, state);
+    this.#writePartitions();
+    if (state === 'killed') await this.#cluster.kill(id);
+    else if (state === 'running' && !node.running) await this.#cluster.startNode(id);
+    else node.kill(state === 'frozen' ? 'SIGSTOP' : 'SIGCONT');
+  }
+
+  #writePartitions(): void {
+    const { ids } = this.#cluster;
+    const isCut = (id: string): boolean => this.#states.get(id) === 'partitioned';
+    const blocked = (from: string): number[] =>
+      ids
+        .filter((to) => to !== from && (isCut(from) || isCut(to)))
+        .map((to) => Number(this.#cluster.address(to).split(':')[1]));
+    const ports = Object.fromEntries(ids.map((id) => [id, blocked(id)]));
+    writeFileSync(`${this.#file}.new`, JSON.stringify(ports));
+    renameSync(`${this.#file}.new`, this.#file);
+  }
+}
