@@ -13,6 +13,8 @@ export interface Playground extends AsyncDisposable {
 export async function startPlayground(...flags: readonly string[]): Promise<Playground> {
   const main = fileURLToPath(new URL('../../scripts/dist/start/main.js', import.meta.url));
   const child = spawn(process.execPath, [main, '--port', '0', ...flags], {
+    // pnpm's launcher for vitest sets this, which hides modules that would not resolve for a user.
+    env: { ...process.env, NODE_PATH: undefined },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const exited = once(child, 'exit');

@@ -1,10 +1,8 @@
 import { hostname } from 'node:os';
-import type { CoordinatorOptions } from '@raftd/coordinator';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
 import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
 import { certificateExpiryMs } from '../certificate-expiry.js';
-import { withHeapTuning } from './heap-tuning.js';
 import type { NodeCertificates } from './node-certificates.js';
 import type { RaftdSettings } from './settings.js';
 
@@ -14,16 +12,6 @@ export interface MonitoredNode {
   readonly gateway: Gateway;
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;
-}
-
-/** Loads the code at start-up, because loading it for the first scrape would stall the node. */
-export async function createMonitor(
-  settings: RaftdSettings,
-  options: CoordinatorOptions,
-): Promise<Monitor | undefined> {
-  if (settings.monitoring === false) return undefined;
-  const loaded = await withHeapTuning(() => import('@raftd/monitor'));
-  return new loaded.Monitor(options);
 }
 
 /** Starts the monitor, if there is one, and returns the monitoring routes. */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { createApis } from '@raftd/gateway';
-import type { Monitor } from '@raftd/monitor';
+import { Monitor } from '@raftd/monitor';
 import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
 import {
   createServer,
@@ -29,7 +29,7 @@ import { type EnteredCluster, enterCluster } from './enter-cluster.js';
 import { warnIfUnsecured } from './exposure.js';
 import { createGateway } from './gateway.js';
 import { ListenFailure } from './listen-failure.js';
-import { createMonitor, startMonitoring } from './monitoring.js';
+import { startMonitoring } from './monitoring.js';
 import type { NodeCertificates } from './node-certificates.js';
 import { limitsFor, type NodeLimits, readResources } from './resources.js';
 import type { RaftdSettings } from './settings.js';
@@ -66,7 +66,7 @@ export async function startNode(
   context: NodeContext,
 ): Promise<RunningNode> {
   const limits = chooseLimits(settings, context.log);
-  const monitor = await createMonitor(settings, CODECS);
+  const monitor = settings.monitoring === false ? undefined : new Monitor(CODECS);
   const entered = await enterCluster(settings, context.log);
   try {
     return await assemble(settings, { ...context, limits, monitor }, entered);
