@@ -23,17 +23,24 @@ export async function measureElections({ figures, say }: Context, count: number)
   const electionAt = (index: number) => (clients[index % CLIENTS] as Client).election(`e${index}`);
   const add = (row: string, value: number): void => figures.add('elections', row, 'raftd', value);
   try {
-    const grants = await parallel(count, 1_000, (index) =>
-      electionAt(index).campaign({ ttlMs: TTL_MS }),
+    // A failed campaign means overload. It and those that were not started count as lost.
+    let hasFailed = false;
+    const onFailure = (error: unknown): undefined => {
+      if (!hasFailed) say(`a campaign failed: ${String(error)}`);
+      hasFailed = true;
+    };
+    const grants = await parallel(count, 1_000, async (index) =>
+      hasFailed ? undefined : electionAt(index).campaign({ ttlMs: TTL_MS }).catch(onFailure),
     );
-    const lost = (): number => grants.filter(({ signal }) => signal.aborted).length;
+    const lost = (): number => grants.filter((grant) => grant?.signal.aborted ?? true).length;
     const pid = cluster.pids()[await cluster.leader()] as number;
     add(ELECTIONS.held, count - lost());
     say(`${count - lost()} elections held; killing the Raft leader`);
     process.kill(pid, 'SIGKILL');
     await sleep(1.2 * TTL_MS);
     const kept = await parallel(count, 1_000, async (index) => {
-      return (await electionAt(index).show())?.leader?.token === grants[index]?.token;
+      const token = grants[index]?.token;
+      return token !== undefined && (await electionAt(index).show())?.leader?.token === token;
     });
     add(ELECTIONS.lost, lost());
     add(ELECTIONS.ended, kept.filter((isKept) => !isKept).length);
