@@ -1,9 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-import { expect, test } from 'vitest';
+import { startCluster } from '@raftd/scripts';
+import { expect, onTestFinished, test } from 'vitest';
 
-import { SharedCluster } from '../src/index.js';
+import { leaderOf, SharedCluster } from '../src/index.js';
 
 const shared = new SharedCluster();
 
@@ -81,7 +82,11 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'leader transfer': () => [],
   version: () => [],
   check: () => [],
-  'import etcd': () => ['--from', shared.cluster.address('n1'), '--prefix', 'key'],
+  'import etcd': async () => {
+    const source = await startCluster({ nodes: 1 });
+    onTestFinished(() => source.stop());
+    return ['--from', source.address(await leaderOf(source))];
+  },
   'snapshot save': () => [join(shared.cluster.directory, 'saved')],
   'snapshot restore': () => {
     const { directory } = shared.cluster;

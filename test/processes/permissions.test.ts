@@ -4,12 +4,7 @@ import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-import {
-  CLIENT_COMMAND,
-  QUERY,
-  REQUEST,
-  WATCH_TARGET,
-} from '../../packages/protocol/src/wire/tags.js';
+import { CLIENT_COMMAND, QUERY, REQUEST, WATCH_TARGET } from '@raftd/protocol';
 import { dialerOf, leaderOf, RawClient } from '../src/index.js';
 
 /** Each user has a role of the same name. Prefixes are a/, except for `elsewhere`. */

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { Certificates, startCluster } from '@raftd/scripts';
 import { expect, test, vi } from 'vitest';
 
-// Only the built client has the keep-alive thread.
-import { connect } from '../../packages/client/dist/index.js';
+import { connect } from '../src/built-client.js';
 import { Load, logged, run } from '../src/index.js';
 
 const WAIT = { timeout: 60_000 };

@@ -30,7 +30,7 @@ describe('endpoints', () => {
     'n1',
     'n1:0',
     'n1:70000',
-    'wss://n1:1',
+    'ftp://n1:1',
     'http://n1:1',
     'n1:1 n2:2',
     'ws://n1:1/x?y',

@@ -164,3 +164,4 @@ export type {
   SnapshotStream,
   Timers,
 } from './ports.js';
+export { CLIENT_COMMAND, QUERY, REQUEST, WATCH_TARGET } from './wire/tags.js';

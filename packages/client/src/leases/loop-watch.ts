@@ -36,7 +36,7 @@ export class LoopWatch {
     if (this.#ports.clock.monotonicMs() + lease.ttlMs / TICKS < this.#dueAtMs) this.#arm();
   }
 
-  /** Tells one lease of a current stall. The others learn of it when they are used or at the tick. */
+  /** Tells one lease of a current stall. The others learn of it when used or at the tick. */
   refresh(lease: HeldLease): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     if (lateMs <= 0) return;
