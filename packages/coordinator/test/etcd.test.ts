@@ -226,3 +226,17 @@ test('any session releases an HTTP lease at once, but no native lease', () => {
 test.each(['etcd-enable', 'lease-release'])('%s needs feature level 6', (type) => {
   expect(codeOf(new TestLog({ featureLevel: 5 }).run({ type }))).toBe('FEATURE_UNAVAILABLE');
 });
+
+test('the work of one request is bounded by value bytes and by undone events', () => {
+  const { log, changes, read, write } = filled();
+  log.put('a', 'x'.repeat(2 ** 17));
+  const sorts = (count) => Array(count).fill(range({ sortBy: 'value', returns: 'keys' }));
+  expect(write(...sorts(2)).type).toBe('etcd-result');
+  expect(write(...sorts(100)).refusal.field).toBe('scannedKeys');
+  const compare = { ...ALL, target: 'value', operator: '!=', operand: new Uint8Array(2 ** 20) };
+  expect(read(txn([], Array(5).fill(compare))).refusal.field).toBe('scannedKeys');
+  changes.push({ revision: 6, events: Array(100_000).fill({ type: 'queued' }) });
+  const past = (count) => read(txn(Array(count).fill(range({ revision: 5, returns: 'count' }))));
+  expect(past(5).type).toBe('etcd-result');
+  expect(past(6).refusal.field).toBe('undoneEvents');
+});

@@ -10,9 +10,9 @@ function setUp() {
   const hashes = { digest: (key) => key, fingerprint: (text) => text, derive };
   const passwords = new Passwords(hashes, { monotonicMs: () => time.nowMs });
   const results = [];
-  const attempt = (password, address = 'a') => {
+  const attempt = (password, address = 'a', user = 'user') => {
     const secret = { id: 'salt', kind: 'password', digest: 'right' };
-    passwords.verify({ address, user: 'user', password, secret }, (result) =>
+    passwords.verify({ address, user, password, secret }, (result) =>
       results.push(result.key ?? result),
     );
   };
@@ -38,6 +38,13 @@ test('after five guesses, even the right password is throttled, but only at that
   time.advance(1_000);
   attempt('right');
   expect(results).toEqual(['right', ...Array(5).fill('wrong'), 'throttled', 'right', 'right']);
+});
+
+test('an overlong user name is refused before it is stored or hashed', () => {
+  const { derive, attempt, results } = setUp();
+  attempt('right', 'a', 'x'.repeat(65));
+  expect(results).toEqual(['wrong']);
+  expect(derive).not.toHaveBeenCalled();
 });
 
 test('passwords are hashed one at a time, from a bounded queue', () => {

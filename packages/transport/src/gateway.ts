@@ -62,8 +62,12 @@ export function presentedBy({ socket, headers }: IncomingMessage): Presented {
   };
 }
 
+/** Room for the longest user name and password in Base64. */
+const AUTHORIZATION_CHARS_MAX = 8_192;
+
 /** Browsers can send only Basic credentials, so the password is also tried as an API token. */
 export function parseAuthorization(header: string): Credentials {
+  if (header.length > AUTHORIZATION_CHARS_MAX) return { token: '' };
   const basic = /^basic +(\S+)/i.exec(header)?.[1];
   if (basic === undefined) return { token: header.replace(/^bearer +/i, '').trim() };
   const [user = '', ...rest] = Buffer.from(basic, 'base64').toString().split(':');

@@ -32,6 +32,12 @@ const SCAN_TOO_LARGE: Refusal = {
   limit: SCANNED_KEYS_MAX,
 };
 
+/** Comparing this many bytes of values counts as one more key. */
+const BYTES_PER_SCANNED_KEY = 128;
+
+/** The events that one request may undo to read past revisions. */
+const UNDONE_EVENTS_MAX = 500_000;
+
 const NO_VALUE = new Uint8Array();
 
 type Step = EtcdRange | EtcdPut | EtcdDelete;
@@ -53,6 +59,7 @@ export class Evaluation {
   /** A copy-on-write clone with the writes so far. A single operation needs none. */
   #draft: KeyTable | undefined;
   #scanned = 0;
+  #undone = 0;
   #replyBytes = 0;
 
   constructor(state: State, settings: Settings, mode: Mode) {
@@ -94,9 +101,11 @@ export class Evaluation {
   }
 
   #chooseSteps(txn: EtcdTxn): readonly Step[] {
-    const succeeded = txn.compares.every(
-      (compare) => this.#mayScan(countIn(this.#keys, compare)) && passes(this.#keys, compare),
-    );
+    const succeeded = txn.compares.every((compare) => {
+      const weight = compare.target === 'value' ? weightOf(compare.operand) : 0;
+      const keys = countIn(this.#keys, compare);
+      return this.#mayScan(keys * (1 + weight)) && passes(this.#keys, compare);
+    });
     this.#branches.push(succeeded);
     return (succeeded ? txn.success : txn.failure).flatMap((operation) =>
       operation.type === 'txn' ? this.#chooseSteps(operation) : operation,
@@ -170,6 +179,9 @@ export class Evaluation {
     let truncated: EtcdOutput['truncated'];
     if (range.returns !== 'count') {
       if (needsScan(range) && !this.#mayScan(count)) return SCAN_TOO_LARGE;
+      for (const { value } of range.sortBy === 'value' ? recordsIn(keys, range) : []) {
+        if (!this.#mayScan(weightOf(value))) return SCAN_TOO_LARGE;
+      }
       for (const found of needsScan(range) ? scan(keys, range) : recordsIn(keys, range)) {
         const record = range.returns === 'keys' ? { ...found, value: NO_VALUE } : found;
         if (range.limit > 0 && records.length === range.limit) truncated = 'limit';
@@ -196,7 +208,17 @@ export class Evaluation {
     if (range.revision > revision) return invalidArgument('revision', ETCD_REASONS.future);
     const compacted = invalidArgument('revision', ETCD_REASONS.compacted);
     if (range.revision < (etcd?.compacted ?? 0)) return compacted;
-    if (this.#mode.type === 'query') return pastKeys(keys, range, this.#mode.history) ?? compacted;
-    return invalidArgument('revision', 'must be current in a transaction that writes');
+    if (this.#mode.type === 'command') {
+      return invalidArgument('revision', 'must be current in a transaction that writes');
+    }
+    const { history } = this.#mode;
+    for (const { events } of history?.changesAfter(range.revision) ?? [])
+      this.#undone += events.length;
+    if (this.#undone <= UNDONE_EVENTS_MAX) return pastKeys(keys, range, history) ?? compacted;
+    return { code: 'LIMIT_EXCEEDED', field: 'undoneEvents', limit: UNDONE_EVENTS_MAX };
   }
+}
+
+function weightOf(value: Uint8Array): number {
+  return Math.floor(value.length / BYTES_PER_SCANNED_KEY);
 }

@@ -207,7 +207,11 @@ function checkWireTypes(
     const isPacked = field?.repeated && wireType === DELIMITED;
     if (field && wireType !== expected && !isPacked)
       throw new TypeError(`${field.name} has the wrong wire type`);
-    if (nested === undefined) reader.skipType(wireType);
+    if (isPacked && expected === VARINT) {
+      // Each byte can be one item.
+      budget.fields -= reader.bytes().length;
+      if (budget.fields < 0) throw new RangeError('too many fields');
+    } else if (nested === undefined) reader.skipType(wireType);
     else checkWireTypes(nested, reader, reader.uint32() + reader.pos, budget);
   }
   if (reader.pos > end) throw new RangeError(`a field exceeds its ${type.name}`);

@@ -113,7 +113,9 @@ class WatchSet {
       onChanges: (changes) => this.#deliver(id, created, changes),
       onFailed: (error) => this.#onFailed(id, error),
     });
-    const created: Watch = { feed, request, isIdle: true };
+    // The request may repeat a filter any number of times.
+    const filters = [...EVENT_TYPES.keys()].filter((type) => request.filters.includes(type));
+    const created: Watch = { feed, request: { ...request, filters }, isIdle: true };
     this.#watches.set(id, created);
   }
 

@@ -3,6 +3,7 @@ import type { Clock } from '../ports.js';
 import { RateLimit } from './rate-limit.js';
 
 const QUEUED_MAX = 8;
+const USER_CHARS_MAX = 64;
 
 export interface PasswordAttempt {
   readonly address: string;
@@ -33,6 +34,8 @@ export class Passwords {
 
   verify(attempt: PasswordAttempt, done: Done): void {
     const { address, user, password, secret } = attempt;
+    // No user has such a name, and the rate limit would keep it in memory.
+    if (user.length > USER_CHARS_MAX) return done('wrong');
     const nowMs = this.#clock.monotonicMs();
     const guesser = `${address} ${user}`;
     // This comes before the cache, which would otherwise confirm guesses without a limit.
