@@ -96,7 +96,7 @@ function toAscii(source: string): string {
 }
 
 /** Makes `import.meta.url` the URL of the unbundled module, so that files beside it are found. */
-function keepModuleUrls(directory: string): Plugin {
+export function keepModuleUrls(directory: string): Plugin {
   return {
     name: 'keep-module-urls',
     setup(plugin) {

@@ -4,12 +4,14 @@ import { fileURLToPath } from 'node:url';
 import { assemblePackage } from './assemble-package.js';
 import { bundleDashboard } from './bundle-dashboard.js';
 import { bundleRaftctl } from './bundle-raftctl.js';
+import { bundleRaftd } from './bundle-raftd.js';
 import { inlineWorker } from './inline-worker.js';
 
 const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
   inlineWorker,
   bundleRaftctl,
   bundleDashboard,
+  bundleRaftd,
   assemblePackage,
 ];
 

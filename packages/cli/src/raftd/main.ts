@@ -4,5 +4,5 @@ import { handleSignals } from './signal-handlers.js';
 
 // Signal handlers come first: loading the server takes a while.
 const signals = handleSignals();
-const { runRaftd } = await withHeapTuning(() => import('./run.js'));
-await runRaftd(readVersion(new URL('../../package.json', import.meta.url)), signals);
+const version = readVersion(new URL('../../package.json', import.meta.url));
+void withHeapTuning(() => import('./run.js')).then(({ runRaftd }) => runRaftd(version, signals));
