@@ -286,6 +286,24 @@ describe('a watch', () => {
     expect(owner.buffered).toBeLessThanOrEqual(DEFAULT_SERVER_LIMITS.watchBufferedBytesMax + value);
   });
 
+  test('shares one buffer limit with other stalled clients, and misses nothing', () => {
+    const stalled = Array.from({ length: 500 }, () => new Owner());
+    for (const one of stalled) {
+      one.unreadPerFrame = 2_000;
+      watches.subscribe(one, { watchId: 1, target: EVERYTHING, fromRevision: undefined });
+    }
+    watch(1, EVERYTHING);
+    for (let at = 0; at < 200; at += 1) {
+      publish(put('a', 2_000));
+      flushAll();
+    }
+    expect(owner.revisions(1)).toHaveLength(200);
+    expect(stalled.reduce((sum, one) => sum + one.buffered, 0)).toBeLessThan(34 * 2 ** 20);
+    for (const one of stalled) one.buffered = 0;
+    flushAll();
+    for (const one of stalled) expect(one.revisions(1)).toEqual(owner.revisions(1));
+  });
+
   test('that resumes with a hundred others gets a fair share', () => {
     for (let at = 0; at < 1_000; at += 1) publish(put('a'));
     for (let watchId = 0; watchId < 100; watchId += 1) watch(watchId, range('a', 'b'), 1);

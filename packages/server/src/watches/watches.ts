@@ -12,6 +12,7 @@ import type { ServerLimits } from '../options.js';
 import { limitReached, slowConsumer } from '../requests/error-bodies.js';
 import { eventBytes } from '../requests/sizes.js';
 import { EventWindow } from './event-window.js';
+import { shareAmong, SlowReaders } from './slow-readers.js';
 import { concerns, searchOf, WatchIndex } from './watch-index.js';
 
 export type WatchedChanges = Changes & { readonly more: boolean };
@@ -58,10 +59,10 @@ const CATCH_UP_CHANGES = 1_000;
 
 /** The budget for all watches together, because many resume at once when another node fails. */
 const CATCH_UP_CHANGES_PER_TURN = 10_000;
-const CATCH_UP_FRAMES_PER_TURN = 8;
+const CATCH_UP_FRAMES_PER_TURN = 2;
 
 /** Frames per iteration for caught-up watches. The rest switch to replaying from the window. */
-const LIVE_FRAMES_PER_TURN = 16;
+const LIVE_FRAMES_PER_TURN = 2;
 
 /**
  * Progress notifications are sent at this interval, or after a quarter of the window is written.
@@ -78,6 +79,7 @@ export class Watches {
   readonly #window: EventWindow;
   readonly #index = new WatchIndex<Watch>();
   readonly #catchingUp = new Set<Watch>();
+  readonly #readers = new SlowReaders();
   /** The replay budget used in this iteration. */
   #caughtUp = { changes: 0, bytes: 0 };
   readonly #touched: Watch[] = [];
@@ -140,6 +142,7 @@ export class Watches {
   unsubscribe(watch: Watch): void {
     if (!this.#all.delete(watch)) return;
     watch.owner.watches.delete(watch.watchId);
+    this.#readers.forget(watch.owner);
     this.#countSearch(watch.target, -1);
     if (!this.#catchingUp.delete(watch)) this.#index.remove(watch);
     watch.outbox = [];
@@ -177,7 +180,10 @@ export class Watches {
   flush(): boolean {
     let bytesLeft = LIVE_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
     for (const watch of this.#takeUnsent()) {
-      if (bytesLeft <= 0 && this.#fallBehind(watch)) continue;
+      if (!this.#all.has(watch)) continue;
+      const mustWait =
+        bytesLeft <= 0 || this.#readers.measure(watch.owner) > this.#readers.shareBytes;
+      if (mustWait && this.#fallBehind(watch)) continue;
       bytesLeft -= watch.outboxBytes;
       this.#send(watch);
     }
@@ -199,7 +205,6 @@ export class Watches {
   #fallBehind(watch: Watch): boolean {
     const [first] = watch.outbox;
     if (first === undefined || first.revision < this.#window.lowestRevision) return false;
-    if (!this.#all.has(watch)) return true;
     watch.outbox = [];
     watch.outboxBytes = 0;
     watch.position = this.#window.positionOf(first.revision);
@@ -217,6 +222,7 @@ export class Watches {
     const isDue = this.#revision - revision >= this.#limits.windowEventsMax / PROGRESS_PART;
     if (!isDue && nowMs - atMs < PROGRESS_MS) return;
     this.#progress = { atMs: nowMs, revision: this.#revision };
+    this.#readers.measureAll();
     this.sendProgressTo(this.#all);
   }
 
@@ -265,7 +271,8 @@ export class Watches {
 
   /** Replays one batch for a watch. Returns true if more are ready. */
   #catchUp(watch: Watch): boolean {
-    if (watch.owner.bufferedBytes() > this.#limits.frameBytesTarget) return false;
+    const bytesMax = Math.min(this.#limits.frameBytesTarget, this.#readers.shareBytes);
+    if (this.#readers.measure(watch.owner) > bytesMax) return false;
     let position = watch.position ?? this.#window.endPosition;
     if (position < this.#window.firstPosition) {
       // The window moved past this watch. Report the gap instead of skipping it (K-036).
@@ -273,7 +280,9 @@ export class Watches {
       return false;
     }
     const stop = Math.min(position + CATCH_UP_CHANGES, this.#window.endPosition);
-    while (position < stop && watch.outboxBytes < this.#limits.frameBytesTarget) {
+    // A TLS socket keeps a buffer as large as its largest write.
+    const batchBytes = Math.min(bytesMax, shareAmong(this.#catchingUp.size));
+    while (position < stop && watch.outboxBytes < batchBytes) {
       const changes = this.#window.at(position);
       if (changes === undefined) throw new Error(`window: no changes at position ${position}`);
       position += 1;
