@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { httpGet } from '../src/http-get.js';
 import { run } from '../src/index.js';
 import { startPlayground } from '../src/playground.js';
@@ -83,13 +83,17 @@ test('every route with no credentials, the wrong role and the right role', async
       'raftctl',
       ['doctor', '--endpoints', cluster.endpoints, '--tls-ca', cluster.certificates.ca],
       {
-        environment: { RAFTD_API_TOKEN: headers.authorization.slice(7) },
+        environment: { RAFTD_API_TOKEN_FILE: '-' },
+        input: headers.authorization.slice(7),
       },
     );
   await expect
     .poll(async () => (await doctor(right)).stdout, PATIENT)
-    .toMatch(/n1 +certificate +warn/);
+    .toMatch(/n1 +tls +ok +required\nn1 +authentication +ok +on\nn1 +certificate +warn/);
   expect((await doctor(wrong)).code).toBe(7);
+  await until('/metrics', right).toMatch(
+    /^raftd_auth_enabled 1$.*^raftd_logins_refused_total [1-9]/ms,
+  );
 
   await client.close();
   await Promise.all([cluster.kill('n2'), cluster.kill('n3')]);
@@ -140,7 +144,9 @@ test('routes check the host, the origin, the method and their parameters', async
 });
 
 test('npm start -- --secure prints commands that work, and its playground needs the URL', async () => {
-  await using playground = await startPlayground('--secure');
+  // Credentials of an earlier cluster must not reach this one.
+  vi.stubEnv('RAFTD_API_TOKEN_FILE', 'removed');
+  await using playground = await startPlayground('--secure').finally(() => vi.unstubAllEnvs());
   const { output, url } = playground;
   const script = output.match(/^ {2}(export|raftctl (put|get)).*/gm)?.join('\n') ?? '';
   const shell = (text: string) => promisify(execFile)('bash', ['-euc', text]);

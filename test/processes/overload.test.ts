@@ -44,7 +44,9 @@ test.each([
 
   const { token } = await admin.auth.createToken('noisy');
   const task = JSON.stringify({ kind, leader, follower, ca, token, seconds, connections });
-  const load = fork(new URL('../dist/overload-main.js', import.meta.url), [task], { execArgv: [] });
+  const load = fork(new URL('../dist/overload-main.js', import.meta.url), [task], {
+    execArgv: ['--single-threaded'],
+  });
   onTestFinished(() => void load.kill('SIGKILL'));
   const [counts] = await Promise.race([once(load, 'message'), once(load, 'exit')]);
 

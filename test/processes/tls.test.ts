@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,7 @@ import {
 } from '@raftd/protocol';
 import { startCluster } from '@raftd/scripts';
 import { readPems } from '@raftd/transport';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 
 import { logged, run } from '../src/index.js';
@@ -165,9 +166,35 @@ test('a cluster runs on certificates from openssl, and raftctl can issue more fr
   openssl('n2', 'n2', { cwd, extensions: [LOCAL] });
   openssl('admin', 'admin', { cwd });
   await using other = await startCluster({ nodes: 2, secure: true, directory });
-  await other.startNode(await other.addNode());
+  const added = await other.addNode();
+  // A joining node uses its certificate, even if it shares an environment with a worker.
+  vi.stubEnv('RAFTD_API_TOKEN', 'revoked');
+  await other.startNode(added).finally(() => vi.unstubAllEnvs());
   await using client = await connect(other.endpoints, other.admin);
   await expect
     .poll(async () => (await client.members.list()).members, WAIT)
     .toMatchObject(Array(3).fill({ role: 'voter' }));
+});
+
+test('a renewal keeps the hosts, and --check-config reports a missing host or a wrong file', async () => {
+  const out = join(cluster.directory, 'renewed');
+  const cert = (...args) => run('raftctl', ['cert', ...args, '--out', out]);
+  const names = () => new X509Certificate(readFileSync(join(out, 'n1.crt'))).subjectAltName;
+  await cert('init', '--peers', 'n1=127.0.0.1:1', '--host', 'lb.test');
+  const before = names();
+  expect(before).toContain('lb.test');
+  expect(await cert('node', 'n1', '127.0.0.1', '--force')).toMatchObject({ code: 0 });
+  expect(names()).toBe(before);
+
+  const check = (file, host) =>
+    run('raftd', ['--check-config', '--id', 'n1', '--data-dir', out, '--advertise', `${host}:1`], {
+      environment: {
+        RAFTD_TLS_CA: join(out, 'ca.crt'),
+        RAFTD_TLS_CERT: join(out, `${file}.crt`),
+        RAFTD_TLS_KEY: join(out, `${file}.key`),
+      },
+    });
+  expect((await check('n1', 'other.test')).stdout).toContain('does not name other.test');
+  expect((await check('n1', 'lb.test')).stdout).not.toContain('does not name');
+  expect((await check('admin', 'lb.test')).stderr).toContain('RAFTD_TLS_CERT has the common name');
 });

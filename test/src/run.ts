@@ -10,6 +10,7 @@ export interface Ran {
 export interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>;
   readonly timeoutMs?: number;
+  readonly input?: string;
 }
 
 /** Runs one of our own commands to its end, as a user's shell would. */
@@ -20,7 +21,7 @@ export function run(
 ): Promise<Ran> {
   const bin = new URL(`../bin/${command}.js`, import.meta.resolve('@raftd/cli'));
   return new Promise((resolve) => {
-    execFile(
+    const child = execFile(
       process.execPath,
       [fileURLToPath(bin), ...args],
       {
@@ -30,5 +31,6 @@ export function run(
       },
       (error, stdout, stderr) => resolve({ code: error?.code ?? 0, stdout, stderr }),
     );
+    if (options.input !== undefined) child.stdin?.end(options.input);
   });
 }

@@ -6,6 +6,7 @@ import { Instruments } from './metrics/instruments.js';
 import { Latency } from './metrics/latency.js';
 import { ObservedCoordinator } from './metrics/observed-coordinator.js';
 import { RaftObserver } from './metrics/raft-observer.js';
+import { countRefusals } from './metrics/refusals.js';
 import { type Access, createRoute } from './routes.js';
 import type { NodeSources, Sources } from './sources.js';
 
@@ -34,6 +35,7 @@ export class Monitor {
     const consensus = this.#consensus;
     return {
       ...ports,
+      log: countRefusals(ports.log, this.#recorded),
       createRaft: (options, loaded, nowMs) => {
         consensus.raft = new Raft(options, loaded, nowMs);
         this.machine.replayedIndex = lastIndex(consensus.raft.state.log);

@@ -9,8 +9,11 @@ export interface NodeSources {
   readonly server: Pick<Server, 'status' | 'notReady' | 'hasState'>;
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
+  readonly tlsMode: 'off' | 'optional' | 'required';
   /** Unix time at which the node's certificate expires. Undefined without TLS. */
   certificateExpiryMs(): number | undefined;
+  /** Why the certificate files on disk cannot be loaded. */
+  certificateProblem(): string | undefined;
 }
 
 /** Everything that the routes read. */

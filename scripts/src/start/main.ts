@@ -53,6 +53,12 @@ function endUnstarted(error: unknown): never {
   return end(error.exit.code ?? 1, error.reason);
 }
 
+// The shell may still have the settings and credentials of another cluster.
+for (const name of Object.keys(process.env)) {
+  if (/^RAFTD_(TLS_|API_TOKEN|PASSWORD|USER$)/.test(name))
+    Reflect.deleteProperty(process.env, name);
+}
+
 const flags = givenFlags();
 if (flags.help) {
   process.stdout.write(`${USAGE}\n`);

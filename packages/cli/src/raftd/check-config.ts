@@ -1,5 +1,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { dirname } from 'node:path';
+import { parseHostPort } from '../addresses.js';
 import { CERTIFICATE_WARN_MS, certificateExpiryMs } from '../certificate-expiry.js';
 import { shownSize } from '../size.js';
 import { UsageError } from '../usage-error.js';
@@ -16,7 +18,8 @@ import { limitsFor, readResources } from './resources.js';
 export function checkConfig({ settings, warnings }: LoadedSettings): string {
   const { id, listen, tls, peers, join } = settings;
   checkDirectory(settings.dataDirectory);
-  const expiryMs = tls && certificateExpiryMs(new NodeCertificates(id, tls).current);
+  const certificates = tls && new NodeCertificates(id, tls).current;
+  const expiryMs = certificates && certificateExpiryMs(certificates);
   const expiry = expiryMs && `the certificate expires ${new Date(expiryMs).toISOString()}`;
   const members = peers.map((peer) => `${peer.id}=${peer.address}`).join();
   const effective = {
@@ -31,11 +34,18 @@ export function checkConfig({ settings, warnings }: LoadedSettings): string {
     'election-timeout': `${settings.electionTimeoutMs}ms`,
     'snapshot-log': shownSize(settings.snapshotLogBytes),
     'state-quota': shownSize(limitsFor(settings, readResources()).server.stateQuotaBytes),
+    'log-level': settings.logLevel,
+    'etcd-api': settings.etcdApi === false ? 'off' : 'on',
     monitoring: settings.monitoring === false ? 'off' : 'on',
     tls: tls === undefined ? 'off' : `${tls.optional ? 'optional' : 'required'}; ${expiry}`,
   };
   const all = [...warnings];
   if (expiryMs !== undefined && expiryMs - Date.now() < CERTIFICATE_WARN_MS) all.push(`${expiry}`);
+  const own = certificates?.chain[0];
+  const host = parseHostPort(settings.advertise)?.host;
+  if (own && host && !(isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host))) {
+    all.push(`the certificate does not name ${host}, which this node advertises to clients`);
+  }
   if (startsSingleNodeCluster(settings)) all.push('this starts a new single node cluster');
   return [
     ...Object.entries(effective).map(([name, value]) => `${name}: ${value}`),

@@ -1,13 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, connect, type ConnectOptions, RaftdError } from '@raftd/client';
 import type { Logger } from '@raftd/server';
+import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from '../credential-variables.js';
 import type { TlsSettings } from './tls-settings.js';
 
 const PAUSE_MS = 1_000;
 
 /** With TLS, the node identifies itself by its certificate, whatever the endpoints' scheme. */
 function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
-  return connect(tls ? endpoints.replaceAll('ws://', 'wss://') : endpoints, { ...options, tls });
+  if (tls === undefined) return connect(endpoints, options);
+  const { ca, cert, key, optional } = tls;
+  // A worker's token or password in the same environment would take precedence.
+  if (!optional) unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES]);
+  return connect(endpoints.replaceAll('ws://', 'wss://'), {
+    ...options,
+    tls: { ca, cert, key, optional },
+  });
 }
 
 interface Cluster {

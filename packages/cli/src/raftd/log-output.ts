@@ -85,6 +85,7 @@ export function makeLogger(
   output: LogOutput,
 ): Logger {
   const log = pino({ level: logLevel, base: { node: id } }, output);
+  if (logLevel === 'error' || logLevel === 'fatal') keepAuditLines(log);
   output.onLost((lines) => {
     log.warn(
       { event: 'log_lines_dropped', lines },
@@ -92,6 +93,15 @@ export function makeLogger(
     );
   });
   return log;
+}
+
+/** Audit lines are warnings, but only the level `silent` drops them. */
+function keepAuditLines(log: Logger): void {
+  const audit = log.child({}, { level: 'warn' });
+  log.warn = ((details: { readonly event?: string }, message?: string): void => {
+    if (/^(audit|login_refused|request_denied)$/.test(details.event ?? ''))
+      audit.warn(details, message);
+  }) as Logger['warn'];
 }
 
 /**

@@ -31,7 +31,9 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     process,
     clusterName: settings.clusterName,
     certificateExpiryMs: () => certificates && certificateExpiryMs(certificates.current),
-  };
+    certificateProblem: () => certificates?.problem,
+    tlsMode: settings.tls === undefined ? 'off' : settings.tls.optional ? 'optional' : 'required',
+  } as const;
   const isKnownHost = knownHosts(settings, server);
   return [readiness, monitor.start(sources, { gateway, log, isKnownHost })];
 }

@@ -31,12 +31,17 @@ export class NodeCertificates {
     try {
       this.#current = this.#load(readPems(files));
     } catch (error) {
-      throw new UsageError('INVALID_VALUE', describe(error));
+      throw new UsageError('INVALID_VALUE', describe(error, files));
     }
   }
 
   get current(): LoadedCertificates {
     return this.#current;
+  }
+
+  /** Why the latest reload failed, if it did. */
+  get problem(): string | undefined {
+    return this.#lastProblem;
   }
 
   /** Reloads whenever the files change, for the life of the process. */
@@ -55,7 +60,7 @@ export class NodeCertificates {
       }
       this.#lastProblem = undefined;
     } catch (error) {
-      const reason = describe(error);
+      const reason = describe(error, this.#files);
       if (!isRequested && reason === this.#lastProblem) return;
       this.#lastProblem = reason;
       log.error({ event: 'tls_reload_failed', reason }, 'keeping the previous certificates');
@@ -92,8 +97,7 @@ function identityProblem(own: X509Certificate, id: string): string | undefined {
   return 'is not a node certificate: it needs the extended key usages serverAuth and clientAuth';
 }
 
-function describe(error: unknown): string {
-  return error instanceof CertificateError
-    ? `--tls-${error.field} ${error.message}`
-    : String(error);
+function describe(error: unknown, files: TlsSettings): string {
+  if (!(error instanceof CertificateError)) return String(error);
+  return `${files.sources[error.field]} ${error.message}`;
 }

@@ -8,6 +8,8 @@ export interface TlsSettings {
   readonly ca: string;
   /** Plain text is accepted too, and used for peers that have no TLS yet. */
   readonly optional: boolean;
+  /** The flag, variable or config key that named each file. */
+  readonly sources: Readonly<Record<'cert' | 'key' | 'ca', string>>;
 }
 
 const TLS_KEYS: readonly Key[] = ['tls-cert', 'tls-key', 'tls-ca', 'tls-mode'];
@@ -23,5 +25,7 @@ export function tlsSettings(sourced: SourcedSettings, optional: boolean): TlsSet
     const message = `--${key} is missing: TLS needs --tls-cert, --tls-key and --tls-ca`;
     throw new UsageError('INVALID_VALUE', message);
   };
-  return { cert: file('tls-cert'), key: file('tls-key'), ca: file('tls-ca'), optional };
+  const source = (key: Key): string => sourced.get(key)?.source ?? `--${key}`;
+  const sources = { cert: source('tls-cert'), key: source('tls-key'), ca: source('tls-ca') };
+  return { cert: file('tls-cert'), key: file('tls-key'), ca: file('tls-ca'), optional, sources };
 }

@@ -7,7 +7,8 @@ const FAST = { samples: 9, p50Ms: 1, p99Ms: 2 };
 function examined(id: string, { node = {}, probe = {}, status = {} }) {
   const quota = { quotaUsedBytes: 1, quotaBytes: 100 };
   const healthy = { id, ready: true, fsync: FAST, eventLoopDelay: FAST, electionTimeoutMs: 300 };
-  const document = { ...healthy, certificateExpiryMs: 90 * DAY_MS, ...status };
+  const secure = { certificateExpiryMs: 90 * DAY_MS, tlsMode: 'required', authEnabled: true };
+  const document = { ...healthy, ...secure, ...status };
   return {
     node: { reachable: true, id, address: 'db:1', role: 'leader', version: '1', ...quota, ...node },
     probe: { type: 'status', offsetMs: 0, roundTripMs: 2, status: document, ...probe },
@@ -30,7 +31,13 @@ test.each([
   ['disk warning', { status: { freeBytes: 5e8 } }],
   ['certificate warning', { status: { certificateExpiryMs: 29 * DAY_MS } }],
   ['certificate failed', { status: { certificateExpiryMs: -1 } }],
-  ['tls warning', { status: { certificateExpiryMs: null } }],
+  ['tls warning', { status: { certificateExpiryMs: null, tlsMode: 'off' } }],
+  ['tls warning', { status: { tlsMode: 'optional' } }],
+  ['authentication warning', { status: { authEnabled: false } }],
+  ['', { node: { address: '127.0.0.1:1' }, status: { authEnabled: false, tlsMode: 'off' } }],
+  ['certificate failed', { status: { certificateProblem: '--tls-key does not match' } }],
+  ['http warning', { probe: { type: 'refused' } }],
+  ['status warning', { probe: { type: 'no-status' } }],
 ])('doctor finds "%s" for %j', (expected, fault) => {
   const nodes = [examined('n1', fault), examined('n2', { node: { role: 'follower' } })];
   const problems = diagnose(nodes, 0).filter(({ remedy }) => remedy);

@@ -88,3 +88,11 @@ test('logging does not throw on a full disk or a closed pipe', () => {
   output.flush();
   expect(told).toBe(0);
 });
+
+test('the level error drops warnings, but not the audit log', () => {
+  const lines = [];
+  const output = { write: (line) => lines.push(JSON.parse(line)), onLost: () => undefined };
+  const log = makeLogger({ id: 'n1', logLevel: 'error' }, output);
+  for (const event of ['audit', 'unsecured', 'login_refused']) log.warn({ event }, 'text');
+  expect(lines).toMatchObject([{ event: 'audit', node: 'n1' }, { event: 'login_refused' }]);
+});

@@ -28,11 +28,21 @@ function secretFrom(environment: Environment, variable: string): string | undefi
   return path ? readSecretFile(`${variable}_FILE`, path) : environment[variable] || undefined;
 }
 
+/** A pipe, such as standard input, can be read only once. */
+const piped = new Map<string, Uint8Array>();
+
+function readBytes(field: string, path: string): Uint8Array {
+  const key = `${field} ${path}`;
+  const bytes = piped.get(key) ?? readFileSync(path === '-' ? 0 : path);
+  if (/^(-|\/dev\/stdin|\/(dev|proc\/self)\/fd\/\d+)$/.test(path)) piped.set(key, bytes);
+  return bytes;
+}
+
 /** Drops a byte order mark and final line breaks. Errors omit the path, which may be the secret. */
 export function readSecretFile(field: string, path: string): string {
   let bytes: Uint8Array;
   try {
-    bytes = readFileSync(path === '-' ? 0 : path);
+    bytes = readBytes(field, path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw invalidArgument(field, `must name a readable file (${code})`);

@@ -61,7 +61,7 @@ export function Elections(): VNode {
       title="Elections and locks"
       route="elections"
       hint="Search by name or holder"
-      empty="No elections to show. Start one with raftctl elect."
+      empty="There are no elections that you may observe. Start one with raftctl elect."
       columns={ELECTIONS}
       keyOf={({ name }) => name}
     />

@@ -26,7 +26,7 @@ export function Jobs(): VNode {
       title="Scheduled jobs"
       route="jobs"
       hint="Search by name"
-      empty="No jobs to show. Start one with raftctl cron or client.schedule()."
+      empty="There are no jobs that you may see. Start one with raftctl cron or client.schedule()."
       columns={JOBS}
       keyOf={({ name }) => name}
     />

@@ -28,7 +28,7 @@ export function Keys(): VNode {
       title="Keys"
       route="keys"
       hint="Filter by prefix"
-      empty="No keys to show. Write one with raftctl put."
+      empty="There are no keys that you may read. Write one with raftctl put."
       columns={KEYS}
       keyOf={({ id }) => id}
     />

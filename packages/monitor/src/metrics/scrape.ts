@@ -41,6 +41,11 @@ function addNode(metrics: Instruments, { server, machine, clusterName }: Sources
     ['ready', '1 if /readyz succeeds.', server.notReady() === undefined],
     ['has_leader', '1 if the node knows a Raft leader.', status.leader !== undefined],
     ['is_leader', '1 on the Raft leader.', status.role === 'leader'],
+    [
+      'auth_enabled',
+      '1 if authentication is on.',
+      server.hasState() ? machine.auth?.record.enabled === true : undefined,
+    ],
     ['term', 'The current Raft term.', status.term],
     ['commit_index', 'The last log entry known to be committed.', status.commitIndex],
     ['applied_index', 'The last log entry applied.', status.appliedIndex],

@@ -12,6 +12,9 @@ export interface StatusDocument extends Omit<NodeStatus, 'leader'> {
   readonly fsync: RecentLatency;
   readonly eventLoopDelay: RecentLatency;
   readonly certificateExpiryMs: number | null;
+  readonly certificateProblem: string | null;
+  readonly tlsMode: Sources['tlsMode'];
+  readonly authEnabled: boolean;
 }
 
 export function statusDocument(sources: Sources): StatusDocument {
@@ -27,5 +30,8 @@ export function statusDocument(sources: Sources): StatusDocument {
     fsync: sources.fsync.recent(),
     eventLoopDelay: sources.loopDelay.recent(),
     certificateExpiryMs: sources.certificateExpiryMs() ?? null,
+    certificateProblem: sources.certificateProblem() ?? null,
+    tlsMode: sources.tlsMode,
+    authEnabled: sources.machine.auth?.record.enabled === true,
   };
 }

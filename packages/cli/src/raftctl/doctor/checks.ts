@@ -13,7 +13,7 @@ export type Probe =
       readonly offsetMs: number;
       readonly roundTripMs: number;
     }
-  | { readonly type: 'no-status' | 'denied' | 'failed'; readonly reason: string };
+  | { readonly type: 'no-status' | 'refused' | 'denied' | 'failed'; readonly reason: string };
 
 export interface Examined {
   readonly node: NodeReport;
@@ -40,6 +40,7 @@ const REMEDIES = {
     'Ignore this if clients connect only through a proxy.',
   ready: 'Check that the node and the others reach each other at their --peers addresses.',
   status: 'Upgrade the node or start it with --monitoring on, to run the remaining checks.',
+  http: 'The node refused the request for /status. Correct the cause shown, and run doctor again.',
   fsync: 'Move --data-dir to a faster disk, or to one that other programs do not use.',
   'event loop': 'Give the node more CPU, or raise --election-timeout.',
   clock: 'Run NTP on the node and on this machine. Schedules and certificates need wall time.',
@@ -49,6 +50,7 @@ const REMEDIES = {
   certificate: 'Issue a new certificate with raftctl cert and replace the files.',
   'client certificate': 'Issue a new certificate with raftctl cert and pass it as --tls-cert.',
   tls: 'Anyone who reaches the port has full access. See docs/security.md.',
+  authentication: 'Any client has full access. Run raftctl auth enable; see docs/security.md.',
 };
 
 type Check = readonly [check: keyof typeof REMEDIES, result: Finding['result'], detail: string];
@@ -96,16 +98,21 @@ function nodeChecks({ node, probe }: Examined, nowMs: number): readonly Check[] 
     return [['reachable', 'failed', `${address}: ${reason}`]];
   }
   if (probe.type !== 'status') {
-    const check = probe.type === 'failed' ? 'address' : 'status';
+    const check =
+      probe.type === 'failed' ? 'address' : probe.type === 'no-status' ? 'status' : 'http';
     return [[check, 'warning', `${address}: ${probe.reason}`]];
   }
   const { status, offsetMs, roundTripMs } = probe;
   if (status.id !== node.id) return [['address', 'warning', `${address} reaches ${status.id}`]];
   const { fsync, eventLoopDelay: loop, electionTimeoutMs = Number.POSITIVE_INFINITY } = status;
-  const { freeBytes = Number.POSITIVE_INFINITY, stateBytes = 0, certificateExpiryMs } = status;
+  const { freeBytes = Number.POSITIVE_INFINITY, stateBytes = 0 } = status;
   const skew = `${Math.abs(Math.round(offsetMs))} ms ${offsetMs < 0 ? 'behind' : 'ahead of'}`;
   const isSkewed = Math.abs(offsetMs) - roundTripMs / 2 > CLOCK_SKEW_MAX_MS;
   const isLoopback = /^(127\.[\d.]+|localhost|\[::1\]):/.test(address);
+  const protection = (check: Check[0], isOn: boolean, state: string): Check =>
+    isOn || !isLoopback
+      ? [check, grade(!isOn), state]
+      : [check, 'ok', `${state}, loopback address`];
   const syncs = `median ${fsync.p50Ms} ms, p99 ${fsync.p99Ms} ms over ${fsync.samples} writes`;
   const free = `${shownSize(status.freeBytes) ?? 'unknown space'} free`;
   return [
@@ -115,10 +122,19 @@ function nodeChecks({ node, probe }: Examined, nowMs: number): readonly Check[] 
     ['event loop', grade(loop.p99Ms > electionTimeoutMs / 2), `p99 delay ${loop.p99Ms} ms`],
     ['clock', grade(isSkewed), `${skew} this machine`],
     ['disk', grade(freeBytes < stateBytes + DISK_SPARE_BYTES), free],
-    certificateExpiryMs === null
-      ? ['tls', grade(!isLoopback), isLoopback ? 'off, loopback address' : 'off']
-      : expiry('certificate', certificateExpiryMs, nowMs),
+    protection('tls', status.tlsMode === 'required', status.tlsMode),
+    protection('authentication', status.authEnabled, status.authEnabled ? 'on' : 'off'),
+    ...certificateChecks(status, nowMs),
   ];
+}
+
+function certificateChecks(
+  { certificateExpiryMs, certificateProblem }: StatusDocument,
+  nowMs: number,
+): Check[] {
+  if (certificateProblem)
+    return [['certificate', 'failed', `a restart would fail: ${certificateProblem}`]];
+  return certificateExpiryMs === null ? [] : [expiry('certificate', certificateExpiryMs, nowMs)];
 }
 
 function expiry(check: Check[0], expiryMs: number, nowMs: number): Check {

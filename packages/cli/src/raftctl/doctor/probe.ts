@@ -31,8 +31,9 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
     const body = await text(response);
     const status = response.statusCode === 200 ? (JSON.parse(body) as StatusDocument) : undefined;
     if (status?.wallMs === undefined) {
+      const type = [200, 404].includes(response.statusCode ?? 0) ? 'no-status' : 'refused';
       return {
-        type: body.includes('monitor permission') ? 'denied' : 'no-status',
+        type: body.includes('monitor permission') ? 'denied' : type,
         reason: `HTTP ${response.statusCode}: ${body.trim().slice(0, 120)}`,
       };
     }

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
@@ -42,7 +43,19 @@ export function issueNode(
   options: IssueOptions,
 ): Promise<string[]> {
   if (!NODE_ID_PATTERN.test(id)) throw usage(`'${id}' is not a node id: ${NODE_ID_RULE}`);
-  return issue(node(id, hosts), options);
+  const kept = hostsOf(join(expandHome(options.out), `${id}.crt`));
+  return issue(node(id, [...hosts, ...kept]), options);
+}
+
+/** The names in a certificate that is being renewed. A missing or damaged file has none. */
+function hostsOf(path: string): string[] {
+  try {
+    const { subjectAltName = '' } = new X509Certificate(readFileSync(path));
+    const hosts = subjectAltName.match(/(?<=(^|, )(DNS|IP Address):)[^,"]+/g) ?? [];
+    return hosts.map((host) => (isIP(host) === 6 ? new URL(`ws://[${host}]`).hostname : host));
+  } catch {
+    return [];
+  }
 }
 
 export function issueClient(name: string, options: IssueOptions): Promise<string[]> {

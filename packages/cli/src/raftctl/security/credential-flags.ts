@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander';
 
+import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from '../../credential-variables.js';
 import { EXIT } from '../../exit-codes.js';
 import { expandHome } from '../../raftd/home-path.js';
 import { ExitError } from '../exit.js';
@@ -14,9 +15,6 @@ const FLAGS = [
   ['--password-file <FILE>', 'RAFTD_PASSWORD_FILE', 'file with that password'],
 ] as const;
 
-const TOKEN = ['RAFTD_API_TOKEN', 'RAFTD_API_TOKEN_FILE'];
-const PASSWORD = ['RAFTD_PASSWORD', 'RAFTD_PASSWORD_FILE'];
-
 /** The flags set the environment variables that `connect()` reads. No flag takes a secret. */
 export function addCredentialFlags(program: Command): void {
   const given: Record<string, string> = {};
@@ -29,10 +27,10 @@ export function addCredentialFlags(program: Command): void {
   }
   program.hook('preAction', () => {
     // A login on the command line overrides one of another kind in the environment.
-    if ('RAFTD_USER' in given || 'RAFTD_PASSWORD_FILE' in given) unset(TOKEN);
-    else if ('RAFTD_TLS_CERT' in given) unset([...TOKEN, ...PASSWORD]);
+    if ('RAFTD_USER' in given || 'RAFTD_PASSWORD_FILE' in given) unsetVariables(TOKEN_VARIABLES);
+    else if ('RAFTD_TLS_CERT' in given) unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES]);
     Object.assign(process.env, given);
-    if ('RAFTD_USER' in given && !PASSWORD.some((variable) => process.env[variable])) {
+    if ('RAFTD_USER' in given && !PASSWORD_VARIABLES.some((variable) => process.env[variable])) {
       throw new ExitError(EXIT.usage, '--user requires --password-file or RAFTD_PASSWORD');
     }
   });
@@ -47,9 +45,5 @@ export function passCredentialsOption(): Option {
 
 /** Keeps the credentials out of the environment of child processes. Call it after connecting. */
 export function hideCredentials(): void {
-  unset([...TOKEN, ...PASSWORD, 'RAFTD_TLS_CERT', 'RAFTD_TLS_KEY']);
-}
-
-function unset(variables: readonly string[]): void {
-  for (const variable of variables) Reflect.deleteProperty(process.env, variable);
+  unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES, 'RAFTD_TLS_CERT', 'RAFTD_TLS_KEY']);
 }
