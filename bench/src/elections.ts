@@ -29,20 +29,25 @@ export async function measureElections({ figures, say }: Context, count: number)
       if (!hasFailed) say(`a campaign failed: ${String(error)}`);
       hasFailed = true;
     };
-    const grants = await parallel(count, 1_000, async (index) =>
-      hasFailed ? undefined : electionAt(index).campaign({ ttlMs: TTL_MS }).catch(onFailure),
-    );
-    const lost = (): number => grants.filter((grant) => grant?.signal.aborted ?? true).length;
+    let held = 0;
+    const onLost = (): void => void (held -= 1);
+    const grants = await parallel(count, 1_000, async (index) => {
+      if (hasFailed) return undefined;
+      const grant = await electionAt(index).campaign({ ttlMs: TTL_MS }).catch(onFailure);
+      if (grant?.held === true) held += 1;
+      grant?.signal.addEventListener('abort', onLost);
+      return grant;
+    });
     const pid = cluster.pids()[await cluster.leader()] as number;
-    add(ELECTIONS.held, count - lost());
-    say(`${count - lost()} elections held; killing the Raft leader`);
+    add(ELECTIONS.held, held);
+    say(`${held} elections held; killing the Raft leader`);
     process.kill(pid, 'SIGKILL');
     await sleep(1.2 * TTL_MS);
     const kept = await parallel(count, 1_000, async (index) => {
       const token = grants[index]?.token;
       return token !== undefined && (await electionAt(index).show())?.leader?.token === token;
     });
-    add(ELECTIONS.lost, lost());
+    add(ELECTIONS.lost, grants.filter((grant) => grant?.held !== true).length);
     add(ELECTIONS.ended, kept.filter((isKept) => !isKept).length);
   } finally {
     await Promise.all(clients.map((client) => client.close()));

@@ -12,7 +12,8 @@ import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
 import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
 import { tablesOf, writeDocument } from './report/document.js';
-import { Figures } from './report/figures.js';
+import { type Figure, Figures } from './report/figures.js';
+import { Published } from './report/published.js';
 import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
 import { measureSecurity } from './security.js';
 import { measureStartup } from './startup.js';
@@ -58,10 +59,11 @@ const HELP = `npm run bench -- [options]
   --keys N          growth: keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
   --raftctl FILE    startup: an installed raftctl to measure (default: this checkout's)
-  --write           replace the tables and plots of docs/benchmarks.md with this run
+  --write           update docs/benchmarks.md with the default parts that this run completes
   --json            print all samples as one JSON document instead of the tables`;
 
-const { values: flags } = parseArgs({
+const { values: flags, tokens } = parseArgs({
+  tokens: true,
   options: {
     only: { type: 'string', default: DEFAULT_PARTS },
     peers: { type: 'string' },
@@ -154,9 +156,26 @@ async function startup(): Promise<unknown> {
 
 function describeMachine(): string {
   const versions = [`Node.js ${process.versions.node}`, ...peers.map((peer) => peer.version())];
-  const command = ['npm run bench --', ...process.argv.slice(2)].join(' ');
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
-  return `Measured with \`${command}\` on ${cores}:\n${versions.join(', ')}.`;
+  return `Measured on ${cores}:\n${versions.join(', ')}.`;
+}
+
+/** Returns a function that saves one part, and updates the page once no part is missing. */
+function publisher(): (part: string, measured: readonly Figure[]) => void {
+  const names = DEFAULT_PARTS.split(',');
+  for (const token of tokens) {
+    if (token.kind !== 'option' || ['write', 'only', 'json'].includes(token.name)) continue;
+    usageError(`--write publishes the default settings, so it cannot take --${token.name}`);
+  }
+  const machine = describeMachine();
+  const file = new URL('../../docs/plots/samples.json', import.meta.url);
+  const published = new Published(file, machine, names);
+  return (part, measured) => {
+    if (!names.includes(part)) return;
+    published.replace(part, measured);
+    if (published.missing.length === 0) writeDocument(published.figures, machine);
+    else say(`saved ${part}; the page still needs ${published.missing.join()}`);
+  };
 }
 
 if (flags.help) {
@@ -177,14 +196,17 @@ if (flags.baseline !== undefined) {
   starts.push((options) => startRaftd({ ...options, name: 'baseline', bin }));
 }
 const results: Record<string, unknown> = { figures: figures.all };
+const publish = flags.write ? publisher() : undefined;
 for (const part of choose('only', flags.only, PARTS)) {
+  const first = figures.all.length;
   try {
     results[part.name] = await part();
+    publish?.(part.name, figures.all.slice(first));
   } catch (error) {
+    figures.all.length = first;
     say(`${part.name} failed: ${inspect(error)}`);
     process.exitCode = 1;
   }
 }
-if (flags.write) writeDocument(figures, describeMachine());
 const output = flags.json ? JSON.stringify(results) : Object.values(tablesOf(figures)).join('\n\n');
 process.stdout.write(`${output}\n`, () => process.exit());

@@ -21,7 +21,12 @@ function workload(
 export const PUT_ONE: NamedWorkload = workload('Put, 1 in flight', 'put', 1);
 export const PUT_MANY: NamedWorkload = workload('Put, 1,000 in flight', 'put', 1_000);
 export const PUT_CONNECTIONS: NamedWorkload = workload('Put, 256 connections', 'put', 256, 256);
-export const LOCK: NamedWorkload = workload('Lock handover, 8 contenders', 'lock', 8, 8, 1);
+export const LOCK: NamedWorkload = workload('Lock handover, lease reused', 'lock', 8, 8, 1);
+export const LOCK_NEW_LEASE: NamedWorkload = {
+  ...LOCK,
+  title: 'Lock handover, new lease each time',
+  operation: 'lock-new-lease',
+};
 
 export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
   'put-1000': PUT_MANY,
@@ -29,7 +34,7 @@ export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
   'put-1': PUT_ONE,
   'get-1': workload('Get, 1 in flight', 'get', 1, 1, 64),
   lock: LOCK,
-  'lock-new-lease': workload('Lock handover, new lease each time', 'lock-new-lease', 8, 8, 1),
+  'lock-new-lease': LOCK_NEW_LEASE,
   renew: workload('Lease renewal, 64 in flight', 'renew', 64, 1, 1),
   watch: workload('Put seen by 100 of 10,000 watches', 'watch', 10, 100, 100),
   'connections-2000': workload('Put, 2,000 connections', 'put', 2_000, 2_000),

@@ -2,7 +2,11 @@ import zookeeper from 'node-zookeeper-client';
 
 import type { Driver } from './driver.js';
 
-export async function connectZooKeeper(addresses: readonly string[]): Promise<Driver> {
+/** With `hasNewKeys`, a put creates its key without trying to update it first. */
+export async function connectZooKeeper(
+  addresses: readonly string[],
+  { hasNewKeys = false }: { hasNewKeys?: boolean } = {},
+): Promise<Driver> {
   const client = zookeeper.createClient(addresses.join(','), { spinDelay: 10 });
   await new Promise<void>((resolve) => client.once('connected', resolve).connect());
   return {
@@ -10,6 +14,7 @@ export async function connectZooKeeper(addresses: readonly string[]): Promise<Dr
       new Promise<void>((resolve, reject) => {
         const data = Buffer.from(value.buffer, value.byteOffset, value.length);
         const done = (error: unknown): void => (error ? reject(failure(error)) : resolve());
+        if (hasNewKeys) return client.create(key, data, done);
         client.setData(key, data, (error) => {
           if (isMissing(error)) client.create(key, data, done);
           else done(error);

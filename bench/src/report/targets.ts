@@ -1,7 +1,14 @@
 import { ELECTIONS } from '../elections.js';
 import { KILL, withClient } from '../failover.js';
 import { RESOURCES } from '../resources.js';
-import { LOCK, type NamedWorkload, PUT_CONNECTIONS, PUT_MANY, PUT_ONE } from '../throughput.js';
+import {
+  LOCK,
+  LOCK_NEW_LEASE,
+  type NamedWorkload,
+  PUT_CONNECTIONS,
+  PUT_MANY,
+  PUT_ONE,
+} from '../throughput.js';
 import { type Figures, format, type Table } from './figures.js';
 
 type Target = readonly [title: string, measured: number, relation: '≤' | '≥', limit: number];
@@ -11,8 +18,9 @@ export function targetRows(figures: Figures): string[][] {
   const own = (table: Table, row: string): number => figures.value(table, row, 'raftd');
   const ratio = (table: Table, row: string, peer: string): number =>
     own(table, row) / figures.value(table, row, peer);
-  const overBetter = ({ title }: NamedWorkload): number =>
-    Math.min(ratio('rate', title, 'etcd'), ratio('rate', title, 'ZooKeeper'));
+  const overBetter = (ours: NamedWorkload, { title } = ours): number =>
+    own('rate', ours.title) /
+    Math.max(figures.value('rate', title, 'etcd'), figures.value('rate', title, 'ZooKeeper'));
   const outage = Math.max(own('failover', KILL.title), own('failover', withClient(KILL).title));
   const etcdOutage = figures.value('failover', KILL.title, 'etcd');
   const lost = Math.max(own('elections', ELECTIONS.lost), own('elections', ELECTIONS.ended));
@@ -24,7 +32,8 @@ export function targetRows(figures: Figures): string[][] {
     ['Put rate, 1,000 in flight, ÷ ZooKeeper', ratio('rate', PUT_MANY.title, 'ZooKeeper'), '≥', 5],
     ['Put rate, 256 connections, ÷ the better peer', overBetter(PUT_CONNECTIONS), '≥', 3],
     ['Outage after kill -9 (the longer row), ÷ etcd', outage / etcdOutage, '≤', 0.15],
-    ['Lock handover rate, ÷ the better peer', overBetter(LOCK), '≥', 2],
+    ['Lock handover rate with `onLease`, ÷ the better peer', overBetter(LOCK), '≥', 2],
+    ['Lock handover rate by default, ÷ the better peer', overBetter(LOCK_NEW_LEASE, LOCK), '≥', 2],
     ['Elections lost in a failover', lost, '≤', 0],
     [RESOURCES.idleMemory, own('resources', RESOURCES.idleMemory), '≤', 80],
     [RESOURCES.loadedMemory, own('resources', RESOURCES.loadedMemory), '≤', 200],

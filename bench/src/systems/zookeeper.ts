@@ -68,7 +68,7 @@ export async function startZooKeeper(options: SystemOptions = {}): Promise<Clust
       // Waiting clients reconnect every 10 ms, so more of them would only add load.
       if (connecting >= CONNECTING_MAX) throw new Error('enough clients are waiting');
       connecting += 1;
-      const client = await connectZooKeeper(addresses.slice(node, node + 1));
+      const client = await connectZooKeeper(addresses.slice(node, node + 1), { hasNewKeys: true });
       connecting -= 1;
       await client.put(key, Buffer.from('1')).finally(() => client.close());
     },

@@ -1,0 +1,45 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { type Figure, Figures } from './figures.js';
+
+interface Samples {
+  readonly machine: string;
+  readonly parts: Readonly<Record<string, readonly Figure[]>>;
+}
+
+/** The samples behind docs/benchmarks.md. A part includes its peers, so it can be repeated alone. */
+export class Published {
+  readonly #file: string | URL;
+  readonly #machine: string;
+  readonly #parts: Map<string, readonly Figure[] | undefined>;
+
+  /** Ignores samples from another machine or from other versions of the peers. */
+  constructor(file: string | URL, machine: string, names: readonly string[]) {
+    this.#file = file;
+    this.#machine = machine;
+    const saved = existsSync(file)
+      ? (JSON.parse(readFileSync(file, 'utf8')) as Samples)
+      : undefined;
+    const parts = saved?.machine === machine ? saved.parts : {};
+    this.#parts = new Map(names.map((name) => [name, parts[name]]));
+  }
+
+  get missing(): string[] {
+    return [...this.#parts.keys()].filter((name) => this.#parts.get(name) === undefined);
+  }
+
+  get figures(): Figures {
+    const figures = new Figures();
+    for (const part of this.#parts.values()) figures.all.push(...(part ?? []));
+    return figures;
+  }
+
+  replace(name: string, figures: readonly Figure[]): void {
+    this.#parts.set(name, figures);
+    const samples = { machine: this.#machine, parts: Object.fromEntries(this.#parts) };
+    const text = JSON.stringify(samples, (_, value: unknown) =>
+      typeof value === 'number' ? Number(value.toPrecision(6)) : value,
+    );
+    writeFileSync(this.#file, `${text.replaceAll('{"table"', '\n$&')}\n`);
+  }
+}
