@@ -38,6 +38,7 @@ test("import copies a prefix, skips leased keys and ends above etcd's revision",
   expect(JSON.parse(stdout)).toMatchObject({
     keys: 2_101,
     skipped: ['app/leader'],
+    extra: [],
     etcdRevision: 25,
   });
   const [theirs, ours] = await Promise.all(
@@ -46,9 +47,12 @@ test("import copies a prefix, skips leased keys and ends above etcd's revision",
   const content = ({ key, value }) => [key, value];
   expect(ours.map(content)).toEqual(theirs.slice(1, -1).map(content));
   expect(Math.min(...ours.map((kv) => kv.mod_revision))).toBeGreaterThan(25);
+  await source.call('DeleteRange', { key: base64('app/mode') });
   expect((await importing('--prefix', 'app/')).stdout).toContain(
-    'skipped (has a lease): app/leader',
+    'skipped (has a lease): app/leader\nkept (not in etcd): app/mode\nkeys copied',
   );
+
+  expect((await importing('--prefix', '/app')).stderr).toContain('no keys with the prefix "/app"');
 
   await etcd.stop();
   expect(await importing()).toMatchObject({

@@ -61,7 +61,14 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
         `${fact}, starting with ${shownBytes(mismatched[0])}; stop other writers`,
       );
     }
-    await output.text({ ...result, skipped: result.skipped.map(jsonBytes) }, summaryOf(result));
+    await output.text(
+      { ...result, skipped: result.skipped.map(jsonBytes), extra: result.extra.map(jsonBytes) },
+      summaryOf(result),
+    );
+    if (result.keys + result.skipped.length === 0) {
+      const where = prefix && ` with the prefix ${JSON.stringify(prefix)}; check --prefix`;
+      process.stderr.write(`raftctl: warning: etcd has no keys${where}\n`);
+    }
     if (result.etcdRevisionAfter > result.etcdRevision) {
       process.stderr.write(
         'raftctl: warning: etcd changed during the import; those changes were not copied\n',
@@ -72,13 +79,15 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
 
 function summaryOf({
   keys,
+  extra,
   skipped,
   etcdRevision,
   revision,
 }: Omit<ImportResult, 'mismatched'>): string {
   return [
     ...skipped.map((key) => `skipped (has a lease): ${printable(shownBytes(key))}`),
-    `keys copied and verified: ${keys}, skipped: ${skipped.length}`,
+    ...extra.map((key) => `kept (not in etcd): ${printable(shownBytes(key))}`),
+    `keys copied and verified: ${keys}, skipped: ${skipped.length}, not in etcd: ${extra.length}`,
     `etcd revision: ${etcdRevision}, raftd revision: ${revision}`,
   ].join('\n');
 }

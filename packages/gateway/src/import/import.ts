@@ -1,6 +1,13 @@
 import { type Client, RaftdError } from '@raftd/client';
 import { command, controlCommand, coreOf } from '@raftd/client/internal';
-import { DEFAULT_WIRE_LIMITS, prefixEnd, utf8ByteString } from '@raftd/protocol';
+import {
+  type ByteString,
+  bytesOf,
+  byteString,
+  DEFAULT_WIRE_LIMITS,
+  prefixEnd,
+  utf8ByteString,
+} from '@raftd/protocol';
 import { Source, type SourceKey, type SourceOptions } from './source.js';
 
 export type { SourceOptions };
@@ -18,6 +25,8 @@ export interface ImportResult {
   readonly keys: number;
   /** Keys that were not copied because they have a lease. */
   readonly skipped: readonly Uint8Array[];
+  /** Keys under the prefix that only raftd has. They are kept. */
+  readonly extra: readonly Uint8Array[];
   /** Keys that did not have etcd's value when they were read back. */
   readonly mismatched: readonly Uint8Array[];
   /** The revision of etcd that was copied, and its revision at the end. */
@@ -45,6 +54,9 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
   const etcdRevision = await source.revision();
   const skipped: Uint8Array[] = [];
   const mismatched: Uint8Array[] = [];
+  const existing = new Set<ByteString>();
+  for await (const { records } of client.range({ prefix: options.prefix }))
+    for (const { key } of records) existing.add(byteString(key));
   let totalBytes: number | undefined;
   const forEachKey = async (
     phase: ImportPhase,
@@ -57,6 +69,7 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
       await Promise.all(copied.map(visit));
       keys += copied.length;
       for (const { key, value, lease } of page) {
+        existing.delete(byteString(key));
         bytes += key.length + value.length;
         if (phase === 'copying' && lease !== '0') skipped.push(Buffer.from(key));
       }
@@ -75,7 +88,8 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
   });
   const etcdRevisionAfter = await source.revision();
   const revision = await advance(client, etcdRevisionAfter + 1);
-  return { keys, skipped, mismatched, etcdRevision, etcdRevisionAfter, revision };
+  const extra = Array.from(existing, bytesOf);
+  return { keys, skipped, extra, mismatched, etcdRevision, etcdRevisionAfter, revision };
 }
 
 async function check(client: Client, { key, value }: SourceKey, overwrite: boolean): Promise<void> {

@@ -1,6 +1,9 @@
+import { isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
 import { Client, credentials, Metadata, type ServiceError, status } from '@grpc/grpc-js';
 import { RaftdError } from '@raftd/client';
 import type { KeyRange } from '@raftd/coordinator';
+import { etcdError } from '../etcd/errors.js';
 import { decode, encode, messageType } from '../etcd/schema.js';
 
 export interface SourceOptions {
@@ -42,14 +45,7 @@ export class Source {
       key: Buffer.from(start || '\0', 'latin1'),
       range_end: Buffer.from(end ?? '\0', 'latin1'),
     };
-    const security = tls
-      ? credentials.createSsl(tls.ca, tls.key, tls.cert)
-      : credentials.createInsecure();
-    const channel = {
-      'grpc.max_receive_message_length': PAGE_BYTES_MAX,
-      'grpc.enable_http_proxy': 0,
-    };
-    this.#clients = addresses.map((address) => new Client(address, security, channel));
+    this.#clients = addresses.map((address) => createClient(address, tls));
   }
 
   async revision(): Promise<number> {
@@ -96,7 +92,11 @@ export class Source {
           status.UNAUTHENTICATED,
         ].includes(code);
         if (!isTransient || failures > addresses.length) {
-          const message = `cannot read from etcd at ${addresses.join(', ')}: ${details}`;
+          const needsUser = details === etcdError('noUser').message;
+          const reason = needsUser
+            ? 'it needs a login; use --from-user and --from-password-file'
+            : details;
+          const message = `cannot read from etcd at ${addresses.join(', ')}: ${reason}`;
           throw new RaftdError(isTransient ? 'UNAVAILABLE' : 'INVALID_ARGUMENT', message, {
             cause,
           });
@@ -120,4 +120,19 @@ export class Source {
       );
     });
   }
+}
+
+function createClient(address: string, tls: SourceOptions['tls']): Client {
+  const channel = {
+    'grpc.max_receive_message_length': PAGE_BYTES_MAX,
+    'grpc.enable_http_proxy': 0,
+  };
+  if (tls === undefined) return new Client(address, credentials.createInsecure(), channel);
+  const host = address.replace(/^\[|\]?:\d+$/g, '');
+  const security = credentials.createSsl(tls.ca, tls.key, tls.cert, {
+    checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
+  });
+  // grpc-js always sends a server name, and TLS does not allow an IP address there.
+  const serverName = isIP(host) ? { 'grpc.ssl_target_name_override': 'etcd.invalid' } : {};
+  return new Client(address, security, { ...channel, ...serverName });
 }
