@@ -3,7 +3,7 @@
 
 Usage: worker.py URL[,URL...] ELECTION NAME [TTL_MS]
 
-Set RAFTD_API_TOKEN for a cluster with authentication, and SSL_CERT_FILE for a private CA.
+For a secure cluster, use https URLs, and set RAFTD_TLS_CA and RAFTD_API_TOKEN[_FILE].
 """
 
 import contextlib
@@ -12,19 +12,34 @@ import json
 import os
 import secrets
 import signal
+import ssl
 import sys
 import threading
 import time
 import urllib.error
 import urllib.request
 
+LOST_CODES = {"LEADERSHIP_LOST", "FENCED", "LEASE_NOT_FOUND", "LEASE_ENDING", "CAMPAIGN_WITHDRAWN"}
+
 
 class Unavailable(Exception):
     """The node did not answer. The request may have been applied."""
 
 
+class Refused(Exception):
+    """A retry would fail in the same way."""
+
+
 class Lost(Exception):
     """The campaign has ended, or can no longer be confirmed."""
+
+
+def describe(error):
+    """Returns raftd's error code and message, or Python's if the response has none."""
+    with contextlib.suppress(Exception):
+        body = json.load(error)["error"]
+        return body["code"], body["message"]
+    return type(error).__name__, str(error)
 
 
 class Cluster:
@@ -32,6 +47,12 @@ class Cluster:
         self.urls = urls
         self.timeout = timeout
         self.current = 0
+        self.untrusted = set()
+        self.tls = ssl.create_default_context(cafile=os.environ.get("RAFTD_TLS_CA"))
+        self.api_token = os.environ.get("RAFTD_API_TOKEN")
+        if os.environ.get("RAFTD_API_TOKEN_FILE"):
+            with open(os.environ["RAFTD_API_TOKEN_FILE"]) as file:
+                self.api_token = file.read().strip()
 
     def post(self, route, **body):
         """Makes one attempt. After a failure, the next call uses another node."""
@@ -39,19 +60,25 @@ class Cluster:
         url = f"{self.urls[index].rstrip('/')}/v1/{route}"
         request = urllib.request.Request(url, json.dumps(body).encode())
         request.add_header("Content-Type", "application/json")
-        if os.environ.get("RAFTD_API_TOKEN"):
-            request.add_header("Authorization", f"Bearer {os.environ['RAFTD_API_TOKEN']}")
+        if self.api_token:
+            request.add_header("Authorization", f"Bearer {self.api_token}")
         timeout = self.timeout + body.get("waitMs", 0) / 1000
         try:
-            with urllib.request.urlopen(request, timeout=timeout) as response:
+            with urllib.request.urlopen(request, timeout=timeout, context=self.tls) as response:
+                self.untrusted.clear()
                 return json.load(response)
         except (OSError, http.client.HTTPException, ValueError) as error:
             status = error.code if isinstance(error, urllib.error.HTTPError) else 503
-            if status == 409:
+            code, message = describe(error)
+            if code in LOST_CODES:
                 raise Lost from error
             if status < 500 and status != 429:
-                raise RuntimeError(error.read().decode()) from error
-            print(f"{url}: {error}", file=sys.stderr)
+                raise Refused(f"{code}: {message}") from error
+            if isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError):
+                self.untrusted.add(index)
+                if len(self.untrusted) == len(self.urls):
+                    raise Refused(f"{url}: {error.reason}; check RAFTD_TLS_CA") from error
+            print(f"{url}: {code}: {message}", file=sys.stderr)
             self.current = (index + 1) % len(self.urls)
             raise Unavailable from error
 
@@ -85,7 +112,7 @@ class Campaign:
     def resign(self):
         """Call this only after the work has stopped."""
         self.ended.set()
-        with contextlib.suppress(Unavailable):
+        with contextlib.suppress(Unavailable, Refused):
             self.cluster.post("resign", **self.ids)
 
     def _send(self, route, **fields):
@@ -108,7 +135,7 @@ class Campaign:
 
     def _renew(self):
         try:
-            with contextlib.suppress(Lost):
+            with contextlib.suppress(Lost, Refused):
                 while not self.ended.wait(self.ttl_ms / 5000):
                     self._send("renew")
         finally:
@@ -139,6 +166,8 @@ def main(urls, election, name, ttl_ms=10_000):
             work(cluster, election, campaign)
         except Lost:
             print("lost", flush=True)
+        except Refused as error:
+            sys.exit(str(error))
         finally:
             campaign.resign()
         time.sleep(0.2)

@@ -83,6 +83,13 @@ test.each([
   });
 });
 
+test('the Python worker exits with a refusal that a new campaign would not fix', async (context) => {
+  await shared.raftctl(['election', 'bind', 'owner', 'bound/']);
+  const args = [join(DOCS, 'examples/worker.py'), `http://${shared.cluster.address('n1')}`];
+  await using worker = new Program(requireProgram(context, 'python3'), [...args, 'bound', 'a']);
+  await expect(worker.finish()).rejects.toThrow('GUARD_REQUIRED');
+});
+
 test('the Python worker stops after it was frozen, and when no node answers', async (context) => {
   const { cluster } = shared;
   const urls = cluster.ids.map((id) => `http://${cluster.address(id)}`).join();
