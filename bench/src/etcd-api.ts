@@ -21,6 +21,10 @@ export async function measureEtcdApi({ rounds, say }: Context): Promise<object> 
     raftd.push(await checkPerf(startRaftd, say));
     etcd.push(await checkPerf(startEtcd, say));
   }
+  if ([...raftd, ...etcd].some((run) => run.hadErrors))
+    throw new Error('etcdctl check perf reported failed writes');
+  if (raftd.some((run) => run.elections > 0))
+    throw new Error('raftd had a Raft election during etcdctl check perf');
   const rate = (runs: readonly CheckPerfRun[]): number =>
     median(runs.map((run) => run.writesPerSecond));
   const ratio = rate(raftd) / rate(etcd);
