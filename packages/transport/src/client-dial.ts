@@ -19,7 +19,13 @@ import type { Timers } from './ports.js';
 import { pendingLookup } from './resolver.js';
 import type { TransportSettings } from './settings.js';
 import { TLS_REQUIRED_HEADER, tlsRequired } from './tls/problems.js';
-import { dial, type DialSecurity, type NamedCloseSocket, socketLimits } from './web-socket.js';
+import {
+  dial,
+  type DialSecurity,
+  type NamedCloseSocket,
+  socketLimits,
+  zeroMask,
+} from './web-socket.js';
 
 export interface ClientDialOptions extends DialSecurity {
   /** HOST:PORT, or HOST:PORT/PATH behind a reverse proxy. */
@@ -49,7 +55,8 @@ export interface ClientDial {
 export function dialClient(options: ClientDialOptions): ClientDial {
   const { address, limits, settings, timers, handlers } = options;
   const socketOptions = socketLimits(limits.frameBytesMax, settings.closeTimeoutMs);
-  const socket = dial(address, '/client', socketOptions, options);
+  const masking = options.node === undefined ? {} : { generateMask: zeroMask };
+  const socket = dial(address, '/client', { ...socketOptions, ...masking }, options);
   if (socket !== undefined) return new Dialled(options, socket);
   const error = errorBody('INVALID_ARGUMENT', `${address} is not HOST:PORT`, { address });
   timers.defer(() => handlers.onClose(error));
