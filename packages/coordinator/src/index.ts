@@ -102,3 +102,4 @@ export type {
   Settings,
 } from './types.js';
 export type { Growth, MemoryUse } from './state/memory.js';
+export { previewAuth } from './auth/preview.js';

@@ -2,6 +2,7 @@ import { RaftdError } from '@raftd/client';
 import type { Caller } from '@raftd/transport';
 import { Backend } from './backend.js';
 import { LocalNode } from './local-node.js';
+import { MemoryLimit } from './memory-limit.js';
 import type { GatewayOptions } from './options.js';
 import { TurnBudget } from './turn-budget.js';
 
@@ -17,6 +18,7 @@ interface Pooled {
 /** Shares one native client among all calls of a caller, and closes it when it is idle. */
 export class BackendPool {
   readonly node: LocalNode;
+  readonly memory: MemoryLimit;
   readonly #pooled = new Map<string, Pooled>();
   readonly #sweeper = setInterval(() => this.#closeIdle(), IDLE_MS).unref();
   readonly #budget = new TurnBudget(CALLS_PER_TURN);
@@ -24,6 +26,7 @@ export class BackendPool {
 
   constructor(options: GatewayOptions) {
     this.node = new LocalNode(options);
+    this.memory = new MemoryLimit(options.memoryBytesMax, options.log);
   }
 
   async use<T>(caller: Caller, work: (backend: Backend) => Promise<T>): Promise<T> {

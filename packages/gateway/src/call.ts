@@ -1,14 +1,21 @@
 import type { Backend } from './backend.js';
+import type { CallMemory } from './memory-limit.js';
 
 /** One request, over gRPC or HTTP. */
 export interface Call {
   readonly backend: Backend;
+  readonly memory: CallMemory;
   /** Aborts when the client cancels or disconnects, and when the call ends. */
   signal(): AbortSignal;
 }
 
 /** A request whose response is a stream. The stream ends when the handler settles. */
 export interface StreamCall extends Call {
+  readonly output: Output;
+}
+
+export interface Output {
+  readonly unsentBytes: number;
   /** Whether the client can send more requests after it has read a response. */
   readonly isDuplex: boolean;
   /** Returns false if the sender should wait for `drained`. */

@@ -11,6 +11,8 @@ export interface FeedOptions {
   /** Receives whole revisions in order. One without events reports progress. */
   onChanges(changes: Changes): void;
   onFailed(error: RaftdError): void;
+  /** Returns a promise if the receiver takes no events until then. They are replayed afterwards. */
+  readonly busyUntil?: () => Promise<void> | undefined;
 }
 
 /** A gapless native watch. It uses this node, and other members while this one cannot serve it. */
@@ -22,6 +24,7 @@ export class Feed {
   #revision: number;
   /** The members tried since the last delivery. */
   #attempts = 0;
+  #isClosed = false;
 
   constructor(backend: Backend, options: FeedOptions) {
     this.#backend = backend;
@@ -39,19 +42,22 @@ export class Feed {
     return this.#connection;
   }
 
-  /** Buffers nothing meanwhile: the changes are replayed from the node's history. */
-  pauseUntil(ready: Promise<void>): void {
-    this.#stream.pause();
-    void ready.then(() => this.#stream.resume());
+  close(): void {
+    this.#isClosed = true;
+    this.#stream.close();
   }
 
-  close(): void {
+  /** Buffers nothing meanwhile: the changes are replayed from the node's history. */
+  #pauseUntil(ready: Promise<void>): void {
     this.#stream.close();
+    void ready.then(() => {
+      if (!this.#isClosed) this.#stream = this.#open();
+    });
   }
 
   #open(): WatchStream {
     const { core, node } = this.#backend;
-    const { target, view, onChanges, onFailed } = this.#options;
+    const { target, view, onChanges, onFailed, busyUntil } = this.#options;
     const host: WatchHost = {
       ports: core.ports,
       options: core.options,
@@ -73,6 +79,8 @@ export class Feed {
     const handlers = {
       onChanges: (changes: Changes): void => {
         this.#attempts = 0;
+        const ready = changes.events.length > 0 ? busyUntil?.() : undefined;
+        if (ready !== undefined) return this.#pauseUntil(ready);
         this.#revision = changes.revision;
         onChanges(changes);
       },

@@ -1,6 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RaftdError } from '@raftd/client';
+import type { Output } from './call.js';
 import { drainWaiter } from './drain.js';
+import { CALL_BYTES, type CallMemory, ITEM_BYTES, type MemoryLimit } from './memory-limit.js';
 
 export type HttpHandler = (
   request: IncomingMessage,
@@ -21,20 +23,36 @@ const HEADERS = {
 };
 
 /** One HTTP request, answered with a JSON document or a stream of JSON lines. */
-export class HttpExchange {
+export class HttpExchange implements Output {
+  readonly isDuplex = false;
+  readonly memory: CallMemory;
   readonly signal: AbortSignal;
   readonly drained: () => Promise<void>;
   readonly #request: IncomingMessage;
   readonly #response: ServerResponse;
 
-  constructor(request: IncomingMessage, response: ServerResponse) {
+  constructor(request: IncomingMessage, response: ServerResponse, limit: MemoryLimit) {
+    const { socket } = request;
+    this.memory = limit.open(socket);
+    this.memory.add(CALL_BYTES);
     const closed = new AbortController();
-    if (request.socket.destroyed) closed.abort();
-    response.once('close', () => closed.abort());
+    const close = (): void => {
+      socket.off('close', close);
+      this.memory.release();
+      closed.abort();
+    };
+    response.once('close', close);
+    // Pipelined responses that still wait for the socket get no event of their own.
+    socket.setMaxListeners(0).on('close', close);
+    if (socket.destroyed) close();
     this.signal = closed.signal;
     this.drained = drainWaiter(response, this.signal);
     this.#request = request;
     this.#response = response;
+  }
+
+  get unsentBytes(): number {
+    return this.#response.writableLength;
   }
 
   /** Browsers send Origin with every POST, so requiring POST without it keeps web pages out. */
@@ -54,7 +72,9 @@ export class HttpExchange {
     try {
       for await (const chunk of this.#request as AsyncIterable<Buffer>) {
         bytes += chunk.length;
-        if (bytes <= BODY_BYTES_MAX) chunks.push(chunk);
+        if (bytes > BODY_BYTES_MAX) continue;
+        chunks.push(chunk);
+        this.memory.add(ITEM_BYTES + chunk.length);
       }
     } catch (cause) {
       throw new RaftdError('INVALID_ARGUMENT', 'the body is incomplete', { cause });
@@ -66,20 +86,27 @@ export class HttpExchange {
   /** Writes one line as one chunk, because some clients parse each chunk separately. */
   send(message: object): boolean {
     const response = this.#response;
-    if (response.writableEnded) return true;
+    if (response.writableEnded || this.memory.isClosed) return true;
     if (!response.headersSent) {
       response.writeHead(200, HEADERS);
       this.#request.socket.setKeepAlive(true, TCP_KEEP_ALIVE_MS);
     }
-    return response.write(`${JSON.stringify(message)}\n`);
+    const line = this.#lineOf(message);
+    return response.write(line, () => this.memory.add(-line.length));
   }
 
   /** Ends the response. If a stream has started, its status cannot change. */
   end(status: number, message?: object): void {
-    const body = message === undefined ? '' : `${JSON.stringify(message)}\n`;
+    const body = message === undefined ? '' : this.#lineOf(message);
     if (!this.#response.headersSent) {
-      this.#response.writeHead(status, { ...HEADERS, 'content-length': Buffer.byteLength(body) });
+      this.#response.writeHead(status, { ...HEADERS, 'content-length': body.length });
     }
     this.#response.end(body);
+  }
+
+  #lineOf(message: object): Buffer {
+    const line = Buffer.from(`${JSON.stringify(message)}\n`);
+    this.memory.add(line.length);
+    return line;
   }
 }

@@ -165,3 +165,4 @@ export type {
   Timers,
 } from './ports.js';
 export { CLIENT_COMMAND, QUERY, REQUEST, WATCH_TARGET } from './wire/tags.js';
+export { isAuthChange } from './commands/command-tag.js';

@@ -56,6 +56,8 @@ export interface Ports {
   readonly storage: Storage;
   readonly peers: PeerTransport;
   readonly machine: StateMachine;
+  /** Users and roles including the changes that a restarted node has not applied again yet. */
+  readonly storedAuth?: Pick<StateMachine, 'auth'>;
   readonly log: Logger;
   readonly checksum: Checksum;
   /** Without them, every API token and password is refused. */

@@ -48,6 +48,7 @@ export interface Caller {
 }
 
 export interface Gateway {
+  /** Also true while the node has not loaded its users and roles. */
   isAuthEnabled(): boolean;
   /** Rejects with a `RaftdError`: UNAUTHENTICATED, TOO_MANY_REQUESTS or UNAVAILABLE. */
   identify(presented: Presented): Promise<Caller>;

@@ -24,7 +24,13 @@ export { dialLocal } from './local-dial.js';
 export type { ListenerTls } from './port-multiplexer.js';
 export type { LoadedCertificates, Pems, TlsSources } from './tls/certificates.js';
 export { CertificateError, isSamePems, loadCertificates, readPems } from './tls/certificates.js';
-export { commonName, isServerCertificate, NODE_UNIT, remoteOf } from './tls/identity.js';
+export {
+  commonName,
+  isServerCertificate,
+  NODE_UNIT,
+  remoteOf,
+  verifiedCertificate,
+} from './tls/identity.js';
 export { TlsDialer } from './tls/tls-dialer.js';
 export { browserRefusal, hostOf } from './browser-check.js';
 export { verboseReadiness } from './http-routes.js';

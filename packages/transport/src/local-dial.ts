@@ -31,6 +31,7 @@ export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 
       handlers.onClose(error);
     });
   const send = (frame: ServerToClientFrame): void => later(() => deliver(frame, handlers));
+  // Frames are delivered before the next event loop iteration. The receiver limits what it keeps.
   const server = accept({ remote, send, close, bufferedBytes: () => 0 });
   later(() => server.onHello(hello));
   return {

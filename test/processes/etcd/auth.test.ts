@@ -177,6 +177,13 @@ test('every /v1 route checks the user and the role', async () => {
   await allowed('resign', { election, id });
 });
 
+test('a gRPC call without a user is refused before it has sent its request', async () => {
+  using client = grpc('none');
+  const { ended, responses } = client.stream('Put');
+  await ended;
+  expect(responses.map(textOf)).toEqual(['etcdserver: user name is empty']);
+});
+
 test('a login works on every node, and its watches end when the password changes', async () => {
   const login = (secret) =>
     http('none').call('/v3/auth/authenticate', { name: 'other', password: secret });
@@ -198,7 +205,7 @@ test('a login works on every node, and its watches end when the password changes
       .toEqual(['ok', 'etcdserver: invalid auth token']);
 });
 
-test('etcdctl and import work over TLS, with a password or a certificate', async (context) => {
+test('etcdctl, import and the Python worker log in over TLS', async (context) => {
   const etcdctl = requireProgram(context, 'etcdctl');
   await using cluster = await startCluster({ nodes: 3, secure: true });
   await using admin = await connect(cluster.endpoints, cluster.admin);
@@ -226,9 +233,27 @@ test('etcdctl and import work over TLS, with a password or a certificate', async
   await expect(ctl('--user=app:wrong', 'get', 'app/k')).rejects.toThrow('authentication failed');
   await expect(ctl('get', 'app/k')).rejects.toThrow('user name is empty');
 
+  const tokenFile = join(cluster.directory, 'token');
+  await writeFile(tokenFile, `${(await admin.auth.createToken('app')).token}\n`);
+  const script = join(import.meta.dirname, '../../../docs/examples/worker.py');
+  const worker = (env) =>
+    new Program(requireProgram(context, 'python3'), [script, url, 'app/job', 'w'], { env });
+  await using untrusting = worker({});
+  await using nameless = worker({ RAFTD_TLS_CA: ca });
+  await using working = worker({ RAFTD_TLS_CA: ca, RAFTD_API_TOKEN_FILE: tokenFile });
+  await expect(untrusting.finish()).rejects.toThrow('check RAFTD_TLS_CA');
+  await expect(nameless.finish()).rejects.toThrow(/^UNAUTHENTICATED: /m);
+  await working.prints('wrote');
+  working.child.kill('SIGTERM');
+  await working.finish();
+
   const file = join(cluster.directory, 'password');
   await writeFile(file, password);
   const environment = { RAFTD_ENDPOINTS: shared.cluster.endpoints, RAFTD_API_TOKEN: tokens.root };
+  const anonymous = await run('raftctl', ['import', 'etcd', '--from', url, '--from-ca', ca], {
+    environment,
+  });
+  expect(anonymous.stderr).toContain('use --from-user');
   for (const flags of [
     ['--from-user', 'app', '--from-password-file', file],
     ['--from-cert', cert, '--from-key', key],
@@ -241,12 +266,13 @@ test('etcdctl and import work over TLS, with a password or a certificate', async
       '--from-ca',
       ca,
       '--prefix',
-      'app/',
+      'app/k',
       '--overwrite',
       ...flags,
     ];
     expect(await run('raftctl', args, { environment })).toMatchObject({
       code: 0,
+      stderr: '',
       stdout: expect.stringContaining('verified: 1,'),
     });
   }

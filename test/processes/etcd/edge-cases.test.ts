@@ -155,9 +155,20 @@ test('more than 10,000 keys are deleted in batches, but not in a transaction', a
       })),
     });
   }
-  expect(
-    await grpc.call('Txn', { success: [{ request_delete_range: under('many') }] }),
-  ).toMatchObject({ code: 3 });
+  const before = await grpc.call('Range', { ...under('many'), count_only: true });
+  const halves = [
+    { ...under('many'), range_end: base64('many/4') },
+    { ...under('many'), key: base64('many/4') },
+  ];
+  for (const ranges of [[under('many')], halves]) {
+    const deletes = ranges.map((request_delete_range) => ({ request_delete_range }));
+    const success = [{ request_put: { key } }, ...deletes];
+    expect(await grpc.call('Txn', { success })).toMatchObject({ code: 3 });
+  }
+  expect(await grpc.call('DeleteRange', { ...under('many'), prev_kv: true })).toMatchObject({
+    code: 3,
+  });
+  expect((await grpc.call('Range', { key })).header.revision).toBe(before.header.revision);
   expect(await grpc.call('DeleteRange', under('many'))).toMatchObject({ deleted: '10240' });
 });
 
@@ -181,6 +192,47 @@ test('a waiter that disconnects or loses its lease does not get the lock', async
   await grpc.call('LeaseRevoke', { ID });
   await json.call('/v3/lock/unlock', { key: held.key });
   expect(await revoked).toMatchObject({ code: 5 });
+});
+
+test('a Lock call that fails late keeps the key of its retry', async () => {
+  const name = base64('retry');
+  const versions = (expected) =>
+    expect
+      .poll(
+        async () =>
+          (await grpc.call('Range', { ...under('retry'), sort_target: 2 })).kvs.map(
+            (kv) => kv.version,
+          ),
+        EVENTUALLY,
+      )
+      .toEqual(expected);
+  const held = await json.call('/v3/lock/lock', { name });
+  const [lease, other] = [71, 72];
+  const calls = [];
+  for (const ID of [lease, other]) {
+    await grpc.call('LeaseGrant', { ID, TTL: 600 });
+    calls.push(json.stream('/v3/lock/lock', { name, lease: ID }));
+    await versions(['1', ...calls.map(() => '1')]);
+  }
+  const retry = json.call('/v3/lock/lock', { name, lease });
+  calls.push(json.stream('/v3/lock/lock', { name, lease: other }));
+  await versions(['1', '2', '2']);
+  // The other lease's retry is canceled too, so its key must go.
+  for (const call of calls) call.close();
+  await versions(['1', '2']);
+  await json.call('/v3/lock/unlock', { key: held.key });
+  expect(await retry).toMatchObject({ key: base64('retry/47') });
+});
+
+test('metrics include the writes and leases of etcd clients', async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  using client = new GrpcClient(cluster.address('n1'));
+  await client.call('LeaseGrant', { ID: 1, TTL: 600 });
+  await client.call('Put', { key, lease: 1 });
+  await new JsonClient(cluster.address('n1')).call('Put', { key: base64('json') });
+  const text = await (await fetch(`http://${cluster.address('n1')}/metrics`)).text();
+  for (const line of ['keys 2', 'leases 1', 'revision 3'])
+    expect(text).toContain(`\nraftd_${line}\n`);
 });
 
 test('bound prefixes and native leases are protected', async () => {

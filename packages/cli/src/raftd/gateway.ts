@@ -1,6 +1,13 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftdError } from '@raftd/client';
 import type { Coordinator } from '@raftd/coordinator';
-import type { Remote } from '@raftd/protocol';
+import {
+  type AuthTable,
+  type Credentials,
+  type ErrorBody,
+  parseApiToken,
+  type Remote,
+} from '@raftd/protocol';
 import type { Login, Server } from '@raftd/server';
 import {
   type Caller,
@@ -9,20 +16,27 @@ import {
   parseAuthorization,
   remoteOf,
 } from '@raftd/transport';
+import type { StoredAuth } from './stored-auth.js';
+
+/** A request waits this long for the node to load its users. */
+const LOAD_WAIT_MS = 3_000;
+const LOAD_POLL_MS = 50;
 
 /** Lets the HTTP and gRPC APIs act as their callers, so that roles are enforced in one place. */
 export function createGateway(
   server: Server,
   machine: Coordinator,
+  stored: StoredAuth,
   isMember: (id: string) => boolean,
 ): Gateway {
-  const isAuthEnabled = (): boolean => machine.auth?.record.enabled === true;
+  const isAuthEnabled = (): boolean => stored.auth?.record.enabled !== false;
+  const logIn = (remote: Remote, credentials?: Credentials): Promise<Login | ErrorBody> =>
+    new Promise((resolve) => server.logins.login(remote, credentials, resolve));
   const callerOf = (remote: Remote, { principal, token }: Login): Caller => ({
     user: principal?.user,
-    key: JSON.stringify(principal ?? null),
+    key: principal === undefined ? '' : JSON.stringify(principal),
     token,
-    mayMonitor: () =>
-      !isAuthEnabled() || machine.auth?.rightsOf(principal)?.has('monitor') === true,
+    mayMonitor: () => !isAuthEnabled() || stored.auth?.rightsOf(principal)?.has('monitor') === true,
     may: (query) => server.hasState() && machine.queryRefusal(query, principal) === undefined,
     dial: ({ address, hello, handlers }) => {
       const { leader, members } = server.status();
@@ -35,17 +49,35 @@ export function createGateway(
   });
   return {
     isAuthEnabled,
-    identify: ({ address, authorization, certificate }) =>
-      new Promise((resolve, reject) => {
-        // A node certificate is not a user.
-        const remote = { address, user: remoteOf(address, certificate, isMember).user };
-        // While authentication is off, the header may be meant for a proxy.
-        const credentials =
-          authorization && isAuthEnabled() ? parseAuthorization(authorization) : undefined;
-        server.logins.login(remote, credentials, (login) => {
-          if ('code' in login) reject(new RaftdError(login.code, login.message));
-          else resolve(callerOf(remote, login));
-        });
-      }),
+    identify: async ({ address, authorization, certificate }) => {
+      const auth = stored.auth ?? (await loaded(stored));
+      // A node certificate is not a user.
+      const remote = { address, user: remoteOf(address, certificate, isMember).user };
+      let login = await logIn(
+        remote,
+        authorization ? credentialsOf(authorization, auth) : undefined,
+      );
+      // Wrong credentials do not lock a client out while authentication is off.
+      if ('code' in login && !isAuthEnabled() && server.hasState()) login = await logIn(remote);
+      if ('code' in login) throw new RaftdError(login.code, login.message);
+      return callerOf(remote, login);
+    },
   };
+}
+
+/** While authentication is off, a header that names no token or user may be meant for a proxy. */
+function credentialsOf(authorization: string, auth: AuthTable): Credentials | undefined {
+  const credentials = parseAuthorization(authorization);
+  const { token = '', user = '' } = credentials;
+  const isUsed = auth.record.enabled || parseApiToken(token) !== undefined || auth.users.has(user);
+  return isUsed ? credentials : undefined;
+}
+
+async function loaded(stored: StoredAuth): Promise<AuthTable> {
+  for (let waitedMs = 0; waitedMs < LOAD_WAIT_MS; waitedMs += LOAD_POLL_MS) {
+    await sleep(LOAD_POLL_MS);
+    const { auth } = stored;
+    if (auth !== undefined) return auth;
+  }
+  throw new RaftdError('UNAVAILABLE', 'this node has not loaded its users and roles yet');
 }

@@ -12,7 +12,7 @@ import {
   type Ports,
   type Server,
 } from '@raftd/server';
-import { type LoadedStore, StorageError } from '@raftd/storage';
+import { StorageError } from '@raftd/storage';
 import {
   createListener,
   createPeerNetwork,
@@ -34,6 +34,7 @@ import type { NodeCertificates } from './node-certificates.js';
 import { limitsFor, type NodeLimits, readResources } from './resources.js';
 import type { RaftdSettings } from './settings.js';
 import { closeStorage } from './storage.js';
+import { StoredAuth } from './stored-auth.js';
 import { clusterHash, systemClock, systemRandom, systemTimers } from '../system.js';
 
 /** At boot, the listen address or its DNS name may appear after raftd has started. */
@@ -82,10 +83,18 @@ async function assemble(
   entered: EnteredCluster,
 ): Promise<RunningNode> {
   const machine = context.monitor?.machine ?? new Coordinator(CODECS);
+  // No closure may refer to `entered`, which holds the whole loaded log.
+  const { store, joined } = entered;
+  const storedAuth: StoredAuth = new StoredAuth(
+    { hasState: () => server.hasState() },
+    machine,
+    entered,
+  );
+  const state = { machine, storedAuth };
   const isMember = (id: string): boolean =>
-    [...server.status().members, ...settings.peers, ...entered.joined].some((one) => one.id === id);
+    [...server.status().members, ...settings.peers, ...joined].some((one) => one.id === id);
   // The three components refer to each other. None sends anything before it is started.
-  const server = makeServer(settings, context, entered, machine, {
+  const server = makeServer(settings, context, entered, state, {
     send: (message) => network.send(message),
     report: (report) => network.report(report),
     setPeers: (members) => {
@@ -96,13 +105,14 @@ async function assemble(
     dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
   });
   const network = makeNetwork(settings, context, server, entered);
-  const gateway = createGateway(server, machine, isMember);
+  const gateway = createGateway(server, machine, storedAuth, isMember);
   const { certificates } = context;
   const optional = settings.tls?.optional === true;
   const apis = createApis({
     ...gateway,
     log: context.log,
     etcdApi: settings.etcdApi ?? true,
+    memoryBytesMax: context.limits.gatewayBytesMax,
     scheme: certificates === undefined || optional ? 'http' : 'https',
     electionTimeoutMs: settings.electionTimeoutMs,
     status: () => server.status(),
@@ -129,7 +139,7 @@ async function assemble(
         closed((done) => listener.close(done)),
         closed((done) => network.close(done)),
       ]);
-      await closeStorage(entered.store);
+      await closeStorage(store);
     },
   };
 }
@@ -138,10 +148,11 @@ function makeServer(
   settings: RaftdSettings,
   context: LimitedContext,
   entered: EnteredCluster,
-  machine: Coordinator,
+  state: Pick<Ports, 'machine' | 'storedAuth'>,
   peers: PeerTransport,
 ): Server {
   const { store, loaded, identity, members } = entered;
+  const { incarnation } = loaded;
   const observed = (ports: Ports): Ports => context.monitor?.observePorts(ports) ?? ports;
   return createServer(
     {
@@ -149,7 +160,7 @@ function makeServer(
       clusterName: settings.clusterName,
       address: settings.advertise,
       members,
-      incarnation: loaded.incarnation,
+      incarnation,
       identity,
       superseded: supersededBy(settings.dataDirectory, identity?.clusterId),
       loaded: {
@@ -172,13 +183,13 @@ function makeServer(
       random: systemRandom,
       storage: store,
       peers,
-      machine,
+      ...state,
       hashes,
       log: context.log,
       checksum: crc32,
       fatal: (error) => {
         try {
-          markInvalidData(settings, loaded, error);
+          markInvalidData(settings, incarnation, error);
         } finally {
           context.fatal(error);
         }
@@ -212,11 +223,7 @@ function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
 }
 
 /** Records a permanent data fault, so that the next start refuses the data too. */
-function markInvalidData(
-  settings: RaftdSettings,
-  { incarnation }: LoadedStore,
-  error: Error,
-): void {
+function markInvalidData(settings: RaftdSettings, incarnation: string, error: Error): void {
   if (!(error instanceof NodeFault) || !isDataFault(error)) return;
   const { code, message } = error;
   writeMarker(settings.dataDirectory, 'unfit', { incarnation, code, message });

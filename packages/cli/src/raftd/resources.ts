@@ -24,6 +24,8 @@ export interface Resources {
 export interface NodeLimits {
   readonly server: ServerLimits;
   readonly transport: TransportSettings;
+  /** For the calls of the etcd and HTTP APIs. */
+  readonly gatewayBytesMax: number;
 }
 
 export function readResources(): Resources {
@@ -80,6 +82,7 @@ export function limitsFor(
       connectionsPerUserMax: least(defaults.connectionsMax * 0.8, sockets / 2),
       relaysMax: least(defaults.connectionsMax, sockets / 4),
     },
+    gatewayBytesMax: least(512 * MIB, budget / 4),
     transport: {
       ...transport,
       clientConnectionsMax: least(transport.clientConnectionsMax, (sockets * 5) / 8),

@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import type { CallMemory } from '../memory-limit.js';
 
 // For maintenance calls such as `etcdctl endpoint status`, etcd's Go client 3.4 opens a connection
 // that sends the whole URL as `:authority`. Node.js resets streams with a slash in that header and
@@ -35,7 +36,12 @@ const URL_START_BYTES = 6;
  * Reads a connection up to its first request, repairs that, puts the bytes back and calls `serve`.
  * Clients wait for the server's settings, so this sends some and removes their acknowledgement.
  */
-export function repairAuthority(socket: Duplex, streamsMax: number, serve: () => void): void {
+export function repairAuthority(
+  socket: Duplex,
+  streamsMax: number,
+  memory: CallMemory,
+  serve: () => void,
+): void {
   let bytes = Buffer.alloc(0);
   let at = PREFACE_BYTES;
   let isAcknowledged = false;
@@ -44,11 +50,13 @@ export function repairAuthority(socket: Duplex, streamsMax: number, serve: () =>
   const finish = (): void => {
     clearTimeout(timer);
     if (!isAcknowledged || socket.destroyed) return drop();
-    socket.off('data', onData).off('end', drop).pause().unshift(bytes);
+    socket.off('data', onData).off('end', drop).off('close', finish).pause().unshift(bytes);
+    memory.release();
     serve();
   };
   const onData = (chunk: Buffer): void => {
     bytes = Buffer.concat([bytes, chunk]);
+    memory.add(chunk.length);
     while (at + FRAME_HEADER_BYTES <= bytes.length) {
       const end = at + FRAME_HEADER_BYTES + bytes.readUIntBE(at, 3);
       if (end > bytes.length) break;
@@ -67,7 +75,7 @@ export function repairAuthority(socket: Duplex, streamsMax: number, serve: () =>
   };
   const timer = setTimeout(finish, WAIT_MS).unref();
   socket.write(settingsFrame(streamsMax));
-  socket.on('data', onData).on('end', drop).resume();
+  socket.on('data', onData).on('end', drop).on('close', finish).resume();
 }
 
 function settingsFrame(streamsMax: number): Buffer {

@@ -87,6 +87,8 @@ export async function authenticate(
     .catch((error: unknown) => {
       throw hasCode(error, 'UNAUTHENTICATED') ? etcdError('authFailed') : error;
     });
+  // A node that was still loading its users knows the setting only now.
+  if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };
 }

@@ -1,7 +1,8 @@
 import type { Presented } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
-import { type StreamCall, untilAborted } from '../call.js';
+import { type Output, type StreamCall, untilAborted } from '../call.js';
+import type { CallMemory } from '../memory-limit.js';
 import { authenticate } from './cluster.js';
 import { etcdError, toEtcdError } from './errors.js';
 import type { Method } from './methods.js';
@@ -10,16 +11,13 @@ import { enableEtcd } from './store.js';
 /** A stream that requires a leader ends after this many election timeouts without one. */
 const LEADERLESS_TIMEOUTS = 3;
 
-/** A call as gRPC or HTTP received it. Requests are decoded only after authentication. */
-export interface Incoming {
-  readonly presented: Presented;
-  readonly requiresLeader: boolean;
+/** A call as gRPC or HTTP received it. Requests are read only after authentication. */
+export interface Incoming extends Output {
+  readonly memory: CallMemory;
   /** A function, because creating a signal is costly and few unary calls need one. */
-  signal(): AbortSignal;
-  request(): object | Promise<object>;
-  readonly stream?: Pick<StreamCall, 'isDuplex' | 'send' | 'drained'> & {
-    requests(): AsyncIterable<object>;
-  };
+  readonly signal: () => AbortSignal;
+  request(): Promise<object>;
+  requests(): AsyncIterable<object>;
 }
 
 /** Resolves with the response, or with undefined when a stream ends. Rejects with `EtcdError`. */
@@ -27,21 +25,23 @@ export async function dispatch(
   pool: BackendPool,
   method: Method,
   incoming: Incoming,
+  presented: Presented,
+  requiresLeader: boolean,
 ): Promise<object | undefined> {
   const { node } = pool;
-  const { presented, requiresLeader, stream } = incoming;
+  const { memory, signal } = incoming;
   try {
     if (method.kind === 'login')
       return await authenticate(node, presented.address, (await incoming.request()) as never);
-    return await pool.use(await node.options.identify(presented), async (backend) => {
+    const caller = await node.options.identify(presented);
+    memory.connection.user = caller.user;
+    const input = method.kind === 'stream' ? incoming.requests() : await incoming.request();
+    return await pool.use(caller, async (backend) => {
       if (requiresLeader && !node.hasLeader) throw etcdError('noLeader');
-      const request = method.kind === 'stream' ? undefined : await incoming.request();
       if (method.kind !== 'info' && !node.isEtcdEnabled) await enableEtcd(backend);
-      if (method.kind !== 'stream')
-        return method.run({ backend, signal: incoming.signal }, request as never);
-      if (stream === undefined) throw new Error(`${method.grpcPath} needs a stream`);
-      const call = { ...stream, backend, signal: incoming.signal };
-      const running = method.run(call, stream.requests() as AsyncIterable<never>);
+      if (method.kind !== 'stream') return method.run({ backend, memory, signal }, input as never);
+      const call = { backend, memory, signal, output: incoming };
+      const running = method.run(call, input as AsyncIterable<never>);
       await (requiresLeader ? Promise.race([running, rejectWithoutLeader(call)]) : running);
       return undefined;
     });

@@ -49,19 +49,19 @@ export async function campaign(
   const entered = await write(backend, {
     ...ifCreatedAt(key, 0),
     success: [put, get],
-    failure: [get],
+    // This write keeps an earlier call that fails late from deleting the key.
+    failure: [{ ...put, value: request.value }, get],
   });
   const own = entered.outputs.at(-1)?.records[0] as KeyRecord;
   const ifOwn = ifCreatedAt(key, own.createRevision);
+  let predecessor: KeyRecord | undefined;
   try {
-    if (request.value?.equals(own.value) === false)
-      await write(backend, { ...ifOwn, success: [put] });
     const ahead = firstOf(candidates, { descending: true, maxCreate: own.createRevision - 1 });
     for (;;) {
       const result = await read(backend, { ...ifOwn, success: [ahead] });
       signal().throwIfAborted();
       if (!result.branches[0]) throw etcdError('leaseNotFound');
-      const predecessor = result.outputs[0]?.records[0];
+      predecessor = result.outputs[0]?.records[0];
       if (predecessor === undefined) {
         const leader = {
           name: request.name,
@@ -74,11 +74,20 @@ export async function campaign(
       await nextChange(call, { type: 'range', ...oneKey(predecessor.key) }, result.revision);
     }
   } catch (error) {
-    // A key from an earlier call may hold the name. If the delete fails, the lease removes the key.
-    if (entered.branches[0])
-      await write(backend, { ...ifOwn, success: [deleteOf(key)] }).catch(() => undefined);
+    // A key from an earlier call may hold the name, unless another key is still ahead of it.
+    if (entered.branches[0]) await withdraw(backend, own);
+    else if (predecessor !== undefined) await withdraw(backend, own, predecessor);
     throw error;
   }
+}
+
+/** Deletes the key unless a later call has written it. If this fails, the lease removes the key. */
+async function withdraw(backend: Backend, own: KeyRecord, ahead?: KeyRecord): Promise<void> {
+  const compares = [
+    { ...oneKey(own.key), target: 'modRevision', operator: '=', operand: own.modRevision } as const,
+    ...(ahead ? ifCreatedAt(ahead.key, ahead.createRevision).compares : []),
+  ];
+  await write(backend, { ...txnOf(deleteOf(own.key)), compares }).catch(() => undefined);
 }
 
 export async function proclaim(
@@ -113,8 +122,8 @@ export async function observe(call: StreamCall, requests: AsyncIterable<Named>):
         (record.key !== sent?.key || record.modRevision !== sent.modRevision)
       ) {
         sent = record;
-        call.send({ header: header(call.backend.node, revision), kv: keyValue(record) });
-        await call.drained();
+        call.output.send({ header: header(call.backend.node, revision), kv: keyValue(record) });
+        await call.output.drained();
       }
       next = await nextChange(
         call,

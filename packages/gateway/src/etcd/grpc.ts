@@ -1,21 +1,15 @@
 import type { Socket } from 'node:net';
 import {
-  type sendUnaryData,
   Server,
   ServerCredentials,
-  type ServerDuplexStream,
-  type ServerUnaryCall,
+  ServerInterceptingCall,
+  type ServerInterceptor,
 } from '@grpc/grpc-js';
+import { verifiedCertificate } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
-import { drainWaiter } from '../drain.js';
 import { repairAuthority } from './authority.js';
-import { dispatch, type Incoming } from './dispatch.js';
-import { EtcdError } from './errors.js';
+import { GrpcCall, type GrpcConnection } from './grpc-call.js';
 import { type Method, METHODS } from './methods.js';
-import { decode, encode } from './schema.js';
-
-type UnaryCall = ServerUnaryCall<Buffer, object>;
-type DuplexCall = ServerDuplexStream<Buffer, object>;
 
 const SERVER_OPTIONS = {
   'grpc.max_receive_message_length': 2 * 1024 * 1024,
@@ -26,77 +20,40 @@ const SERVER_OPTIONS = {
   'grpc.enable_channelz': 0,
 };
 
+const BY_PATH = new Map(METHODS.map((method) => [method.grpcPath, method]));
+
+const ignore = (): void => undefined;
+const keepBytes = (bytes: Buffer): Buffer => bytes;
+
 /** Returns the function that serves an HTTP/2 connection. The listener has handled TLS. */
 export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
-  const server = new Server(SERVER_OPTIONS);
-  for (const method of METHODS) {
-    const serialize = (message: object): Buffer => encode(method.response, message);
-    const keepBytes = (bytes: Buffer): Buffer => bytes;
-    if (method.kind === 'stream') {
-      const handler = (call: DuplexCall): void => onStream(pool, method, call);
-      server.register(method.grpcPath, handler, serialize, keepBytes, 'bidi');
-    } else {
-      const handler = (call: UnaryCall, done: sendUnaryData<object>): void => {
-        dispatch(pool, method, incomingOf(method, call)).then(
-          (response) => done(null, response),
-          done,
-        );
-      };
-      server.register(method.grpcPath, handler, serialize, keepBytes, 'unary');
-    }
-  }
+  const connections = new Map<string, GrpcConnection>();
+  // An interceptor serves the calls and never starts their handlers. Unlike a handler, it decides
+  // when the request is read, and it needs no extra stream object for each call.
+  const serve: ServerInterceptor = ({ path }, call) => {
+    const connection = connections.get(idOf(call.getConnectionInfo()));
+    if (connection) call.start(new GrpcCall(pool, BY_PATH.get(path) as Method, connection, call));
+    return new ServerInterceptingCall(call, { start: ignore });
+  };
+  const server = new Server({ ...SERVER_OPTIONS, interceptors: [serve] });
+  for (const path of BY_PATH.keys()) server.register(path, ignore, keepBytes, keepBytes, 'bidi');
   const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
-  const streamsMax = SERVER_OPTIONS['grpc.max_concurrent_streams'];
-  return (socket) => repairAuthority(socket, streamsMax, () => injector.injectConnection(socket));
-}
-
-function onStream(pool: BackendPool, method: Method, call: DuplexCall): void {
-  const incoming = incomingOf(method, call);
-  const stream = {
-    isDuplex: true,
-    send: (message: object): boolean => call.writableEnded || call.destroyed || call.write(message),
-    drained: drainWaiter(call, incoming.signal()),
-    async *requests(): AsyncIterable<object> {
-      // By default, the end of the requests would destroy the response side too.
-      for await (const bytes of call.iterator({ destroyOnReturn: false }))
-        yield decodeRequest(method, bytes as Buffer);
-    },
-  };
-  dispatch(pool, method, { ...incoming, stream }).then(
-    () => call.end(),
-    (error: unknown) => call.emit('error', error),
-  );
-}
-
-function incomingOf(method: Method, call: UnaryCall | DuplexCall): Incoming {
-  const { metadata } = call;
-  let ended: AbortController | undefined;
-  return {
-    presented: {
-      address: call.getPeer().replace(/:\d+$/, ''),
-      authorization: (metadata.get('token')[0] ?? metadata.get('authorization')[0])?.toString(),
-      certificate: call.getAuthContext().sslPeerCertificate,
-    },
-    requiresLeader: metadata.get('hasleader')[0] === 'true',
-    request: () => decodeRequest(method, (call as UnaryCall).request),
-    signal: () => {
-      if (ended !== undefined) return ended.signal;
-      ended = new AbortController();
-      // grpc-js emits this whenever the HTTP/2 stream closes, also after a normal end.
-      if (call.cancelled) ended.abort();
-      else call.once('cancelled', () => ended?.abort());
-      return ended.signal;
-    },
-  };
-}
-
-function decodeRequest({ request }: Method, bytes: Buffer): object {
-  try {
-    return decode(request, bytes);
-  } catch {
-    throw new EtcdError(
-      'Internal',
-      `grpc: error unmarshalling request: not a valid ${request.name}`,
+  return (socket) => {
+    const id = idOf(socket);
+    const { remoteAddress: address } = socket;
+    // A socket that was reset has no address. Two sockets must never share a certificate.
+    if (address === undefined || connections.has(id)) return void socket.destroy();
+    connections.set(id, { socket, address, certificate: verifiedCertificate(socket) });
+    socket.once('close', () => connections.delete(id));
+    const streamsMax = SERVER_OPTIONS['grpc.max_concurrent_streams'];
+    repairAuthority(socket, streamsMax, pool.memory.open(socket), () =>
+      injector.injectConnection(socket),
     );
-  }
+  };
+}
+
+function idOf(
+  ends: { [Field in 'localAddress' | 'remoteAddress' | 'remotePort']?: unknown },
+): string {
+  return `${ends.localAddress} ${ends.remoteAddress} ${ends.remotePort}`;
 }

@@ -3,6 +3,7 @@ import { presentedBy } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
 import { HttpExchange, type HttpHandler } from '../http-exchange.js';
+import { ITEM_BYTES } from '../memory-limit.js';
 import { VERSIONS } from './cluster.js';
 import { dispatch, type Incoming } from './dispatch.js';
 import { EtcdError, etcdError, toEtcdError } from './errors.js';
@@ -14,7 +15,7 @@ const ROUTES = new Map(METHODS.map((method) => [method.route, method]));
 /** Serves `/version` and the JSON form of the etcd API. */
 export function serveJson(pool: BackendPool): HttpHandler {
   return async (request, response, path) => {
-    const exchange = new HttpExchange(request, response);
+    const exchange = new HttpExchange(request, response, pool.memory);
     if (path === '/version') return exchange.end(200, VERSIONS);
     // The lease routes also exist under kv/.
     const method = ROUTES.get(path.replace(/^\/\w+\/(kv\/(?=lease\/))?/, ''));
@@ -30,12 +31,8 @@ export function serveJson(pool: BackendPool): HttpHandler {
     }
     try {
       const requiresLeader = request.headers['grpc-metadata-hasleader'] === 'true';
-      const incoming = {
-        presented: presentedBy(request),
-        requiresLeader,
-        ...messagesOf(method, exchange),
-      };
-      const result = await dispatch(pool, method, incoming);
+      const incoming = incomingOf(method, exchange);
+      const result = await dispatch(pool, method, incoming, presentedBy(request), requiresLeader);
       exchange.end(200, result && toJson(method.response, result));
     } catch (cause) {
       const error = toEtcdError(cause);
@@ -47,26 +44,27 @@ export function serveJson(pool: BackendPool): HttpHandler {
   };
 }
 
-function messagesOf(
-  method: Method,
-  exchange: HttpExchange,
-): Pick<Incoming, 'signal' | 'request' | 'stream'> {
+function incomingOf(method: Method, exchange: HttpExchange): Incoming {
   const parse = async (max: number): Promise<readonly object[]> => {
     const body = await exchange.body().catch((error: unknown) => {
       throw hasCode(error, 'LIMIT_EXCEEDED') ? etcdError('tooLarge') : error;
     });
-    return parseMessages(method.request, body.toString(), max);
+    const messages = parseMessages(method.request, body.toString(), max);
+    exchange.memory.add(ITEM_BYTES * messages.length);
+    return messages;
   };
   return {
     signal: () => exchange.signal,
     request: async () => (await parse(1))[0] as object,
-    stream: {
-      isDuplex: false,
-      send: (message) => exchange.send({ result: toJson(method.response, message) }),
-      drained: exchange.drained,
-      async *requests() {
-        yield* await parse(Number.POSITIVE_INFINITY);
-      },
+    memory: exchange.memory,
+    get unsentBytes() {
+      return exchange.unsentBytes;
+    },
+    isDuplex: false,
+    send: (message) => exchange.send({ result: toJson(method.response, message) }),
+    drained: exchange.drained,
+    async *requests() {
+      yield* await parse(Number.POSITIVE_INFINITY);
     },
   };
 }

@@ -27,11 +27,12 @@ const RESPONSE_FIELDS = {
   txn: 'response_txn',
 } as const;
 
-export function range({ backend }: Call, request: RangeRequest): Promise<object> {
-  return run(backend, toRange(request), request.serializable);
+export function range(call: Call, request: RangeRequest): Promise<object> {
+  return run(call, toRange(request), request.serializable);
 }
 
-export async function put({ backend }: Call, request: PutRequest): Promise<object> {
+export async function put(call: Call, request: PutRequest): Promise<object> {
+  const { backend } = call;
   const operation = toPut(request);
   const { key, value, lease, keepLease, previous } = operation;
   if (value === undefined && lease !== undefined) {
@@ -39,19 +40,19 @@ export async function put({ backend }: Call, request: PutRequest): Promise<objec
     const shown = await backend.query('lease-show', { type: 'lease-show', lease });
     if (shown.lease === undefined) throw etcdError('leaseNotFound');
   }
-  if (value === undefined || keepLease || previous) return run(backend, operation, false);
+  if (value === undefined || keepLease || previous) return run(call, operation, false);
   // Without options, the native command does the same and costs less.
   const { revision } = await backend.command('put', { type: 'put', key, value, lease, guards: [] });
   return { header: header(backend.node, revision) };
 }
 
-export async function deleteRange({ backend }: Call, request: DeleteRangeRequest): Promise<object> {
+export async function deleteRange(call: Call, request: DeleteRangeRequest): Promise<object> {
   const operation = toDelete(request);
   try {
-    return await run(backend, operation, false);
+    return await run(call, operation, false);
   } catch (error) {
     if (operation.previous || !hasCode(error, 'LIMIT_EXCEEDED')) throw error;
-    return deleteInBatches(backend, operation);
+    return deleteInBatches(call.backend, operation);
   }
 }
 
@@ -70,10 +71,10 @@ async function deleteInBatches(backend: Backend, { start, end }: KeyRange): Prom
   }
 }
 
-export function txn({ backend }: Call, request: TxnRequest): Promise<object> {
+export function txn(call: Call, request: TxnRequest): Promise<object> {
   const operations: readonly RequestOp[] = [...request.success, ...request.failure];
   const serializable = operations.every((operation) => operation.request_range?.serializable);
-  return run(backend, toTxn(request), serializable && operations.length > 0);
+  return run(call, toTxn(request), serializable && operations.length > 0);
 }
 
 export async function compact(
@@ -86,11 +87,8 @@ export async function compact(
   return { header: header(backend.node, result.revision) };
 }
 
-async function run(
-  backend: Backend,
-  operation: EtcdOperation,
-  serializable: boolean,
-): Promise<object> {
+async function run(call: Call, operation: EtcdOperation, serializable: boolean): Promise<object> {
+  const { backend } = call;
   const all = etcdOperations(operation);
   const writes = all.some(({ type }) => type === 'put' || type === 'delete-range');
   // This node may not have applied a compaction that it has acknowledged.
@@ -98,7 +96,9 @@ async function run(
   const isLocal = serializable && !(isPast && backend.node.hasLeader);
   const whole = operation.type === 'txn' ? operation : txnOf(operation);
   const result = await (writes ? write(backend, whole) : read(backend, whole, isLocal));
-  const response = await respond(operation, result, new Pager(backend, isLocal));
+  const pager = new Pager(call, result, isLocal);
+  const response = await respond(operation, result, pager);
+  pager.release();
   return { ...response, header: header(backend.node, result.revision) };
 }
 

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { DEFAULT_SETTINGS, etcdLeaseId, etcdLeaseNumber } from '@raftd/coordinator';
 import type { ByteString, Query } from '@raftd/protocol';
-import type { Backend } from '../backend.js';
 import { type Call, type StreamCall, untilAborted } from '../call.js';
 import { etcdError } from './errors.js';
 import type { Int64 } from './messages.js';
+import { recordBytes, ResponseSize } from './response-size.js';
 import { header, keyBytes } from './responses.js';
 import { storeStatus } from './store.js';
 
@@ -13,6 +13,9 @@ const TTL_MIN_SECONDS = 2;
 
 /** A keep-alive stream stops reading while this many of its renewals are pending. */
 const RENEWALS_MAX = 256;
+
+/** An estimate of the objects of one pending renewal. */
+const RENEWAL_BYTES = 2_048;
 
 interface LeaseRequest {
   readonly ID: Int64;
@@ -47,13 +50,14 @@ export function keepAlive(call: StreamCall, requests: AsyncIterable<LeaseRequest
     const pending: Promise<unknown>[] = [];
     for await (const { ID } of requests) {
       signal().throwIfAborted();
+      call.memory.add(RENEWAL_BYTES);
       const sent = Promise.all([backend.renew(etcdLeaseId(BigInt(ID))), pending.at(-1)]).then(
         ([renewal]) =>
-          call.send({ header: header(backend.node), ID, TTL: (renewal?.ttlMs ?? 0) / 1000 }),
+          call.output.send({ header: header(backend.node), ID, TTL: (renewal?.ttlMs ?? 0) / 1000 }),
       );
-      sent.catch(fail);
+      sent.then(() => call.memory.add(-RENEWAL_BYTES), fail);
       if (pending.push(sent) > RENEWALS_MAX) await pending.shift();
-      await call.drained();
+      await call.output.drained();
     }
     await pending.at(-1);
   };
@@ -64,15 +68,16 @@ export function keepAlive(call: StreamCall, requests: AsyncIterable<LeaseRequest
 }
 
 export async function timeToLive(
-  { backend }: Call,
+  call: Call,
   { ID, keys }: LeaseRequest & { readonly keys: boolean },
 ): Promise<object> {
+  const { backend } = call;
   const lease = etcdLeaseId(BigInt(ID));
   const shown = await backend.query('lease-show', { type: 'lease-show', lease });
   const response = { header: header(backend.node, shown.revision), ID };
   if (shown.lease === undefined) return { ...response, TTL: -1 };
   const names = keys
-    ? await allNames(backend, (after) => ({ type: 'etcd-lease-keys', lease, after }))
+    ? await allNames(call, (after) => ({ type: 'etcd-lease-keys', lease, after }))
     : [];
   // Some time has always passed since the last log entry, so a whole number is rounded down too.
   const TTL = Math.max(0, Math.ceil(shown.lease.remainingMs / 1000) - 1);
@@ -84,8 +89,9 @@ export async function timeToLive(
   };
 }
 
-export async function list({ backend }: Call): Promise<object> {
-  const names = await allNames(backend, (after) => ({ type: 'etcd-leases', after }));
+export async function list(call: Call): Promise<object> {
+  const { backend } = call;
+  const names = await allNames(call, (after) => ({ type: 'etcd-leases', after }));
   return {
     header: header(backend.node),
     leases: names.map((name) => ({ ID: etcdLeaseNumber(name).toString() })),
@@ -93,16 +99,20 @@ export async function list({ backend }: Call): Promise<object> {
 }
 
 async function allNames(
-  backend: Backend,
+  call: Call,
   pageAfter: (after: ByteString) => Query,
 ): Promise<readonly ByteString[]> {
+  const size = new ResponseSize(call, 'use `raftctl lease`');
   let all: readonly ByteString[] = [];
   for (;;) {
-    const { names, more } = await backend.query(
+    const { names, more } = await call.backend.query(
       'etcd-names',
       pageAfter(all.at(-1) ?? ('' as ByteString)),
     );
     all = all.concat(names);
-    if (!more) return all;
+    if (!more) break;
+    size.add(names.reduce((sum, key) => sum + recordBytes({ key }), 0));
   }
+  size.release();
+  return all;
 }

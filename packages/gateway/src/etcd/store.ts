@@ -7,16 +7,14 @@ import {
 } from '@raftd/coordinator';
 import { type ByteString, DEFAULT_WIRE_LIMITS, etcdBytes, type QueryResult } from '@raftd/protocol';
 import type { Backend } from '../backend.js';
-import { EtcdError, etcdError } from './errors.js';
+import type { Call } from '../call.js';
+import { etcdError } from './errors.js';
 import { oneKey, txnOf } from './operations.js';
+import { recordBytes, ResponseSize } from './response-size.js';
 
 type Status = Extract<QueryResult, { readonly type: 'etcd-status' }>;
 
 const STATUS = { type: 'etcd-status', progress: false } as const;
-
-/** A response is built in memory and encoded in one step, which delays heartbeats. */
-const RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
-const RECORD_OVERHEAD_BYTES = 256;
 
 /** Linearizable if there is a leader, so that watches can also be created without one. */
 export function storeStatus(backend: Backend): Promise<Status> {
@@ -64,16 +62,26 @@ function checkSize(txn: EtcdTxn): void {
 export class Pager {
   readonly #backend: Backend;
   readonly #serializable: boolean;
-  #bytes = 0;
+  readonly #size: ResponseSize;
+  /** The outputs of the first reply, until they are counted. */
+  #uncounted: readonly EtcdOutput[];
 
-  constructor(backend: Backend, serializable: boolean) {
-    this.#backend = backend;
+  constructor(call: Call, { outputs }: EtcdResult, serializable: boolean) {
+    this.#backend = call.backend;
     this.#serializable = serializable;
+    this.#size = new ResponseSize(call, 'read the range in pages with a limit');
+    this.#uncounted = outputs;
+  }
+
+  release(): void {
+    this.#size.release();
   }
 
   /** Reads all further pages at the revision of the first. */
   async complete(range: EtcdRange, first: EtcdOutput): Promise<EtcdOutput> {
     if (first.truncated !== 'size') return first;
+    for (const output of this.#uncounted) this.#count(output);
+    this.#uncounted = [];
     const records = [...first.records];
     const revision = range.revision || first.revision;
     let page = first;
@@ -90,17 +98,13 @@ export class Pager {
         limit: range.limit && range.limit - records.length,
       };
       page = (await read(this.#backend, txnOf(rest), this.#serializable)).outputs[0] as EtcdOutput;
-      for (const record of page.records) {
-        records.push(record);
-        this.#bytes += RECORD_OVERHEAD_BYTES + record.key.length + record.value.length;
-      }
-      if (this.#bytes > RESPONSE_BYTES_MAX) {
-        throw new EtcdError(
-          'ResourceExhausted',
-          'raftd: the response exceeds 64 MiB; read the range in pages with a limit',
-        );
-      }
+      for (const record of page.records) records.push(record);
+      this.#count(page);
     }
     return { ...first, records, truncated: page.truncated };
+  }
+
+  #count({ records }: EtcdOutput): void {
+    this.#size.add(records.reduce((sum, record) => sum + recordBytes(record), 0));
   }
 }

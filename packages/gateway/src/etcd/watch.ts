@@ -6,6 +6,7 @@ import { Feed } from '../feed.js';
 import { EtcdError, etcdError, toEtcdError } from './errors.js';
 import type { Int64, WatchCreateRequest, WatchRequest } from './messages.js';
 import { rangeOf, toKeyRange, toNumber, txnOf } from './operations.js';
+import { recordBytes, sizeRefusal } from './response-size.js';
 import { header, keyBytes, keyValue } from './responses.js';
 import { read, storeStatus } from './store.js';
 
@@ -17,12 +18,18 @@ const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
 
 const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
+/** With more than this unsent, the watches of a stream pause until the client has read it. */
+const UNSENT_BYTES_MAX = 1024 * 1024;
+/** An estimate of the objects of one watch. */
+const WATCH_BYTES = 2_048;
 const PROGRESS_POLL_MS = 20;
 const PROGRESS_NOTIFY_MS = 10_000;
 
 interface Watch {
   readonly feed: Feed;
-  readonly request: WatchCreateRequest;
+  /** Without the keys, which would keep the whole message in memory. */
+  readonly request: Pick<WatchCreateRequest, 'filters' | 'fragment' | 'progress_notify'>;
+  readonly bytes: number;
   /** Whether no event was sent since the last periodic notification. */
   isIdle: boolean;
 }
@@ -75,7 +82,7 @@ class WatchSet {
       else if (request.cancel_request && this.#watches.has(request.cancel_request.watch_id)) {
         this.#cancel(request.cancel_request.watch_id, {});
       }
-      await this.#call.drained();
+      await this.#call.output.drained();
     }
     this.#hasAllRequests = true;
     this.#endIfUnused();
@@ -106,7 +113,9 @@ class WatchSet {
     this.#send(id, revision, { created: true });
     const from = toNumber(request.start_revision) || revision + 1;
     if (from < compacted) return this.#cancel(id, { compact_revision: compacted }, 0);
+    const { output, memory } = this.#call;
     const feed = new Feed(backend, {
+      busyUntil: () => (output.unsentBytes > UNSENT_BYTES_MAX ? output.drained() : undefined),
       target: { type: 'range', ...keys },
       from: Math.max(1, from),
       view: { only: undefined, previous: request.prev_kv },
@@ -114,9 +123,17 @@ class WatchSet {
       onFailed: (error) => this.#onFailed(id, error),
     });
     // The request may repeat a filter any number of times.
-    const filters = [...EVENT_TYPES.keys()].filter((type) => request.filters.includes(type));
-    const created: Watch = { feed, request: { ...request, filters }, isIdle: true };
+    const filters = [...new Set(request.filters)].filter((type) => type in EVENT_TYPES);
+    const { fragment, progress_notify } = request;
+    const bytes = WATCH_BYTES + keys.start.length + (keys.end?.length ?? 0);
+    const created: Watch = {
+      feed,
+      request: { filters, fragment, progress_notify },
+      bytes,
+      isIdle: true,
+    };
     this.#watches.set(id, created);
+    memory.add(bytes);
   }
 
   async #admit({ key, range_end, watch_id }: WatchCreateRequest): Promise<KeyRange> {
@@ -143,9 +160,14 @@ class WatchSet {
   /** Revisions that arrive together share a response, because each response is costly. */
   #deliver(id: Int64, watch: Watch, { revision, events }: Changes): void {
     const { filters, fragment } = watch.request;
-    for (const event of events) {
+    const shown = events
+      .filter((event) => event.type === 'put' || event.type === 'delete')
+      .filter(({ type }) => !filters.includes(EVENT_TYPES.indexOf(type)));
+    const bytes = shown.reduce((sum, event) => sum + eventBytes(event), 0);
+    const refusal = sizeRefusal(this.#call.backend.node, bytes, 'watch fewer keys or omit prev_kv');
+    if (refusal !== undefined) return this.#cancel(id, { cancel_reason: reasonOf(refusal) });
+    for (const event of shown) {
       const type = EVENT_TYPES.indexOf(event.type);
-      if ((event.type !== 'put' && event.type !== 'delete') || filters.includes(type)) continue;
       if (this.#batch?.watch !== watch) this.#flush();
       else if (fragment && this.#batch.bytes >= BATCH_BYTES) this.#flush(true);
       if (this.#batch === undefined) {
@@ -158,8 +180,7 @@ class WatchSet {
           ? keyValue(event.record)
           : { key: keyBytes(event.key), mod_revision: revision };
       this.#batch.events.push({ type, kv, prev_kv: previous && keyValue(previous) });
-      this.#batch.bytes +=
-        sizeOf(event.type === 'put' ? event.record : event) + (previous ? sizeOf(previous) : 0);
+      this.#batch.bytes += eventBytes(event);
       this.#batch.revision = revision;
       this.#progressRevision = Math.max(this.#progressRevision, revision);
     }
@@ -172,8 +193,7 @@ class WatchSet {
     const { id, watch, revision, events } = this.#batch;
     this.#batch = undefined;
     watch.isIdle = false;
-    if (!this.#send(id, revision, { events, fragment }))
-      watch.feed.pauseUntil(this.#call.drained());
+    this.#send(id, revision, { events, fragment });
   }
 
   #onFailed(id: Int64, error: RaftdError): void {
@@ -184,7 +204,9 @@ class WatchSet {
   }
 
   #cancel(id: Int64, fields: object, revision?: number): void {
-    this.#watches.get(id)?.feed.close();
+    const canceled = this.#watches.get(id);
+    canceled?.feed.close();
+    this.#call.memory.add(-(canceled?.bytes ?? 0));
     this.#watches.delete(id);
     this.#send(id, revision, { canceled: true, ...fields });
     this.#endIfUnused();
@@ -192,7 +214,8 @@ class WatchSet {
 
   /** Patroni ignores cancellations, and would keep a stale cache if its stream stayed open. */
   #endIfUnused(): void {
-    if (!this.#call.isDuplex && this.#hasAllRequests && this.#watches.size === 0) this.#end();
+    if (!this.#call.output.isDuplex && this.#hasAllRequests && this.#watches.size === 0)
+      this.#end();
   }
 
   async #requestProgress(): Promise<void> {
@@ -242,7 +265,7 @@ class WatchSet {
 
   #send(id: Int64, revision: number | undefined, fields: object): boolean {
     this.#flush();
-    return this.#call.send({
+    return this.#call.output.send({
       header: header(this.#call.backend.node, revision),
       watch_id: id,
       ...fields,
@@ -250,8 +273,9 @@ class WatchSet {
   }
 }
 
-function sizeOf({ key, value }: { readonly key: string; readonly value?: Uint8Array }): number {
-  return key.length + (value?.length ?? 0);
+function eventBytes(event: Extract<ChangeEvent, { type: 'put' | 'delete' }>): number {
+  const previousBytes = event.previous ? recordBytes(event.previous) : 0;
+  return recordBytes(event.type === 'put' ? event.record : event) + previousBytes;
 }
 
 /** The Go client compares the reason with a gRPC error in this format. */

@@ -123,8 +123,8 @@ async function observe(call: StreamCall, request: Requests['observe']): Promise<
     if (JSON.stringify(current.leader) !== sent || performance.now() >= repeatAtMs) {
       sent = JSON.stringify(current.leader);
       repeatAtMs = performance.now() + OBSERVE_REPEAT_MS;
-      call.send(current);
-      await call.drained();
+      call.output.send(current);
+      await call.output.drained();
     }
     await nextChange(
       call,

@@ -18,7 +18,7 @@ const STATUSES: Partial<Record<ErrorCode, number>> = {
 /** Serves native elections under `/v1`. */
 export function serveV1(pool: BackendPool): HttpHandler {
   return async (request, response, path) => {
-    const exchange = new HttpExchange(request, response);
+    const exchange = new HttpExchange(request, response, pool.memory);
     const route = path.slice('/v1/'.length);
     if (route === 'openapi.json') return exchange.end(200, openApiDocument());
     const refusal = Object.hasOwn(SCHEMAS, route)
@@ -31,13 +31,10 @@ export function serveV1(pool: BackendPool): HttpHandler {
       );
     try {
       const caller = await pool.node.options.identify(presentedBy(request));
+      const { memory } = exchange;
+      memory.connection.user = caller.user;
       const body = await exchange.body();
-      const stream = {
-        isDuplex: false,
-        signal: () => exchange.signal,
-        send: exchange.send.bind(exchange),
-        drained: exchange.drained,
-      };
+      const stream = { memory, signal: () => exchange.signal, output: exchange };
       exchange.end(
         200,
         await pool.use(caller, (backend) =>

@@ -128,7 +128,7 @@ export class AccessControl {
     rule: (rights: Rights, subject: T) => Refusal | undefined,
     subject: T,
   ): ErrorBody | undefined {
-    const { auth } = this.#ports.machine;
+    const auth = this.#ports.storedAuth?.auth ?? this.#ports.machine.auth;
     if (auth?.record.enabled !== true) return undefined;
     const rights = auth.rightsOf(principal);
     const refusal = rights ? rule(rights, subject) : ({ code: 'UNAUTHENTICATED' } as const);

@@ -1,4 +1,5 @@
 import {
+  type AuthTable,
   type Credentials,
   errorBody,
   type ErrorBody,
@@ -45,11 +46,11 @@ export class Logins {
 
   /** Calls `done` once, possibly before it returns. */
   login(remote: Remote | undefined, credentials: Credentials | undefined, done: Done): void {
-    const { machine, timers } = this.#ports;
-    const before = machine.auth;
+    const { timers } = this.#ports;
+    const before = this.#auth();
     const finish: Done = (result) => {
       if (!('code' in result)) return done(result);
-      const owner = machine.auth?.secrets.get(parseApiToken(credentials?.token ?? '')?.id ?? '');
+      const owner = this.#auth()?.secrets.get(parseApiToken(credentials?.token ?? '')?.id ?? '');
       const user = credentials?.user ?? owner?.user ?? remote?.user;
       const { message: reason } = result;
       this.#refusals.add({ event: 'login_refused', user, address: remote?.address, reason });
@@ -59,7 +60,7 @@ export class Logins {
     this.#attempt(remote, credentials, (result) => {
       if (!('code' in result)) return done(result);
       timers.after(REFUSAL_DELAY_MS, () => {
-        if (machine.auth === before) finish(result);
+        if (this.#auth() === before) finish(result);
         else this.#attempt(remote, credentials, finish);
       });
     });
@@ -73,7 +74,7 @@ export class Logins {
     if (user === undefined || password === undefined || this.#passwords === undefined) {
       return done(refused('the API token is not valid'));
     }
-    const secrets = this.#ports.machine.auth?.users.get(user)?.secrets;
+    const secrets = this.#auth()?.users.get(user)?.secrets;
     const secret = secrets?.find(({ kind }) => kind === 'password');
     this.#passwords.verify({ address: remote?.address ?? '', user, password, secret }, (result) => {
       if (result === 'throttled') return done(THROTTLED);
@@ -82,17 +83,21 @@ export class Logins {
     });
   }
 
+  #auth(): AuthTable | undefined {
+    return this.#ports.storedAuth?.auth ?? this.#ports.machine.auth;
+  }
+
   #byToken(token: string): Login | undefined {
-    const { machine, hashes } = this.#ports;
+    const { hashes } = this.#ports;
     const parts = parseApiToken(token);
-    const secret = parts && machine.auth?.secrets.get(parts.id);
+    const secret = parts && this.#auth()?.secrets.get(parts.id);
     // The time taken to compare digests reveals nothing about the key.
     if (!parts || !secret || hashes?.digest(parts.key) !== secret.digest) return undefined;
     return { principal: { user: secret.user, secret: secret.id }, token };
   }
 
   #byCertificate(remote: Remote | undefined): Login | ErrorBody {
-    const { auth } = this.#ports.machine;
+    const auth = this.#auth();
     const principal = remote?.user ? { user: remote.user, secret: undefined } : undefined;
     const isOpen = auth?.record.enabled !== true || remote?.node !== undefined;
     if (isOpen || auth.rightsOf(principal) !== undefined) return { principal };

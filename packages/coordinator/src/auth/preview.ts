@@ -1,0 +1,17 @@
+import { AUTH_FROM_LEVEL } from '../settings.js';
+import { beginEntry } from '../state/entry.js';
+import { createState } from '../state/state.js';
+import type { AuthTable } from './auth-table.js';
+import { onAuthChange } from './changes.js';
+import type { AuthChange } from './records.js';
+
+/** The users and roles after a change, without applying it. The sender's rights are not checked. */
+export function previewAuth(
+  auth: AuthTable,
+  user: string | undefined,
+  change: AuthChange,
+): AuthTable {
+  const state = { ...createState(), auth, featureLevel: AUTH_FROM_LEVEL };
+  onAuthChange(state, { ...beginEntry(state), user }, change);
+  return state.auth;
+}

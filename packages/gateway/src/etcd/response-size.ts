@@ -1,0 +1,46 @@
+import type { Call } from '../call.js';
+import type { LocalNode } from '../local-node.js';
+import { ITEM_BYTES } from '../memory-limit.js';
+import { EtcdError } from './errors.js';
+
+const MIB = 1024 * 1024;
+
+/** A response is built in memory and encoded in one step, which delays heartbeats. */
+const RESPONSE_MIB_MAX = 64;
+
+export function recordBytes(record: { readonly key: string; readonly value?: Uint8Array }): number {
+  return ITEM_BYTES + record.key.length + (record.value?.length ?? 0);
+}
+
+/** Returns an error if a response of this size must not be built. */
+export function sizeRefusal(node: LocalNode, bytes: number, advice: string): EtcdError | undefined {
+  const limit = Math.min(RESPONSE_MIB_MAX, Math.floor(node.options.memoryBytesMax / MIB / 2));
+  if (bytes <= limit * MIB) return undefined;
+  return new EtcdError('ResourceExhausted', `raftd: the response exceeds ${limit} MiB; ${advice}`);
+}
+
+/** Counts a response while it is collected from several native replies. */
+export class ResponseSize {
+  readonly #call: Call;
+  readonly #advice: string;
+  #bytes = 0;
+
+  constructor(call: Call, advice: string) {
+    this.#call = call;
+    this.#advice = advice;
+  }
+
+  /** Throws if the response is too large or its client has gone. */
+  add(bytes: number): void {
+    const { backend, memory, signal } = this.#call;
+    this.#bytes += bytes;
+    memory.add(bytes);
+    signal().throwIfAborted();
+    const refusal = sizeRefusal(backend.node, this.#bytes, this.#advice);
+    if (refusal !== undefined) throw refusal;
+  }
+
+  release(): void {
+    this.#call.memory.add(-this.#bytes);
+  }
+}

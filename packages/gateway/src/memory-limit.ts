@@ -1,0 +1,116 @@
+import type { Socket } from 'node:net';
+import type { Logger } from '@raftd/protocol';
+
+/** An estimate of the objects of one open call. */
+export const CALL_BYTES: number = 8 * 1024;
+
+/** An estimate of the objects around one buffer or record. */
+export const ITEM_BYTES = 256;
+
+/** Connections are closed until this fraction of the limit is in use, so that scans are rare. */
+const TARGET_FRACTION = 0.75;
+
+/** What the calls of one connection hold. */
+export interface ConnectionMemory {
+  readonly socket: Socket;
+  /** The user of the last call that logged in. */
+  user: string | undefined;
+  bytes: number;
+}
+
+/**
+ * Limits the memory of all open calls, requests and unsent responses. Above the limit, it closes
+ * the largest connections of the user who holds the most. Ending a call would not be enough,
+ * because only closing a socket frees the data that is being written to it.
+ */
+export class MemoryLimit {
+  readonly #bytesMax: number;
+  readonly #log: Logger;
+  readonly #connections = new Map<Socket, ConnectionMemory>();
+  #bytes = 0;
+
+  constructor(bytesMax: number, log: Logger) {
+    this.#bytesMax = bytesMax;
+    this.#log = log;
+  }
+
+  /** Starts counting for a call on this socket. */
+  open(socket: Socket): CallMemory {
+    return new CallMemory(this, this.#connections.get(socket) ?? this.#track(socket));
+  }
+
+  add(connection: ConnectionMemory, bytes: number): void {
+    if (connection.socket.destroyed) return;
+    connection.bytes += bytes;
+    this.#bytes += bytes;
+    if (this.#bytes > this.#bytesMax) this.#closeLargest();
+  }
+
+  #track(socket: Socket): ConnectionMemory {
+    const connection = { socket, user: undefined, bytes: 0 };
+    if (socket.destroyed) return connection;
+    this.#connections.set(socket, connection);
+    socket.once('close', () => this.#forget(connection));
+    return connection;
+  }
+
+  #forget({ socket, bytes }: ConnectionMemory): void {
+    if (this.#connections.delete(socket)) this.#bytes -= bytes;
+  }
+
+  #closeLargest(): void {
+    // A connection's rank is what its user still holds once the larger ones are closed.
+    const totals = new Map<string | undefined, number>();
+    const ranked = [...this.#connections.values()]
+      .sort((a, b) => a.bytes - b.bytes)
+      .map((connection) => {
+        const rank = (totals.get(connection.user) ?? 0) + connection.bytes;
+        totals.set(connection.user, rank);
+        return { connection, rank };
+      })
+      .sort((a, b) => b.rank - a.rank);
+    const first = ranked[0]?.connection;
+    const largest = { user: first?.user, address: first?.socket.remoteAddress };
+    let count = 0;
+    for (const { connection } of ranked) {
+      if (this.#bytes <= this.#bytesMax * TARGET_FRACTION) break;
+      this.#forget(connection);
+      connection.socket.destroy();
+      count += 1;
+    }
+    this.#log.warn(
+      { event: 'gateway_memory_exceeded', ...largest, count, limit: this.#bytesMax },
+      'closed the HTTP and gRPC connections that held the most memory',
+    );
+  }
+}
+
+/** The bytes that one call holds. */
+export class CallMemory {
+  readonly connection: ConnectionMemory;
+  readonly #limit: MemoryLimit;
+  #bytes = 0;
+  #isReleased = false;
+
+  constructor(limit: MemoryLimit, connection: ConnectionMemory) {
+    this.#limit = limit;
+    this.connection = connection;
+  }
+
+  /** Whether the connection is closed, so that no response needs to be built. */
+  get isClosed(): boolean {
+    return this.connection.socket.destroyed;
+  }
+
+  /** May close this or other connections. A negative number frees bytes. */
+  add(bytes: number): void {
+    if (this.#isReleased) return;
+    this.#bytes += bytes;
+    this.#limit.add(this.connection, bytes);
+  }
+
+  release(): void {
+    this.add(-this.#bytes);
+    this.#isReleased = true;
+  }
+}

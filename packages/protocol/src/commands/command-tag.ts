@@ -1,0 +1,21 @@
+import { CLIENT_COMMAND, SENT_BY } from '../wire/tags.js';
+
+/** MessagePack headers. A short string has its length in the low five bits. */
+const SHORT_STRING = 0xa0;
+const STRING_8 = 0xd9;
+const STRING_16 = 0xda;
+
+/** Reads only the tag of a log payload, which is cheap enough for a scan of the whole log. */
+export function isAuthChange(payload: Uint8Array): boolean {
+  const command = payload[1] === SENT_BY ? afterName(payload, afterName(payload, 2)) : 0;
+  return payload[command + 1] === CLIENT_COMMAND['auth-change'];
+}
+
+/** Skips a string or nil. */
+function afterName(payload: Uint8Array, at: number): number {
+  const header = payload[at] ?? 0;
+  const next = payload[at + 1] ?? 0;
+  if (header === STRING_8) return at + 2 + next;
+  if (header === STRING_16) return at + 3 + 256 * next + (payload[at + 2] ?? 0);
+  return at + 1 + ((header & 0xe0) === SHORT_STRING ? header - SHORT_STRING : 0);
+}
