@@ -8,12 +8,11 @@ import type { Context } from './context.js';
 import { delaysWrapper, loopDelays } from './growth/growth.js';
 import { giveOwnCore } from './growth/usage.js';
 import { LoadGenerator } from './load/generator.js';
-import { format, median } from './report/figures.js';
 import { startRaftd } from './systems/raftd.js';
 import { type NamedWorkload, PUT_MANY, PUT_ONE } from './throughput.js';
 
-/** Pairs of measurements on each pair of clusters. */
-const PAIRS = 4;
+/** Many short turns, so that a change in the machine's speed affects both clusters alike. */
+const PAIRS = 20;
 
 async function download(url: string): Promise<number> {
   const response = await fetch(url);
@@ -23,7 +22,8 @@ async function download(url: string): Promise<number> {
 
 /** Throughput with monitoring as a share of that without. Each round starts new clusters. */
 export async function measureMonitoringCost(context: Context): Promise<unknown> {
-  const { rounds, measureMs, say } = context;
+  const { rounds, say } = context;
+  const measureMs = context.measureMs / 4;
   const ratios = new Map<NamedWorkload, number[]>([
     [PUT_MANY, []],
     [PUT_ONE, []],
@@ -36,27 +36,31 @@ export async function measureMonitoringCost(context: Context): Promise<unknown> 
     const urls = (await on.target()).addresses.map((it) => `${it.replace('ws', 'http')}/metrics`);
     for (const [workload, samples] of ratios) {
       const rate = async (load: LoadGenerator, pair: number): Promise<number> => {
-        const warmupMs = pair === 0 ? 3 * measureMs : measureMs / 4;
+        const warmupMs = pair === 0 ? 12 * measureMs : measureMs / 4;
         let scrape: Promise<unknown> | undefined;
         const { perSecond } = await load.run(workload, { warmupMs, measureMs }, () => {
-          if (load === onLoad) scrape ??= download(urls[pair % urls.length] ?? '');
+          // One scrape in 5 s of load equals scraping each node every 15 s.
+          if (load === onLoad && pair === PAIRS / 2)
+            scrape ??= download(urls[round % urls.length] ?? '');
         });
         await scrape;
         return perSecond;
       };
+      let [onSum, offSum] = [0, 0];
       for (let pair = 0; pair < PAIRS; pair += 1) {
         const isOnFirst = (pair + round) % 2 === 0;
-        const first = await rate(isOnFirst ? onLoad : offLoad, pair);
-        const second = await rate(isOnFirst ? offLoad : onLoad, pair);
-        samples.push(isOnFirst ? first / second : second / first);
+        if (isOnFirst) onSum += await rate(onLoad, pair);
+        offSum += await rate(offLoad, pair);
+        if (!isOnFirst) onSum += await rate(onLoad, pair);
       }
+      samples.push(onSum / offSum);
     }
   }
   return [...ratios].map(([{ title }, samples]) => {
-    const sorted = samples.toSorted((a, b) => a - b);
-    const quartiles = [sorted.slice(0, sorted.length / 2), sorted.slice(sorted.length / 2)];
-    const spread = `quartiles ${quartiles.map(median).map(format).join(' and ')}`;
-    say(`${title}: monitoring on / off = ${format(median(samples))} (${spread})`);
+    const mean = samples.reduce((sum, one) => sum + one, 0) / rounds;
+    const squares = samples.reduce((sum, one) => sum + (one - mean) ** 2, 0);
+    const error = rounds > 1 ? Math.sqrt(squares / (rounds - 1) / rounds).toFixed(3) : 'unknown';
+    say(`${title}: monitoring on / off = ${mean.toFixed(3)} (standard error ${error})`);
     return { title, samples };
   });
 }

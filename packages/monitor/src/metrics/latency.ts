@@ -13,15 +13,23 @@ export class Latency {
   readonly #histogram: Histogram;
   readonly #recentMs = new Float64Array(SAMPLES);
   #count = 0;
+  #flushed = 0;
 
   constructor(histogram: Histogram) {
     this.#histogram = histogram;
   }
 
   observe(durationMs: number): void {
-    this.#histogram.observe(durationMs / 1_000);
     this.#recentMs[this.#count % SAMPLES] = durationMs;
     this.#count += 1;
+    if (this.#count - this.#flushed === SAMPLES) this.flush();
+  }
+
+  /** Updates the histogram. A batch costs much less than one call during each write. */
+  flush(): void {
+    for (; this.#flushed < this.#count; this.#flushed += 1) {
+      this.#histogram.observe((this.#recentMs[this.#flushed % SAMPLES] ?? 0) / 1_000);
+    }
   }
 
   recent(): RecentLatency {

@@ -24,6 +24,8 @@ export async function scrape(
   addProcess(current, sources);
   if (sources.server.hasState())
     await addElections(current, sources.machine.state, viewer, prefixes);
+  sources.fsync.flush();
+  sources.loopDelay.flush();
   let text = '';
   for (const { registry } of [current, sources.recorded]) {
     await nextSlice();
