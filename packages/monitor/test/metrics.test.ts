@@ -65,7 +65,14 @@ test('a scrape is bounded with the longest names, and prefixes choose the electi
     notReady: () => undefined,
     hasState: () => true,
   };
-  const sources = { ...node, server, process, certificateExpiryMs() {} };
+  const sources = {
+    ...node,
+    server,
+    process,
+    fsync: { flush: () => undefined },
+    loopDelay: { flush: () => undefined },
+    certificateExpiryMs() {},
+  };
   const all = await scrape(sources, node.query.viewer, ['', '1']);
   expect(Buffer.byteLength(all)).toBeLessThan(650_000);
   expect(all.match(/^raftd_election_token/gm)).toHaveLength(100);
