@@ -15,13 +15,15 @@ import type { ClientConnection, ClientHandlers } from './ports.js';
 export interface LocalDialOptions {
   readonly accept: (connection: ClientConnection) => ClientHandlers;
   readonly remote: Remote;
+  /** The server forwards the requests to another member, which validates them. */
+  readonly isRelayed?: boolean;
   readonly hello: ClientHello;
   readonly handlers: ClientDialHandlers;
 }
 
 /** Connects to the server in this process. Requests are validated like those from a socket. */
 export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 'close'> {
-  const { accept, remote, hello, handlers } = options;
+  const { accept, remote, hello, handlers, isRelayed } = options;
   let isOpen = true;
   const later = (action: () => void): void => queueMicrotask(() => isOpen && action());
   const close = (error: ErrorBody): void =>
@@ -37,6 +39,7 @@ export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 
   return {
     send: (requests) =>
       later(() => {
+        if (isRelayed) return server.onRequests(requests);
         const bytes = encodeClientFrame({ type: 'requests', requests });
         const decoded = decodeClientFrame(bytes, DEFAULT_WIRE_LIMITS);
         if (!decoded.ok) close(decoded.error);

@@ -39,12 +39,19 @@ export function createGateway(
     mayMonitor: () => !isAuthEnabled() || stored.auth?.rightsOf(principal)?.has('monitor') === true,
     may: (query) => server.hasState() && machine.queryRefusal(query, principal) === undefined,
     dial: ({ address, hello, handlers }) => {
-      const { leader, members } = server.status();
+      const { id, leader, members } = server.status();
       const target =
         hello.target ?? [leader, ...members].find((one) => one?.address === address)?.id;
       const credentials = token === undefined ? undefined : { token };
       const accept = server.acceptClient.bind(server);
-      return dialLocal({ accept, remote, hello: { ...hello, target, credentials }, handlers });
+      const isRelayed = target !== undefined && target !== id;
+      return dialLocal({
+        accept,
+        remote,
+        isRelayed,
+        hello: { ...hello, target, credentials },
+        handlers,
+      });
     },
   });
   return {

@@ -1,6 +1,6 @@
 import type { ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
-import type { Metadata, ServerInterceptingCallInterface } from '@grpc/grpc-js';
+import { Metadata, type ServerInterceptingCallInterface } from '@grpc/grpc-js';
 import type { Presented } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { CALL_BYTES, type CallMemory, ITEM_BYTES } from '../memory-limit.js';
@@ -26,6 +26,10 @@ interface LibraryCall extends ServerInterceptingCallInterface {
 const WINDOW_BYTES = 64 * 1024;
 
 const OK = { code: 0, details: '' };
+
+/** By default, grpc-js invites clients to compress their requests. */
+const RESPONSE_METADATA = new Metadata();
+RESPONSE_METADATA.set('grpc-accept-encoding', 'identity');
 
 /** One gRPC call. It reads nothing until `dispatch` asks, and counts all that it holds. */
 export class GrpcCall implements Incoming {
@@ -135,6 +139,7 @@ export class GrpcCall implements Incoming {
     if (encoded === undefined) return true;
     const bytes = ITEM_BYTES + encoded.length;
     this.unsentBytes += bytes;
+    this.#call.sendMetadata(RESPONSE_METADATA);
     this.#call.sendMessage(encoded, () => {
       this.unsentBytes -= bytes;
       this.memory.add(-bytes);
