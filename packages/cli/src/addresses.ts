@@ -30,7 +30,7 @@ interface Endpoint extends HostPort {
 
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'ws://': '80', 'wss://': '443' };
 
-/** The one address grammar: `[ws[s]://]HOST:PORT[/PATH]`. With a scheme, the port is optional. */
+/** Parses `[ws[s]://]HOST:PORT[/PATH]`. With a scheme, the port is optional. */
 function parseEndpoint(text: string): Endpoint | undefined {
   const [, prefix = '', host, given, path = ''] = ADDRESS.exec(text.trim()) ?? [];
   const scheme = prefix.toLowerCase();

@@ -34,7 +34,7 @@ export function resetForNewCluster(
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
-/** An upper bound for that cluster's tokens. Tokens cannot grow faster than the clock's base. */
+/** An upper bound for that cluster's tokens, which grow more slowly than the clock-derived base. */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
   return BigInt(tokenBase) + (tokenBaseAt(now) - tokenBaseAt(Math.min(atMs, now)));
@@ -96,7 +96,8 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
 function formAlone({ id }: MemberAddress, incarnation: string): ClusterIdentity {
   const bootstrap = new Bootstrap({ self: { id, incarnation }, listed: [id], hash: clusterHash });
   const { outcome } = bootstrap;
-  if (outcome.type !== 'formed') throw new Error(`a cluster of one is ${outcome.type}`);
+  if (outcome.type !== 'formed')
+    throw new Error(`a single-node bootstrap ended as ${outcome.type}`);
   return outcome.identity;
 }
 

@@ -5,8 +5,8 @@ import { UsageError } from './usage-error.js';
 const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
 
 /**
- * Commander keeps the last value of a repeated flag. This reports every value dropped that way,
- * and makes parsing throw a `UsageError` if it is a condition.
+ * Commander keeps the last value of a repeated flag. This reports every value dropped that way, and
+ * makes parsing throw a `UsageError` for the flags in `CONDITIONS`.
  */
 export function watchRepeatedFlags(command: Command, onRepeated: (name: string) => void): void {
   for (const option of command.options) {

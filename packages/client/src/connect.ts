@@ -74,7 +74,7 @@ export async function connect(
   }
   checkCall(options);
   const label = options.label ?? hostname();
-  // Ignoring these two beside `endpoints` would connect without them.
+  // Read these two options from the target too, or the client would connect without them.
   const named: SecurityOptions & { endpoints: unknown } =
     typeof endpoints === 'object' && 'endpoints' in endpoints ? endpoints : { endpoints };
   const tls = options.tls || named.tls || tlsFrom(environment);
@@ -118,7 +118,7 @@ async function connected(
   return client;
 }
 
-/** Options beside `endpoints` have no effect. */
+/** Checks for options next to `endpoints`, where they would have no effect. */
 function checkTarget(log: Logger, target: object, options: ConnectOptions): void {
   for (const [name, value] of Object.entries(target)) {
     if (name === 'endpoints' || value === undefined || value === Reflect.get(options, name))

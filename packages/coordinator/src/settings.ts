@@ -22,7 +22,7 @@ export const AUTH_FROM_LEVEL = 5;
 export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 
-/** Starts the ids of the leases that `lease-release` accepts. */
+/** The id prefix of the leases that `lease-release` accepts. */
 export const HTTP_LEASE_PREFIX = 'http:';
 
 /** `apply` depends on this, so changing it requires a new feature level. */

@@ -64,7 +64,7 @@ export interface ElectionSettings {
   readonly prefixes: readonly ByteString[];
 }
 
-/** A candidate that waits; `position` counts from 1 (next in line). */
+/** A waiting candidate. The next in line has `position` 1. */
 export interface QueuedCandidate {
   readonly candidate: string;
   readonly campaignId: CampaignId;

@@ -79,7 +79,7 @@ export abstract class BaseFence {
     });
   }
 
-  /** Applies the rule. Returns true if the grant raises the maximum. */
+  /** Checks the token against the stored maximum. Returns true if it raises the maximum. */
   protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
     return this.reportRefusal(() => admit(grant, maximum)).type === 'raise';
   }

@@ -4,9 +4,9 @@ import type { RefusalCode } from './fence-error.js';
 export interface FenceCounts {
   /** Accepted calls, including those without a token. */
   readonly admitted: number;
-  /** How many of these raised the maximum. */
+  /** Accepted calls that raised the highest token. */
   readonly raised: number;
-  /** How many of these had no token and were accepted in `observe` mode. */
+  /** Calls without a token that were accepted in `observe` mode. */
   readonly unfenced: number;
   readonly refused: Readonly<Record<RefusalCode, number>>;
 }

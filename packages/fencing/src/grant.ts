@@ -52,7 +52,7 @@ function inRange(value: bigint): bigint | undefined {
   return value >= 0n && value <= MAX_TOKEN ? value : undefined;
 }
 
-// UTF-8 maps every lone surrogate to one character: two names would share a record.
+// UTF-8 encodes all lone surrogates alike, so two different names would share a record.
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 function isName(name: unknown): name is string {

@@ -22,7 +22,7 @@ import { LOCAL_ADDRESS, type LocalNode } from './local-node.js';
 /** etcd's request timeout with its default settings. */
 const TIMEOUT_MS = 7_000;
 
-/** A new cluster raises its feature level just after its first election. */
+/** A new cluster rejects these commands briefly, until it has raised its feature level. */
 const LEVEL_RETRIES = 20;
 const LEVEL_RETRY_MS = 100;
 

@@ -4,7 +4,7 @@ import type { GatewayOptions } from './options.js';
 /** No member advertises this address, so `Caller.dial` connects to this node. */
 export const LOCAL_ADDRESS = 'this-node.invalid:1';
 
-/** What all callers share: the node's status, and the newest revision that any was told. */
+/** State that all callers share: the node's status and the newest revision in any response. */
 export class LocalNode {
   readonly options: GatewayOptions;
   /** Replies come from the leader, so this can be ahead of the node's own revision. */

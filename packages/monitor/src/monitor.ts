@@ -12,7 +12,7 @@ import type { NodeSources, Sources } from './sources.js';
 
 const LOOP_SAMPLE_MS = 100;
 
-/** Observes one node through its ports, and serves the results over HTTP. */
+/** Collects one node's metrics by wrapping the server's dependencies, and serves them over HTTP. */
 export class Monitor {
   /** The state machine that the server must use. */
   readonly machine: ObservedCoordinator;

@@ -1,6 +1,6 @@
 import type { NodeId } from './types.js';
 
-/** Bounds on what the core keeps or sends. Each is a positive integer. */
+/** Limits on what a node buffers or sends. Each is a positive integer. */
 export interface RaftLimits {
   /**
    * Unacknowledged appends per peer. Must cover one round trip plus one fsync, or replication
@@ -30,8 +30,9 @@ export interface RaftLimits {
   /** Unconfirmed reads above which `readIndex` returns OVERLOADED. */
   readonly pendingReadsMax: number;
   /**
-   * The longest lease promise that this node accepts, so that a misconfigured leader cannot block
-   * its vote for a long time. With lease reads, `electionTimeoutMs` must not exceed it.
+   * The longest time for which this node promises a leader not to vote for others, so that a
+   * misconfigured leader cannot block elections. With lease reads, `electionTimeoutMs` must not
+   * exceed it.
    */
   readonly promiseMsMax: number;
 }

@@ -98,8 +98,9 @@ export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): voi
 }
 
 /**
- * In a fast election, pre-votes are likely to cross. Of two pre-candidates with equal logs, only
- * the one with the lower id gets the other's pre-vote, so that they do not split the vote.
+ * After the leader is reported down, several nodes may start pre-votes at once. Of two
+ * pre-candidates with equal logs, only the one with the lower id gets the other's pre-vote, so that
+ * they do not split the vote.
  */
 function winsTie(state: RaftState, rival: PreVoteRequest): boolean {
   if (state.role.type !== 'pre-candidate' || !isFastElection(state)) return false;

@@ -70,7 +70,10 @@ function checkPersistence(state: Readonly<RaftState>): void {
   assert(persistence.durableHardState.term <= hardState.term, 'durable term is too high');
   if (inFlight === undefined) {
     assert(durableIndex === writtenIndex, 'writtenIndex is not durable after the write');
-    assert(persistence.afterWriteInFlight.length === 0, 'messages wait for a finished write');
+    assert(
+      persistence.afterWriteInFlight.length === 0,
+      'messages are still queued after their write finished',
+    );
   } else {
     assert(inFlight.claimIndex <= inFlight.lastIndex, 'claimIndex exceeds the end of the write');
     assert(inFlight.claimIndex === writtenIndex, 'claimIndex differs from writtenIndex');
@@ -104,8 +107,14 @@ function checkCandidate(state: Readonly<RaftState>, role: CandidateState): void 
   const { id } = state.options;
   assert(state.hardState.votedFor === id, 'candidate did not vote for itself');
   const isDurable = state.hardState === state.persistence.durableHardState;
-  assert(role.granted.includes(id) === isDurable, 'own vote must count exactly when durable');
-  assert((role.electionDeadlineMs !== undefined) === isDurable, 'timer requires a durable vote');
+  assert(
+    role.granted.includes(id) === isDurable,
+    'own vote must be counted if and only if it is durable',
+  );
+  assert(
+    (role.electionDeadlineMs !== undefined) === isDurable,
+    'election timer must run if and only if the vote is durable',
+  );
 }
 
 function checkLeader(state: Readonly<RaftState>, role: LeaderState): void {

@@ -6,8 +6,8 @@ import type { NodeId } from './types.js';
 const STAGGER = 0.2;
 
 /**
- * Forgets a leader whose process is gone, and moves the election timer forward. This is what an
- * early timeout would do, so a wrong report cannot affect safety. A lease promise stays in force.
+ * Forgets a leader whose process is gone, and shortens the election timer. This is what an early
+ * timeout would do, so a wrong report cannot affect safety. A lease promise stays in force.
  */
 export function onPeerDown(state: RaftState, peer: NodeId): void {
   const { role, options } = state;

@@ -20,8 +20,8 @@ export function leaseMs(options: RaftOptions): number {
 }
 
 /**
- * The promise that a leader requests: the base election timeout, not a randomized one (R-063). 0 if
- * lease reads are off.
+ * How long a leader asks voters not to vote for others: the base election timeout, not a randomized
+ * one (R-063). 0 if lease reads are off.
  */
 export function askedPromiseMs(options: RaftOptions): number {
   return options.leaseReads ? options.electionTimeoutMs : 0;

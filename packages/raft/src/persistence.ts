@@ -32,7 +32,10 @@ export function recordVote(state: RaftState, candidate: NodeId): void {
   state.hardState = { ...state.hardState, votedFor: candidate };
 }
 
-/** Records the longest promise ever made. After a restart the node withholds its vote that long. */
+/**
+ * Records the longest lease promise ever made. After a restart the node withholds its vote that
+ * long.
+ */
 export function recordPromise(state: RaftState, promiseMs: number): void {
   if (promiseMs <= state.hardState.promiseMs) return;
   state.hardState = { ...state.hardState, promiseMs };
@@ -181,7 +184,7 @@ export function completeWrite(state: RaftState, term: Term, index: LogIndex): bo
   if (inFlight === undefined) return false;
   if (inFlight.lastIndex !== index || inFlight.lastTerm !== term) return false;
   persistence.inFlight = undefined;
-  // This never lowers the index: a write without entries claims the previous durable index.
+  // This never lowers the index: without entries, `claimIndex` is the previous durable index.
   persistence.durableIndex = inFlight.claimIndex;
   persistence.durableHardState = inFlight.hardState;
   for (const message of persistence.afterWriteInFlight) outbox.messages.push(message);

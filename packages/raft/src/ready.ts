@@ -6,7 +6,7 @@ import type { Entry, HardState, LogIndex, LogStart, NodeId, Snapshot, Term } fro
  * (group commit).
  */
 export interface LogWrite {
-  /** Present when term, vote or promise changed since the last write. */
+  /** Present when term, vote or lease promise changed since the last write. */
   readonly hardState: HardState | undefined;
   /** Entries at and above this index are removed before `entries` are added. */
   readonly truncateFrom: LogIndex | undefined;

@@ -98,7 +98,7 @@ export function onAppendRequest(
   const taken = isFull ? countKnown(state, message.entries) : message.entries.length;
   if (!isFull) adoptEntries(state, leader, message.prevIndex, message.entries);
   const matched = (message.prevIndex + taken) as LogIndex;
-  // Every ack triggers more appends, so a full log acknowledges only new progress.
+  // Every ack triggers more appends, so a follower with a full log acknowledges only new entries.
   if (!isFull || matched > leader.matchedIndex) leader.ackDue = true;
   leader.matchedIndex = maxIndex(leader.matchedIndex, matched);
   followCommit(state, leader, message.commitIndex);

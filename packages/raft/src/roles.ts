@@ -8,7 +8,7 @@ import { makeReads } from './reads-state.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { NO_INDEX, type NodeId, type Term } from './types.js';
 
-/** Failed candidacies lengthen the timer up to this factor. */
+/** Unanswered elections lengthen the election timeout by at most this factor. */
 const BACKOFF_MAX = 8;
 
 /** Draws an election deadline in [base, 2 · base) from now (§3.4). */

@@ -20,7 +20,10 @@ export function isUpToDate(state: RaftState, nowMs: number): boolean {
   return appliedIndex >= goalIndex || (goalMs !== undefined && nowMs - goalMs < lagMaxMs);
 }
 
-/** Takes the leader's commit index as the next goal once the previous goal is applied. */
+/**
+ * Sets `goalIndex`, which a follower must apply to count as up to date, to the leader's commit
+ * index once the previous goal is applied.
+ */
 export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: LogIndex): void {
   if (leader.goalIndex === undefined) {
     leader.goalIndex = commitIndex;
@@ -28,7 +31,7 @@ export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: 
     const sinceMs = state.nowMs - (leader.goalMs ?? state.nowMs);
     leader.goalIndex = maxIndex(leader.goalIndex, commitIndex);
     leader.goalMs = state.nowMs;
-    // After a long silence the missing entries may be old, so they must be applied first.
+    // The previous goal is old, so the node counts as stale until it has applied the new one.
     if (sinceMs >= 2 * state.options.electionTimeoutMs) leader.goalMs = undefined;
   }
 }

@@ -214,7 +214,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#requests.onRequests(connection, requests);
   }
 
-  /** Releases the watches and backups of a closed connection and starts its grace periods. */
+  /** Releases a closed connection's watches and backups, and starts its leases' grace periods. */
   forget(connection: Connection): void {
     for (const watch of [...connection.watches.values()]) this.#watches.unsubscribe(watch);
     this.#administration.forget(connection);

@@ -29,7 +29,7 @@ export interface ServerOptions {
   readonly reads: 'quorum' | 'lease';
   /** Default 50; must be well below `electionTimeoutMs` (a fifth or less). */
   readonly heartbeatMs: number;
-  /** Base of the campaign timer, drawn from [base, 2·base). Default 300. */
+  /** Base election timeout. Each timer is drawn from [base, 2·base). Default 300. */
   readonly electionTimeoutMs: number;
   /** The highest feature level that this build supports. It is announced to peers. */
   readonly featureLevel: number;
@@ -48,9 +48,11 @@ export interface ServerLimits {
   readonly stateQuotaBytes?: number;
   /** Client connections at once. More fail with TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
-  /** How many of them one user may have. Default: all. */
+  /** Connections per user. Default: no separate limit. */
   readonly connectionsPerUserMax?: number;
-  /** How many of them may be relayed, which takes a second socket. Default: all. */
+  /**
+   * Connections relayed to another node, each using a second socket. Default: no separate limit.
+   */
   readonly relaysMax?: number;
   /** Requests of one connection that wait for their reply. More fail with TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
@@ -64,7 +66,7 @@ export interface ServerLimits {
   readonly watchesMax: number;
   /**
    * Distinct watched ranges, each of which is checked on every change. All prefixes of the same
-   * length count as one. TOO_MANY_WATCHES.
+   * length count as one. More fail with TOO_MANY_WATCHES.
    */
   readonly watchedRangesMax: number;
   /** Events kept for resuming watches. Older revisions fail with COMPACTED. */
@@ -101,7 +103,9 @@ export interface ServerLimits {
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
-  /** A state under an eighth of the log is saved from this log size on, which frees memory. */
+  /**
+   * From this log size on, a snapshot is taken if the state is under an eighth of the log's size.
+   */
   readonly earlySnapshotLogBytes?: number | undefined;
   /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;

@@ -96,7 +96,7 @@ export interface PeerTransport {
   setPeers(members: readonly PeerAddress[]): void;
   /** Downloads a snapshot over a separate connection, one at a time. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
-  /** Without it the node does not relay, and answers every client itself. */
+  /** If undefined, the node does not relay client connections to other members. */
   readonly dialClient?: DialClient | undefined;
 }
 
@@ -133,7 +133,7 @@ export interface StateMachine {
     readonly audited?: Audited | undefined;
   };
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult;
-  /** Users and roles apply only to a machine that has both of these. */
+  /** Permissions are checked only if the state machine implements this and the next member. */
   queryRefusal?(query: Query, principal: Principal | undefined): Refusal | undefined;
   readonly auth?: AuthTable | undefined;
   /** The changes of the current revision, if the state includes them. */

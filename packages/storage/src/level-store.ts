@@ -26,7 +26,7 @@ export interface LevelStoreParts {
   readonly snapshots: SnapshotStore & Pick<SnapshotDirectory, 'finished' | 'keep' | 'close'>;
   readonly space: Pick<Space, 'freeBytes' | 'close'>;
   readonly runs: RunIndex;
-  /** First indexes of compacted runs that have not been deleted yet. */
+  /** Keys (first entry indexes) of compacted log records that have not been deleted yet. */
   readonly passed: readonly number[];
   readonly start: LogStart | undefined;
   readonly seal: Seal;
@@ -109,7 +109,9 @@ export class LevelStore implements LogStore {
     return true;
   }
 
-  /** Writes a synced batch with its seal, then the mark file, then calls `done`. */
+  /**
+   * Syncs a batch that includes the new `Seal`, copies that to the `MarkFile`, then calls `done`.
+   */
   #write(operations: Operation[], seal: Seal, done: Done): void {
     this.#isWriting = true;
     const before = this.#seal;
@@ -186,7 +188,7 @@ export class LevelStore implements LogStore {
   }
 }
 
-/** A new term or vote must also be synced to the mark file before dependent messages are sent. */
+/** A new term or vote must also be synced to the `MarkFile` before dependent messages are sent. */
 function changesVote(before: HardState, after: HardState): boolean {
   return before.term !== after.term || before.votedFor !== after.votedFor;
 }

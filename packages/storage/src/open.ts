@@ -113,7 +113,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
 
 async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
   const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
-  // A mark file proves that a log existed, so LevelDB must not create an empty one.
+  // A `MarkFile` proves that a log existed, so LevelDB must not create an empty one.
   const create = !existsSync(place.mark);
   const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
   try {
@@ -156,7 +156,7 @@ async function openLocked(
   };
 }
 
-/** Updates a mark file that is behind the last durable batch. */
+/** Updates a `MarkFile` that is behind the last durable batch. */
 function catchUp(mark: MarkFile, seal: Seal): void {
   try {
     mark.write(encodeSeal(seal));

@@ -234,7 +234,7 @@ describe('invalid use throws', () => {
     ['a wrong last index', { ...addition(4, 4, 2), lastIndex: 5 as LogIndex }, /lastIndex 5/],
     ['a wrong last term', { ...addition(4, 4, 2), lastTerm: 1 as Term }, /lastTerm 1/],
     ['a term above the hard state', addition(4, 4, 3), /above term 2/],
-    ['a hard state that goes back', suffix(4, 4, 1), /term 1 goes back/],
+    ['a hard state that goes back', suffix(4, 4, 1), /term decreased to 1/],
     [
       'terms that go back within a write',
       { ...addition(4, 5, 2), entries: [entry(4, 2), entry(5, 1)], lastTerm: 1 as Term },

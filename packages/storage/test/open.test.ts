@@ -191,7 +191,9 @@ describe('the log against the mark', () => {
       sequence: mark.seal.sequence - 1,
       hardState: { ...mark.seal.hardState, term },
     });
-    await expect(load(directory)).rejects.toThrow(/log is at term 5, the mark file at 6/);
+    await expect(load(directory)).rejects.toThrow(
+      /log is at term 5, but the file "mark" records term 6/,
+    );
   });
 
   it('is refused when it has another vote in the term of the mark', async () => {
@@ -206,7 +208,7 @@ describe('the log against the mark', () => {
       sequence: mark.seal.sequence - 1,
       hardState: { ...mark.seal.hardState, votedFor: 'n3' as NodeId },
     });
-    await expect(load(directory)).rejects.toThrow(/voted for n2 in term 5, the mark file for n3/);
+    await expect(load(directory)).rejects.toThrow(/voted for n2 in term 5, the file "mark" for n3/);
   });
 
   it('is refused without its seal', async () => {

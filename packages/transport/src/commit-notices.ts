@@ -1,6 +1,6 @@
 import type { Message, Timers } from './ports.js';
 
-/** The longest that a notice is held, and so the most that it delays a follower's watches. */
+/** The longest delay of a commit notice, and so of the events on a follower's watches. */
 const HOLD_MS = 5;
 
 /**

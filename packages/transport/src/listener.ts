@@ -46,7 +46,7 @@ export interface ListenerOptions {
   readonly limits: WireLimits;
   readonly settings: TransportSettings;
   readonly peer: PeerHandlers;
-  /** Called once a client has said hello, with its connection. */
+  /** Called with the connection once a client's hello frame arrives. */
   readonly client: (connection: ClientConnection) => ClientHandlers;
   /** Why the node cannot serve clients, or undefined if it can. Enables the health probes. */
   readonly notReady?: () => string | undefined;
@@ -335,7 +335,7 @@ function listenError(error: Error, options: ListenerOptions): ListenError {
         message: `${where} is not an address of this machine`,
       };
     case 'EACCES':
-      return { code: 'NOT_PERMITTED', message: `${where} may not be bound by this user` };
+      return { code: 'NOT_PERMITTED', message: `this user is not permitted to listen on ${where}` };
     default:
       return { code: 'LISTEN_FAILED', message: `${where}: ${error.message}` };
   }

@@ -102,7 +102,7 @@ export class PortMultiplexer {
       // Certificates are optional for clients. An invalid one is refused later, with the reason.
       requestCert: true,
       rejectUnauthorized: false,
-      // Browsers offer both protocols, and gRPC clients only the second.
+      // Browsers offer HTTP/1.1 and HTTP/2. gRPC clients offer only HTTP/2.
       ALPNProtocols: ['http/1.1', 'h2'],
       handshakeTimeout: timeoutMs,
     };

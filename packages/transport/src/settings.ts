@@ -2,9 +2,9 @@
 export interface TransportSettings {
   /** Time allowed for the remote side's first frame, from the upgrade or the start of a dial. */
   readonly handshakeTimeoutMs: number;
-  /** Client and peer connections that have not sent a hello yet. */
+  /** Limit on client and peer connections that have not sent a hello yet. */
   readonly pendingHandshakesMax: number;
-  /** Clients connected at once. */
+  /** Limit on concurrent client connections. */
   readonly clientConnectionsMax: number;
   /** Further sockets, for peers, handshakes, probes and 503 responses. Default: 1,024. */
   readonly spareSockets?: number;

@@ -32,7 +32,7 @@ export function normalizeArguments(
   commands: readonly Command[],
 ): string[] {
   const words = [...args];
-  // As a global option it would also match in `lock NAME node --version`, and report success.
+  // Handled here, because a global --version option would also match in `lock NAME node --version`.
   if (words[0] === '--version' || words[0] === '-V') words[0] = 'version';
   // The value of --prefix is optional, and commander takes no optional value with a leading dash.
   const flags = commands.flatMap(({ options }) => options.map(({ long }) => long));

@@ -4,11 +4,13 @@ import { printable } from './printable.js';
 
 export interface ConnectionOptions {
   readonly endpoints: string;
-  /** False: `endpoints` is the default. */
+  /** False if `endpoints` is the default. */
   readonly endpointsGiven: boolean;
   /** Applies to each call, but not to streams or queue waits. */
   readonly timeoutMs: number;
-  /** Print early why connecting takes long. Default: only if stderr is a terminal. */
+  /**
+   * Whether to print the reason for a slow connection attempt. Default: if stderr is a terminal.
+   */
   readonly explainsWait?: boolean;
 }
 

@@ -52,7 +52,7 @@ function assertDataValid(
   throw new NodeFault(unfit.code, unfit.message);
 }
 
-/** The tokens of a new cluster start at its first leader's wall clock. */
+/** Checks the wall clock, from which a new cluster derives its first fencing token. */
 function assertClock(): void {
   const now = Date.now();
   if (now <= LAST_BEGINNING_MS) return;

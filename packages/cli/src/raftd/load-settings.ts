@@ -16,7 +16,7 @@ export interface LoadedSettings {
 /** Input that has no effect. */
 interface Ignored {
   readonly message: string;
-  /** It suggests that the user did not mean to start this node alone and empty. */
+  /** Whether ignoring this input may make the node start a new single-node cluster by mistake. */
   readonly isSuspect: boolean;
 }
 

@@ -6,7 +6,7 @@ import type { RaftdSettings } from './settings.js';
 
 const MIB = 1024 * 1024;
 
-/** What an empty node takes of the process's memory, and of its heap. */
+/** The resident memory and heap use of an empty node. */
 const IDLE_MEMORY_BYTES = 96 * MIB;
 const IDLE_HEAP_BYTES = 32 * MIB;
 

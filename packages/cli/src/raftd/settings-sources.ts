@@ -37,7 +37,7 @@ export type SourcedSettings = ReadonlyMap<Key, SourcedValue>;
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** An empty variable counts as unset, except these: their defaults would start a new cluster. */
+/** Empty variables count as unset, except these, whose defaults would start a new cluster. */
 const NEVER_EMPTY: readonly Key[] = ['peers', 'data-dir'];
 
 export function variableOf(name: string): string {

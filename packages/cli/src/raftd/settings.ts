@@ -41,7 +41,7 @@ export interface RaftdSettings {
   readonly electionTimeoutMs: number;
   /** Minimum log growth between snapshots. */
   readonly snapshotLogBytes: number;
-  /** Undefined: derived from the heap and cgroup limits. */
+  /** If undefined, it is derived from the heap and cgroup limits. */
   readonly stateQuotaBytes?: number | undefined;
   /** Default: true. */
   readonly etcdApi?: boolean | undefined;
@@ -116,7 +116,7 @@ const schema = z.object({
   'state-quota': size.optional(),
   'etcd-api': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
   'tls-mode': keyword
-    .pipe(z.enum(['required', 'optional'], { error: 'is neither required nor optional' }))
+    .pipe(z.enum(['required', 'optional'], { error: 'is neither "required" nor "optional"' }))
     .optional(),
   monitoring: keyword.pipe(z.stringbool({ error: 'is neither on nor off' })).optional(),
   'http-hosts': keyword
@@ -155,7 +155,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     throw new UsageError('ID_NOT_IN_PEERS', `--id: ${id} is not one of --peers (${names})`);
   }
   const listen = parseHostPort(data.listen ?? own.address);
-  if (listen === undefined) throw new Error('an address that was checked does not parse');
+  if (listen === undefined) throw new Error('could not parse a validated address');
   const settings: RaftdSettings = {
     id,
     peers,

@@ -14,7 +14,10 @@ import type { Attempt } from '../errors.js';
 import type { Session, WindowShare } from './session.js';
 import type { Instant } from '../instant.js';
 
-/** Each lane has its own session, so that lease and election commands never wait for writes. */
+/**
+ * The kind of command. Each kind has its own session, so that lease and election commands never
+ * wait for writes.
+ */
 export type Lane = 'data' | 'control';
 
 export type CallBody =
@@ -144,8 +147,9 @@ export class Call implements ReplySink {
   }
 
   /**
-   * Renewals and session closes bypass the session window. Other control commands may use half of
-   * it, which reserves the rest for releases.
+   * The share of the session's window of unanswered commands that this call may use. Renewals and
+   * session closes bypass it. Other lease and election commands get half, which reserves the rest
+   * for releases.
    */
   get windowShare(): WindowShare {
     const { body, vital } = this;

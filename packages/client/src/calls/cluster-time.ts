@@ -11,7 +11,7 @@ export interface TimeSample {
 }
 
 export interface WelcomeSource {
-  /** Requests a new Welcome. Each `turn` selects a different node. */
+  /** Requests a new Welcome frame. Each `turn` selects a different node. */
   ask(turn: number): void;
   /** Whether a call is still waiting for the cluster time. */
   wanted(): boolean;

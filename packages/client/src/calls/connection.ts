@@ -44,7 +44,7 @@ export interface ConnectionOptions {
   readonly nextRequestId: () => number;
 }
 
-/** Frames are cut well below the wire's limit; one request is always allowed. */
+/** The target frame size, well below the protocol's limit. A single request may exceed it. */
 const FRAME_BYTES = DEFAULT_WIRE_LIMITS.frameBytesMax / 4;
 const FRAME_REQUESTS = DEFAULT_WIRE_LIMITS.requestsPerFrameMax;
 
@@ -103,7 +103,7 @@ export class Connection {
     return this.#options.relayTo;
   }
 
-  /** Closes the connection unless it has been welcomed. */
+  /** Closes the connection unless the handshake has completed. */
   timeOut(timeoutMs: number): void {
     if (this.ready || this.#closed) return;
     const { address } = this;

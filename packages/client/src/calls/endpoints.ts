@@ -111,7 +111,9 @@ export class Endpoints {
     return this.#members.find((member) => this.#addressOf(member) === address)?.id;
   }
 
-  /** False for an address that only the cluster named: it may be unreachable from here. */
+  /**
+   * False for an advertised address that has never answered, which may be unreachable from here.
+   */
   isProven(address: string): boolean {
     return this.#proven.has(address);
   }
@@ -125,7 +127,7 @@ export class Endpoints {
     this.#lastDialFailed.add(address);
   }
 
-  /** False if the address may be a load balancer: it is not that of exactly one member. */
+  /** Whether exactly one member has this address. Otherwise it may be a load balancer. */
   isOfOneMember(address: string): boolean {
     return this.#members.filter((member) => member.address === address).length === 1;
   }

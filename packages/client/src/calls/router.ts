@@ -172,7 +172,9 @@ export class Router {
     if (wasTarget && this.#phase !== 'backing-off') this.#retarget();
   }
 
-  /** Reconnects to get a new Welcome. Starts with the leader if it has reported the time before. */
+  /**
+   * Reconnects to get the cluster time. Tries the leader first if it has reported the time before.
+   */
   welcomeAgain(turn: number): void {
     if (this.#closed) return;
     const target = this.#target?.ready ? this.#target : undefined;
@@ -261,7 +263,10 @@ export class Router {
     this.#open(address, leader.id, (relay) => this.#adopt(relay));
   }
 
-  /** Uses a connection that reached the leader in the background. A direct one beats a relay. */
+  /**
+   * Uses a connection that reached the leader in the background. Direct connections are preferred
+   * to relays.
+   */
   #adopt(connection: Connection): void {
     const isRelay = connection.relayTo !== undefined;
     const current = this.leader();

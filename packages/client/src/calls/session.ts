@@ -23,7 +23,7 @@ const SESSION_DOUBT_MS = 9 * 60_000;
 /** Numbers commands so that the cluster can deduplicate retries (dissertation §6.3, K-027). */
 export class Session {
   readonly id: SessionId;
-  /** Cluster time of the Welcome that it was opened with. */
+  /** The cluster time at which the session was opened. */
   readonly openedAtMs: number;
   #next = 1;
   #nextBeyond = BEYOND_WINDOWS;
@@ -33,7 +33,7 @@ export class Session {
   #livedAt: Instant;
   #opened = false;
 
-  /** `now` is when the Welcome was received. */
+  /** `now` is when the cluster time was received. */
   constructor(id: SessionId, openedAtMs: number, now: Instant) {
     this.id = id;
     this.openedAtMs = openedAtMs;

@@ -40,7 +40,7 @@ export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions):
   }
 }
 
-/** Arms the kill switch, and returns a function that disarms it. */
+/** Enforces `onStuck: 'exit'` until the returned function is called. */
 export function armKillSwitch(
   core: LeaseContext,
   grant: Grant,

@@ -209,7 +209,7 @@ export class Leadership {
     });
   }
 
-  /** Adds this grant to the caller's guards. `places`: other arguments that may have guards. */
+  /** Adds this grant to the caller's guards. `places` are other arguments that may have guards. */
   async #guarded<T>(
     options: PutOptions,
     write: (all: PutOptions) => Promise<T>,
@@ -226,7 +226,7 @@ export class Leadership {
     } catch (error) {
       if (error instanceof RaftdError && error.code === 'FENCED') {
         this.#core.metrics.fencedWrites += 1;
-        // Another guard that is stale says nothing about this grant.
+        // If another guard failed, this grant may still be current.
         const others = toGuards(given, ...places()).filter(
           (it) => it.election !== election || it.token !== token,
         );

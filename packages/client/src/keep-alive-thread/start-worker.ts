@@ -30,7 +30,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   };
   start().catch(end);
   return {
-    // There are no orders before the thread is ready, because `connect()` waits for it.
+    // There are no commands before the thread is ready, because `connect()` waits for it.
     post: (order: WorkerCommand) => worker?.postMessage(order),
     stop: () => {
       ended = true;

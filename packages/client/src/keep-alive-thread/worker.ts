@@ -98,7 +98,7 @@ export class KeepAliveWorker {
 }
 
 interface MainThread {
-  /** The main thread's `asleepMs` at its last heartbeat. */
+  /** The main thread's total suspend time (see `Instant`) at its last heartbeat. */
   asleepMs(): number;
   isAlive(): boolean;
   onRenewed(result: RenewalResult, sentAt: Instant): void;
@@ -116,7 +116,7 @@ interface KeptLeaseFacts {
 class KeptLease extends HeldLease {
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
-  /** For each attempt, a lower bound of the main thread's `asleepMs` at its send time. */
+  /** For each attempt, a lower bound on the main thread's total suspend time when it was sent. */
   readonly #asleepMs = new Map<number, number>();
 
   constructor(ports: CorePorts, { id, ttlMs, sentAt, memory }: KeptLeaseFacts, main: MainThread) {

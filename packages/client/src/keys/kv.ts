@@ -42,7 +42,9 @@ export interface GetOptions extends ReadOptions, Guarded {}
 export interface PutResult {
   readonly revision: Revision;
   readonly version: number;
-  /** Only with `ifAbsent`. False: nothing was written, and `version` is the existing key's. */
+  /**
+   * Set only with `ifAbsent`. If false, nothing was written and `version` is the existing key's.
+   */
   readonly succeeded?: boolean;
 }
 

@@ -46,7 +46,8 @@ export async function renew(
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Use the data session, so that this renewal does not rebind a grace period to its connection.
+  // Avoid the session that owns leases: a renewal from it would make the lease's grace period
+  // depend on this connection.
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

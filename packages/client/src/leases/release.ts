@@ -25,7 +25,7 @@ export interface WithdrawResult {
  */
 export type Releaser = 'holder' | 'anybody';
 
-/** The cluster recognizes the holder by the control session, which created the lease. */
+/** The cluster recognizes the holder by the session that created the lease. */
 const COMMAND_OF = { holder: controlCommand, anybody: dataCommand } as const;
 
 export interface RevokedLease {

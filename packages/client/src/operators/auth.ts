@@ -51,7 +51,7 @@ export interface NewUser {
   readonly password?: string | undefined;
 }
 
-/** A new cluster raises its feature level a moment after its first election. */
+/** A new cluster rejects user commands briefly, until it has raised its feature level. */
 const LEVEL_ATTEMPTS = 20;
 const LEVEL_RETRY_MS = 100;
 

@@ -34,7 +34,7 @@ export function checkOptions<Options>(
   const given = options as Readonly<Record<string, unknown>>;
   for (const name in given) {
     if (shape.known.includes(name) || given[name] === undefined) continue;
-    // A spread record has these fields, but not as conditions.
+    // These fields come from spreading a key record, and are not meant as conditions.
     if (RECORD_FIELDS.includes(name) && RECORD_FIELDS.every((field) => field in given)) continue;
     const typed = normalize(name);
     const meant = shape.known.find((known) => isNearMiss(typed, normalize(known)));
@@ -67,7 +67,7 @@ export function checked<Options, T>(
   return call();
 }
 
-/** A lease or a leadership, which is a valid `{ signal }`. Its other properties are no options. */
+/** Detects a lease or leadership passed as `{ signal }`. Its other properties are not options. */
 export function isHandle(options: object): boolean {
   return 'held' in options && Symbol.asyncDispose in options;
 }

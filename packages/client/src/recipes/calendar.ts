@@ -7,7 +7,7 @@ export class Calendar {
 
   /** Throws INVALID_ARGUMENT, naming `cron` or `timezone`. */
   constructor(cron: string, timezone: string = 'UTC') {
-    // Croner takes a string with a colon for a single date.
+    // Croner would interpret a string with a colon as a single date.
     if (typeof cron !== 'string' || cron.includes(':')) {
       throw invalidArgument('cron', "must be a cron expression, such as '0 3 * * *'");
     }

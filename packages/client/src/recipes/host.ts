@@ -30,7 +30,7 @@ export interface RecipeHost {
 
 const RETRY_MS = 250;
 
-/** Repeats a call through outages. The call must fail for good once its grant or signal ends. */
+/** Repeats a call through outages. The call must fail permanently once its grant or signal ends. */
 export async function persistently<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
   for (;;) {
     try {

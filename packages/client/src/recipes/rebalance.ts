@@ -12,7 +12,7 @@ export function rebalance(
   const free: number[] = [];
   for (let shard = 0; shard < count; shard += 1)
     (byWorker.get(previous[shard]) ?? free).push(shard);
-  // The workers that have the most keep the remainder.
+  // If shards do not divide evenly, the workers that already have the most get the extra ones.
   shares.sort((one, other) => other.shards.length - one.shards.length || one.worker - other.worker);
   const sizeAt = (rank: number): number => Math.ceil((count - rank) / workers.length);
   for (const [rank, { shards }] of shares.entries()) free.push(...shards.splice(sizeAt(rank)));

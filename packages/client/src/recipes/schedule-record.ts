@@ -50,7 +50,7 @@ export class ScheduleRecord {
     );
   }
 
-  /** Returns false if the key was changed by hand. `state` is then that new value. */
+  /** Returns false if the key was changed externally. `state` is then that new value. */
   async save(tickMs: number, changes: Partial<ScheduleState> = {}): Promise<boolean> {
     const key = this.#key;
     const state = { ...COUNTS, ...this.state, ...changes, tick: new Date(tickMs).toISOString() };

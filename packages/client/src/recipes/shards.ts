@@ -18,7 +18,7 @@ export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions
 /** Works on one shard until `leadership.signal` aborts. The shard moves once this has settled. */
 export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
 
-/** Every renewal reply lists all grants of the lease. */
+/** Limited because every renewal reply lists all grants of the lease. */
 const COUNT_MAX = 4_096;
 
 interface Task {
@@ -53,7 +53,7 @@ export async function shards(
   }
 }
 
-/** The shards of one membership. `run` resolves if the worker should join again. */
+/** Runs shards during one group membership. `run` resolves if the worker should join again. */
 class ShardWorker {
   readonly #host: RecipeHost;
   readonly #task: Task;
@@ -160,7 +160,10 @@ class ShardWorker {
     }
   }
 
-  /** A body that returns early keeps its shard. One that throws after a loss was interrupted. */
+  /**
+   * Runs the user's callback for a shard. The worker keeps the shard if the callback returns early.
+   * An error thrown after the shard was lost is not a failure.
+   */
   async #work(shard: number, leadership: Leadership): Promise<void> {
     try {
       await this.#task.body(shard, leadership);

@@ -7,7 +7,7 @@ import type { State } from '../state/state.js';
 import { ADMIN_ROLE, AuthTable } from './auth-table.js';
 import type { AuthChange, AuthRecord, Permission, RoleRecord, UserRecord } from './records.js';
 
-/** A name fits in a certificate's common name and in HTTP Basic credentials. */
+/** Valid names are usable as a certificate's common name and in HTTP Basic credentials. */
 const NAME = /^[A-Za-z0-9_][\w.@+-]{0,63}$/;
 const NAME_RULE = 'must be 1 to 64 letters, digits or _.@+-, and must not start with .@+-';
 

@@ -63,7 +63,7 @@ const COMMANDS: Rules<ClientCommand> = {
     checkGuard(rights, state, command) ??
     checkLease(rights, state, command.lease),
   'fence-advance': (rights, command, state) => {
-    // FENCED would report the token of the election that first used the resource.
+    // Check first, because FENCED would reveal the token of the election that owns the resource.
     const { election } = state.fences.get(command.resource) ?? command;
     const hidden = rights.has('observe', election) ? undefined : rights.denied('observe', '');
     return checkGuard(rights, state, command) ?? hidden;
@@ -107,7 +107,7 @@ const QUERIES: Rules<Query> = {
     listedPrefixes(rights, prefix).length > 0 ? undefined : rights.denied('observe', prefix),
   'campaign-show': observe,
   'election-history': observe,
-  // The result is filtered.
+  // Always allowed: the result contains only what the user may see.
   'auth-show': anyUser,
   'etcd-read': etcdTxn,
   'etcd-status': anyUser,

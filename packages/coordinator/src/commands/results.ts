@@ -46,7 +46,7 @@ export type Refusal =
       readonly code: 'PERMISSION_DENIED';
       readonly user: string;
       readonly lacking: Lacking;
-      /** The key, election or lease, if the refusal is about one. */
+      /** The key, election or lease that the refusal concerns, if any. */
       readonly name: string;
     }
   | { readonly code: 'SESSION_EXPIRED' }
@@ -104,7 +104,7 @@ export type CommandResult =
       readonly type: 'delete-range';
       readonly revision: Revision;
       readonly deleted: number;
-      /** The entry's limit of keys was reached; repeat for the rest. */
+      /** The limit of keys per entry was reached. Repeat the command to delete the rest. */
       readonly more: boolean;
     }
   | {
@@ -161,7 +161,7 @@ export interface LeaseRecord {
   readonly ttlMs: number;
   /** Remaining cluster time. At 0 or below, expiry is pending but a renewal can still succeed. */
   readonly remainingMs: number;
-  /** Number of the last renewal attempt applied (0: none). */
+  /** The number of the last renewal attempt applied, or 0. */
   readonly attempt: number;
   readonly ending: boolean;
   readonly keys: number;

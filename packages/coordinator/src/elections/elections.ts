@@ -77,7 +77,7 @@ function campaignRefusal(
     const isFull = state.elections.size >= settings.electionsMax;
     return isFull ? capacityReached('electionsMax', settings) : undefined;
   }
-  // All holders but one count towards the limit, which also bounds shared grants.
+  // The limit counts queued candidates and all holders but one, so it also bounds shared grants.
   const candidates = election.queue.size + Math.max(0, election.grants.size - 1);
   const isFull = candidates >= settings.candidatesPerElectionMax;
   return isFull ? capacityReached('candidatesPerElectionMax', settings) : undefined;

@@ -10,9 +10,9 @@ import { fencedBy } from './fences.js';
 import { endGrant, grantInForce, settleElections } from './grants.js';
 
 /**
- * Lets a holder that stopped because its lease was in doubt keep its place. Ends its grant and
- * issues a new one, with a new campaign id and lease, ahead of the queue. Only the owning session
- * may do this, because only it knows that the work has stopped.
+ * Lets a holder that stopped because its renewals went unanswered keep its place. Ends its grant
+ * and issues a new one, with a new campaign id and lease, ahead of the queue. Only the owning
+ * session may do this, because only it knows that the work has stopped.
  */
 export function onReclaim(
   state: State,

@@ -34,7 +34,7 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   const kept = session.replies.get(sequence);
   if (kept === undefined) return { type: 'run', session };
   if (kept === REPLY_NOT_KEPT) return answer({ code: 'REPLY_DROPPED', sequence });
-  // The command was applied, so a denial would be wrong.
+  // The command was already applied, so report a dropped reply instead of a denial.
   if (entry.rights && !maySee(entry.rights, kept))
     return answer({ code: 'REPLY_DROPPED', sequence });
   return { type: 'answer', result: kept };

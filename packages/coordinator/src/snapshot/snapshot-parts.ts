@@ -83,7 +83,9 @@ export type SnapshotRecord =
       readonly refusedWrites: number;
       readonly settings: ElectionSettings;
       readonly delayedSinceMs: number | undefined;
-      /** How many shared grants follow, the oldest first; then the queue. */
+      /**
+       * The number of shared grant records that follow, oldest first. The queue comes after them.
+       */
       readonly sharing: number;
       readonly queue: number;
     }

@@ -154,7 +154,7 @@ function sizeOf(record: SnapshotRecord): number {
     case 'fence':
       return OVERHEAD_BYTES;
     case 'etcd':
-      // Its size is bounded, and counting it would add work to every entry.
+      // Not counted: this record's size is bounded, and tracking it would slow down every entry.
       return 0;
     case 'reply':
       return record.result === undefined ? 0 : replyBytes(record.result);

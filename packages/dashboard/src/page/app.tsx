@@ -96,7 +96,7 @@ function ThemeButton(): VNode {
       if (theme === undefined) dataset['theme'] = localStorage.getItem('raftd-theme') ?? '';
       else localStorage.setItem('raftd-theme', theme);
     } catch {
-      // Without storage, the choice lasts until the page is reloaded.
+      // If localStorage is unavailable, the choice lasts until the page is reloaded.
     }
   };
   useEffect(apply, []);

@@ -30,7 +30,7 @@ export function touchesRecords(operation: FenceOperation): boolean {
 }
 
 function decodeMaximum(lock: string, text: string): Maximum {
-  const damaged = new FenceError('FENCE_DAMAGED', `the record of lock ${lock} is ${text}`, {
+  const damaged = new FenceError('FENCE_DAMAGED', `invalid record of lock ${lock}: ${text}`, {
     lock,
   });
   let record: unknown;

@@ -32,7 +32,7 @@ export class ObservedCoordinator extends Coordinator {
   readonly #expiring = new Map<Lease['id'], number>();
   /** A grace period changes the expiry time, from which the renewal time is otherwise derived. */
   readonly #shortened = new WeakMap<Lease, { renewals: number; renewedMs: number }>();
-  /** By election that waits for a successor, the last renewal time of the expired holder. */
+  /** For each election that awaits a successor, the expired holder's last renewal time. */
   readonly #failingOver = new WeakMap<object, number>();
   /** A retried request gets the same refusal object from the session's reply cache. */
   readonly #seenRefusals = new WeakSet<Refusal>();

@@ -12,7 +12,9 @@ import { failureTolerance } from './raft-observer.js';
 /** With the longest names, the series of this many elections take about 650 kB. */
 const ELECTIONS_MAX = 100;
 
-/** All metrics in the Prometheus text format. Elections with one of `prefixes` get own series. */
+/**
+ * All metrics in the Prometheus text format. Elections with one of `prefixes` get their own series.
+ */
 export async function scrape(
   sources: Sources,
   viewer: Viewer,
@@ -89,11 +91,19 @@ function addProcess(metrics: Instruments, sources: Sources): void {
   const expiryMs = sources.certificateExpiryMs();
   metrics.counter('process_cpu_seconds_total', 'CPU time used.').inc((user + system) / 1e6);
   const gauges = [
-    ['process_start_time_seconds', 'Unix time of the start.', performance.timeOrigin / 1_000],
+    [
+      'process_start_time_seconds',
+      'Unix time at which the process started.',
+      performance.timeOrigin / 1_000,
+    ],
     ['process_resident_memory_bytes', 'Resident memory.', sources.process.memoryUsage.rss()],
     ['heap_used_bytes', 'JavaScript heap in use.', heap.used_heap_size],
     ['heap_limit_bytes', 'JavaScript heap limit.', heap.heap_size_limit],
-    ['certificate_expiry_time_seconds', 'Unix time of the expiry.', expiryMs && expiryMs / 1_000],
+    [
+      'certificate_expiry_time_seconds',
+      'Unix time at which the certificate expires.',
+      expiryMs && expiryMs / 1_000,
+    ],
   ] as const;
   for (const [name, help, value] of gauges) metrics.value(name, help, value);
 }
@@ -123,7 +133,11 @@ async function addElections(
   const queue = metrics.gauge('election_queue_length', 'Waiting candidates.', by);
   const paused = metrics.gauge('election_paused', '1 if an operator paused the election.', by);
   const token = metrics.gauge('election_token', 'Token of the oldest holder.', [...by, 'holder']);
-  const left = metrics.gauge('election_lease_remaining_seconds', 'Its lease time left.', by);
+  const left = metrics.gauge(
+    'election_lease_remaining_seconds',
+    "Time left on the oldest holder's lease.",
+    by,
+  );
   const refused = metrics.counter('election_refused_writes_total', 'Stale writes refused.', by);
   for (const [election, row] of chosen) {
     holders.set({ election }, row.holderCount);

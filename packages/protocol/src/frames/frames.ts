@@ -48,7 +48,10 @@ export interface ClientHello {
   readonly target?: NodeId | undefined;
   /** They take precedence over a client certificate. Since protocol version 4. */
   readonly credentials?: Credentials | undefined;
-  /** The client of a relay. It is believed only from a node certificate. Since version 4. */
+  /**
+   * On a relayed connection, the original client. Trusted only if the sender has a node
+   * certificate. Since protocol version 4.
+   */
   readonly forwarded?: Remote | undefined;
 }
 

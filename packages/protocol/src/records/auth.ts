@@ -94,7 +94,9 @@ export function readAuth([enabled, users, roles]: readonly unknown[]): AuthRecor
   };
 }
 
-/** A record's user is its last field. It is omitted if unknown, for members below level 5. */
+/**
+ * A record's user is its last field. It is omitted if unknown, for members below feature level 5.
+ */
 export function packUser(user: string | undefined): readonly unknown[] {
   return user === undefined ? [] : [user];
 }

@@ -12,7 +12,7 @@ import type { Ports } from '../ports.js';
 import { Passwords } from './passwords.js';
 import { RefusalLog } from './refusal-log.js';
 
-/** A refusal waits this long, because a follower learns of a new user after its creator does. */
+/** Refusals are delayed, because a follower may not have applied a newly created user yet. */
 const REFUSAL_DELAY_MS = 250;
 
 export interface Login {

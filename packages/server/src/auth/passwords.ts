@@ -24,7 +24,7 @@ export class Passwords {
   readonly #hashing = new RateLimit(20, 1_000);
   /** Each user's last correct password. HTTP clients send it with every request. */
   readonly #verified = new Map<string, { readonly fingerprint: string; readonly key: string }>();
-  /** By fingerprint, so that workers that start together share one hash. The first is running. */
+  /** Pending checks by fingerprint, so that equal logins share one hash. The first is running. */
   readonly #queue = new Map<string, { attempt: PasswordAttempt; waiting: Done[] }>();
 
   constructor(hashes: Hashes, clock: Clock) {
@@ -34,7 +34,7 @@ export class Passwords {
 
   verify(attempt: PasswordAttempt, done: Done): void {
     const { address, user, password, secret } = attempt;
-    // No user has such a name, and the rate limit would keep it in memory.
+    // The name is too long to be valid. Reject it before the rate limiter stores it.
     if (user.length > USER_CHARS_MAX) return done('wrong');
     const nowMs = this.#clock.monotonicMs();
     const guesser = `${address} ${user}`;

@@ -159,8 +159,9 @@ export class Members {
     }
     const current = this.#inForce.configuration.members.find(({ id }) => id === from.id);
     if (this.#includes(from)) {
-      // A leader would credit the old incarnation's acks to the new one. Followers admit
-      // it, because it may become leader and undo its replacement.
+      // The peer's id now belongs to another data directory. A leader rejects the peer, or it would
+      // count its acks for the replacement. A follower admits it, because the peer may
+      // become leader and overwrite the uncommitted replacement.
       const isReplaced = current !== undefined && current.incarnation !== from.incarnation;
       if (isReplaced && this.#leads) return REPLACED;
       if (address !== '' && this.#announced.get(from.id) !== address) {

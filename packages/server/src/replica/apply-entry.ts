@@ -1,7 +1,7 @@
 import type { Entry } from '@raftd/raft';
 import type { StateMachine } from '../ports.js';
 
-/** An empty payload only carries time. */
+/** An entry with an empty payload only advances cluster time. */
 export const TIME_ONLY: Uint8Array = new Uint8Array(0);
 
 /** Applies a log entry. No-op and configuration entries only advance cluster time. */

@@ -78,7 +78,7 @@ export class Leadership {
     this.#appliedTerm = term;
   }
 
-  /** Records a proposal, which postpones the next time entry. */
+  /** Records a proposal, which postpones the next entry that only advances cluster time. */
   stamped(nowMs: number): void {
     this.#stampedAtMs = nowMs;
   }
@@ -146,7 +146,7 @@ export class Leadership {
    * based on, so a stale leader cannot expire a renewed lease.
    */
   #proposeDue(replica: Replica, nowMs: number): void {
-    // Read the clock even if nothing is due, because it loses time between distant readings.
+    // Read the clock even if nothing is due, because it treats long gaps as stalls and skips them.
     const clusterTimeMs = this.#clusterClock.read(nowMs);
     if (this.#dueIndex > this.#appliedIndex) return;
     if (!replica.hearsQuorum(nowMs)) return;

@@ -131,7 +131,7 @@ export class Replica implements ReadSource {
     return this.#raft.lastClusterTimeMs;
   }
 
-  /** A quorum, this node included, answered within the last election time-out. */
+  /** Whether a quorum, including this node, responded within the last election timeout. */
   hearsQuorum(nowMs: number): boolean {
     return this.#raft.hearsQuorum(nowMs, { beside: false });
   }

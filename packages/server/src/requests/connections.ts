@@ -27,10 +27,10 @@ export class Connection implements WatchOwner {
   readonly watches: Map<number, Watch> = new Map();
   /** True once the hello was accepted; requests before it close the connection. */
   welcomed = false;
-  /** For a relayed connection, the relay's client. */
+  /** For a relayed connection, this is the address of the original client. */
   remote: Remote | undefined;
   principal: Principal | undefined;
-  /** The token for the welcome, after a password login. */
+  /** The token that the welcome message returns after a password login. */
   issuedToken: string | undefined;
   /** Requests without a reply yet. */
   pending = 0;

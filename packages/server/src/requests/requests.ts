@@ -179,7 +179,7 @@ export class Requests {
       return;
     }
     const { stamp, command } = logged;
-    // A renewal is never deduplicated: each attempt counts from its own send time.
+    // Renewals are not deduplicated, because the client counts the TTL from each attempt.
     if (command.type !== 'lease-renew' && proposals.join(stamp, connection, requestId)) return;
     const unavailable = this.#parts.machine.unavailable(command);
     if (unavailable !== undefined) {

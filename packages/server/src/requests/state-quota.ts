@@ -11,7 +11,7 @@ import type { PeerAnnouncements } from '../membership/peer-announcements.js';
 import type { Logger, Ports, StateMachine } from '../ports.js';
 import type { Connection } from './connections.js';
 
-/** Above the quota, leadership and sessions may still use this share of it. */
+/** Leases, campaigns and sessions may exceed the quota by this fraction (the reserve). */
 const RESERVE_SHARE = 1 / 8;
 
 /**

@@ -8,7 +8,7 @@ interface Fetching {
   cancel: () => void;
 }
 
-/** A part that has arrived and is not written yet; the sender's window bounds them. */
+/** A part that was received but not written yet. The sender's flow control limits their number. */
 interface Arrived {
   readonly bytes: Uint8Array;
   readonly taken: () => void;
@@ -57,7 +57,8 @@ export class SnapshotFetcher {
     this.#fetching = fetching;
     this.#storage.snapshots.resume(fetch.snapshot, (error, writer) => {
       if (this.#fetching !== fetching) return;
-      if (writer === undefined) this.#fail('ownDisk', error?.message ?? 'there is no writer');
+      if (writer === undefined)
+        this.#fail('ownDisk', error?.message ?? 'the snapshot file could not be opened');
       else this.#receive(fetching, writer, { id: fetch.from, address });
     });
   }

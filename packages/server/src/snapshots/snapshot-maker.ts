@@ -23,7 +23,7 @@ const LOG_CAP_FACTOR = 2;
 /** At this multiple, a leader that cannot write snapshots transfers leadership. */
 const TRANSFER_FACTOR = 1.5;
 
-/** An early snapshot needs a log of this multiple of the state. */
+/** An early snapshot is taken only if the log is this many times the size of the state. */
 const EARLY_FACTOR = 8;
 
 /** The delay after a failed snapshot. */

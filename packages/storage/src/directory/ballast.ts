@@ -41,7 +41,7 @@ export class Ballast {
     this.#step = this.#addStep().then(end, end);
   }
 
-  /** Waits for the current step to finish. */
+  /** Waits for a pending `grow` to finish. */
   async close(): Promise<void> {
     await this.#step;
   }

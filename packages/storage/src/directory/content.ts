@@ -8,7 +8,7 @@ import { makeDirectory, syncDirectory } from './directory.js';
 
 /**
  * The parts of a data directory, in the order in which they are moved. They move one by one because
- * the directory may be a mount point. An interrupted move leaves a log without a mark file, which
+ * the directory may be a mount point. An interrupted move leaves a log without a `MarkFile`, which
  * fails to open. The log moves last, so a `retired-N` without one is resumed.
  */
 const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];

@@ -5,7 +5,7 @@ import { freeBytesOf } from './free-bytes.js';
 /** Free space below this counts as low. */
 const PLENTY_BYTES = 1024 * 1024 * 1024;
 
-/** Monitors free disk space and grows the ballast. */
+/** Monitors free disk space and grows the `Ballast` file, which reserves some of it. */
 export class Space {
   readonly #directory: string;
   readonly #ballast: Ballast;

@@ -63,7 +63,7 @@ export class Checkpoint {
 
   /**
    * Throws if LevelDB could not read a write-ahead log, which it reports only in its `LOG` file.
-   * The mark does not always show the loss: after a power failure it can be behind the log.
+   * The `MarkFile` does not always show the loss: after a power failure it can be behind the log.
    */
   assertRecovered(): void {
     if (this.#lastLogNumber === 0) return;
@@ -78,7 +78,7 @@ export class Checkpoint {
   restore(): void {
     rmSync(this.#partial, { recursive: true, force: true });
     if (!this.#exists()) return;
-    // If the mark file changed, a release that ignores checkpoints has written newer data.
+    // If the `MarkFile` changed, a release that ignores checkpoints has written newer data.
     if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
       const names = dataFiles(this.#complete);
       for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));

@@ -3,7 +3,7 @@ import { readWide, writeWide } from './wide-integer.js';
 const LOG_PREFIX = 1;
 
 /**
- * These keys sort after the log on purpose. Every batch rewrites the seal, so every table file
+ * These keys sort after the log on purpose. Every batch rewrites the `Seal`, so every table file
  * contains it. If it sorted first, each new file would overlap all older ones and every compaction
  * would rewrite the whole log.
  */
@@ -18,7 +18,7 @@ export const LOG_RANGE: { readonly gte: Uint8Array; readonly lt: Uint8Array } = 
   lt: Uint8Array.of(LOG_PREFIX + 1),
 };
 
-/** The key of the run that starts at `index`. */
+/** The key of the record whose first entry is `index`. */
 export function logKey(index: number): Buffer {
   const key = Buffer.allocUnsafe(9);
   key[0] = LOG_PREFIX;

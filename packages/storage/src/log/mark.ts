@@ -27,9 +27,9 @@ export interface MarkContent {
 }
 
 /**
- * Stores the last two seals outside LevelDB, which silently drops a damaged end of its write-ahead
- * log. Comparing the two detects that loss. A seal overwrites the older slot after its batch is
- * synced.
+ * Stores the last two summaries of the store (see `Seal`) outside LevelDB, which silently drops a
+ * damaged end of its write-ahead log. Comparing the two detects that loss. A seal overwrites the
+ * older slot after its batch is synced.
  */
 export class MarkFile {
   readonly #descriptor: number;

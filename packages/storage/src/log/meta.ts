@@ -25,7 +25,7 @@ export function encodeDocument(document: object): Buffer {
   return bytes;
 }
 
-/** A record's checksum as stored in the seal. Never 0, which means that there is no record. */
+/** A record's checksum as stored in the `Seal`. Never 0, which means that there is no record. */
 export function recordChecksum(encoded: Uint8Array): number {
   return crc32(encoded) || 1;
 }

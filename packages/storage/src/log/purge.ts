@@ -2,15 +2,15 @@ import type { Database, Operation } from '../leveldb/database.js';
 import { LOG_RANGE, logKey } from './keys.js';
 
 /**
- * Runs deleted with each write. This exceeds what a write adds, so no backlog builds under load.
+ * Records deleted with each write. This exceeds what a write adds, so no backlog builds under load.
  */
 const RUNS_WITH_A_WRITE = 8;
-/** Runs deleted per idle batch. Kept small because a new write waits for the batch. */
+/** Records deleted per idle batch. Kept small because a new write waits for the batch. */
 const RUNS_AT_ONCE = 64;
 
 /**
- * Deletes compacted runs a few at a time. Correctness does not depend on it: startup skips leftover
- * runs and resumes deleting them.
+ * Deletes compacted runs (LevelDB records of consecutive entries) a few at a time. Correctness does
+ * not depend on it: startup skips leftover runs and resumes deleting them.
  *
  * Its unsynced batches never overlap a write. LevelDB continues after failing to log one, which
  * could leave a later, acknowledged batch unreadable.

@@ -64,7 +64,9 @@ export function readIdentity(database: LevelDatabase, seal: Seal): ClusterIdenti
   return readSealed(database, IDENTITY_KEY, seal.identity, decodeIdentity, 'cluster identity');
 }
 
-/** Reads a record and verifies it against the seal's `checksum`, where 0 means no record. */
+/**
+ * Reads a record and verifies it against the `checksum` from the `Seal`, where 0 means no record.
+ */
 function readSealed<T>(
   database: LevelDatabase,
   key: Uint8Array,
@@ -81,28 +83,31 @@ function readSealed<T>(
   return value;
 }
 
-/** The mark file is written after each batch, so the log may be ahead of it but never behind. */
+/** The `MarkFile` is written after each batch, so the log may be ahead of it but never behind. */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;
-  // A torn slot means that one more batch was already durable.
+  // If one of its two slots is invalid, a write to it had begun, so one more batch was durable.
   const leastSequence = content.bothValid ? mark.sequence : mark.sequence + 1;
   if (seal.sequence < leastSequence) {
     throw damaged(
       `the end of the log is missing: it is at ${describeSeal(seal)}, but the mark file ` +
-        'records' +
+        'records ' +
         (content.bothValid ? describeSeal(mark) : `more than ${describeSeal(mark)}`),
     );
   }
   const isSame = encodeSeal(seal).equals(encodeSeal(mark));
   if (seal.sequence === mark.sequence && !isSame) {
-    throw damaged(`the log is at ${describeSeal(seal)}, the mark file at ${describeSeal(mark)}`);
+    throw damaged(
+      `the log is at ${describeSeal(seal)}, but the file "mark" records ${describeSeal(mark)}`,
+    );
   }
   const { term, votedFor } = seal.hardState;
   const { term: markTerm, votedFor: markVote } = mark.hardState;
-  if (term < markTerm) throw damaged(`the log is at term ${term}, the mark file at ${markTerm}`);
+  if (term < markTerm)
+    throw damaged(`the log is at term ${term}, but the file "mark" records term ${markTerm}`);
   if (term === markTerm && markVote !== undefined && votedFor !== markVote) {
     throw damaged(
-      `the log voted for ${votedFor ?? 'nobody'} in term ${term}, the mark file for ${markVote}`,
+      `the log voted for ${votedFor ?? 'nobody'} in term ${term}, the file "mark" for ${markVote}`,
     );
   }
 }

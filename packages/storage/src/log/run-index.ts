@@ -4,7 +4,10 @@ import { logKey } from './keys.js';
 import type { LogPlace, LogPoint } from './run.js';
 import { recordsOf } from './run.js';
 
-/** Tracks where each stored run starts, for truncation and compaction. */
+/**
+ * Tracks the first index of each run (a LevelDB record of consecutive entries), for truncation and
+ * compaction.
+ */
 export class RunIndex {
   // Parallel number arrays save memory, as there can be one run per entry.
   readonly #firstIndexes: number[] = [];
@@ -20,7 +23,7 @@ export class RunIndex {
   /**
    * Adds the operations that delete entries at and above `from`, rewriting a run that spans it.
    * They join the caller's batch, because a separate truncation could leave a gap (R-071). Returns
-   * the point before `from`. Throws if the run to rewrite is damaged.
+   * the `LogPoint` before `from`. Throws if the run to rewrite is damaged.
    */
   truncate(from: number, database: Database, operations: Operation[]): LogPoint {
     for (;;) {
@@ -28,7 +31,7 @@ export class RunIndex {
       const chain = this.#chainsBefore.pop();
       const term = this.#termsBefore.pop();
       if (firstIndex === undefined || chain === undefined || term === undefined) {
-        throw damaged(`no run of entries holds entry ${from}`);
+        throw damaged(`no log record contains entry ${from}`);
       }
       const before: LogPoint = { chain, term };
       if (firstIndex < from) {
@@ -59,7 +62,7 @@ export class RunIndex {
     return { origin: { index: index - 1, chain, term }, passed };
   }
 
-  /** The position of the run that holds the entry at `index`: the last that starts at or below. */
+  /** The array position of the run that contains entry `index`. */
   #positionOf(index: number): number {
     let [low, high] = [0, this.#firstIndexes.length];
     while (high - low > 1) {

@@ -2,7 +2,7 @@ import type { Entry } from '@raftd/raft';
 import type { EntryRecord } from './entry-record.js';
 import { entryRecordBytes, readEntryRecord, writeEntryRecord } from './entry-record.js';
 
-/** A run ends once it reaches this size, which limits how much a truncation rewrites. */
+/** A `Run` ends at this size, which limits how much a truncation rewrites. */
 const RUN_BYTES = 256 * 1024;
 /** Writes up to this size reuse one buffer. Larger ones allocate their own. */
 const SCRATCH_BYTES = 1024 * 1024;

@@ -10,12 +10,12 @@ import type { Seal } from './seal.js';
 export interface ScannedLog {
   readonly entries: readonly Entry[];
   readonly runs: RunIndex;
-  /** First indexes of compacted runs that have not been deleted yet. */
+  /** Keys (first entry indexes) of compacted log records that have not been deleted yet. */
   readonly passed: readonly number[];
 }
 
 /**
- * Reads the log and verifies its indexes, terms and checksums against the seal. `origin` precedes
+ * Reads the log and verifies its indexes, terms and checksums against the `Seal`. `origin` precedes
  * the first stored run. `base` is the last compacted entry, which may be inside that run.
  */
 export async function scanLog(
@@ -61,7 +61,7 @@ function dropThrough(base: LogPosition, origin: LogPlace, entries: Entry[]): voi
   }
 }
 
-/** Appends the entries of one run to `entries`; returns the point after its last one. */
+/** Appends the entries of one `Run` to `entries`, and returns the last one's checksum and term. */
 function readRun(entries: Entry[], run: Run): LogPoint {
   let { chain, term }: LogPoint = run.before;
   let next = run.firstIndex;

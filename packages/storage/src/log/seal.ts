@@ -12,13 +12,13 @@ export interface Seal {
   /** Number of the batch, from 1; 0 is the state before the first. */
   readonly sequence: number;
   readonly hardState: HardState;
-  /** The entry before the first live run. Earlier runs are awaiting deletion. */
+  /** The entry before the first `Run` in use. Earlier runs are awaiting deletion. */
   readonly origin: LogPlace;
   readonly lastIndex: number;
   readonly lastTerm: number;
   /** The chain checksum of the last entry, or of the origin if the log is empty. */
   readonly chain: number;
-  /** CRC-32 of the stored cluster identity; 0: none stored yet. */
+  /** CRC-32 of the stored cluster identity, or 0 if there is none. */
   readonly identity: number;
   /** CRC-32 of the log start record, or 0 if there is no snapshot. */
   readonly start: number;
@@ -43,7 +43,7 @@ const VOTE_LENGTH_AT_1 = 52;
 export function encodeSeal(seal: Seal): Buffer {
   const vote = Buffer.from(seal.hardState.votedFor ?? '', 'utf8');
   assert(vote.length <= 255, `node id of ${vote.length} bytes, at most 255`);
-  assert(seal.hardState.votedFor === undefined || vote.length > 0, 'a vote for an empty id');
+  assert(seal.hardState.votedFor === undefined || vote.length > 0, 'the vote has an empty node id');
   const bytes = Buffer.allocUnsafe(VOTE_LENGTH_AT + 1 + vote.length);
   bytes[LAYOUT_AT] = LAYOUT;
   writeWide(bytes, seal.sequence, 5);

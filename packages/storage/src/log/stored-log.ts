@@ -14,7 +14,7 @@ import { assertContinues, assertTermContinues } from './write-check.js';
 export interface LogChange {
   readonly operations: Operation[];
   readonly seal: Seal;
-  /** First indexes of the runs that this write compacted. */
+  /** Keys (first entry indexes) of the log records that this write compacted. */
   readonly passed: readonly number[];
 }
 
@@ -93,7 +93,7 @@ export class StoredLog {
     const start = recordChecksum(value);
     const { origin, passed } = this.#runs.begin(base.index, kept);
     if (base.index <= kept.index) return { origin, start, end: kept, passed };
-    // The snapshot replaces the whole log, so seed a new chain from the start record.
+    // The snapshot replaces the whole log, so start a new checksum chain from the start record.
     const restarted: LogPlace = { ...base, chain: start };
     return { origin: restarted, start, end: restarted, passed };
   }

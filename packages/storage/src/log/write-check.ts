@@ -11,7 +11,7 @@ export interface LogBefore {
 /** Asserts that `write` is consistent with the existing log. A failure is a caller bug. */
 export function assertContinues(before: LogBefore, write: LogWrite): void {
   const hardState = write.hardState ?? before.hardState;
-  assert(hardState.term >= before.hardState.term, `term ${hardState.term} goes back`);
+  assert(hardState.term >= before.hardState.term, `the term decreased to ${hardState.term}`);
   const { truncateFrom, entries, lastIndex, lastTerm } = write;
   if (truncateFrom !== undefined) {
     const covered = before.start?.snapshot.index ?? 0;

@@ -45,7 +45,7 @@ export async function readFormat(file: FileWindow): Promise<number | undefined> 
   return header[MAGIC.length];
 }
 
-/** Writes part and checksum in one go; returns where the next one starts. */
+/** Writes a part and its checksum, and returns the offset of the next part. */
 export async function writePart(
   handle: FileHandle,
   at: number,

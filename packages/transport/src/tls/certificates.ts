@@ -65,7 +65,7 @@ function readPem(field: Field, source: PemSource): string {
   if (source instanceof Uint8Array) return new TextDecoder().decode(source);
   if (typeof source !== 'string') throw new CertificateError(field, 'must be PEM data or a path');
   if (source.includes('-----BEGIN ')) return source;
-  // What was given as the key's path may be the key itself, in another encoding.
+  // Omit the key's path from the error, because the value may be the key itself.
   const from = field === 'key' && !source.includes('.') ? '' : ` from ${source}`;
   return readPem(
     field,

@@ -21,7 +21,7 @@ export function isServerCertificate(certificate: PeerCertificate): boolean {
 
 /**
  * Classifies a verified certificate. Many tools allow server use in client certificates too, so a
- * node's must also have the node unit or name a known member.
+ * node's must also have `NODE_UNIT` or name a known member.
  */
 export function remoteOf(
   address: string,

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 
-// Signals all processes in a command's session, including other process groups such as those of
-// `timeout`. This needs /proc; on macOS only the command's own group is reached. The kernel does
+// Signals all processes in a command's Unix session, including other process groups such as those
+// of `timeout`. This needs /proc; on macOS only the command's own group is reached. The kernel does
 // not reuse a session or group id while it has members.
 
 /** Limits the scans, in case a process keeps creating new groups. */
@@ -30,7 +30,7 @@ export function killSession(session: number): readonly number[] {
   return refused;
 }
 
-/** False once none of its processes can do any more work. */
+/** Whether any process of the Unix session is still running. */
 export function isSessionAlive(session: number): boolean {
   const members = membersOf(session);
   // /proc may hide other users' processes, so probe the group with signal 0.

@@ -64,7 +64,7 @@ export class Watchdog {
     });
   }
 
-  /** Resolves when the command's whole session has exited. Rejects if it cannot be started. */
+  /** Resolves when all of the command's processes have exited. Rejects if it cannot be started. */
   run(command: ChildCommand, deadline: ChildDeadline): Promise<ChildEnd> {
     return new Promise((resolve, reject) => {
       this.#run = { environment: command.environment, resolve, reject };
@@ -85,7 +85,7 @@ export class Watchdog {
     this.#send({ type: 'end', graceMs });
   }
 
-  /** Kills the session and the watchdog, if the watchdog does not respond. */
+  /** Kills the command's processes and the watchdog. Used if the watchdog does not respond. */
   takeOver(): void {
     if (this.#run?.session !== undefined) killSession(this.#run.session);
     this.#process?.kill('SIGKILL');
@@ -123,13 +123,13 @@ export class Watchdog {
     }
   }
 
-  /** Kills the session of a dead watchdog, and waits for it before the grant may be released. */
+  /** After the watchdog has died, kills the command's processes and waits for them to exit. */
   async #ended(): Promise<void> {
     this.#process = undefined;
     const run = this.#run;
     this.#run = undefined;
     if (run === undefined) return;
-    // The watchdog may have died before it reported the session.
+    // The watchdog may have died before it reported the command's Unix session id.
     const session = run.session ?? sessionStartedWith(run.environment);
     const refused = new Set<number>();
     while (session !== undefined && isSessionAlive(session)) {

@@ -16,11 +16,11 @@ export interface WatchedEnd {
 export interface CommandListener {
   readonly onFailed: (message: string) => void;
   readonly onRefused: (processGroup: number) => void;
-  /** All processes of the session have exited. */
+  /** Called when all of the command's processes have exited. */
   readonly onEnded: (end: WatchedEnd) => void;
 }
 
-/** Runs a command in its own session, and stops the whole session by the deadline. */
+/** Runs a command in its own Unix session, and stops the whole session by the deadline. */
 export class WatchedCommand {
   readonly #child: ChildProcess;
   readonly #listener: CommandListener;

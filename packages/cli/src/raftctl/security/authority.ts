@@ -14,7 +14,7 @@ export interface KeyPair {
 
 export interface Subject {
   readonly name: string;
-  /** Only a node has them. */
+  /** Set only for node certificates. */
   readonly hosts?: readonly string[];
 }
 

@@ -111,7 +111,7 @@ function save(
     mkdirSync(directory, { recursive: true });
     for (const { path, text, mode } of files)
       writeFileSync(path + suffix, text, { mode, flag: 'wx', flush: true });
-    // A running node never reads a partly written file.
+    // Write and rename, so that a running node never reads a partial file.
     for (const { path } of files) renameSync(path + suffix, path);
   } catch (error) {
     throw usage(`--out: cannot write to ${directory}: ${(error as Error).message}`);

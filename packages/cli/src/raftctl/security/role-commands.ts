@@ -59,7 +59,7 @@ function withPermissions(command: Command): Command {
     .option('--read <PREFIX>', 'read and watch keys (repeatable)', appendPrefix)
     .option('--write <PREFIX>', 'put and delete keys (repeatable)', appendPrefix)
     .option('--observe <PREFIX>', 'see elections and locks (repeatable)', appendPrefix)
-    .option('--campaign <PREFIX>', 'see and hold them (repeatable)', appendPrefix)
+    .option('--campaign <PREFIX>', 'see and hold elections and locks (repeatable)', appendPrefix)
     .option(
       '--operate <PREFIX>',
       'see, evict, transfer, pause and configure (repeatable)',

@@ -12,7 +12,7 @@ export const HEADER_BYTES_MAX: number = 1024 * 1024;
 
 export interface SnapshotHeader {
   readonly cluster: string;
-  /** The node it was read from. */
+  /** The node that served the backup. */
   readonly node: string;
   /** The last log index that the state includes. */
   readonly index: number;

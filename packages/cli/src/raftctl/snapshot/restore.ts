@@ -161,7 +161,7 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const path = config ?? (process.env['RAFTD_CONFIG'] || undefined);
   const file = path === undefined ? undefined : readConfigFile(path, '--config');
   const sourced = new Map(collectSettings(flags, process.env, file));
-  // A node that once joined still has that setting.
+  // The config of a node that joined its cluster still has `join`.
   if (peers !== undefined) sourced.delete('join');
   // A restore opens no connection, and the TLS variables may be those of raftctl.
   for (const [key, { value, source }] of sourced) {
