@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 interface Step {
   readonly name: string;
-  /** Script below the root, and its arguments, one command after the other. */
+  /** Commands to run in order: a script path relative to the root, then its arguments. */
   readonly commands: readonly (readonly string[])[];
   readonly hint: string;
 }
@@ -74,7 +74,7 @@ async function check(names: readonly string[]): Promise<boolean> {
   const unknown = names.find((name) => STEPS.every((step) => step.name !== name));
   if (unknown !== undefined) {
     const known = STEPS.map((step) => step.name).join(', ');
-    process.stderr.write(`no step is called ${unknown}; there are ${known}\n`);
+    process.stderr.write(`unknown step ${unknown}; expected one of ${known}\n`);
     return false;
   }
   let ok = true;

@@ -17,7 +17,7 @@ type Percentages = Readonly<Record<string, number>>;
 
 const MISSED_SHOWN = 30;
 
-/** A package whose tests leave too much out counts like a test that failed. */
+/** Insufficient coverage of a package counts as a failed test. */
 function failure(reason: string): Counts {
   return { passed: 0, failed: 1, failures: [reason] };
 }
@@ -54,7 +54,7 @@ async function runVitest(name: string, vitestArgs: readonly string[]): Promise<v
     child.on('close', resolve);
   });
   const run = readCounts(countsFile);
-  // Whatever else ended it with an error, the closing line must not say that nothing failed.
+  // If the run failed for another reason, the summary must still report a failure.
   const isTold = code === 0 || run.failed > 0;
   const untold = failure(`${name}: ended with exit code ${code}`);
   counts.push(isTold ? run : { ...untold, passed: run.passed });
@@ -89,7 +89,7 @@ function checkBranches(project: string, branches: Percentages, file: string): vo
     if (branchPercentage(report) >= required) continue;
     counts.push(failure(`branches of ${name} covered by ${project} alone: ${is}`));
     if (report.missed.length === 0) continue;
-    process.stdout.write(`${name} is below; among the branches no test takes:\n`);
+    process.stdout.write(`${name} is below the required coverage; uncovered branches include:\n`);
     for (const place of report.missed.slice(0, MISSED_SHOWN)) process.stdout.write(`  ${place}\n`);
   }
 }

@@ -8,8 +8,8 @@ import { storedBy } from './stored.js';
 const ASKING = { timeoutMs: 60_000 };
 
 /**
- * As a bug or a bad disk might: a node goes on with a state that no log led to. `from` and `to` are
- * texts of equal length in some value.
+ * Changes a node's stored state so that it diverges from the log. Replaces `from` in a value with
+ * `to`, which must have the same length.
  */
 export async function alterState(
   cluster: LocalCluster,

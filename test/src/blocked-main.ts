@@ -4,8 +4,8 @@ import { connect } from '@raftd/client';
 import type { BlockedTask } from './blocked.js';
 
 /**
- * A leader whose main thread stands still, in a process of its own: says its token, blocks for
- * `blockMs` (for good without it), and says on the very next line whether it still leads.
+ * A leader process that prints its token, blocks its main thread for `blockMs` (default: forever),
+ * then immediately prints whether it still leads.
  */
 const [endpoints = '', text = ''] = process.argv.slice(2);
 const task = JSON.parse(text) as BlockedTask;

@@ -9,19 +9,19 @@ export const BLOCKED_SCRIPT: string = fileURLToPath(
 export interface BlockedTask {
   readonly election: string;
   readonly ttlMs: number;
-  /** Who renews its lease. */
+  /** Which thread renews the lease. */
   readonly keepAlive: 'main' | 'worker';
   readonly blockedMaxMs: number;
-  /** How long its main thread stands still, ms; for good without it. */
+  /** How long the main thread blocks. Default: forever. */
   readonly blockMs?: number;
   readonly onStuck?: 'exit';
-  /** Blocks for good in this way, instead of in `Atomics.wait`. */
+  /** Blocks forever in this way, instead of in `Atomics.wait`. */
   readonly blockIn?: 'loop' | 'read' | 'write to stderr';
   /** Listens for this signal, as some clean-up libraries do. */
   readonly listensFor?: NodeJS.Signals | undefined;
 }
 
-/** A process that leads while its main thread stands still. */
+/** A leader process whose main thread blocks. */
 export class Blocked {
   readonly #process: ChildProcess;
   readonly token: bigint;
@@ -34,7 +34,7 @@ export class Blocked {
     this.end = once(child, 'exit').then(([code, signal]) => (signal ?? code) as string | number);
   }
 
-  /** Resolves once it leads, and blocks. */
+  /** Resolves once the process is elected and blocks. */
   static async start(
     endpoints: string,
     task: BlockedTask,
@@ -51,7 +51,7 @@ export class Blocked {
     return this.#process.pid ?? 0;
   }
 
-  /** What it finds of its grant in the very turn in which it goes on. */
+  /** The state of the grant that the process sees immediately after it unblocks. */
   async finding(): Promise<{ readonly held: boolean; readonly state: string }> {
     const [found] = (await once(this.#process, 'message')) as [{ held: boolean; state: string }];
     return found;

@@ -4,12 +4,12 @@ import type { LocalCluster } from '@raftd/scripts';
 
 const VALUES = 16;
 const VALUE = 'x'.repeat(65_536);
-/** Leaves the processor to those who are to be killed, ms. */
+/** Leaves CPU time for the nodes under test. */
 const PAUSE_MS = 10;
 
 /**
- * Writes the same 1 MiB of state again and again until it is stopped, so that with `PATIENT` every
- * node takes a snapshot every 16 writes. It stands whatever happens to the cluster meanwhile.
+ * Rewrites the same 1 MiB of state until stopped, ignoring cluster failures. With `PATIENT`, every
+ * node takes a snapshot every 16 writes.
  */
 export class Filling {
   readonly #ended: Promise<void>;

@@ -1,7 +1,7 @@
 import { connect } from '@raftd/client';
 import type { LocalCluster } from '@raftd/scripts';
 
-/** The node that leads now, other than those ruled out; asks until there is one. */
+/** Polls until a node that is not excluded is the leader, and returns it. */
 export async function leaderOf(
   cluster: LocalCluster,
   except: readonly string[] = [],

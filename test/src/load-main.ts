@@ -3,9 +3,8 @@ import { appendFileSync } from 'node:fs';
 import { connect, RaftdError } from '@raftd/client';
 
 /**
- * Writers for the real-process tests, in a process of their own. Each puts unconditionally to one
- * key, one put at a time, and notes every outcome on disk: `a KEY` acknowledged, `i KEY` unknown.
- * A put that was refused for certain is not noted: it must not have happened.
+ * A process with concurrent writers. Each writes one key, one put at a time, and logs the outcome
+ * to a file: `a KEY` if acknowledged, `i KEY` if unknown. Rejected puts are not logged.
  */
 const [endpoints, writers, outcomes] = process.argv.slice(2) as [string, string, string];
 const client = await connect(endpoints);

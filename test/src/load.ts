@@ -15,7 +15,7 @@ export interface KeyOutcome {
   readonly indeterminate: number;
 }
 
-/** Writers in a process of their own, running since `start` resolved. */
+/** Runs writers in a child process. */
 export class Load {
   readonly #process: ChildProcess;
   readonly #outcomes: string;
@@ -24,7 +24,7 @@ export class Load {
   private constructor(cluster: LocalCluster, writers: number) {
     this.#cluster = cluster;
     this.#outcomes = join(cluster.directory, `outcomes-${process.hrtime.bigint()}`);
-    // The test runner's own flags make node resolve sources; real processes run what is built.
+    // Omit the test runner's flags, so that the child loads the build instead of the sources.
     const args = [cluster.endpoints, String(writers), this.#outcomes];
     this.#process = fork(SCRIPT, args, { execArgv: [] });
   }
@@ -35,7 +35,7 @@ export class Load {
     return load;
   }
 
-  /** Acknowledged so far, all writers together. */
+  /** The total number of acknowledged writes. */
   acknowledged(): number {
     return readFileSync(this.#outcomes, 'latin1')
       .split('\n')
@@ -64,8 +64,8 @@ export class Load {
   }
 
   /**
-   * Exactly once, on every node: the version of a writer's key is the number of its puts that
-   * were acknowledged, plus at most those whose outcome stayed unknown.
+   * Checks exactly-once writes on every node: a key's version must equal its acknowledged puts,
+   * plus at most those with an unknown outcome.
    */
   async verify(outcomes: readonly KeyOutcome[]): Promise<readonly string[]> {
     const faults: string[] = [];
@@ -83,7 +83,7 @@ export class Load {
     return faults;
   }
 
-  /** Until the node has applied what the leader has committed by now. */
+  /** Waits until the node has applied the leader's current commit index. */
   async #caughtUp(id: string): Promise<void> {
     await using client = await connect(this.#cluster.endpoints);
     await client.put('load/barrier', id);

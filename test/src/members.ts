@@ -1,7 +1,7 @@
 import { type Client, connect } from '@raftd/client';
 import type { LocalCluster } from '@raftd/scripts';
 
-/** As patient as a busy machine needs, and with so little log that newcomers get a snapshot. */
+/** Long timeouts for a busy machine, and a small log so that new nodes need a snapshot. */
 export const PATIENT: readonly string[] = [
   '--heartbeat',
   '100ms',
@@ -13,7 +13,7 @@ export const PATIENT: readonly string[] = [
 
 const ASKING = { timeoutMs: 60_000 };
 
-/** Until exactly these nodes are members, all of them vote, and no change is under way. */
+/** Waits until exactly these nodes are members, all are voters, and no change is pending. */
 export async function untilVoters(client: Client, ids: readonly string[]): Promise<void> {
   for (;;) {
     const { members, settled } = await client.members.list(ASKING);
@@ -27,7 +27,7 @@ export async function untilVoters(client: Client, ids: readonly string[]): Promi
   }
 }
 
-/** So many new nodes join at once, catch up and vote. */
+/** Adds nodes concurrently and waits until they are voters. */
 export async function grow(cluster: LocalCluster, count: number): Promise<void> {
   const ids: string[] = [];
   for (let added = 0; added < count; added += 1) ids.push(await cluster.addNode());
@@ -36,11 +36,11 @@ export async function grow(cluster: LocalCluster, count: number): Promise<void> 
   await untilVoters(client, cluster.ids);
 }
 
-/** A member goes and ends by itself; its machine is no part of the cluster any more. */
+/** Removes a member and waits for it to exit. */
 export async function shrink(cluster: LocalCluster, client: Client, id: string): Promise<void> {
   const { exited } = cluster.node(id);
   await client.members.remove(id, ASKING);
   const { code } = await exited;
-  if (code !== 13) throw new Error(`${id} ended with ${code}: ${cluster.node(id).stderr}`);
+  if (code !== 13) throw new Error(`${id} exited with ${code}: ${cluster.node(id).stderr}`);
   cluster.forgetNode(id);
 }

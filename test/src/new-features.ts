@@ -1,8 +1,8 @@
 import { RaftdError } from '@raftd/client';
 
 /**
- * Asks until the cluster can do it: what came with a new version a leader refuses until it has
- * heard from every member that they know it, which is a moment after it leads.
+ * Retries until a feature is available. A new leader rejects newer commands until every member has
+ * reported support for them.
  */
 export async function onceAllKnowIt<T>(ask: () => Promise<T>): Promise<T> {
   for (;;) {

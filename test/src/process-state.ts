@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** Whether a process can still do anything: not gone, not a zombie. */
+/** Whether the process exists and is not a zombie. */
 export function isRunning(pid: number): boolean {
   const [state] = statOf(pid);
   return state !== undefined && state !== 'Z' && state !== 'X';

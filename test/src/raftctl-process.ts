@@ -3,15 +3,15 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-/** A `raftctl` that goes on, and what it or its command prints, line by line. */
+/** A running `raftctl`, with line-by-line access to its output and that of its command. */
 export interface RaftctlProcess {
   readonly process: ChildProcess;
-  /** Undefined at the end: neither it nor its command can print any more. */
+  /** Returns undefined at the end of the output. */
   next(): Promise<string | undefined>;
   readonly exit: Promise<number | null>;
 }
 
-/** `node`: the program that runs it. */
+/** `node` is the Node.js executable to use. */
 export function startRaftctl(
   endpoints: string,
   args: readonly string[],

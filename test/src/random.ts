@@ -1,4 +1,4 @@
-/** Choices of a test, all from one seed. Processes are never as exact, but the plan is the same. */
+/** Seeded random choices. A seed repeats a test's plan, but not the timing of its processes. */
 export class Random {
   #state: number;
 
@@ -15,7 +15,7 @@ export class Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** A whole number from 0 on, less than `end`. */
+  /** An integer in [0, end). */
   below(end: number): number {
     return Math.floor(this.next() * end);
   }

@@ -13,7 +13,7 @@ export interface RunOptions {
   readonly input?: string;
 }
 
-/** Runs one of our own commands to its end, as a user's shell would. */
+/** Runs a raftd program and waits for it to exit. */
 export function run(
   command: 'raftd' | 'raftctl',
   args: readonly string[],

@@ -7,7 +7,7 @@ import { onceAllKnowIt } from './new-features.js';
 import { type RaftctlProcess, startRaftctl } from './raftctl-process.js';
 import { type Ran, run } from './run.js';
 
-/** One cluster of three nodes for all tests of a file, from before the first to after the last. */
+/** A three-node cluster that all tests of a file share. */
 export class SharedCluster {
   #cluster: LocalCluster | undefined;
   #client: Client | undefined;
@@ -18,7 +18,7 @@ export class SharedCluster {
       await leaderOf(this.#cluster);
       const client = await connect(this.#cluster.endpoints);
       this.#client = client;
-      // A grace is among the newest: with it, tests can ask for anything.
+      // A lease with a grace period succeeds only once the leader has raised the feature level.
       const lease = await onceAllKnowIt(() => client.lease({ graceMs: 1_000 }));
       await lease.revoke();
     });
@@ -36,18 +36,18 @@ export class SharedCluster {
     return started(this.#client);
   }
 
-  /** To its end. */
+  /** Runs raftctl and waits for it to exit. */
   raftctl(args: readonly string[]): Promise<Ran> {
     return run('raftctl', ['--endpoints', this.cluster.endpoints, ...args]);
   }
 
-  /** And lets it go on. */
+  /** Starts raftctl without waiting for it. */
   startRaftctl(args: readonly string[]): RaftctlProcess {
     return startRaftctl(this.cluster.endpoints, args);
   }
 }
 
 function started<T>(part: T | undefined): T {
-  if (part === undefined) throw new Error('the cluster runs inside of tests only');
+  if (part === undefined) throw new Error('the cluster is available only inside tests');
   return part;
 }

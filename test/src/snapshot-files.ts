@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What the names in a data directory tell about its snapshots. */
+/** The snapshots in a data directory, according to the file names. */
 export interface SnapshotFiles {
-  /** One of the node's own state is being written. */
+  /** A local snapshot is being written. */
   readonly making: boolean;
-  /** One is on its way from another node. */
+  /** A snapshot is being downloaded. */
   readonly receiving: boolean;
-  /** Entries that the finished ones stand for. More than one: the log has yet to begin anew. */
+  /** The indexes of finished snapshots. There may be several until the log is compacted. */
   readonly finished: readonly number[];
 }
 
@@ -24,7 +24,7 @@ function namesIn(directory: string): readonly string[] {
   try {
     return readdirSync(directory);
   } catch {
-    // A new node has yet to make it.
+    // A new node has not created the directory yet.
     return [];
   }
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@raftd/raft';
 import { type LoadedStore, openLevelStorage } from '@raftd/storage';
 
-/** What a node that has ended left on its disk. */
+/** Loads the data directory of a stopped node. */
 export async function storedBy(id: string, directory: string): Promise<LoadedStore> {
   const incarnation = (): string => {
     throw new Error(`${directory} holds nothing`);

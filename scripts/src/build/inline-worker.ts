@@ -14,7 +14,8 @@ export async function inlineWorker(root: string): Promise<void> {
     absWorkingDir: root,
     entryPoints: ['packages/client/dist/keep-alive-thread/worker-main.js'],
     write: false,
-    // The thread starts no thread. Without this, each build would embed the previous one.
+    // The worker starts no worker of its own. Without this, each build would embed the previous
+    // one.
     external: [...OPTIONAL_ADDONS, './worker-source.js'],
     metafile: true,
     banner: { js: "'use strict';" },

@@ -58,7 +58,7 @@ export function derivedFields(packages: Packages): Record<string, unknown> {
     dependencies: objectOf(dependencies),
     optionalDependencies: objectOf(thirdParty(packages, 'optionalDependencies')),
     peerDependencies: objectOf(peers),
-    // A peer is needed by one subpath only, so no user must be made to install it.
+    // Each peer dependency is needed by only one subpath, so all are optional.
     peerDependenciesMeta: objectOf(peers.map(([name]) => [name, { optional: true }])),
   };
 }

@@ -18,13 +18,13 @@ export interface ClusterOptions {
   readonly secure?: boolean;
   /** Further `raftd` flags for every node. */
   readonly flags?: readonly string[];
-  /** Where the data directories go; a temporary directory, removed at the end, otherwise. */
+  /** The parent of the data directories. Default: a temporary directory that `stop` removes. */
   readonly directory?: string;
-  /** Fixed ports of 127.0.0.1; allocated otherwise, and again when one turns out to be taken. */
+  /** Loopback ports. By default, free ports are chosen, with a retry if one is taken. */
   readonly ports?: readonly number[];
-  /** Put before each node's command line. */
+  /** A prefix for each node's command line. */
   readonly wrapper?: (id: string) => readonly string[];
-  /** The `raftd` script of a node, asked at each start. Default: this checkout's. */
+  /** Returns a node's `raftd` script at each start. Default: this checkout's. */
   readonly bin?: (id: string) => string;
 }
 
@@ -54,9 +54,9 @@ export class LocalCluster {
   readonly #temporary: boolean;
   readonly #options: ClusterOptions;
   readonly #addresses = new Map<string, string>();
-  /** Those that formed the cluster, as `--peers` names them. */
+  /** The initial members, as listed in `--peers`. */
   readonly #peers: string;
-  /** Of nodes that joined it: what they are started with instead of `--peers`. */
+  /** For nodes that joined later, the flags that replace `--peers`. */
   readonly #joined = new Map<string, readonly string[]>();
   readonly #nodes = new Map<string, NodeProcess>();
 
@@ -112,7 +112,7 @@ export class LocalCluster {
     return [...place, ...tls, '--log-level', 'warn', ...(this.#options.flags ?? [])];
   }
 
-  /** A node more, with an address and nothing else yet: `startNode` lets it join. */
+  /** Allocates an address for a new node. `startNode` then makes it join. */
   async addNode(): Promise<string> {
     const id = `n${Math.max(...this.ids.map((name) => Number(name.slice(1)))) + 1}`;
     const [port] = await allocatePorts(1);
@@ -123,7 +123,7 @@ export class LocalCluster {
     return id;
   }
 
-  /** It is no part of this cluster any more, and must have ended. */
+  /** Stops tracking a node, which must have exited. */
   forgetNode(id: string): void {
     if (this.#nodes.get(id)?.running === true) throw new Error(`${id} is still running`);
     this.#addresses.delete(id);
@@ -140,7 +140,7 @@ export class LocalCluster {
     await client.auth.enable({ timeoutMs: 60_000 });
   }
 
-  /** Starts a node that is not running on its own data directory; `flags` for this start only. */
+  /** Starts a stopped node on its data directory. `flags` apply to this start only. */
   async startNode(id: string, flags: readonly string[] = []): Promise<NodeProcess> {
     const running = this.#nodes.get(id);
     if (running?.running === true) throw new Error(`${id} is running already`);
@@ -168,7 +168,7 @@ export class LocalCluster {
     await Promise.all([...this.#nodes.values()].map((node) => node.exited));
   }
 
-  /** Ends every node (also a frozen one) and removes a temporary directory. */
+  /** Stops all nodes, including frozen ones, and removes the directory if it is temporary. */
   async stop(): Promise<void> {
     for (const node of this.#nodes.values()) {
       node.kill('SIGCONT');

@@ -24,7 +24,7 @@ export interface NodeOptions {
   readonly bin?: string | undefined;
 }
 
-/** One real `raftd` process; `kill -9`, SIGSTOP and restart are the operating system's own. */
+/** A `raftd` child process. */
 export class NodeProcess {
   readonly options: NodeOptions;
   readonly exited: Promise<Exit>;
@@ -43,7 +43,7 @@ export class NodeProcess {
     this.#wrapped = wrapper.length > 0;
     this.#child = spawn(command, [...before, ...args], {
       stdio: ['ignore', 'pipe', 'pipe'],
-      // A wrapper that holds signals back: they go to the whole group, the node included.
+      // A wrapper may not forward signals, so they are sent to the whole process group.
       detached: this.#wrapped,
     });
     this.#child.stdout?.on('data', (bytes: Buffer) => {
@@ -71,7 +71,7 @@ export class NodeProcess {
     return this.#exit === undefined;
   }
 
-  /** What it logged, the last 64 KiB. */
+  /** The last 64 KiB of its log. */
   get stderr(): string {
     return this.#stderr;
   }
@@ -94,7 +94,7 @@ export class NodeProcess {
   }
 }
 
-/** Without effect, like `ChildProcess.kill`, on one that has ended and not been told of yet. */
+/** Like `ChildProcess.kill`, does nothing if the process has already exited. */
 function killGroup(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(-pid, signal);
@@ -103,14 +103,14 @@ function killGroup(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** A node ended before it was ready. */
+/** A node exited before it was ready. */
 export class NodeExited extends Error {
   readonly exit: Exit;
-  /** Its last line, which says why. */
+  /** The last line of its log. */
   readonly reason: string;
 
   constructor(id: string, exit: Exit, stderr: string) {
-    super(`${id} ended with ${exit.code ?? exit.signal} before it was ready:\n${stderr}`);
+    super(`${id} exited with ${exit.code ?? exit.signal} before it was ready:\n${stderr}`);
     this.exit = exit;
     this.reason = stderr.trimEnd().split('\n').at(-1) ?? '';
   }

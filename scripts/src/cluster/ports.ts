@@ -8,9 +8,8 @@ const given = new Set<number>();
 let next = FIRST_PORT + ((process.pid * 37) % (LAST_PORT - FIRST_PORT));
 
 /**
- * `count` ports of 127.0.0.1 that nobody listens on now and that this process has not handed out
- * before. Another process may still take one before it is used: whoever binds must retry with
- * fresh ones (see `startCluster`).
+ * Returns `count` free loopback ports that this process has not allocated before. Another process
+ * may take one first, so callers must retry with new ports (see `startCluster`).
  */
 export async function allocatePorts(count: number): Promise<number[]> {
   const ports: number[] = [];

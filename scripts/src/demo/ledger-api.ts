@@ -8,7 +8,6 @@ export interface Charge {
 }
 
 export interface LedgerSummary {
-  /** Rows. */
   readonly charges: number;
   /** Customers charged more than once. */
   readonly doubleCharges: number;

@@ -9,7 +9,7 @@ interface Range {
   readonly end?: Partial<Position>;
 }
 
-/** One file of an istanbul `coverage-final.json`, as far as branches go. */
+/** The branch data of one file in istanbul's `coverage-final.json`. */
 export interface FileCoverage {
   readonly path: string;
   readonly branchMap: Readonly<
@@ -51,7 +51,7 @@ export function reportBranches(
   return { package: packageName, covered, total: covered + missed.length, missed };
 }
 
-/** Percentage with two digits, rounded down. Without branches nothing was measured: 0. */
+/** The percentage, rounded down to two decimals, or 0 if there are no branches. */
 export function branchPercentage(report: BranchReport): number {
   if (report.total === 0) return 0;
   return Math.floor((report.covered / report.total) * 10_000) / 100;

@@ -5,18 +5,18 @@ export interface Counts {
   readonly passed: number;
   /** Failed tests, files that could not be loaded, and errors outside any test. */
   readonly failed: number;
-  /** A line for each: who sees only the end of a long output sees what to look for. */
+  /** One line per failure, printed at the end of the output. */
   readonly failures: readonly string[];
 }
 
-/** Begins the line of a failure, so that others can pick them out of an output. */
+/** The prefix of failure lines, which lets scripts find them. */
 const FAILURE_MARK = '✗';
 const FAILURE_CHARS_MAX = 400;
 
-/** Names the file that a vitest run leaves its counts in; vitest.config.ts reads it. */
+/** The variable that names the output file for the counts. vitest.config.ts reads it. */
 export const COUNTS_VARIABLE = 'RAFTD_TEST_COUNTS';
 
-/** A vitest reporter that only counts, beside the one that people read. */
+/** A vitest reporter that counts results. It runs in addition to the normal reporter. */
 export class CountingReporter implements Reporter {
   readonly #file: string;
 
@@ -41,7 +41,7 @@ function countTests(
     const failed = [...module.children.allTests('failed')];
     passed += [...module.children.allTests('passed')].length;
     failures.push(...failed.map(describeTest));
-    // A file that fails outside its tests (import, describe, hook) must not count as nothing.
+    // An error in an import, `describe` or hook counts as a failure.
     if (module.ok() || failed.length > 0) continue;
     failures.push(describeFailure(module.relativeModuleId, module.errors()[0]));
   }
@@ -63,16 +63,16 @@ function describeFailure(where: string, error: { readonly message: string } | un
 const FAILED_WHOLE: Counts = {
   passed: 0,
   failed: 1,
-  failures: ['a run of tests ended before its end'],
+  failures: ['a test run exited before it finished'],
 };
 
-/** What the run counted. A run that ended without counting (it was killed) is one failure. */
+/** Reads a run's counts. A run that wrote none, such as a killed one, counts as one failure. */
 export function readCounts(file: string): Counts {
   if (!existsSync(file)) return FAILED_WHOLE;
   return JSON.parse(readFileSync(file, 'utf8')) as Counts;
 }
 
-/** What failed, a line each, then the closing line alone on its own, for people and for CI. */
+/** Formats one line per failure, then the summary line that CI reads. */
 export function describeCounts(runs: readonly Counts[]): string {
   const passed = runs.reduce((sum, run) => sum + run.passed, 0);
   const failed = runs.reduce((sum, run) => sum + run.failed, 0);

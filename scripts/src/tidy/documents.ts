@@ -40,7 +40,7 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
   const codes = new Set(tree.sources.filter(isErrorSource).flatMap(codesOf));
   const missing = [...codes].filter((code) => !page.includes(`\`${code}\``));
   if (missing.length === 0) return [];
-  const message = `the error table lacks ${missing.join(', ')}: say class, meaning, what to do`;
+  const message = `the error table lacks ${missing.join(', ')}: add class, meaning and remedy`;
   return [{ path: ERROR_PAGE, line: 1, message }];
 }
 

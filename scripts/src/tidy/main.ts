@@ -24,7 +24,7 @@ function readTree(): Tree {
   const texts: Record<string, string> = {};
   for (const path of output.split('\0')) {
     const file = join(root, path);
-    // Tracked, but deleted on disk and not committed yet: nothing to read.
+    // Skip tracked files that were deleted from the working tree.
     if (path !== '' && existsSync(file)) texts[path] = readFileSync(file, 'utf8');
   }
   return treeOf(texts);

@@ -3,7 +3,7 @@ import ts from 'typescript';
 /** A place that breaks a rule, and what to do instead. */
 export interface Finding {
   readonly path: string;
-  /** From 1. */
+  /** One-based. */
   readonly line: number;
   readonly message: string;
 }
@@ -21,7 +21,7 @@ export interface TidyFile {
 /** A TypeScript file, parsed. */
 export interface SourceFile extends TidyFile {
   readonly ast: ts.SourceFile;
-  /** Where it belongs; root files (configurations) belong to no workspace. */
+  /** Undefined for configuration files in the root. */
   readonly workspace: Workspace | undefined;
   /** True below the workspace's `src`. */
   readonly inSource: boolean;
@@ -49,10 +49,10 @@ export interface Tree {
 }
 
 const SCOPE = '@raftd/';
-/** As in pnpm-workspace.yaml: a manifest further down belongs to no workspace of its own. */
+/** Matches pnpm-workspace.yaml. More deeply nested manifests are not workspaces. */
 const WORKSPACE_MANIFEST = /^(packages\/)?[^/]+\/package\.json$/;
 
-/** Builds the tree that the rules look at, from texts by path. */
+/** Builds the rules' input from file contents by path. */
 export function treeOf(texts: Readonly<Record<string, string>>): Tree {
   const files = Object.entries(texts).map(([path, text]) => ({
     path,
@@ -69,7 +69,7 @@ export function treeOf(texts: Readonly<Record<string, string>>): Tree {
   return { files, sources, workspaces, root };
 }
 
-/** The file itself and everything in it, parents before children. */
+/** Yields all syntax nodes of the file, parents first. */
 export function* nodesOf(node: ts.Node): Generator<ts.Node, void> {
   yield node;
   const children: ts.Node[] = [];

@@ -5,7 +5,7 @@ interface Word {
   readonly message: string;
 }
 
-// Split or escaped, so that this file does not hold what it looks for.
+// The patterns are split or escaped, so that they do not match this file.
 const WORDS: readonly Word[] = [
   {
     pattern: new RegExp(`\\b(${['TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX'].join('|')})\\b`),
@@ -43,7 +43,7 @@ const IGNORE = /[/*]\s*(v8|c8|istanbul) ignore\b/;
 const NEVER_ARM =
   /^\s*(default:\s*\{?|case [^:]+:|\}?\s*else)?\s*((return|throw) )?(assertNever\(.*)?$/;
 
-/** A branch may be left out of the coverage only where the compiler proves that none gets there. */
+/** Only branches that the compiler proves unreachable may be excluded from coverage. */
 export function checkCoverageIgnores(tree: Tree): readonly Finding[] {
   return tree.sources.flatMap((file) =>
     file.lines.flatMap((line, index) => {
@@ -52,7 +52,7 @@ export function checkCoverageIgnores(tree: Tree): readonly Finding[] {
       const next = arm.includes('assertNever(') ? [arm] : [arm, body];
       const proven = next.every((it) => NEVER_ARM.test(it)) && next.join().includes('assertNever(');
       if (proven && line.includes('v8 ignore next')) return [];
-      const message = 'write the test: only an assertNever arm is left out, and that by itself';
+      const message = 'add a test: only a single assertNever branch may be excluded from coverage';
       return [{ path: file.path, line: index + 1, message }];
     }),
   );

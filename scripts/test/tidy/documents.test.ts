@@ -40,7 +40,7 @@ test('every error code stands in the table of the protocol page', () => {
   };
   expect(messages(checkErrorCodes, files)).toEqual([
     'packages/protocol/README.md:1 the error table lacks NOT_LEADER, OVERLOADED: ' +
-      'say class, meaning, what to do',
+      'add class, meaning and remedy',
   ]);
 });
 

@@ -44,6 +44,6 @@ test.each([
   `/* istanbul ${'ignore'} next */\ndefault:\n  return assertNever(message);`,
 ])('nothing else may: %j', (text) => {
   expect(messages(checkCoverageIgnores, { [path]: text })).toEqual([
-    `${path}:1 write the test: only an assertNever arm is left out, and that by itself`,
+    `${path}:1 add a test: only a single assertNever branch may be excluded from coverage`,
   ]);
 });

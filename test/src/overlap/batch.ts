@@ -12,16 +12,16 @@ import { Witness } from './witness.js';
 
 export interface BatchOptions {
   readonly fault: FaultName;
-  /** So many at once; one worker leads them all, another stands behind it. */
+  /** The number of concurrent elections. One worker leads all of them, and another waits. */
   readonly elections: number;
   readonly random: Random;
-  /** Planted fault: the one that is struck believes for ever that it leads. */
+  /** Planted bug: the old leader never notices that it lost leadership. */
   readonly isBlind?: boolean;
-  /** Of the leases; default: none. */
+  /** The leases' grace period. Default: none. */
   readonly graceMs?: number;
 }
 
-/** Of the leases, so that they do not all end at once. */
+/** Different TTLs, so that the leases do not all expire at once. */
 const TTLS_MS = [2_500, 3_000, 3_500, 4_000];
 const STRIKE_MS = { min: 2_000, max: 4_500 };
 const AWAKE_MS_MAX = 1_000;
@@ -30,8 +30,8 @@ const REFUSED_WITHIN_MS = 30_000;
 let batches = 0;
 
 /**
- * Strikes the worker that leads until another has followed it everywhere. How long a strike lasts
- * is drawn around the end of the leases: the worst moment to wake up is the one at which they pass.
+ * Injects a fault into the leading worker and waits for a successor in every election. The fault
+ * ends near the lease expiry, when an overlap is most likely.
  */
 export async function strikeLeader(
   cluster: LocalCluster,
@@ -70,7 +70,7 @@ async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await pause(20);
 }
 
-/** Until this candidate stands in each, or leads it already where the machine was too slow. */
+/** Waits until this candidate is queued in each election or, on a slow machine, already leads. */
 async function inLine(client: Client, name: string, elections: readonly string[]): Promise<void> {
   for (const election of elections) {
     for (let isThere = false; !isThere; await pause(20)) {

@@ -6,15 +6,14 @@ import type { Hold, Refusal } from './evidence.js';
 import type { Answer, Order } from './orders.js';
 
 /**
- * A worker that stands in elections, in a process of its own. All the time it notes whether
- * `assertHeld()` passes; beside that it writes with its token and never looks, like one that had
- * looked just before it was frozen.
+ * A worker process that campaigns and continuously records whether `assertHeld()` passes. It also
+ * writes with its token without checking, like a worker that was frozen just after its check.
  */
 const [endpoints, worker, faith] = process.argv.slice(2) as [string, string, string];
 const LOOK_MS = 1;
 const WRITE_PAUSE_MS = 50;
 const WRITE_TIMEOUT_MS = 60_000;
-/** It does not take the first no for an answer. */
+/** The worker keeps writing until this many writes are refused. */
 const REFUSALS = 3;
 
 type Stand = Extract<Order, { readonly type: 'stand' }>;
@@ -28,7 +27,7 @@ const writers: Promise<void>[] = [];
 let isStopping = false;
 
 function believes(leadership: Leadership): boolean {
-  // Planted, to see that the measurement notices: once elected, always in office.
+  // A planted bug that the test must detect: the worker ignores the loss of leadership.
   if (faith === 'blind') return true;
   try {
     leadership.assertHeld();
@@ -38,7 +37,7 @@ function believes(leadership: Leadership): boolean {
   }
 }
 
-/** The moment is taken first: a stop right after the pass must not look like a later pass. */
+/** Read the time first, so that a freeze after the check cannot make the check appear later. */
 function look(): void {
   for (const one of led) {
     const nowNs = process.hrtime.bigint();
@@ -69,7 +68,7 @@ async function write({ election, token }: Leadership): Promise<void> {
 }
 
 async function stand({ election, ttlMs, graceMs }: Stand): Promise<void> {
-  // The policy that lets `assertHeld()` pass longest: up to the deadline, also in doubt.
+  // With this policy, `assertHeld()` passes until the deadline even if renewals fail.
   const onSuspect = 'continue-fenced';
   const options = { candidate: worker, ttlMs, graceMs, onSuspect } as const;
   const leadership = await win(election, options);
@@ -78,7 +77,7 @@ async function stand({ election, ttlMs, graceMs }: Stand): Promise<void> {
   writers.push(write(leadership));
 }
 
-/** A short lease may end before a busy machine gets to its grant: then it stands anew. */
+/** Campaigns again if a short lease expires before the grant arrives. */
 async function win(election: string, options: CampaignOptions): Promise<Leadership> {
   for (;;) {
     try {
@@ -89,7 +88,7 @@ async function win(election: string, options: CampaignOptions): Promise<Leadersh
   }
 }
 
-/** Nothing else runs meanwhile: no renewal, no timer. It looks all the same. */
+/** Blocks renewals and timers, but keeps calling `assertHeld()`. */
 function block(ms: number): Answer {
   const nothing = new Int32Array(new SharedArrayBuffer(4));
   const endNs = process.hrtime.bigint() + BigInt(Math.round(ms * 1e6));
@@ -118,7 +117,7 @@ process.on('message', (order: Order) => {
     void report(order.patienceMs).then(answer);
   }
 });
-// Whoever started it is gone.
+// The parent process has exited.
 process.once('disconnect', () => process.exit());
 setInterval(look, LOOK_MS);
 answer({ type: 'ready' });

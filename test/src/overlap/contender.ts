@@ -12,15 +12,15 @@ const MACHINE: string = new URL('../../dist/overlap/machine.js', import.meta.url
 export interface ContenderOptions {
   readonly name: string;
   readonly endpoints: string;
-  /** HOST:PORT of a node → the port of 127.0.0.1 that is dialled instead. */
+  /** Maps a node's HOST:PORT to the loopback port to dial instead. */
   readonly routes?: Readonly<Record<string, number>>;
-  /** Planted fault: believes for ever that it leads. */
+  /** Planted bug: the worker never notices that it lost leadership. */
   readonly isBlind?: boolean;
 }
 
 type AnswerOf<T extends Answer['type']> = Extract<Answer, { readonly type: T }>;
 
-/** A worker in a process of its own that stands in elections and notes when it holds them. */
+/** A worker process that campaigns in elections and records when it holds them. */
 export class Contender {
   readonly #process: ChildProcess;
 
@@ -46,19 +46,19 @@ export class Contender {
     this.#process.kill(signal);
   }
 
-  /** Resolves once its event loop runs again, with the moment from which it did. */
+  /** Blocks the worker's event loop. Resolves with the time at which it resumed. */
   async block(ms: number): Promise<bigint> {
     this.#tell({ type: 'block', ms });
     return (await this.#next('unblocked')).atNs;
   }
 
-  /** Resolves once it is certain to happen, also if the process should be frozen by then. */
+  /** Resolves once the clock step is scheduled. It happens even if the process is frozen. */
   async stepClock(atNs: bigint, byMs: number): Promise<void> {
     this.#tell({ type: 'step-clock', atNs, byMs });
     await this.#next('clock-set');
   }
 
-  /** Once all its writes have been refused, or after `patienceMs`. */
+  /** Reports once all the worker's writes are refused, or after `patienceMs`. */
   async report(patienceMs: number): Promise<AnswerOf<'report'>> {
     this.#tell({ type: 'report', patienceMs });
     return this.#next('report');
@@ -75,7 +75,8 @@ export class Contender {
 
   #next<T extends Answer['type']>(type: T): Promise<AnswerOf<T>> {
     return new Promise((resolve, reject) => {
-      const onExit = (code: number | null): void => reject(new Error(`it ended with ${code}`));
+      const onExit = (code: number | null): void =>
+        reject(new Error(`the worker exited with ${code}`));
       const onMessage = (answer: Answer): void => {
         if (answer.type !== type) return;
         this.#process.off('message', onMessage).off('exit', onExit);

@@ -1,9 +1,9 @@
-/** `assertHeld()` passed whenever this worker asked, from one of these moments to the other. */
+/** An interval in which every `assertHeld()` call of this worker passed. */
 export interface Hold {
   readonly worker: string;
   readonly election: string;
   readonly token: bigint;
-  /** As all moments here: by the monotonic clock of the host, which all its processes share. */
+  /** All times use the host's monotonic clock, which its processes share. */
   readonly firstNs: bigint;
   readonly lastNs: bigint;
 }
@@ -15,7 +15,7 @@ export interface Refusal {
   readonly startedNs: bigint;
 }
 
-/** A grant, or a guarded write that was accepted, at its place in the order of the cluster. */
+/** A grant or an accepted guarded write, with its position in commit order. */
 export interface Committed {
   readonly type: 'grant' | 'write';
   readonly election: string;
@@ -23,7 +23,7 @@ export interface Committed {
   readonly revision: number;
 }
 
-/** One fault done to the worker that led. */
+/** A fault injected into the leading worker. */
 export interface Strike {
   readonly startNs: bigint;
   readonly endNs: bigint;
@@ -36,23 +36,23 @@ export interface Evidence {
   readonly strikes: readonly Strike[];
 }
 
-/** What happened to one election whose leader was struck. */
+/** The outcome of one election after its leader's fault. */
 export interface HandOver {
-  /** Longest time for which two workers held it at once; 0: never. */
+  /** The longest time for which two workers held the election, or 0. */
   readonly overlapNs: bigint;
-  /** From the last pass of the old leader to the first of the new one; negative: they overlap. */
+  /** From the old leader's last successful check to the new one's first. Negative on overlap. */
   readonly gapNs: bigint;
   readonly staleAccepted: number;
   readonly staleRefused: number;
-  /** From the strike to the successor's first pass of `assertHeld()`; 0 where none led to it. */
+  /** From the fault to the successor's first successful check, or 0 if no fault preceded it. */
   readonly tookMs: number;
-  /** The old leader wrote after the strike was over, and was refused: less proves nothing. */
+  /** Whether the old leader wrote after the fault and was refused. Only such trials count. */
   readonly counts: boolean;
 }
 
 /**
- * The longest time for which two workers held one election. Both ends of a hold belong to it: where
- * somebody passed only once, that moment counts as a nanosecond.
+ * The longest time for which two workers held one election. Intervals include both ends, so a
+ * single successful check counts as one nanosecond.
  */
 export function longestOverlapNs(holds: readonly Hold[]): bigint {
   let longestNs = 0n;
@@ -78,7 +78,7 @@ export function staleWrites(committed: readonly Committed[]): readonly Committed
   });
 }
 
-/** Undefined: nobody succeeded the first leader. */
+/** Returns undefined if the first leader had no successor. */
 export function handOverOf(election: string, evidence: Evidence): HandOver | undefined {
   const isHere = (one: { readonly election: string }): boolean => one.election === election;
   const holds = evidence.holds.filter(isHere).toSorted((one, other) => {

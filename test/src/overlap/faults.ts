@@ -5,7 +5,7 @@ import type { Contender } from './contender.js';
 import type { Strike } from './evidence.js';
 import type { Uplink } from './uplink.js';
 
-/** Whom a fault is done to, and for how long. */
+/** The target and duration of a fault. */
 export interface Victim {
   readonly contender: Contender;
   readonly uplink: Uplink;
@@ -19,7 +19,7 @@ const HOUR_MS = 3_600_000;
 
 const nowNs = (): bigint => process.hrtime.bigint();
 
-/** Each resolves when it is over. The end is taken before it, so that what comes after is after. */
+/** Each resolves when the fault is over. Its end time is read before the worker can resume. */
 export const FAULTS: Readonly<Record<FaultName, (victim: Victim) => Promise<Strike>>> = {
   frozen: async ({ contender, lastsMs }: Victim): Promise<Strike> => {
     const startNs = nowNs();
@@ -46,7 +46,7 @@ export const FAULTS: Readonly<Record<FaultName, (victim: Victim) => Promise<Stri
     return { startNs, endNs };
   },
 
-  /** The nodes see its connections end at once; it hears nothing any more, not even that. */
+  /** The nodes see the connections close, but the worker receives nothing. */
   dropped: async ({ uplink, lastsMs }: Victim): Promise<Strike> => {
     const startNs = nowNs();
     uplink.drop();
@@ -56,7 +56,10 @@ export const FAULTS: Readonly<Record<FaultName, (victim: Victim) => Promise<Stri
     return { startNs, endNs };
   },
 
-  /** Ahead while it runs; or while it is frozen, ahead or back: that must hide no frozen time. */
+  /**
+   * Steps the clock forward while running, or either way while frozen, which must not hide the
+   * freeze.
+   */
   'clock stepped': async (victim: Victim): Promise<Strike> => {
     const { contender, random, lastsMs } = victim;
     const kind = random.pick(['ahead', 'frozen, ahead', 'frozen, back'] as const);

@@ -3,8 +3,8 @@ import net from 'node:net';
 import type { Answer, Order } from './orders.js';
 
 /**
- * The machine under a worker, as far as tests move it: its wall clock, and its way to the cluster.
- * Loaded before the worker, which is the library as it ships and knows nothing of it.
+ * Preloaded into a worker, so that tests can change its wall clock and network routes without
+ * modifying the client library.
  */
 const routes = JSON.parse(process.env['RAFTD_TEST_ROUTES'] ?? '{}') as Record<string, number>;
 const connect = net.connect as (options: net.TcpNetConnectOpts) => net.Socket;

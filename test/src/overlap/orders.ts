@@ -1,6 +1,6 @@
 import type { Hold, Refusal } from './evidence.js';
 
-/** What a test tells a worker, or the machine under it. */
+/** A message from the test to a worker or to its preloaded machine.ts. */
 export type Order =
   | {
       readonly type: 'stand';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 
-/** What no longer arrives: all, or only what one side sends. */
+/** The direction in which traffic is blocked. */
 export type Cut = 'both-ways' | 'requests' | 'replies';
 
 interface Pair {
@@ -10,8 +10,8 @@ interface Pair {
 }
 
 /**
- * The network between one worker and one node. Cut, it keeps connections open and carries nothing;
- * healed, it delivers what was sent meanwhile, as TCP does after a partition.
+ * A proxy between one worker and one node. While cut, it keeps connections open and buffers data.
+ * When healed, it delivers that data, as TCP does after a partition.
  */
 export class TcpProxy {
   readonly #server: Server;
@@ -42,7 +42,7 @@ export class TcpProxy {
     for (const pair of this.#pairs) this.#hold(pair);
   }
 
-  /** Cut both ways, and the node's ends are closed: the other side hears of it after the heal. */
+  /** Blocks both directions and closes the node's side. The worker sees the close after healing. */
   drop(): void {
     this.cut('both-ways');
     for (const { far } of this.#pairs) far.destroy();
@@ -87,7 +87,7 @@ export class TcpProxy {
     if (this.#cut !== 'requests') far.pause();
   }
 
-  /** That the other side is gone is news as well. */
+  /** A close is delayed by a partition, just like data. */
   #afterCut(end: () => void): void {
     if (this.#cut === undefined) end();
     else this.#ends.push(end);

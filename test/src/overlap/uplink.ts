@@ -1,8 +1,8 @@
 import { type Cut, TcpProxy } from './tcp-proxy.js';
 
-/** One worker's own way to every node of a cluster: a test can cut it, and nobody else's. */
+/** One worker's proxies to all nodes, so that a test can partition only that worker. */
 export class Uplink {
-  /** HOST:PORT of a node → the port of 127.0.0.1 that leads there. */
+  /** Maps a node's HOST:PORT to its proxy's loopback port. */
   readonly routes: Readonly<Record<string, number>>;
   readonly #proxies: readonly TcpProxy[];
 

@@ -4,7 +4,7 @@ import type { Client } from '@raftd/client';
 
 import type { Committed } from './evidence.js';
 
-/** Sees every grant and every write of some elections, each at its place in the cluster's order. */
+/** Records the grants and writes of a batch of elections in commit order. */
 export class Witness {
   readonly committed: Committed[] = [];
   readonly #client: Client;
@@ -24,13 +24,13 @@ export class Witness {
     ]);
   }
 
-  /** How many have led it so far. */
+  /** The number of leaders that the election has had. */
   leadersOf(election: string): number {
     const isIts = (one: Committed): boolean => one.type === 'grant' && one.election === election;
     return new Set(this.committed.filter(isIts).map(({ token }) => token)).size;
   }
 
-  /** Until it has seen whatever was written before this call. */
+  /** Waits until all writes before this call are recorded. */
   async catchUp(): Promise<void> {
     await this.#client.put(`${this.#batch}/`, 'end');
     while (!this.#isAtEnd) await new Promise((resolve) => setTimeout(resolve, 20));
