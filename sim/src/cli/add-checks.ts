@@ -67,7 +67,7 @@ export function addPlanted(program: Command, dependencies: Dependencies): void {
     .addOption(jsonOption())
     .action(async (flags: PlantedFlags) => {
       const { class: bugClass, ...rest } = flags;
-      // It brings the compiler with it, which other commands need not wait for.
+      // Loaded on demand, because it imports the TypeScript compiler.
       const commands = await import('./planted-command.js');
       const turn = firstSeed(undefined, dependencies).seed;
       const request = { bugClass, ...rest, bug: flags.bug, minutes: flags.minutes, turn };

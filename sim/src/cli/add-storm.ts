@@ -71,7 +71,7 @@ export function addStorm(program: Command, dependencies: Dependencies): void {
 
 function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest {
   if (flags.seeds !== undefined && flags.minutes !== undefined) {
-    throw new UsageError('TOO_MANY_CHOSEN', '--seeds and --minutes: only one of them');
+    throw new UsageError('TOO_MANY_CHOSEN', '--seeds and --minutes cannot be used together');
   }
   const plan: PlanOptions = {
     ...(flags.faults === undefined ? {} : { faults: flags.faults }),

@@ -1,6 +1,6 @@
 import { UsageError } from './usage-error.js';
 
-/** Seeds are 32 bits wide: what the keyed randomness of the world takes. */
+/** The simulator's random number generator takes 32-bit seeds. */
 const SEED_MAX = 0xffff_ffff;
 
 const SEED_FORMS = 'decimal, or hexadecimal after 0x, up to 0xffffffff';
@@ -15,7 +15,7 @@ export interface Range {
 export function wholeNumber(name: string, { min, max }: Range): (text: string) => number {
   return (text) => {
     if (!/^[0-9]{1,15}$/.test(text)) {
-      throw new UsageError('INVALID_NUMBER', `${name} ${text}: a whole number is wanted`);
+      throw new UsageError('INVALID_NUMBER', `${name} ${text}: expected a whole number`);
     }
     return within(name, Number(text), { min, max });
   };
@@ -25,7 +25,7 @@ export function wholeNumber(name: string, { min, max }: Range): (text: string) =
 export function decimal(name: string, range: Range): (text: string) => number {
   return (text) => {
     if (!/^[0-9]{1,15}(?:\.[0-9]+)?$/.test(text)) {
-      throw new UsageError('INVALID_NUMBER', `${name} ${text}: a number is wanted`);
+      throw new UsageError('INVALID_NUMBER', `${name} ${text}: expected a number`);
     }
     return within(name, Number(text), range);
   };
@@ -51,7 +51,7 @@ export function oneOf<Name extends string>(
   return (text) => {
     const choice = choices.find((candidate) => candidate === text);
     if (choice !== undefined) return choice;
-    throw new UsageError('UNKNOWN_NAME', `${name} ${text}: there are ${choices.join(', ')}`);
+    throw new UsageError('UNKNOWN_NAME', `${name} ${text}: expected one of ${choices.join(', ')}`);
   };
 }
 
@@ -59,12 +59,12 @@ export function showSeed(seed: number): string {
   return `0x${seed.toString(16).padStart(8, '0')}`;
 }
 
-/** The n-th seed of a run; after the last comes 0 again. */
+/** The n-th seed of a run, wrapping around to 0. */
 export function seedAt(first: number, index: number): number {
   return (first + index) % (SEED_MAX + 1);
 }
 
 function within(name: string, value: number, { min, max }: Range): number {
   if (value >= min && value <= max) return value;
-  throw new UsageError('OUT_OF_RANGE', `${name} ${value}: from ${min} to ${max}`);
+  throw new UsageError('OUT_OF_RANGE', `${name} ${value}: must be from ${min} to ${max}`);
 }

@@ -26,7 +26,7 @@ interface Circle {
 
 type Shape = Square | Circle;
 
-/** CPU time of one yardstick on this thread, ms; undefined where the system does not tell it. */
+/** CPU milliseconds of one calibration run on this thread, or undefined if unavailable. */
 export function measureCalibration(): number | undefined {
   const startedMs = threadCpuMs();
   if (startedMs === undefined) return undefined;
@@ -36,8 +36,8 @@ export function measureCalibration(): number | undefined {
 }
 
 /**
- * Fixed work of the kind that storms are made of: small objects of several shapes, maps by text,
- * closures, short lists, bytes. Returns a number that depends on all of it.
+ * A fixed workload that resembles a simulation: small objects, maps, closures, arrays and bytes.
+ * The result depends on all of it, so none can be optimized away.
  */
 export function runCalibration(): number {
   let sum = 0;

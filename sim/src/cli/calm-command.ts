@@ -13,7 +13,7 @@ export interface CalmRequest {
 
 const MS_PER_HOUR = 3_600_000;
 
-/** Hours without a fault: the first leader must lead to the end. Resolves to the exit code. */
+/** Checks that the leader never changes without faults. Resolves to the exit code. */
 export async function runCalm(
   { first, hours }: CalmRequest,
   engine: StormEngine,

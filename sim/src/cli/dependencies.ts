@@ -3,7 +3,7 @@ import type { RunSeed } from './run-seed.js';
 import { defaultSeed } from './run-seed.js';
 import type { Terminal } from './terminal.js';
 
-/** What the program is made of; tests hand in their own. */
+/** The program's dependencies, which tests replace. */
 export interface Dependencies {
   readonly engine: StormEngine;
   readonly terminal: Terminal;

@@ -27,9 +27,9 @@ export async function runDeterminism(
       return EXIT.correctness;
     }
     events += verdict.events;
-    terminal.progress(`${index + 1} of ${seeds} seeds are the same`);
+    terminal.progress(`${index + 1} of ${seeds} seeds are deterministic`);
   }
-  terminal.print(`All ${seeds} seeds gave the same twice, to the last of ${events} events.`);
+  terminal.print(`All ${seeds} seeds are deterministic (${events} events compared).`);
   return EXIT.ok;
 }
 
@@ -38,11 +38,12 @@ function describeDifference(
   { traceHashes, first }: Extract<Determinism, { type: 'different' }>,
 ): string {
   const hashes = traceHashes.map(showSeed).join(' and ');
-  const lines = [
-    `Seed ${showSeed(seed)} is not a function of its plan: its runs ended at ${hashes}.`,
-  ];
+  const lines = [`Seed ${showSeed(seed)} is not deterministic: its trace hashes are ${hashes}.`];
   if (first === undefined) {
-    return [...lines, 'Their events are the same; what draws differs elsewhere.'].join('\n');
+    return [
+      ...lines,
+      'The events are equal, so the runs differ in something that is not traced.',
+    ].join('\n');
   }
   lines.push(`The first difference is event ${first.event}:`);
   first.runs.forEach((run, at) => {

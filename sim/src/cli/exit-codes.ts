@@ -1,4 +1,4 @@
-/** What `npm run sim` ends with; a contract that scripts rely on. */
+/** The exit codes of `npm run sim`. Scripts depend on them. */
 export const EXIT: SimExitCodes = {
   ok: 0,
   gate: 1,
@@ -11,17 +11,17 @@ export const EXIT: SimExitCodes = {
 export interface SimExitCodes {
   readonly ok: number;
   /**
-   * No invariant broke, but a gate did: too slow, too few faults, a planted bug missed; or nobody
-   * knows, as the search for an order of a history gave up.
+   * No invariant was violated, but the run was too slow, injected too few faults, missed a planted
+   * bug or could not decide a history.
    */
   readonly gate: number;
-  /** Bad arguments, or a file that is not what it should be. */
+  /** Invalid arguments or an invalid file. */
   readonly usage: number;
-  /** An assertion of the code itself, or a crash. */
+  /** A failed assertion in the code under test, or a crash. */
   readonly assertion: number;
-  /** Nothing wrong was done, but what had to happen did not. */
+  /** The cluster did not make progress. */
   readonly liveness: number;
-  /** A checker found something that must never be. */
+  /** A safety invariant was violated. */
   readonly correctness: number;
 }
 
@@ -33,7 +33,7 @@ export function exitClassOf(checker: string): ExitClass {
     case 'undecided':
       return 'gate';
     case 'assertion':
-    // What explore calls an exception that no assertion threw.
+    // The id that `explore` gives to exceptions other than assertions.
     case 'crash':
       return 'assertion';
     case 'liveness':

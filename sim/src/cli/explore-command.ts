@@ -14,7 +14,7 @@ export interface ExploreRequest {
   readonly json: boolean;
 }
 
-/** A search that takes longer than a day is not one that ends. */
+/** A search times out after one day. */
 const LIMIT_MS = 86_400_000;
 const WORKER = new URL('./explore-worker.js', import.meta.url);
 
@@ -35,7 +35,7 @@ export async function runExplore(request: ExploreRequest, terminal: Terminal): P
   return isWhole && changed.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Golden numbers change in a commit that says why: not by themselves. */
+/** Compares the state counts with those in golden.ts. */
 function unlikeAllGolden(
   scopes: readonly ScopeName[],
   explorations: readonly Exploration[],
@@ -72,7 +72,7 @@ async function exploreAll(
   return results;
 }
 
-/** Not a state was proved right: the search itself crashed, out of memory for example. */
+/** The result of a search that crashed, for example by running out of memory. */
 function brokenOff(scope: string, reason: string): Exploration {
   return {
     scope,
@@ -120,11 +120,11 @@ function describeExplorations(
 function describeViolation(scope: string, violation: FoundViolation): readonly string[] {
   const { invariant, sentence, trace } = violation;
   const steps = trace.map((step, at) => `  ${String(at + 1).padStart(3)}  ${step}`);
-  const way = `${invariant} in ${scope}; a shortest way there, ${trace.length} steps:`;
+  const way = `${invariant} in ${scope}; shortest counterexample, ${trace.length} steps:`;
   return [sentence, way, ...steps, ''];
 }
 
-/** The contract of `explore --json`; of several scopes, their sums. */
+/** The output of `explore --json`, summed over all scopes. */
 function documentOf(explorations: readonly Exploration[], cpuSeconds: number) {
   const one = explorations.map(({ scope, states, transitions, depth, exhausted, violations }) => ({
     scope,

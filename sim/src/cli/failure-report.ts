@@ -9,11 +9,10 @@ import type { Colors } from './colors.js';
 
 const COMMANDS_SHOWN = 40;
 
-/** What was found out about a failure. */
 export interface Investigated {
   readonly seed: number;
   readonly failure: StormFailure;
-  /** Undefined: shrinking was not asked for, or the failure did not come again. */
+  /** Undefined if shrinking is off or the failure did not recur. */
   readonly shrunk: Shrunk | undefined;
   readonly plan: StormPlan;
   /** Where the plan was written. */
@@ -23,9 +22,8 @@ export interface Investigated {
 }
 
 export interface FailureReport extends Investigated {
-  /** The arguments that repeat it as it was. */
+  /** The arguments that reproduce the original failure. */
   readonly repeat: string;
-  /** What is planted in this process. */
   readonly bug: string | undefined;
 }
 
@@ -40,7 +38,7 @@ export function describeFailure(report: FailureReport, paint: Colors): string {
     '',
     `  seed     ${showSeed(seed)}`,
     `  checker  ${failure.checker} (${exit})`,
-    `  found    at ${(failure.atMs / 1000).toFixed(3)} s of true time`,
+    `  found    at ${(failure.atMs / 1000).toFixed(3)} s of simulated time`,
     `  repeat   ${paint.strong(`npm run sim -- ${repeat}${bug}`)}`,
     ...(file === undefined ? [] : repeatOfFile(file, bug, paint)),
     '',
@@ -78,7 +76,7 @@ function schedule({ shrunk, plan }: FailureReport, paint: Colors): readonly stri
 
 function scheduleTitle(shrunk: Shrunk | undefined, plan: StormPlan): string {
   if (shrunk === undefined) return `schedule: ${plan.commands.length} commands, not shrunk`;
-  const end = shrunk.isMinimal ? 'none of them can go' : 'the budget for shrinking ended first';
+  const end = shrunk.isMinimal ? 'none can be removed' : 'shrinking reached its limit';
   const { commandsBefore, commandsAfter, runs } = shrunk;
   return `schedule: ${commandsAfter} of ${commandsBefore} commands after ${runs} runs; ${end}`;
 }

@@ -10,7 +10,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from './usage-error.js';
 
-/** Of regular files alone: a pipe might never end. @throws {UsageError} `FILE_UNREADABLE` */
+/** Reads only regular files, as a pipe might never end. @throws {UsageError} `FILE_UNREADABLE` */
 export function readText(path: string): string {
   let isFile: boolean;
   try {
@@ -18,7 +18,7 @@ export function readText(path: string): string {
   } catch (error) {
     throw new UsageError('FILE_UNREADABLE', `${path}: ${reasonOf(error)}`);
   }
-  if (!isFile) throw new UsageError('FILE_UNREADABLE', `${path}: no regular file`);
+  if (!isFile) throw new UsageError('FILE_UNREADABLE', `${path}: not a regular file`);
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {
@@ -39,7 +39,7 @@ export function prepareDirectory(path: string): void {
   }
 }
 
-/** Level by level: where one cannot be made, as below /proc, Node's recursive way never returns. */
+/** Creates one level at a time, because a recursive mkdir loops forever in places like /proc. */
 function makeDirectory(path: string): void {
   if (existsSync(path)) return;
   makeDirectory(dirname(path));

@@ -14,7 +14,7 @@ export function upTo(max: number): Range {
   return { min: 1, max };
 }
 
-/** `--name <N>`, a whole number from 1 on. */
+/** `--name <N>`, a positive integer. */
 export function countOption(name: string, value: string, description: string, max: number): Option {
   return new Option(`${name} <${value}>`, description).argParser(wholeNumber(name, upTo(max)));
 }

@@ -7,7 +7,7 @@ import { CALIBRATION_MS } from './calibration.js';
  */
 export interface Gate {
   readonly name: string;
-  /** Below so many seeds the number is noise, or the run was never meant to reach it. */
+  /** The gate applies only to runs with at least this many seeds. */
   readonly fromSeeds: number;
   readonly measure: (totals: StormTotals) => number;
   readonly unit: string;
@@ -23,7 +23,7 @@ export interface GateVerdict {
   readonly holds: boolean;
 }
 
-/** The 2,000 seeds of .ci/run on the reference core. A change that costs a fifth must say why. */
+/** Measured with the 2,000 seeds of .ci/run on the reference core. A 20% slowdown fails. */
 const BASELINE = { timesRealTime: 102, cpuSeconds: 1_161 };
 const SPEED_SHARE = 0.8;
 
@@ -32,21 +32,21 @@ export const GATES: readonly Gate[] = [
     name: 'leader changes',
     fromSeeds: 200,
     measure: (totals) => totals.leaderChanges / totals.clusterHours,
-    unit: 'a simulated hour',
+    unit: 'per simulated hour',
     atLeast: 60,
   },
   {
     name: 'faults',
     fromSeeds: 200,
     measure: (totals) => totals.faults / totals.clusterHours,
-    unit: 'a simulated hour',
+    unit: 'per simulated hour',
     atLeast: 200,
   },
   {
     name: 'operations',
     fromSeeds: 200,
     measure: (totals) => totals.operations / totals.clusterHours,
-    unit: 'a simulated hour',
+    unit: 'per simulated hour',
     atLeast: 50_000,
   },
   {
@@ -84,7 +84,7 @@ export function onReferenceCore({ clusterHours, cpuSeconds, yardstickMs }: Storm
   return { cpuSeconds: seconds, speed: (clusterHours * 3600) / seconds };
 }
 
-/** From so many seeds on, each "sometimes" event must have happened. */
+/** In a run with this many seeds, each expected situation must occur. */
 export const SOMETIMES_FROM_SEEDS = 2000;
 
 /** The gates that apply to a run of this size, each with what was measured. */
@@ -96,10 +96,10 @@ export function judgeGates(totals: StormTotals): readonly GateVerdict[] {
   });
 }
 
-/** `Leader changes: 41 a simulated hour, at least 60 are wanted.` */
+/** `Leader changes: 41 per simulated hour, expected at least 60.` */
 export function describeGate({ gate, measured }: GateVerdict): string {
   const limit =
     gate.atLeast !== undefined ? `at least ${gate.atLeast}` : `at most ${gate.atMost ?? Infinity}`;
   const name = gate.name.charAt(0).toUpperCase() + gate.name.slice(1);
-  return `${name}: ${Math.round(measured * 10) / 10} ${gate.unit}, ${limit} are wanted.`;
+  return `${name}: ${Math.round(measured * 10) / 10} ${gate.unit}, expected ${limit}.`;
 }

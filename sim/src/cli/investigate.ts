@@ -23,10 +23,9 @@ export interface Failed {
 }
 
 export interface InvestigateOptions {
-  /** Where the plan is written; undefined: a temporary directory. */
+  /** The directory for the plan. Default: a temporary one. */
   readonly out: string | undefined;
   readonly shrink: boolean;
-  /** What is planted in this process. */
   readonly bug: string | undefined;
 }
 

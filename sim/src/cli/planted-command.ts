@@ -33,19 +33,19 @@ export interface PlantedRequest {
   readonly table: boolean;
   readonly cores: number;
   readonly json: boolean;
-  /** As many as there is time for, beginning with another one at each commit. */
+  /** A time limit. The first mutant to run depends on the commit. */
   readonly minutes: number | undefined;
   readonly turn: number;
 }
 
-/** The contract of `planted --json`. */
+/** The output of `planted --json`. */
 interface PlantedDocument {
   readonly bugs: number;
   readonly found: number;
   readonly missed: readonly string[];
 }
 
-/** Breaks the code on purpose, and looks who notices. Resolves to the exit code. */
+/** Runs each mutant and reports which checkers detect it. Resolves to the exit code. */
 export async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const chosen = chosenBugs(request);
   const { minutes, turn } = request;
@@ -61,7 +61,7 @@ export async function runMutants(request: PlantedRequest, terminal: Terminal): P
   });
   const { table: isTable, json, bug } = request;
   const left = chosen.bugs.length - report.bugs;
-  if (left > 0) terminal.print(`There was no time for ${left} of them.`);
+  if (left > 0) terminal.print(`Skipped ${left} mutants because of the time limit.`);
   terminal.print(isTable ? markdownTable(report.outcomes) : describeReport(report, terminal));
   const [outcome] = report.outcomes;
   if (bug !== undefined && outcome !== undefined && !isTable) {
@@ -71,7 +71,7 @@ export async function runMutants(request: PlantedRequest, terminal: Terminal): P
   return report.missed.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Switches off what a bug is said to need. Resolves to the exit code. */
+/** Runs mutants without the fault kind or checker that they need. Resolves to the exit code. */
 export async function runAblations(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const { ablations, idle } = await runAblation(chosenBugs(request, isAblated));
   const head = ['without', 'bug', 'found with it', 'without it'];
@@ -107,22 +107,22 @@ export async function runShrinkings(request: PlantedRequest, terminal: Terminal)
   terminal.print(lines.join('\n'));
   const { medianRatio, isRepeatable, missed } = report;
   if (missed.length > 0) terminal.print(`Not found by both: ${missed.join(' ')}.`);
-  terminal.print(`The median ratio is ${medianRatio.toFixed(2)}; at most ${RATIO_MAX} is wanted.`);
+  terminal.print(`The median ratio is ${medianRatio.toFixed(2)}; the limit is ${RATIO_MAX}.`);
   if (request.json) terminal.print(JSON.stringify(report));
-  // Of one bug, the ratio is no median.
+  // The limit applies to the median, so skip it for a single mutant.
   const isShort = request.bug !== undefined || medianRatio <= RATIO_MAX;
   const isFine = isShort && isRepeatable && missed.length === 0;
   return isFine ? EXIT.ok : EXIT.gate;
 }
 
-/** Commands of a shrunk schedule for each decision of a shortest counterexample, in the median. */
+/** The limit on the median ratio of shrunk plan length to shortest counterexample length. */
 const RATIO_MAX = 2;
 
 function nameOf(ablated: Ablated): string {
   return ablated.type === 'fault' ? ablated.kind : `checker ${ablated.id}`;
 }
 
-/** At least one: a run that plants nothing must not look like one that finds everything. */
+/** Throws if no mutant matches, so that an empty run cannot pass. */
 function chosenBugs(
   { bugClass, bug, cores }: PlantedRequest,
   suits: (candidate: Mutant) => boolean = () => true,
@@ -141,7 +141,7 @@ function bugNamed(id: string): Mutant {
   const bug = CATALOGUE.find((candidate) => candidate.id === id);
   if (bug !== undefined) return bug;
   const ids = CATALOGUE.map((known) => known.id).join(' ');
-  throw new UsageError('UNKNOWN_NAME', `--bug ${id}: there are ${ids}`);
+  throw new UsageError('UNKNOWN_NAME', `--bug ${id}: expected one of ${ids}`);
 }
 
 /** `M27 found by S13, 15 seeds`. */

@@ -4,14 +4,14 @@ import { showSeed } from './arguments.js';
 import type { Colors } from './colors.js';
 import { planFlags } from './plan-flags.js';
 
-/** How one bug was caught: by whom, what was said, and how to see it again. */
+/** Formats a detection: the checker, its message and the command that reproduces it. */
 export function describeCatch(bug: Mutant, { hunts }: BugOutcome, paint: Colors): string {
   return hunts.flatMap((hunt) => storyOf(bug, hunt, paint)).join('\n');
 }
 
 function storyOf(bug: Mutant, hunt: DetectionResult, paint: Colors): readonly string[] {
   const { found, checker, sentence, trace } = hunt;
-  // Of a schedule the trace tells all there is: no command runs one alone.
+  // Only storms have a command that replays a single seed.
   const seed = hunt.hunt === 'storm' ? hunt.seed : undefined;
   if (!found || checker === undefined) return [];
   const said = sentence?.startsWith(`${checker}: `) ? sentence : `${checker}: ${sentence ?? ''}`;
@@ -36,7 +36,7 @@ export function describeMiss({ id, broken, hunts }: BugOutcome): readonly string
     .map(({ hunt, tried, first, others }) => {
       const found = Object.entries(others).map(([checker, count]) => nameOther(checker, count));
       const rest =
-        found.length === 0 ? 'nobody noticed anything' : `others did: ${found.join(', ')}`;
+        found.length === 0 ? 'no checker failed' : `other checkers failed: ${found.join(', ')}`;
       const where = first === undefined ? `${tried} states` : `${tried} seeds from ${first}`;
       return `${id}: missed by ${hunt} in ${where}; ${rest}`;
     });

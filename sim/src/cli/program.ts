@@ -38,14 +38,13 @@ function addHelp(program: Command, { finish }: Dependencies): void {
       const asked = program.commands.find((command) => command.name() === name);
       if (name !== undefined && asked === undefined) {
         const names = program.commands.map((command) => command.name()).join(', ');
-        throw new UsageError('UNKNOWN_NAME', `help ${name}: there are ${names}`);
+        throw new UsageError('UNKNOWN_NAME', `help ${name}: expected one of ${names}`);
       }
       (asked ?? program).outputHelp();
       finish(EXIT.ok);
     });
 }
 
-/** That a switch is off by default goes without saying. */
 function optionDescription(option: Option): string {
   return new Help().optionDescription(option).replace(/ ?\(default: false\)/, '');
 }

@@ -22,16 +22,14 @@ import { UsageError } from './usage-error.js';
 export interface ReplayRequest {
   /** A seed, or a file that holds a plan. */
   readonly source: string;
-  /** The whole story instead of its end. */
   readonly trace: boolean;
   /** Draws the run into this file. */
   readonly html: string | undefined;
   /** How many of the last events are drawn. */
   readonly events: number;
   readonly heartbeats: boolean;
-  /** Runs it so many times, and demands that they are the same. */
+  /** The number of runs, which must all be identical. */
   readonly times: number;
-  /** What is planted in this process. */
   readonly bug: string | undefined;
 }
 
@@ -54,11 +52,11 @@ export async function runReplay(
   if (!request.trace) terminal.print(describeEnd(told));
   if (request.html !== undefined) {
     writeText(request.html, await drawPlan(engine, plan, request));
-    terminal.print(`drawn in ${request.html}`);
+    terminal.print(`diagram written to ${request.html}`);
   }
   terminal.print(describeVerdict(plan, told));
   if (bug !== undefined && request.bug === undefined) {
-    terminal.print(`it fails in code with the bug ${bug}: --bug ${bug}`);
+    terminal.print(`this plan was recorded with mutant ${bug}: add --bug ${bug}`);
   }
   const isSame = await repeats(request, plan, told, engine, terminal);
   if (!isSame) return EXIT.correctness;

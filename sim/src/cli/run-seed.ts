@@ -4,7 +4,6 @@ import { parseSeed } from './arguments.js';
 
 export interface RunSeed {
   readonly seed: number;
-  /** Where it comes from, for people. */
   readonly origin: string;
 }
 
@@ -15,16 +14,15 @@ export function defaultSeed(environment: Readonly<Record<string, string | undefi
   const wanted = environment['RAFTD_SEED'];
   if (wanted !== undefined) return { seed: parseSeed(wanted), origin: 'RAFTD_SEED' };
   const commit = currentCommit();
-  if (commit === undefined) return { seed: 1, origin: 'no commit at hand' };
+  if (commit === undefined) return { seed: 1, origin: 'not a git checkout' };
   return { seed: seedOfCommit(commit), origin: `commit ${commit.slice(0, 12)}` };
 }
 
-/** The first 32 bits of the hash: no others are better. */
 export function seedOfCommit(commit: string): number {
   return Number.parseInt(commit.slice(0, 8), 16);
 }
 
-/** Of this code, wherever it is called from. */
+/** The commit of this checkout, regardless of the working directory. */
 export function currentCommit(): string | undefined {
   try {
     const output = execFileSync('git', ['rev-parse', 'HEAD'], {
@@ -34,7 +32,7 @@ export function currentCommit(): string | undefined {
     });
     return /^[0-9a-f]{40,}\s*$/.test(output) ? output.trim() : undefined;
   } catch {
-    // No git, or no checkout: the caller says so.
+    // Git is missing, or this is not a checkout.
     return undefined;
   }
 }

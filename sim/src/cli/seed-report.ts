@@ -10,13 +10,13 @@ export interface StormOrders {
 /** The result and statistics of one seed. */
 export interface SeedReport {
   readonly seed: number;
-  /** Undefined: the run broke off, by a crash or for ever. */
+  /** Undefined if the run crashed or timed out. */
   readonly result: StormResult | undefined;
   readonly failure: StormFailure | undefined;
   readonly nodeCount: number;
   readonly clientCount: number;
   readonly wallMs: number;
-  /** Of a yardstick right before it, where one was laid. */
+  /** The CPU time of the calibration run before this seed, if there was one. */
   readonly yardstickMs?: number | undefined;
 }
 
@@ -43,12 +43,12 @@ export async function runSeed(
   }
 }
 
-/** The run of a seed did not come to an end that tells anything. */
+/** The report for a seed that crashed or timed out. */
 export function lostSeed(
   seed: number,
   reason: string,
   checker: 'assertion' | 'liveness',
 ): SeedReport {
-  const failure: StormFailure = { checker, sentence: `The run broke off: ${reason}`, atMs: 0 };
+  const failure: StormFailure = { checker, sentence: `The run was aborted: ${reason}`, atMs: 0 };
   return { seed, result: undefined, failure, nodeCount: 0, clientCount: 0, wallMs: 0 };
 }

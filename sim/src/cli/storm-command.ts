@@ -16,9 +16,9 @@ import { showNumber } from './table.js';
 import type { Terminal } from './terminal.js';
 import type { StormRequest } from './storm-request.js';
 
-/** Failures that get a page of their own; those after them are listed by seed. */
+/** The number of failures reported in full. The rest are listed by seed. */
 const PAGES_MAX = 5;
-/** A storm of a minute takes a fraction of a second: this one does not end. */
+/** A seed that takes this long is assumed to hang. */
 const SEED_LIMIT_MS = 180_000;
 const WORKER = new URL('./storm-worker.js', import.meta.url);
 
@@ -92,7 +92,7 @@ async function printFailures(
 ): Promise<void> {
   for (const [index, { seed, failure }] of failed.slice(0, PAGES_MAX).entries()) {
     const plan = engine.plan(seed, request.plan);
-    // Shrinking takes its time: the first failure is the one that is looked at.
+    // Shrinking is slow, so only the first failure is shrunk.
     const options = { out: request.out, shrink: request.shrink && index === 0, bug: request.bug };
     const report = await investigate(engine, { seed, plan, failure }, options, terminal);
     const repeat = repeatOf(seed, request);
@@ -105,7 +105,7 @@ async function printFailures(
   }
 }
 
-/** The arguments that run this seed again; a plan of other settings is not its seed's alone. */
+/** The arguments that repeat this seed, including the flags that affect its plan. */
 function repeatOf(seed: number, { plan }: StormRequest): string {
   const settings = planFlags(plan);
   if (settings.length === 0) return `replay ${showSeed(seed)}`;

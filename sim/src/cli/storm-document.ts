@@ -23,7 +23,7 @@ export interface StormDocument {
   }[];
   readonly faultsByKind: Readonly<Record<string, number>>;
   readonly sometimes: Readonly<Record<string, number>>;
-  /** What the run had to reach and did not. */
+  /** The requirements that the run did not meet. */
   readonly complaints: readonly string[];
 }
 

@@ -4,16 +4,15 @@ import type { RunSeed } from './run-seed.js';
 export interface StormRequest {
   readonly first: RunSeed;
   readonly seeds: number;
-  /** Seeds go on until then instead, as many as there is time for. */
+  /** Runs seeds for this long instead of a fixed number. */
   readonly minutes: number | undefined;
   readonly cores: number;
   readonly json: boolean;
-  /** Run all seeds whatever fails. */
+  /** Continues after a failure. */
   readonly keepGoing: boolean;
   readonly shrink: boolean;
   readonly speedGates?: boolean;
   readonly out: string | undefined;
-  /** What is planted in this process. */
   readonly bug: string | undefined;
   readonly plan: PlanOptions;
 }

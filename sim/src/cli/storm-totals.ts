@@ -15,24 +15,24 @@ export interface SlowSeed {
   readonly events: number;
 }
 
-/** What all seeds of a run gave together. All but the times is a function of the seeds. */
+/** Totals over all seeds. All except the timings are deterministic. */
 export interface StormTotals {
   readonly seeds: number;
   readonly failed: readonly FailedSeed[];
   readonly simulatedMs: number;
   readonly clusterHours: number;
   readonly cpuSeconds: number;
-  /** Median CPU time of a yardstick during the run; undefined: not measured. */
+  /** The median CPU time of the calibration workload, if measured. */
   readonly yardstickMs: number | undefined;
   readonly events: number;
   readonly leaderChanges: number;
   readonly operations: number;
-  /** The longest that a healed core was without a leader, in election time-outs. */
+  /** The longest time that a repaired quorum had no leader, in election timeouts. */
   readonly slowestRecovery: number;
   readonly faults: number;
   readonly faultsByKind: Readonly<Record<FaultKind, number>>;
   readonly sometimes: Readonly<Record<string, number>>;
-  /** Seeds by the number of nodes and of clients, from 0 on. */
+  /** Seed counts, indexed by the number of nodes or clients. */
   readonly nodeCounts: readonly number[];
   readonly clientCounts: readonly number[];
   readonly slowest: readonly SlowSeed[];
@@ -45,7 +45,7 @@ const MS_PER_HOUR = 3_600_000;
 export class StormTally {
   readonly #failed: FailedSeed[] = [];
   readonly #faults: Record<FaultKind, number> = noFaults();
-  /** From the list, so that what no seed told of is there, too. */
+  /** Starts with every expected situation, so that those that never occur are reported. */
   readonly #sometimes: Record<string, number> = Object.fromEntries(
     SOMETIMES.map((name) => [name, 0]),
   );

@@ -5,12 +5,12 @@ import type { SeedReport, StormOrders } from './seed-report.js';
 import { runSeed } from './seed-report.js';
 import { measureCalibration } from './calibration.js';
 
-// One thread of the crew: runs the seeds it is sent, one at a time.
+// A worker thread that runs one seed at a time.
 
 // Clients create thousands of expected errors. Short stacks are cheaper and still locate a bug.
 Error.stackTraceLimit = 2;
 
-/** Between so many seeds the core is measured; the first few times its code is still cold. */
+/** The number of seeds between calibration runs. The first few runs only warm up the JIT. */
 const YARDSTICK_EVERY = 16;
 const COLD_YARDSTICKS = 3;
 

@@ -21,7 +21,7 @@ export function describeTotals(totals: StormTotals, paint: Colors): string {
   ].join('\n');
 }
 
-/** What a run of this size had to reach and did not: one sentence each. */
+/** One sentence for each requirement that the run did not meet. */
 export function complaints(totals: StormTotals, speedGates = true): readonly string[] {
   const broken = judgeGates(totals)
     .filter(({ gate }) => speedGates || gate.isTimed !== true)
@@ -35,7 +35,7 @@ export function complaints(totals: StormTotals, speedGates = true): readonly str
   ];
 }
 
-/** What must happen sometimes, and kinds of fault: `the fault wipe`. */
+/** The expected situations and fault kinds that never occurred. */
 function neverHappened({ sometimes: counts, faultsByKind }: StormTotals): readonly string[] {
   const kinds = FAULT_KINDS.filter((kind) => faultsByKind[kind] === 0);
   return [
@@ -51,7 +51,7 @@ function happened(totals: StormTotals, paint: Colors): readonly string[] {
     ['failed', totals.failed.length, ''],
     ['simulated', clusterHours, 'cluster-hours'],
     ['CPU time', cpuSeconds, 'seconds'],
-    ['speed', (clusterHours * 3600) / cpuSeconds, '× real time a core'],
+    ['speed', (clusterHours * 3600) / cpuSeconds, '× real time per core'],
     ['reference speed', onReferenceCore(totals).speed, '× real time on the reference core'],
     ['events', totals.events, `${showNumber(totals.events / cpuSeconds)} a CPU second`],
     ['leader changes', totals.leaderChanges, perHour(totals.leaderChanges, totals)],
@@ -93,7 +93,7 @@ function histogram(name: string, counts: readonly number[]): readonly (readonly 
 function sometimes(totals: StormTotals, paint: Colors): readonly string[] {
   const rows = Object.entries(totals.sometimes);
   const lines = table(rows).map((line, at) => (rows[at]?.[1] === 0 ? paint.bad(line) : line));
-  return section('what must happen sometimes', lines, paint);
+  return section('expected situations', lines, paint);
 }
 
 function slowest(totals: StormTotals, paint: Colors): readonly string[] {
@@ -116,7 +116,7 @@ function gates(totals: StormTotals, paint: Colors): readonly string[] {
 }
 
 function perHour(count: number, { clusterHours }: StormTotals): string {
-  return `${showNumber(count / clusterHours)} an hour`;
+  return `${showNumber(count / clusterHours)} per hour`;
 }
 
 function section(title: string, lines: readonly string[], paint: Colors): readonly string[] {

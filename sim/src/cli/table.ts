@@ -17,7 +17,7 @@ export function table(rows: readonly (readonly Cell[])[]): readonly string[] {
   );
 }
 
-/** `1,234,567` from 10,000 on; what is small keeps a decimal. */
+/** Adds thousands separators from 10,000 on. Small numbers keep one decimal. */
 export function showNumber(value: number): string {
   if (!Number.isFinite(value)) return '-';
   if (Number.isInteger(value) || Math.abs(value) >= 100) return groupDigits(Math.round(value));

@@ -5,11 +5,11 @@ import { colorsFor, PLAIN } from './colors.js';
 export interface Terminal {
   readonly paint: Colors;
   print(text: string): void;
-  /** One line that replaces the last, for who watches; nothing in files and pipes. */
+  /** Replaces the previous progress line. Prints nothing to files and pipes. */
   progress(text: string): void;
-  /** As `progress`, but files and pipes get it as a line that stays: not for every moment. */
+  /** Like `progress`, but also prints to files and pipes, so use it sparingly. */
   milestone(text: string): void;
-  /** A line on stderr that stays. */
+  /** Prints a permanent line on stderr. */
   say(text: string): void;
 }
 
@@ -47,7 +47,7 @@ export function processTerminal(): Terminal {
   };
 }
 
-/** Whoever reads has left, as `head` does: nobody is there to print for. */
+/** Exits when the reader closes the pipe, as `head` does. */
 function leaveWithReader(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error;
   process.exit();

@@ -13,13 +13,13 @@ const MAIN = new URL('./main.js', import.meta.url);
 
 /** Reruns this program in a child process with a mutant loaded. Resolves to its exit code. */
 export async function runWithBug(id: string, args: readonly string[]): Promise<number> {
-  // They bring the compiler with them, which other commands need not wait for.
+  // Loaded on demand, because they import the TypeScript compiler.
   const { CATALOGUE } = await import('../mutants/index.js');
   const { isUnplantable, patchOf } = await import('../mutants/patch.js');
   const bug = CATALOGUE.find((candidate) => candidate.id === id);
   if (bug === undefined) {
     const ids = CATALOGUE.map((known) => known.id).join(' ');
-    throw new UsageError('UNKNOWN_NAME', `--bug ${id}: there are ${ids}`);
+    throw new UsageError('UNKNOWN_NAME', `--bug ${id}: expected one of ${ids}`);
   }
   let patch: Patch;
   try {
@@ -40,7 +40,7 @@ export async function runWithBug(id: string, args: readonly string[]): Promise<n
   return status ?? 1;
 }
 
-/** The arguments without `--bug ID`, which is for the process that starts the other. */
+/** Removes `--bug ID`, which only the parent process handles. */
 export function withoutBug(args: readonly string[]): readonly string[] {
   const at = args.indexOf('--bug');
   if (at === -1) return args.filter((arg) => !arg.startsWith('--bug='));

@@ -18,9 +18,9 @@ export interface PoolOptions<Job, Result> {
   readonly cores: number;
   /** The job of each index from 0 on; undefined ends the run. */
   readonly jobAt: (index: number) => Job | undefined;
-  /** Called in order of the index, whatever the scheduling. False: nothing after it counts. */
+  /** Called in job order. Return false to stop the run. */
   readonly onResult: (result: Result, index: number) => boolean;
-  /** The thread died over a job, or did not answer within the limit. */
+  /** Called if a job's thread crashes or times out. */
   readonly onLost: (job: Job, loss: Loss) => Result;
   readonly limitMs: number;
 }
@@ -41,7 +41,7 @@ export function runPool<Job, Result>(options: PoolOptions<Job, Result>): Promise
   return new SimulatedClientPool(options).run();
 }
 
-/** Most of what a run makes dies young: with room for it the collector hardly moves anything. */
+/** Most objects are short-lived, so a large young generation makes collection cheap. */
 const ROOM = { maxYoungGenerationSizeMb: 64 };
 
 class SimulatedClientPool<Job, Result> {
@@ -108,7 +108,7 @@ class SimulatedClientPool<Job, Result> {
     return { index, job };
   }
 
-  /** A thread that failed once is not trusted with another job: a new one takes its place. */
+  /** Replaces a failed thread with a new one. */
   #lose(member: Member<Job>, loss: Loss): void {
     if (!this.#members.has(member)) return;
     const { current } = member;
@@ -146,7 +146,6 @@ class SimulatedClientPool<Job, Result> {
     }
   }
 
-  /** Later jobs under way are of no interest any more. */
   #stop(): void {
     this.#isOver = true;
     for (const member of [...this.#members]) {

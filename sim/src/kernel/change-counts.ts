@@ -3,7 +3,7 @@ import type { ClusterProbe } from './cluster-probe.js';
 import type { Stepped, WorldEvent, WorldObserver } from './events.js';
 import { isJoint, isVoterOf } from './quorums.js';
 
-/** What happens to members, to logs that begin later and to leaders that hand over. */
+/** Membership, compaction and leadership transfer events. */
 export const CHANGES = [
   'snapshotsTaken',
   'snapshotsInstalled',

@@ -1,4 +1,4 @@
-/** The simulator's own time, ms. Only the world moves it, and only forward. */
+/** The simulator's global time in milliseconds, called "true time". It never decreases. */
 export class TrueClock {
   #nowMs = 0;
 
@@ -12,7 +12,7 @@ export class TrueClock {
   }
 }
 
-/** Timers fire no finer than this: with it, rounding can never wake a node just too early. */
+/** The timer resolution, which keeps rounding from firing a timer early. */
 const TIMER_GRAIN_MS = 1 / 1024;
 
 /**

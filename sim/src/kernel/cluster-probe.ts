@@ -5,7 +5,7 @@ import type { LogMirror } from './log-mirror.js';
 /** The durable side of a node; it can be read while the node is down. */
 export interface DiskProbe {
   readonly hardState: HardState;
-  /** Where the log begins; undefined: with its first entry. */
+  /** Undefined if the log was never compacted. */
   readonly start: LogStart | undefined;
   readonly lastIndex: number;
   entryAt(index: LogIndex): Entry | undefined;
@@ -15,11 +15,11 @@ export interface DiskProbe {
 export interface NodeProbe {
   readonly id: NodeId;
   readonly disk: DiskProbe;
-  /** What was durable as that one, before its disk was emptied; else the present disk. */
+  /** The disk of this incarnation, even if it was wiped since. Default: the current disk. */
   diskOf(incarnation: string): DiskProbe;
   /** Undefined while the node is down; a frozen node still has its state. */
   readonly view: CoreView | undefined;
-  /** The log in memory as it was last seen; what it was before a crash until the restart. */
+  /** The last observed in-memory log. It is kept while the node is down. */
   readonly log: LogMirror;
   /** Milliseconds by the node's own clock since the world began, reboots or not. */
   readonly elapsedMs: number;

@@ -8,10 +8,10 @@ export type ChainHash = number;
 
 export const EMPTY_CHAIN: ChainHash = 0x811c9dc5;
 
-/** Of a place that nobody ever committed anything at. */
+/** The hash for a position at which nothing was committed. */
 export const UNKNOWN_CHAIN: ChainHash = 0;
 
-/** Who is a member from the entry at `index` on; 0: since the cluster was formed. */
+/** The configuration from entry `index` on. Index 0 is the initial one. */
 export interface ConfigurationAt {
   readonly index: LogIndex;
   readonly configuration: Configuration;

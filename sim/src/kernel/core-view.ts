@@ -16,7 +16,7 @@ export interface ProgressView {
   readonly next: LogIndex;
   readonly inflightMessages: number;
   readonly inflightBytes: number;
-  /** Where the oldest append in flight ends; undefined: none is. */
+  /** The last index of the oldest append in flight, if any. */
   readonly oldestInflight: LogIndex | undefined;
   /** It needs a snapshot: appends pause. */
   readonly isFetching: boolean;
@@ -31,29 +31,29 @@ export interface CoreView {
   readonly commitIndex: LogIndex;
   readonly appliedIndex: LogIndex;
   readonly lastIndex: LogIndex;
-  /** The last entry that is gone from the log; index 0: none is. */
+  /** The last compacted entry, or index 0. */
   readonly base: LogPosition;
-  /** What the log begins with; undefined: its first entry. */
+  /** The latest snapshot, if any. */
   readonly snapshot: Snapshot | undefined;
-  /** In force here, and the entry that brought it. */
+  /** The active configuration. */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
   /** Configurations that are kept beside the one in force. */
   readonly formerConfigurations: number;
-  /** Of the entries that are kept though the snapshot holds them. */
+  /** The size of the entries kept before the snapshot index. */
   readonly tailBytes: number;
   /** How large the log may grow at present. */
   readonly logBytesMax: number;
   /** On the node's own clock; undefined where no election timer runs. */
   readonly electionDeadlineMs: number | undefined;
-  /** As leader: whom it hands over to; undefined: nobody. */
+  /** The target of the leadership transfer in progress, if any. */
   readonly transferTo: NodeId | undefined;
   readonly pendingReads: number;
-  /** Of the read that was registered last in this life; 0: none was. */
+  /** The id of this process's last registered read, or 0. */
   readonly lastReadId: number;
   /** Confirmed, and not yet handed over with a `Ready`. */
   readonly confirmedReads: readonly ConfirmedRead[];
-  /** As leader: how long after its last input it counts on its lease; undefined: it has none. */
+  /** The leader lease time left after the last input, or undefined without a lease. */
   readonly leaseLeftMs: number | undefined;
   /** Messages that wait for a write. */
   readonly heldMessages: number;

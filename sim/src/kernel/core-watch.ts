@@ -14,7 +14,7 @@ export class CoreWatch {
   readonly #observe: (event: Stepped) => void;
   #last: CoreSnapshot;
 
-  /** `log` is kept over restarts: it tells what a restart took away. */
+  /** `log` is kept across restarts, to detect entries that a restart lost. */
   constructor(node: NodeId, core: Raft, log: LogMirror, observe: (event: Stepped) => void) {
     this.view = viewOf(core);
     this.#node = node;
@@ -29,7 +29,7 @@ export class CoreWatch {
     return this.#look();
   }
 
-  /** Right after it; `before` is undefined at boot. The core's own invariants must hold. */
+  /** Call this after an input. It checks Raft's own invariants. `before` is undefined at boot. */
   stepped(cause: Cause, before: CoreSnapshot | undefined): void {
     const { view } = this;
     checkInvariants(this.#core.state);
@@ -38,12 +38,12 @@ export class CoreWatch {
     this.#observe({ type: 'stepped', node: this.#node, cause, before, after, view, log });
   }
 
-  /** Right after a `Ready` was taken, in which a leader settles what its members are to be. */
+  /** Call this after `ready()`, in which a leader may change its configuration. */
   readied(before: CoreSnapshot): void {
     if (!isAsSeen(before, this.view)) this.stepped({ type: 'ready' }, before);
   }
 
-  /** Most inputs change nothing of it: then the last snapshot still stands. */
+  /** Reuses the previous copy if nothing changed. */
   #look(): CoreSnapshot {
     if (!isAsSeen(this.#last, this.view)) this.#last = snapshotOf(this.view);
     return this.#last;

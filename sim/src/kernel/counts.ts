@@ -3,10 +3,7 @@ import { CHANGES } from './change-counts.js';
 import type { ClusterProbe } from './cluster-probe.js';
 import type { Stepped, WorldEvent, WorldObserver } from './events.js';
 
-/**
- * What happened in a run, or in all runs of a suite. A suite that finds a zero here has proved
- * nothing about that case, and fails.
- */
+/** Event counts of a run or a suite. A suite fails if a count is zero. */
 export type Tally = Record<Occurrence, number>;
 
 export const OCCURRENCES = [

@@ -13,7 +13,7 @@ import type { ChainHash } from './committed-log.js';
 /** What survives a power cut. */
 export interface Durable {
   readonly hardState: HardState;
-  /** Undefined: the log is whole. */
+  /** Undefined if the log was never compacted. */
   readonly start: LogStart | undefined;
   readonly entries: readonly Entry[];
   /** Undefined until one was saved. */
@@ -25,9 +25,7 @@ export type DiskWrite =
   | { readonly type: 'log'; readonly write: LogWrite }
   | { readonly type: 'identity'; readonly identity: ClusterIdentity };
 
-/**
- * A snapshot as a file: what it stands for, and a state machine, of which a hash is enough here.
- */
+/** A snapshot's metadata, with a hash in place of the state. */
 export interface SnapshotFile {
   readonly snapshot: Snapshot;
   readonly state: ChainHash;
@@ -51,7 +49,7 @@ const LYING_CACHE_WRITES = 3;
 export class SimulatedDisk {
   #hardState: HardState = EMPTY_HARD_STATE;
   #identity: ClusterIdentity | undefined;
-  /** The pointer to the snapshot that stands for what the log lacks. */
+  /** Refers to the snapshot that covers the compacted entries. */
   #start: LogStart | undefined;
   readonly #entries: Entry[] = [];
   #files: readonly SnapshotFile[] = [];
@@ -94,7 +92,7 @@ export class SimulatedDisk {
     return this.#start?.base.index ?? 0;
   }
 
-  /** A whole snapshot, synced and under its name; nothing points to it yet. */
+  /** Stores a durable snapshot that the log does not refer to yet. */
   saveFile(file: SnapshotFile): void {
     this.#files = [...this.#files.filter((one) => !isSamePlace(one.snapshot, file.snapshot)), file];
   }
@@ -125,8 +123,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Power cut. `landed`: how many of the writes in flight had reached the disk, oldest first,
-   * although nobody was told. Returns how many are gone.
+   * Simulates a power failure in which the oldest `landed` pending writes reached the disk. Returns
+   * the number of lost writes.
    */
   crash(landed: number): number {
     for (const pending of this.#pending.splice(0, landed)) this.#land(pending.content);
@@ -136,7 +134,7 @@ export class SimulatedDisk {
     return lost;
   }
 
-  /** Another disk with what is durable here; what a lying one keeps in its cache is not. */
+  /** Copies the durable contents, without unsynced cached writes. */
   copy(): SimulatedDisk {
     const copy = new SimulatedDisk({ lies: this.#lies });
     copy.#hardState = this.#hardState;
@@ -147,7 +145,7 @@ export class SimulatedDisk {
     return copy;
   }
 
-  /** Another disk, empty, in its place. */
+  /** Wipes the disk. */
   empty(): void {
     this.#hardState = EMPTY_HARD_STATE;
     this.#identity = undefined;
@@ -217,7 +215,7 @@ export class SimulatedDisk {
     this.#entries.length = Math.min(this.#entries.length, kept);
   }
 
-  /** The pointer moves, and with it what the log holds; older snapshots go. */
+  /** Compacts the log to a new snapshot and deletes older ones. */
   #beginWith(start: LogStart): void {
     this.#entries.splice(0, start.base.index - this.#baseIndex);
     this.#start = start;

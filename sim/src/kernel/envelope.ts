@@ -12,16 +12,16 @@ import type { RaftNode } from './node.js';
 interface Hello {
   readonly id: NodeId;
   readonly incarnation: string;
-  /** Where the configuration stands that it knows. */
+  /** The log position of the sender's configuration. */
   readonly configuredAt: LogPosition;
 }
 
 /** A message in flight between two incarnations. It is not valid for later ones (S35). */
 export interface Envelope {
   readonly message: Message;
-  /** Who sent it, whatever name the message has. */
+  /** The actual sender, which may differ from the one in the message. */
   readonly from: Hello;
-  /** Whom the connection was made with; undefined: there is none, or it was refused. */
+  /** The connected receiver, or undefined if there is no connection. */
   readonly to: string | undefined;
 }
 
@@ -35,8 +35,8 @@ export function isAdmitted({ message, from, to }: Envelope, receiver: RaftNode):
 }
 
 /**
- * A node lets in whom it knows, and whom it has never heard of. Who comes with the name of a member
- * and another disk has to know of later members: then this node is the one that is behind.
+ * Admits known members and unknown nodes. A known id with another incarnation is admitted only if
+ * it has a newer configuration.
  */
 function letsIn(node: RaftNode, { id, incarnation, configuredAt }: Hello): boolean {
   const { configuration } = node.log.configuration;

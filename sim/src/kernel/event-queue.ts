@@ -1,6 +1,6 @@
 import { TrueClock } from './clock.js';
 
-/** Something that will happen; cancelling it leaves a hole that is skipped. */
+/** A scheduled event. A cancelled one stays in the heap and is skipped. */
 export interface Booking {
   cancel(): void;
 }
@@ -32,12 +32,12 @@ export class EventQueue {
     return this.clock.nowMs;
   }
 
-  /** How many things have happened: the measure of a run's work. */
+  /** The number of events run. */
   get happened(): number {
     return this.#happened;
   }
 
-  /** Plans `run` for a moment of true time; one that is past means now. */
+  /** Schedules `run` at a true time, or now if that time has passed. */
   at(dueMs: number, run: () => void): Booking {
     const planned = new Planned(Math.max(dueMs, this.nowMs), this.#order, run);
     this.#order += 1;
@@ -45,7 +45,7 @@ export class EventQueue {
     return planned;
   }
 
-  /** Lets the next thing happen if it falls before or on `endMs`; false when nothing does. */
+  /** Runs the next event if it is due by `endMs`. Returns false otherwise. */
   step(endMs: number): boolean {
     for (;;) {
       const first = this.#heap[0];

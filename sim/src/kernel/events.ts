@@ -4,7 +4,7 @@ import type { CoreSnapshot, CoreView } from './core-view.js';
 import type { LogChange } from './log-mirror.js';
 import type { PacketCopy } from './network.js';
 
-/** What made a core move. */
+/** The input that caused a step. */
 export type Cause =
   | { readonly type: 'boot' }
   | { readonly type: 'message'; readonly message: Message }
@@ -92,7 +92,7 @@ export interface Proposed {
   readonly outcome: 'accepted' | 'NOT_LEADER' | 'OVERLOADED' | 'TRANSFERRING';
 }
 
-/** What an operator may ask of a leader, beside entries. */
+/** An operator's request to a leader. */
 export interface Requested {
   readonly type: 'requested';
   readonly node: NodeId;
@@ -107,7 +107,7 @@ export interface Requested {
     | 'NO_SUCH_VOTER';
 }
 
-/** A node's own state is in a file, whole and durable; its log may still begin earlier. */
+/** A local snapshot is durable. The log may not be compacted yet. */
 export interface SnapshotTaken {
   readonly type: 'snapshot-taken';
   readonly node: NodeId;
@@ -116,7 +116,7 @@ export interface SnapshotTaken {
   readonly state: ChainHash;
 }
 
-/** The machine of a node is now what a snapshot holds. */
+/** A node restored its state machine from a snapshot. */
 export interface Restored {
   readonly type: 'restored';
   readonly node: NodeId;
@@ -124,7 +124,7 @@ export interface Restored {
   readonly state: ChainHash;
 }
 
-/** A machine got an empty disk: whoever it was is gone for good, and another one may join. */
+/** A node's disk was wiped. It may join again as a new incarnation. */
 export interface Emptied {
   readonly type: 'emptied';
   readonly node: NodeId;
@@ -133,12 +133,12 @@ export interface Emptied {
 
 export type ReadKind = 'quorum' | 'lease';
 
-/** A reader asked, and a node took the read on. */
+/** A node answered or rejected a read. */
 export interface ReadAnswered {
   readonly type: 'read-answered';
   readonly node: NodeId;
   readonly kind: ReadKind;
-  /** The highest commit index anywhere when the reader asked: older is stale. */
+  /** The highest commit index on any node when the read began. */
   readonly floorIndex: LogIndex;
   /** The answer, or why there is none. */
   readonly outcome: ReadOutcome;
@@ -172,7 +172,7 @@ export interface Thawed {
   readonly frozenMs: number;
 }
 
-/** Links were cut or made whole. */
+/** Links were cut or repaired. */
 export interface Rewired {
   readonly type: 'rewired';
   readonly cuts: readonly string[];

@@ -1,4 +1,4 @@
-/** Something that takes a process a while beside its inputs. */
+/** A background file operation. */
 interface Chore {
   readonly dueMs: number;
   readonly finish: () => void;

@@ -57,7 +57,7 @@ export class LogMirror {
     this.#configurations = [{ index: 0 as LogIndex, configuration: founding }];
   }
 
-  /** What its node takes for the members of a log that names none. */
+  /** Sets the initial configuration. */
   foundedBy(configuration: Configuration): void {
     this.#configurations[0] = { index: 0 as LogIndex, configuration };
   }
@@ -89,8 +89,8 @@ export class LogMirror {
   }
 
   /**
-   * What somebody with this log may go by: the last one, and the one that it changes, unless it is
-   * known to be committed. Those before are: there is one change at a time.
+   * The configurations that may apply: the last one and, unless that is known to be committed, its
+   * predecessor.
    */
   configurationsBeside(commitIndex: number): readonly ConfigurationAt[] {
     return this.#configurations.slice(this.configuration.index > commitIndex ? -2 : -1);
@@ -159,7 +159,7 @@ export class LogMirror {
     while (this.configuration.index > index) this.#configurations.pop();
   }
 
-  /** An entry that is in a snapshot, which the log never had: others committed it. */
+  /** Copies an entry that arrived in a snapshot from the committed log. */
   #takeCommitted(index: number, base: LogView['base']): void {
     const term = this.#committed.termAt(index) ?? base.term;
     const isTrue = index < base.index || term === base.term;

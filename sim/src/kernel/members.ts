@@ -1,7 +1,7 @@
 import type { Configuration, ConfigurationMember, NodeId } from '@raftd/raft';
 import { halvesOf } from './quorums.js';
 
-/** What a machine is to be; `gone`: no member any more. */
+/** A member's new role. `gone` removes it. */
 export interface MemberChange {
   readonly id: NodeId;
   readonly incarnation: string;

@@ -33,7 +33,7 @@ export class NetworkConditions {
     const link = `link/${from}/${to}`;
     const stream = this.stream(link);
     const { lossPercent, duplicatePercent, inOrder } = this.#profile;
-    // Every draw is made every time: the k-th message of a link reads the same numbers always.
+    // Always draw all numbers, so that a link's k-th message gets the same ones in every run.
     const isLost = stream.percent(lossPercent) && !this.#calm;
     const isDoubled = stream.percent(duplicatePercent) && !this.#calm;
     const drawnMs = sentMs + this.#latencyMs(stream);

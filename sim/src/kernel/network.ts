@@ -54,7 +54,7 @@ export class Network<Body> {
     this.#insert(packet);
   }
 
-  /** Takes the n-th packet by arrival, counted round; undefined when nothing is under way. */
+  /** Takes the n-th packet in flight, modulo their number, if there is any. */
   take(nth: number): Packet<Body> | undefined {
     if (this.#inFlight.length === 0) return undefined;
     return this.#inFlight.splice(nth % this.#inFlight.length, 1)[0];
@@ -95,7 +95,7 @@ export class Network<Body> {
     this.#held.push(packet);
   }
 
-  /** Makes every link whole; what was held arrives at `nowMs`, behind nothing. */
+  /** Repairs all links. Held packets arrive at `nowMs`. */
   heal(nowMs: number): void {
     this.#cuts.clear();
     for (const packet of this.#held) this.#insert({ ...packet, dueMs: nowMs });

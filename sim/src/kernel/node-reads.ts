@@ -1,7 +1,6 @@
 import type { ConfirmedRead, LogIndex } from '@raftd/raft';
 import type { ReadKind, ReadOutcome } from './events.js';
 
-/** What the reads of a node ask of it. */
 export interface ReadDependencies {
   readonly node: string;
   appliedIndex(): LogIndex;

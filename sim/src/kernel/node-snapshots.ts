@@ -5,13 +5,12 @@ import type { SimulatedDisk, SnapshotFile } from './disk.js';
 import type { WorldEvent } from './events.js';
 import { extendChain } from './log-mirror.js';
 
-/** A file is there, or the machine has become what is in it. */
+/** A snapshot was written, fetched or restored. */
 export interface FileInput {
   readonly type: 'compact' | 'install' | 'restored';
   readonly file: SnapshotFile;
 }
 
-/** What the snapshots of a node ask of it and of the world. */
 export interface SnapshotDependencies {
   readonly node: NodeId;
   readonly disk: SimulatedDisk;
@@ -19,7 +18,7 @@ export interface SnapshotDependencies {
   snapshotDueMs(): number;
   /** Whether what was fetched comes once more, later. */
   isFetchedTwice(): boolean;
-  /** What another node answers that is asked for a snapshot; undefined: nothing. */
+  /** Requests a snapshot from another node. Returns undefined on failure. */
   fetch(wanted: SnapshotFetch): SnapshotFile | undefined;
   observe(event: WorldEvent): void;
   give(input: FileInput): void;
@@ -31,7 +30,7 @@ export class NodeSnapshots {
   readonly #chores = new FileTasks();
   #state: ChainHash = EMPTY_CHAIN;
   #isFetching = false;
-  /** What the machine is being restored from: a later one takes its place. */
+  /** The snapshot that is being restored. A newer one replaces it. */
   #restoring: SnapshotFile | undefined;
 
   constructor(around: SnapshotDependencies) {
@@ -50,7 +49,7 @@ export class NodeSnapshots {
     this.#state = extendChain(this.#state, entry);
   }
 
-  /** The machine as it is now goes into a file, which takes a while. */
+  /** Starts writing a snapshot of the current state. */
   take(snapshot: Snapshot): void {
     const { node, disk, observe, give, snapshotDueMs } = this.#around;
     const file = { snapshot, state: this.#state };
@@ -89,7 +88,7 @@ export class NodeSnapshots {
     });
   }
 
-  /** Whether the machine is what the file says now; false: a later one is on its way into it. */
+  /** Completes a restore. Returns false if a newer one has superseded it. */
   restored(file: SnapshotFile): boolean {
     if (this.#restoring !== file) return false;
     this.#restoring = undefined;

@@ -39,7 +39,6 @@ export type Input =
 
 type Order = Extract<Input, { readonly type: 'change' | 'transfer' | 'step-down' }>;
 
-/** What the world lends to a node. */
 export interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
   /** What the cluster was formed with. */
   readonly founding: Configuration;
@@ -52,7 +51,7 @@ export interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'g
   createCore(loaded: LoadedState, life: number): Raft;
 }
 
-/** Who a node is: another one after its disk was emptied. */
+/** A node's identity, which changes when its disk is wiped. */
 export interface NodeIdentity {
   readonly incarnation: string;
   readonly log: LogMirror;
@@ -60,7 +59,7 @@ export interface NodeIdentity {
 
 /** Inputs a frozen node keeps for later, as its socket buffers would. */
 const INBOX_MAX = 128;
-/** Readies in a row without an input between: more is a core that never comes to rest. */
+/** More consecutive `Ready` values than this indicate an endless loop. */
 const READY_MAX = 100;
 
 /** Drives a real core by the `Ready` contract, on a simulated disk and clock. */
@@ -120,7 +119,7 @@ export class RaftNode implements NodeProbe {
     return this.#identity.incarnation;
   }
 
-  /** How many it has had, the present one included. */
+  /** The number of disks that the node has had, including the current one. */
   get disks(): number {
     return this.#formerDisks.size + 1;
   }
@@ -142,7 +141,7 @@ export class RaftNode implements NodeProbe {
     return this.isFrozen ? undefined : this.#wakeDueMs;
   }
 
-  /** The same of the next file that is written, fetched or read. */
+  /** The true time at which the next file operation completes. */
   get fileDueMs(): number | undefined {
     return this.isFrozen ? undefined : this.#snapshots.dueMs;
   }
@@ -151,7 +150,7 @@ export class RaftNode implements NodeProbe {
     return this.#core?.leaseReadIndex(this.#around.clock.nowMs) !== undefined;
   }
 
-  /** Starts a life from what is durable. */
+  /** Starts the node from its durable state. */
   boot(): void {
     this.#life += 1;
     this.#core = this.#around.createCore(this.#load(), this.#life);
@@ -161,7 +160,7 @@ export class RaftNode implements NodeProbe {
     this.#turn({ type: 'boot' }, () => {});
   }
 
-  /** Power cut: memory is gone, and of the disk what had not landed. */
+  /** Simulates a power failure, which loses memory and incomplete writes. */
   crash(landed: number): void {
     if (this.#core === undefined) return;
     this.#core = undefined;
@@ -182,7 +181,7 @@ export class RaftNode implements NodeProbe {
     });
   }
 
-  /** Its disk is lost, and with it who it was. */
+  /** Wipes the disk, which gives the node a new identity. */
   empty(identity: NodeIdentity): void {
     this.crash(0);
     this.#formerDisks.set(this.incarnation, this.disk.copy());
@@ -264,7 +263,7 @@ export class RaftNode implements NodeProbe {
     }
   }
 
-  /** One input: the core moves, everybody looks, its outputs are carried out. */
+  /** Passes one input to Raft, notifies observers and processes the output. */
   #turn(cause: Cause, act: (core: Raft, nowMs: number) => void): void {
     const core = this.#core;
     const watch = this.#watch;

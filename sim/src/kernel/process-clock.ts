@@ -1,13 +1,13 @@
 import type { TrueClock } from './clock.js';
 
-/** Timers fire no finer than this: with it, rounding can never wake a process just too early. */
+/** The timer resolution, which keeps rounding from firing a timer early. */
 const TIMER_GRAIN_MS = 1 / 1024;
 
 /** Wall time at the world's beginning, ms since 1970. */
 const EPOCH_MS = 1_767_225_600_000;
 
 export interface ProcessClockOptions {
-  /** 1.01 gains one per cent. Both clocks of a machine run by the same crystal. */
+  /** 1.01 runs 1% fast. It applies to both clocks of the host. */
   readonly rate: number;
   /** What the monotonic clock shows when the world begins. */
   readonly bootOffsetMs: number;

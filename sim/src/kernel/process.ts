@@ -12,7 +12,7 @@ export class SimProcess {
   readonly name: string;
   readonly clock: ProcessClock;
   readonly #agenda: EventQueue;
-  /** Called after anything ran inside: a host of promises asks for a drain here. */
+  /** Called after any code ran in the process, so that its promises can be settled. */
   readonly #afterRun: (() => void) | undefined;
   #life = 0;
   #isUp = false;
@@ -40,7 +40,7 @@ export class SimProcess {
     return this.#frozenAtMs !== undefined;
   }
 
-  /** A new life begins; `main` is its first turn. */
+  /** Starts the process and runs `main`. */
   start(main: () => void): void {
     if (this.#isUp) throw new Error(`${this.name} runs already`);
     this.#isUp = true;
@@ -48,7 +48,7 @@ export class SimProcess {
     this.#run(main);
   }
 
-  /** kill -9 or a power cut: nothing of this life ever runs again. */
+  /** Kills the process. None of its pending callbacks run. */
   kill(): void {
     this.#isUp = false;
     this.#frozenAtMs = undefined;
@@ -75,7 +75,7 @@ export class SimProcess {
     };
   }
 
-  /** Runs once what is here already was handled; `laterMs` of true time are spent before. */
+  /** Runs the callback after pending input and `laterMs` of true time. */
   defer(callback: () => void, laterMs = 0): void {
     this.#schedule(this.#agenda.nowMs + laterMs, callback);
   }
@@ -84,7 +84,7 @@ export class SimProcess {
     if (this.#isUp) this.#frozenAtMs ??= this.#agenda.nowMs;
   }
 
-  /** SIGCONT. A loop may see its timers or its sockets first. Returns how long it stood, ms. */
+  /** Simulates SIGCONT. Timers or input may run first. Returns the time spent frozen. */
   thaw({ timersFirst }: { readonly timersFirst: boolean }): number {
     const frozenAtMs = this.#frozenAtMs;
     if (frozenAtMs === undefined) return 0;

@@ -1,6 +1,6 @@
 import type { Configuration, NodeId } from '@raftd/raft';
 
-// The core has functions of its own for this: whoever checks it must not ask it.
+// Independent of Raft's own quorum functions, which these check.
 
 /** The voter sets. A joint configuration has two, and needs a majority of each (§4.3). */
 export type Halves = readonly (readonly NodeId[])[];

@@ -18,13 +18,13 @@ import type { Bounds } from '../checkers/invariants/bounded.js';
 import type { CoreView, ProgressView } from './core-view.js';
 import type { WorldProfile } from './profile.js';
 
-/** More peers than any cluster has: those of earlier leaderships are let go. */
+/** Above this size, the cache drops the views from earlier terms. */
 const VIEWS_MAX = 16;
 
 /** A live view of the real core's state for checkers. */
 class RaftView implements CoreView {
   readonly #raft: Raft;
-  /** Of the present leadership. */
+  /** The progress views of the current term. */
   readonly #progress = new Map<Progress, ProgressView>();
 
   constructor(raft: Raft) {
@@ -152,7 +152,7 @@ class RaftView implements CoreView {
   }
 }
 
-/** Always the present, as the rest of the view. */
+/** A live view of one follower's progress. */
 class LiveProgress implements ProgressView {
   readonly #progress: Progress;
 
@@ -216,7 +216,7 @@ export function raftOptionsOf(
   return { ...DEFAULT_OPTIONS, ...times, id, incarnation, random, limits };
 }
 
-/** The bounds S32 and S24 hold the core to: those it was given. */
+/** The configured limits, which S32 and S24 check. */
 export function boundsOf(profile: WorldProfile): Bounds {
   const { clockRateBound } = profile;
   return { ...limitsOf(profile), clockRateBound };

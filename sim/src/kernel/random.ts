@@ -5,7 +5,7 @@
 
 const UINT32 = 0x1_0000_0000;
 
-/** FNV-1a over UTF-16 units: spreads stream names, nothing more is asked of it. */
+/** Hashes a stream name with FNV-1a over UTF-16 units. */
 function hashName(name: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < name.length; at += 1) {

@@ -1,13 +1,13 @@
 import type { TrueClock } from './clock.js';
 
-/** Something that has a next moment: the network, a disk, a node's timer. */
+/** A source of timed events, such as the network, a disk or a timer. */
 export interface TimedSource {
   /** True time of what comes next here; undefined when nothing does. */
   nextDueMs(): number | undefined;
   runDue(): void;
 }
 
-/** Events in one stretch of time: beyond it something wakes itself for ever. */
+/** More events than this in one call indicate an endless loop. */
 const EVENTS_MAX = 200_000;
 
 /** Runs events in time order until `endMs`. Ties go to the source listed first. */
@@ -24,7 +24,7 @@ export function runUntil(clock: TrueClock, sources: readonly TimedSource[], endM
       earliestMs = dueMs;
     }
     if (earliest === undefined) break;
-    // What was due while nobody looked is late, not in the past.
+    // Overdue events run now, because time never goes back.
     clock.moveTo(Math.max(clock.nowMs, earliestMs));
     earliest.runDue();
   }

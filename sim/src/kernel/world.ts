@@ -32,9 +32,9 @@ import { NetworkConditions } from './network-conditions.js';
 export interface WorldOptions {
   readonly profile: WorldProfile;
   readonly faults?: readonly DriverFault[];
-  /** Another core in place of the real one: for cores broken on purpose. */
+  /** Replaces the Raft instance, to test the checkers with a faulty one. */
   readonly createCore?: (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
-  /** Alters a message on its way: for liars on purpose. */
+  /** Alters messages in flight, to test the checkers. */
   readonly tamper?: (message: Message) => Message;
 }
 
@@ -116,7 +116,7 @@ export class World implements ClusterProbe {
     return found;
   }
 
-  /** The n-th node, counted round. */
+  /** The node at a position, modulo the node count. */
   nth(position: number): RaftNode {
     const found = this.nodes[position % this.nodes.length];
     if (found === undefined) throw new Error('a world without nodes');
@@ -178,9 +178,8 @@ export class World implements ClusterProbe {
   }
 
   /**
-   * Asks a node, as leader, to change the members from those that it knows; not where too many of
-   * them would be machines that lost their disks, as they are a quorum never again (R-048). Nobody
-   * waits for one that is frozen: by the time it wakes that may have changed.
+   * Asks a leader to change the membership. Skipped if the members with intact disks would not be a
+   * quorum (R-048), or if the node is frozen, since that could change before it resumes.
    */
   change(node: RaftNode, changes: readonly Omit<MemberChange, 'incarnation'>[]): void {
     const configuration = node.view?.configuration;
@@ -193,7 +192,7 @@ export class World implements ClusterProbe {
     node.give({ type: 'change', target });
   }
 
-  /** Asks a node, as leader, to hand over: to that one, or to whom it likes. */
+  /** Asks a leader to transfer leadership, to the given node or to one that it chooses. */
   transfer(node: RaftNode, to: NodeId | undefined): void {
     node.give({ type: 'transfer', to });
   }
@@ -206,16 +205,13 @@ export class World implements ClusterProbe {
     node.takeSnapshot();
   }
 
-  /**
-   * The machine gets an empty disk and forgets who it was. Not done where the others could not go
-   * on without it: that is the end of a cluster, and proves nothing.
-   */
+  /** Wipes a node's disk, unless the other nodes would be left without a quorum. */
   empty(node: RaftNode): void {
     if (!this.canDoWithout([node])) return;
     node.empty(this.#identityOf(node.id, node.disks + 1));
   }
 
-  /** Whether a quorum is left without these, of all members that may come to be in force. */
+  /** Whether every possible configuration has a quorum without these nodes. */
   canDoWithout(lost: readonly RaftNode[]): boolean {
     return this.nodes.every(({ log }) => {
       if (!log.hasAllCommitted) return true;
@@ -263,7 +259,7 @@ export class World implements ClusterProbe {
     this.#observe({ type: 'rewired', cuts: [] });
   }
 
-  /** Ends chance: no more losses, copies or slow messages. Cuts and crashes stay. */
+  /** Stops random loss, duplication and delay. Cut links and crashed nodes stay as they are. */
   becomeCalm(): void {
     this.#weather.becomeCalm();
   }
@@ -326,7 +322,7 @@ export class World implements ClusterProbe {
     return Math.floor(this.#weather.stream(`boot/${id}`).between(0, BOOT_OFFSET_MS));
   }
 
-  /** What a node gets that asks another one for a snapshot: all of it, or nothing. */
+  /** Fetches a whole snapshot from another node, or nothing. */
   #fetch(id: NodeId, { from, snapshot }: SnapshotFetch): SnapshotFile | undefined {
     const isCut = [this.network.cutOf(from, id), this.network.cutOf(id, from)].some(Boolean);
     const sender = this.#find(from);

@@ -12,21 +12,21 @@ export type Ablated =
 export interface AblationOutcome {
   readonly ablated: Ablated;
   readonly bug: string;
-  /** Seeds until it was found with everything in place; undefined: it was not. */
+  /** Seeds needed to detect the mutant with everything enabled, or undefined if it was missed. */
   readonly seedsWith: number | undefined;
-  /** Who noticed it without, if anybody did. */
+  /** What detected the mutant with the fault kind or checker disabled, if anything. */
   readonly noticedBy: string | undefined;
-  /** Found with it, and by nobody without it: what was switched off is there for a reason. */
+  /** Whether the mutant is detected only with the fault kind or checker enabled. */
   readonly survived: boolean;
 }
 
 export interface AblationReport {
   readonly ablations: readonly AblationOutcome[];
-  /** Those whose bug was found all the same, or never. */
+  /** The ablations whose mutant was detected in both runs, or never. */
   readonly idle: readonly Ablated[];
 }
 
-/** Seeds within which a bug is found, and without what it needs is not. */
+/** The number of seeds for each of the two runs. */
 const SEEDS = 100;
 
 /**
@@ -67,7 +67,7 @@ interface Trial {
   readonly ablated: Ablated;
 }
 
-/** Whether it is there to show what a kind of fault or a checker is good for. */
+/** Whether the mutant names a fault kind or checker that it needs. */
 export function isAblated({ needs, only }: Mutant): boolean {
   return needs !== undefined || only !== undefined;
 }

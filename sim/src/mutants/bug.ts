@@ -3,16 +3,16 @@ import type { DirectedStorm } from '../harnesses/directed/storms.js';
 import type { PlanOptions } from '../harnesses/replay/engine.js';
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 
-/** How hard a bug is to meet: the seeds within which a storm must find it. */
+/** Determines within how many seeds a mutant must be detected. */
 export type BugClass = 'a' | 'b' | 'c';
 
 export const SEED_BUDGET: Readonly<Record<BugClass, number>> = { a: 100, b: 2_000, c: 20_000 };
 
-/** One change of a source, as text: where the mistake would really be made. */
+/** A text replacement in a source file. */
 export interface Edit {
   /** From the root of the repository: `packages/raft/src/commit.ts`. */
   readonly file: string;
-  /** Stands exactly once in the file, or the bug is not planted at all. */
+  /** The text to replace. It must occur exactly once in the file. */
   readonly anchor: string;
   readonly replacement: string;
 }
@@ -20,10 +20,10 @@ export interface Edit {
 /** The harness that detects a mutant. `explore` searches one scope; the others try seeds. */
 export type Detector = 'storm' | 'schedule' | 'permissions' | `explore:${string}`;
 
-/** Sizes, and how long a storm rages. */
+/** Cluster sizes and storm duration. */
 export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount'>;
 
-/** A mistake that somebody made or would make. Shipped code never holds one. */
+/** A realistic bug that is planted at load time to test the checkers. */
 export interface Mutant {
   readonly id: string;
   /** What the code does wrong, as the end of the sentence "the code …". */
@@ -32,18 +32,18 @@ export interface Mutant {
   readonly seenIn?: string;
   readonly class: BugClass;
   readonly edits: readonly Edit[];
-  /** Whichever of these checkers finds it: a crash, a time-out or another checker is a miss. */
+  /** One of these checkers must fail. A crash, a timeout or another checker does not count. */
   readonly caughtBy: readonly string[];
   /** Each of these must find it. */
   readonly by: readonly Detector[];
   /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
   readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };
-  /** The only kinds of fault in its storms (swarm); absent: whatever the seed draws. */
+  /** The only fault kinds in its storms. Default: chosen by the seed. */
   readonly faults?: readonly FaultKind[];
-  /** What else is fixed of its storms, where not just any will do. */
+  /** Other fixed settings of its storms. */
   readonly world?: BugWorld;
-  /** Without faults of this kind it survives its seeds: why the kind exists. */
+  /** A fault kind without which the mutant is not detected. */
   readonly needs?: FaultKind;
-  /** Without this checker it survives its seeds: why the checker exists. */
+  /** A checker without which the mutant is not detected. */
   readonly only?: string;
 }

@@ -8,19 +8,19 @@ import { usesSeeds } from './orders.js';
 import { PATCH_VARIABLE } from './patch-variable.js';
 import type { Patch } from './patch.js';
 
-// From the sources as from the build: a child process runs what was built.
+// The child process always runs the built file, even if this module runs from source.
 const WORKER = new URL('../../dist/mutants/worker.js', import.meta.url);
 const REGISTER = new URL('../../dist/mutants/register.js', import.meta.url);
 
 /** A seed that takes this long hangs: the planted bug made an endless loop, say. */
 const SEED_MAX_MS = 120_000;
 
-/** A search says nothing until its end. */
+/** The timeout of an exhaustive search, which reports no progress. */
 const SEARCH_MAX_MS = 900_000;
 
 export interface ChildResult {
   readonly results: readonly DetectionResult[];
-  /** Why it did not come to its end; undefined: it did. */
+  /** Why the child process did not finish, if it did not. */
   readonly broken: string | undefined;
 }
 
@@ -35,7 +35,7 @@ export function detectInChild(patch: Patch, orders: DetectionRequest): Promise<C
     let complaint = '';
     let isSilent = false;
     const child = fork(fileURLToPath(WORKER), [], {
-      // One thread of work: V8's helpers would only take the processor from another hunt.
+      // V8's helper threads would only compete with the other child processes.
       execArgv: ['--single-threaded', '--import', REGISTER.href],
       env: { ...process.env, [PATCH_VARIABLE]: patchFile },
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

@@ -23,17 +23,16 @@ const COURSE: readonly RegExp[] = [
 
 /** How long a counterexample of explore is. */
 export interface CounterexampleLength {
-  /** All that happened. */
+  /** The total number of steps. */
   readonly steps: number;
   /**
-   * What an adversary decided: elections, values, crashes, silences, requests (each counts once,
-   * as it is applied), duplicates. The unit in which the schedule of a storm is counted: its
-   * commands.
+   * The injected events: elections, proposals, crashes, silences, requests and duplicates. They
+   * correspond to the commands of a storm plan.
    */
   readonly decisions: number;
 }
 
-/** Says only which world of the scope it is: nothing has happened yet. */
+/** Whether the step only selects one of the scope's variants. */
 function isWorld(step: string): boolean {
   return WORLDS.has(step) || /^variant \d+$/.test(step);
 }

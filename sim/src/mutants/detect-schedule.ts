@@ -10,7 +10,7 @@ import type { Schedule } from '../harnesses/schedule/schedule.js';
 import type { DetectionRequest, DetectionResult, OtherCatch, SeedRange } from './orders.js';
 import { isCatch } from './orders.js';
 
-/** Who noticed, and what he said. */
+/** The checker that failed, and its message. */
 interface Noticed {
   readonly checker: string;
   readonly sentence: string;
@@ -19,10 +19,10 @@ interface Noticed {
 /** Election timeouts within which a core must have a leader; see liveness.property.test.ts. */
 const TIMEOUTS_MAX = 40;
 
-/** Lines of the story that show how it came to it. */
+/** The number of trace lines shown before a failure. */
 const STORY_LINES = 30;
 
-/** Beside the run that failed. */
+/** How often a failing run is repeated. */
 const MORE_TIMES = 2;
 
 /** Runs schedules of bare cores or of permission changes until the mutant is detected. */
@@ -76,7 +76,7 @@ function lookCloser(
   return { isRepeatable, trace: [`seed ${seed}, its end:`, ...lines.slice(-STORY_LINES)] };
 }
 
-/** Progress is demanded only of a bug that stops it: it takes as long as all the rest. */
+/** Checks liveness only for liveness bugs, because it doubles the run time. */
 function noticedIn(seed: number, orders: DetectionRequest): Noticed | undefined {
   const { caughtBy, except } = orders;
   try {

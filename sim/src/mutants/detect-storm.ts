@@ -59,7 +59,7 @@ interface Found {
   readonly ended: Ended;
 }
 
-/** A failure is worth something if it can be had again, and more if it is short. */
+/** Checks that a failure is repeatable, and optionally shrinks it. */
 async function lookCloser(
   engine: StormEngine,
   { except, shrink = false }: DetectionRequest,

@@ -7,11 +7,11 @@ export interface SeedRange {
   readonly count: number;
 }
 
-/** What a child process that has a bug in its code is to do. */
+/** The task of a child process that has a mutant loaded. */
 export interface DetectionRequest {
   /** The planted modules: each must have been loaded, or nothing was proved. */
   readonly urls: readonly string[];
-  /** `any`: whoever notices, a crash included; for the ablations. */
+  /** With `any`, every failure counts, including a crash. Ablations use this. */
   readonly caughtBy: readonly string[] | 'any';
   readonly by: readonly Detector[];
   /** For storms and schedules; the search of a scope has no seeds. */
@@ -26,7 +26,7 @@ export interface DetectionRequest {
   readonly shrink?: boolean | undefined;
 }
 
-/** How one hunt ended. */
+/** The result of one detection attempt. */
 export interface DetectionResult {
   readonly hunt: Detector;
   readonly found: boolean;
@@ -39,12 +39,12 @@ export interface DetectionResult {
   readonly checker: string | undefined;
   readonly sentence: string | undefined;
   readonly cpuSeconds: number;
-  /** Checkers that failed a run though they are not among those that must. */
+  /** Checkers outside `caughtBy` that failed. */
   readonly others: Readonly<Record<string, OtherCatch>>;
-  /** The failure of the first range was run three times: equal to the last event? */
+  /** Whether three runs of the first range's failure were identical. */
   readonly isRepeatable?: boolean | undefined;
   readonly shrunk?: ShrunkSchedule | undefined;
-  /** A shortest way to it, for a search; how it ended, for a schedule. */
+  /** The shortest counterexample of a search, or the end of a schedule's trace. */
   readonly trace?: readonly string[] | undefined;
 }
 
@@ -58,20 +58,20 @@ export interface ShrunkSchedule {
   readonly cpuSeconds: number;
   /** Leaving out any one command more makes the failure go away. */
   readonly isMinimal: boolean;
-  /** What is left was run three times: equal to the last event? */
+  /** Whether three runs of the shrunk plan were identical. */
   readonly isRepeatable: boolean;
 }
 
-/** What somebody found who need not, and the first seed and sentence of it. */
+/** Failures of an unexpected checker, with the first seed and message. */
 export interface OtherCatch {
   readonly times: number;
   readonly seed: number | undefined;
   readonly sentence: string;
 }
 
-/** From the child to whoever started it. */
+/** A message from the child process to its parent. */
 export type DetectionMessage =
-  /** It is at work: sent once a seed. */
+  /** Sent once per seed. */
   { readonly type: 'progress' } | { readonly type: 'result'; readonly result: DetectionResult };
 
 export function isCatch(caughtBy: DetectionRequest['caughtBy'], checker: string): boolean {
@@ -82,7 +82,7 @@ export function storms(bug: Mutant): boolean {
   return bug.by.includes('storm');
 }
 
-/** It tries one seed after the other; a search goes through all there is. */
+/** Whether the harness tries seeds instead of searching exhaustively. */
 export function usesSeeds(hunt: Detector): boolean {
   return !hunt.startsWith('explore:');
 }

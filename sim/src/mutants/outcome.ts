@@ -9,10 +9,10 @@ export interface BugOutcome {
   readonly class: BugClass;
   /** Where it was planted: source files. */
   readonly files: readonly string[];
-  /** Every hunt found it. */
+  /** Whether every attempt detected it. */
   readonly found: boolean;
   readonly hunts: readonly DetectionResult[];
-  /** The process did not come to its end, which is a miss. */
+  /** Why the child process did not finish, which counts as a miss. */
   readonly broken: string | undefined;
 }
 
@@ -29,13 +29,13 @@ export function cpuSecondsOf({ hunts }: Pick<BugOutcome, 'hunts'>): number {
   return hunts.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
 }
 
-/** Who found it, by any hunt. */
+/** The checkers that detected the mutant. */
 export function checkersOf({ hunts }: Pick<BugOutcome, 'hunts'>): readonly string[] {
   const checkers = hunts.flatMap(({ checker }) => (checker === undefined ? [] : [checker]));
   return [...new Set(checkers)];
 }
 
-/** Failures of others on the way, all hunts together. */
+/** The failures of unexpected checkers, over all attempts. */
 export function othersOf({ hunts }: Pick<BugOutcome, 'hunts'>): DetectionResult['others'] {
   const sum: Record<string, OtherCatch> = {};
   for (const { others } of hunts) {

@@ -28,7 +28,7 @@ export function patchOf(bug: Pick<Mutant, 'edits'>): Patch {
   });
 }
 
-/** Whether the catalogue is to blame: the source has changed, or the edit is no TypeScript. */
+/** Whether the catalogue entry is at fault: its anchor is gone, or its edit does not parse. */
 export function isUnplantable(error: unknown): error is AnchorLost | SyntaxError {
   return error instanceof AnchorLost || error instanceof SyntaxError;
 }
@@ -38,7 +38,8 @@ function buildUrlOf(file: string): string {
 }
 
 /**
- * Types are not looked at: a mistake may well leave an import unused.
+ * Skips type checks, because a mutant may leave an import unused.
+ *
  * @throws {SyntaxError} naming the file.
  */
 function transpile(fileName: string, source: string): string {

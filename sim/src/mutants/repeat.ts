@@ -2,15 +2,15 @@ import type { StormEngine } from '../harnesses/replay/engine.js';
 import type { StormFailure } from '../harnesses/storm/failure.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 
-/** A run that breaks with an exception found something, but no checker did. */
+/** The checker id for a run that threw an exception. */
 const CRASH = 'crash';
 
-/** Beside the run that failed. */
+/** How often a failing run is repeated. */
 const MORE_TIMES = 2;
 
 export interface Ended {
   readonly failure: StormFailure | undefined;
-  /** Of everything that happened; undefined after a crash. */
+  /** Undefined after a crash. */
   readonly traceHash: number | undefined;
   readonly events: number;
 }

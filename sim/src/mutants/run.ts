@@ -32,7 +32,9 @@ export interface PlantedOptions {
   readonly onOutcome?: ((outcome: BugOutcome) => void) | undefined;
   /** Once true, no further one is planted; default: never. */
   readonly isTimeUp?: (() => boolean) | undefined;
-  /** Where in the list to begin, so that all get their turn where time is short; default 0. */
+  /**
+   * The starting offset in the list, so that time-limited runs cover different mutants. Default 0.
+   */
   readonly turn?: number | undefined;
   /** What is planted; default: the catalogue. */
   readonly catalogue?: readonly Mutant[] | undefined;
@@ -50,10 +52,10 @@ export interface PlantedReport {
 
 const STORM_MS = 12_000;
 
-/** From one range to the next: above every budget. */
+/** The distance between seed ranges, which exceeds every seed budget. */
 const RANGE_STRIDE = 1_000_000;
 
-/** Plants the bugs, each in processes of its own, and looks who finds them. */
+/** Runs each mutant in its own processes and reports which checkers detect it. */
 export async function runPlanted(options: PlantedOptions = {}): Promise<PlantedReport> {
   const results = await inParallel(inTurn(options), options.cores, async (bug) => {
     if (options.isTimeUp?.() === true) return undefined;
@@ -66,7 +68,7 @@ export async function runPlanted(options: PlantedOptions = {}): Promise<PlantedR
   return { bugs: outcomes.length, found: outcomes.length - missed.length, missed, outcomes };
 }
 
-/** So many at once, results in the order of the jobs. */
+/** Runs jobs with limited concurrency, and returns the results in job order. */
 export async function inParallel<Job, Result>(
   jobs: readonly Job[],
   cores: number = availableParallelism(),

@@ -15,9 +15,9 @@ export interface ShrinkRow {
   readonly commands: readonly string[];
   readonly isMinimal: boolean;
   readonly cpuSeconds: number;
-  /** The failure, and what is left of it, three times each. */
+  /** Whether the original and the shrunk failure were each identical in three runs. */
   readonly isRepeatable: boolean;
-  /** Of the counterexample: all of it, and what an adversary decided of it. */
+  /** The length of the counterexample. */
   readonly steps: number;
   readonly decisions: number;
   /** Commands left for each decision. */
@@ -26,7 +26,7 @@ export interface ShrinkRow {
 
 export interface ShrinkReport {
   readonly rows: readonly ShrinkRow[];
-  /** Those that not both found. */
+  /** The mutants that at least one of the two harnesses missed. */
   readonly missed: readonly string[];
   readonly medianRatio: number;
   readonly isRepeatable: boolean;
@@ -53,7 +53,7 @@ export async function runShrinking(options: PlantedOptions = {}): Promise<Shrink
   };
 }
 
-/** By storms, and by a search: then there are two lengths to compare. */
+/** Whether both storms and an exhaustive search detect the mutant. */
 export function isFoundByBoth(bug: Mutant): boolean {
   return storms(bug) && bug.by.some((hunt) => !usesSeeds(hunt));
 }
@@ -75,7 +75,7 @@ function rowsOf({ id, hunts }: BugOutcome): readonly ShrinkRow[] {
       cpuSeconds,
       isRepeatable: isRepeatable && storm.isRepeatable === true,
       ...shortest,
-      // A counterexample needs a decision at least: nothing happens by itself in explore.
+      // A counterexample has at least one injected event.
       ratio: commands.length / Math.max(1, shortest.decisions),
     },
   ];

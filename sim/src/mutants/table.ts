@@ -24,8 +24,8 @@ export function markdownRows(
 }
 
 /**
- * `S3`; `S2 (also elections)`: a search finds it too; `S16 (elections)`: nothing else does;
- * `S22 (schedule)`: schedules of bare cores do.
+ * Formats the detectors: `S3` for storms, `S2 (also elections)` for storms and a search, `S16
+ * (elections)` for only a search, and `S22 (schedule)` for schedules.
  */
 function finders(outcome: BugOutcome): string {
   const searches = outcome.hunts.filter(({ hunt }) => hunt !== 'storm');

@@ -9,7 +9,7 @@ import type { Arrow } from './picture.js';
  */
 export class Arrows {
   readonly #underWay = new Map<string, number[]>();
-  /** Where each message was sent last: where copies of it come from. */
+  /** The last send of each message, which is the origin of any duplicates. */
   readonly #lastSent = new Map<string, number>();
   readonly #arrows: Arrow[] = [];
 
@@ -28,7 +28,7 @@ export class Arrows {
     if (event.type === 'lost') this.#arrive(event.message, index, event.reason, '');
   }
 
-  /** Those that end at an event from `first` on. */
+  /** The arrows that end at or after event `first`. */
   since(first: number): readonly Arrow[] {
     return this.#arrows.filter(({ endIndex }) => endIndex >= first);
   }

@@ -3,10 +3,10 @@ import { machineCountOf, type StormProfile } from '../harnesses/storm/profile.js
 import { electionName, keyName, leasedKeyName, resourceName } from '../harnesses/workload/names.js';
 import type { ClientOperation } from '../harnesses/workload/operation.js';
 
-/** How many there are of each: the positions in a plan are counted round. */
+/** Positions in a plan are taken modulo these counts. */
 export type WorldSize = Pick<StormProfile, 'nodeCount' | 'spareCount' | 'clientCount'>;
 
-/** Without a size positions stand as they are: `n7`, whoever that may be. */
+/** Prints positions unchanged when the cluster size is unknown. */
 const UNBOUNDED: WorldSize = { nodeCount: Infinity, clientCount: Infinity };
 
 type ShowNumber = (field: string, value: number) => string;
@@ -28,7 +28,7 @@ export function describeCommand(command: StormCommand, size: WorldSize = UNBOUND
   });
 }
 
-/** Their keys are those that go with leases. */
+/** Operations that use leased keys. */
 const LEASED: ReadonlySet<ClientOperation['type']> = new Set([
   'get-leased',
   'put-leased',
@@ -64,10 +64,10 @@ export function nameOfClient(position: number, { clientCount }: WorldSize = UNBO
   return `c${(position % clientCount) + 1}`;
 }
 
-/** What the command or the operation is about needs no word before it. */
+/** Fields that are printed without their name. */
 const NAMELESS: ReadonlySet<string> = new Set(['node', 'client', 'key', 'election']);
 
-/** The type, then what qualifies it. */
+/** Formats the type, then the other fields. */
 function describeFields(value: StormCommand | ClientOperation, show: ShowNumber): string {
   const { type, ...fields } = value;
   const parts = Object.entries(fields).flatMap(([name, field]: [string, unknown]) => {

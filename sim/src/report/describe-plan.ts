@@ -4,10 +4,10 @@ import type { StormCommand } from '../harnesses/storm/command.js';
 import type { WorldSize } from './describe-command.js';
 import { nameOfNode } from './describe-command.js';
 
-/** These need no command: they happen to any message, all the time. */
+/** Faults that affect random messages without a command. */
 const BY_CHANCE: readonly FaultKind[] = ['drop', 'duplicate', 'reorder', 'delay'];
 
-/** What does no harm, or makes it good again. */
+/** Commands that are harmless or repair a fault. */
 const HARMLESS: ReadonlySet<StormCommand['type']> = new Set([
   'operate',
   'restart',

@@ -3,7 +3,7 @@ import type { StormEvent } from '../harnesses/storm/events.js';
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 import type { Kind } from './picture.js';
 
-/** These happen all the time, to single messages. */
+/** Frequent faults that affect a single message. */
 const OF_ONE_MESSAGE: ReadonlySet<FaultKind> = new Set(['drop', 'duplicate', 'reorder', 'delay']);
 
 /** Returns the diagram filter that an event belongs to. */
@@ -29,7 +29,7 @@ export function kindOf(event: StormEvent): Kind {
     case 'requested':
       return 'state';
     case 'commanded':
-      // What clients are told shows in what they do.
+      // Replies are already visible as client events.
       return event.command.type === 'operate' ? 'client' : 'told';
     case 'fault-injected':
       return OF_ONE_MESSAGE.has(event.kind) ? 'message' : 'told';

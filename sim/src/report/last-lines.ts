@@ -8,7 +8,7 @@ export class LastLines {
     this.#limit = limit;
   }
 
-  /** How many were told in all. */
+  /** The total number of lines, including dropped ones. */
   get count(): number {
     return this.#count;
   }

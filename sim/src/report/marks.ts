@@ -1,7 +1,7 @@
 import type { Role } from '@raftd/raft';
 import type { StormEvent } from '../harnesses/storm/events.js';
 
-/** How a node is doing, in one character. */
+/** One character for each node state. */
 export const ROLE_MARKS: Readonly<Record<Role, string>> = {
   follower: '.',
   'pre-candidate': '?',

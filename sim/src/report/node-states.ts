@@ -3,7 +3,7 @@ import type { StormEvent } from '../harnesses/storm/events.js';
 import type { ClusterProbe, NodeProbe } from '../kernel/cluster-probe.js';
 import { DOWN_MARK, FROZEN_MARK, ROLE_MARKS } from './marks.js';
 
-/** What a line or a hover tells of one node. */
+/** The node state shown in a trace line or tooltip. */
 export interface NodeState {
   readonly mark: string;
   /** `leader`, `down`. */

@@ -6,7 +6,7 @@ import { termColour } from './term-colour.js';
 const LABEL_SPACING = 13;
 const TIME_SPACING = 26;
 const OPERATION_COLUMNS = 4;
-/** What fits beside the lanes; the header has all of it. */
+/** Longer failure messages are truncated here and shown in full in the header. */
 const VERDICT_LENGTH = 88;
 
 /** Renders the sequence diagram as SVG. `verdict` is the failure message. */
@@ -68,7 +68,7 @@ function drawSpan(span: Span, at: number, picture: Picture, layout: Layout): str
   });
 }
 
-/** Calls under way at once stand side by side, leaderships left of them. */
+/** Places concurrent calls side by side, with leaderships to their left. */
 function shiftOf(span: Span, at: number): number {
   if (span.type === 'operation') return 8 + (at % OPERATION_COLUMNS) * 7;
   return span.type === 'leads' ? -9 : 0;
@@ -78,10 +78,10 @@ function drawArrow(arrow: Arrow, layout: Layout): string {
   const x1 = layout.x(arrow.from);
   const y1 = layout.y(arrow.sentIndex);
   const isLost = arrow.lost !== undefined;
-  // A lost message ends on its way.
+  // The arrow of a lost message stops short of its target.
   const share = isLost ? 0.7 : 1;
   const x2 = x1 + (layout.x(arrow.to) - x1) * share;
-  // Loss is known at once to the world: without a slope it would look like a hit.
+  // A loss is recorded at the send time. Add a slope so that it does not look delivered.
   const endY = layout.y(arrow.endIndex);
   const y2 = isLost ? y1 + Math.max(6, (endY - y1) * share) : endY;
   const style = `stroke:${termColour(arrow.term)}`;
@@ -119,7 +119,7 @@ function drawTimes(events: readonly DrawnEvent[], layout: Layout): readonly stri
   });
 }
 
-/** What one would say aloud, beside the lanes; where it is crowded, a little lower. */
+/** Draws labels beside the lanes, moving them down to avoid overlaps. */
 function drawLabels(events: readonly DrawnEvent[], layout: Layout): readonly string[] {
   let freeFrom = 0;
   return events.filter(isTold).flatMap((event) => {
@@ -140,7 +140,7 @@ function drawLabels(events: readonly DrawnEvent[], layout: Layout): readonly str
   });
 }
 
-/** Of a state only its head: the card has the rest. */
+/** Shortens state descriptions. The tooltip has the full text. */
 function labelOf({ kind, words }: DrawnEvent): string {
   return kind === 'state' ? (words.split(',')[0] ?? words) : words;
 }
@@ -155,7 +155,7 @@ function isTold({ kind, changes, words }: DrawnEvent): boolean {
 function drawEnd({ width, height, labelsX }: Layout, verdict: string | undefined): string {
   const y = height - 24;
   const name = verdict === undefined ? 'passed' : 'failed';
-  const words = verdict === undefined ? 'the end: nothing is wrong' : `✗ ${verdict}`;
+  const words = verdict === undefined ? 'end of run: passed' : `✗ ${verdict}`;
   const line = tag('line', { id: 'end', class: name, x1: 0, x2: width, y1: y, y2: y });
   const place = { class: `verdict ${name}`, x: labelsX, y: y + 16 };
   return line + tag('text', place, escapeText(words.slice(0, VERDICT_LENGTH)));

@@ -1,6 +1,6 @@
 import type { DrawnEvent, Picture } from './picture.js';
 
-/** Where things stand on the page, in pixels. */
+/** Positions on the page, in pixels. */
 export interface Layout {
   readonly width: number;
   readonly height: number;
@@ -14,7 +14,7 @@ export interface Layout {
 const TOP = 24;
 const BOTTOM = 48;
 const ROW = 8;
-/** A pause is drawn by its logarithm: an hour must not be a mile. */
+/** Idle time is drawn on a logarithmic scale. */
 const GAP_PER_DOUBLING = 5;
 const GAP_FROM_MS = 2;
 const TIMES_WIDTH = 104;

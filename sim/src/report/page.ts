@@ -13,7 +13,7 @@ import { termColour } from './term-colour.js';
 export interface Page {
   readonly plan: StormPlan;
   readonly failure: StormFailure | undefined;
-  /** Undefined: the run broke off before there was anything to see. */
+  /** Undefined if the run was aborted before it could be recorded. */
   readonly picture: Picture | undefined;
 }
 
@@ -73,11 +73,11 @@ function drawHeader(
   failure: StormFailure | undefined,
   picture: Picture,
 ): string {
-  const sentence = failure === undefined ? 'Nothing is wrong in this storm.' : failure.sentence;
+  const sentence = failure === undefined ? 'This storm passed.' : failure.sentence;
   const found =
     failure === undefined
       ? ''
-      : `found by ${failure.checker} at ${failure.atMs.toFixed(3)} ms of true time · `;
+      : `found by ${failure.checker} at ${failure.atMs.toFixed(3)} ms of simulated time · `;
   const world = `${describeSize(plan.profile)}, ${countOf(plan.commands.length, 'command')}`;
   return tag(
     'header',
@@ -93,7 +93,7 @@ function drawHeader(
   );
 }
 
-/** What led to it, before anybody scrolls. */
+/** Shows the events before the failure at the top of the page. */
 function drawEnding({ sentence }: StormFailure, { events }: Picture): string {
   const lines = events
     .slice(-EVENTS_OF_ENDING)
@@ -115,7 +115,7 @@ function describeShown(picture: Picture): string {
 
 function drawLegend(): string {
   const items = [
-    [gradient([1, 2, 3]), 'violet to pink: a colour each term, wide where it leads'],
+    [gradient([1, 2, 3]), 'violet to pink: one color per term, wide for the leader'],
     ['var(--bad)', 'down, cut, refused'],
     ['var(--cold)', 'frozen'],
     ['var(--gold)', 'leads an election; outcome unknown'],

@@ -1,6 +1,6 @@
 import type { NodeId } from '@raftd/raft';
 
-/** What there is to switch on and off in a drawing. */
+/** The event categories that the diagram can filter. */
 export type Kind =
   | 'message'
   | 'heartbeat'
@@ -11,20 +11,20 @@ export type Kind =
   | 'client'
   | 'told';
 
-/** One thing that happened, as it is drawn: a dot on a lane. */
+/** An event, drawn as a dot on a lane. */
 export interface DrawnEvent {
-  /** Which event of the run, from 0. */
+  /** The zero-based position in the run. */
   readonly index: number;
   readonly atMs: number;
-  /** A node's id, a client's name, or '' for the world. */
+  /** A node id, a client name, or '' for global events. */
   readonly lane: string;
   readonly kind: Kind;
   readonly words: string;
-  /** What it changed of the node's state: `term 3 → 4`. */
+  /** Changes to the node's state, such as `term 3 → 4`. */
   readonly changes: readonly string[];
 }
 
-/** A message on its way; times and places by the events of its ends. */
+/** A message, drawn from its send event to its delivery event. */
 export interface Arrow {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -32,7 +32,7 @@ export interface Arrow {
   readonly endIndex: number;
   readonly term: number;
   readonly kind: 'message' | 'heartbeat';
-  /** It never came: why. */
+  /** Why the message was lost, if it was. */
   readonly lost: string | undefined;
   readonly words: string;
 }
@@ -48,15 +48,15 @@ export type SpanType =
   | 'operation'
   | 'leads';
 
-/** Something that lasted. */
+/** An interval on a lane. */
 export interface Span {
   readonly type: SpanType;
   readonly lane: string;
   readonly fromIndex: number;
-  /** Undefined: until the end. */
+  /** Undefined if it lasts until the end of the run. */
   readonly toIndex: number | undefined;
   readonly term: number;
-  /** How it went: an operation `answered`, `rejected`, `indeterminate` … */
+  /** For an operation, such as `answered`, `rejected` or `indeterminate`. */
   readonly outcome: string;
   readonly words: string;
 }
@@ -65,13 +65,13 @@ export interface Span {
 export interface Picture {
   readonly nodes: readonly NodeId[];
   readonly clients: readonly string[];
-  /** In order; those before the first are cut away. */
+  /** The last events of the run, in order. */
   readonly events: readonly DrawnEvent[];
   readonly arrows: readonly Arrow[];
   readonly spans: readonly Span[];
   /** Events of the whole run. */
   readonly eventsInAll: number;
-  /** And those that nobody would look at: steps that changed nothing, heartbeats as asked. */
+  /** The number of omitted heartbeats and steps that changed nothing. */
   readonly eventsLeftOut: number;
   /** Heartbeats were kept. */
   readonly hasHeartbeats: boolean;

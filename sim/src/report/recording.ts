@@ -25,7 +25,7 @@ const NAMES: Readonly<Record<(typeof COMPARED)[number], string>> = {
 export interface RecordingOptions {
   /** How many of the last events are kept. */
   readonly events: number;
-  /** Heartbeats are most of what happens, and seldom what one looks for. */
+  /** Whether to keep heartbeats, which make up most events. */
   readonly heartbeats: boolean;
 }
 
@@ -41,7 +41,7 @@ export class Recording implements StormObserver {
   readonly #clients = new Set<string>();
   readonly #known = new Map<NodeId, NodeState>();
   #events: DrawnEvent[] = [];
-  /** Of those that are drawn. */
+  /** The number of events that were not filtered out. */
   #count = 0;
   #seen = 0;
 

@@ -52,7 +52,7 @@ export class Spans {
     }
   }
 
-  /** Those that touch the events from `first` on. */
+  /** The spans that are still open at or after event `first`. */
   since(first: number): readonly Span[] {
     const open = [...this.#open.values()].map((span) => ({
       ...span,

@@ -1,4 +1,4 @@
-/** Violet to pink: no hue of the legend is near. */
+/** Violet to pink, which the rest of the legend does not use. */
 const HUES = [258, 326, 292];
 const TONES = ['--tone', '--tone-deep', '--tone-pale'];
 

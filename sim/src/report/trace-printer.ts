@@ -12,14 +12,14 @@ import { Locator } from './where.js';
 const TIME_WIDTH = 12;
 const CLIENT_WIDTH = 8;
 const NODE_WIDTH = 4;
-/** `pre-candidate` and one more. */
+/** The length of `pre-candidate` plus a space. */
 const ROLE_WIDTH = 14;
 const NO_STATE = ' '.repeat(49);
 
 export interface TracePrinterOptions {
-  /** Whom the positions in commands mean. */
+  /** Resolves the positions in commands to names. */
   readonly size: WorldSize;
-  /** They are most of what happens; default: told as all else. */
+  /** Whether to print heartbeats. Default true. */
   readonly heartbeats?: boolean;
 }
 
@@ -43,7 +43,7 @@ export class TracePrinter implements StormObserver {
     this.#heartbeats = options.heartbeats ?? true;
   }
 
-  /** What the columns are. */
+  /** The column legend. */
   static heading(nodes: readonly NodeId[]): readonly string[] {
     const marks = nodes.map((_, at) => String(at + 1)).join(' ');
     const state = 'node  role         term     log  com/app  synced';

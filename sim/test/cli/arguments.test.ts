@@ -27,13 +27,13 @@ describe('arguments', () => {
   it('a number out of range is told the range', () => {
     const seeds = wholeNumber('--seeds', { min: 1, max: 10 });
     expect(seeds('10')).toBe(10);
-    expect(() => seeds('11')).toThrow('--seeds 11: from 1 to 10');
-    expect(() => seeds('two')).toThrow('--seeds two: a whole number is wanted');
+    expect(() => seeds('11')).toThrow('--seeds 11: must be from 1 to 10');
+    expect(() => seeds('two')).toThrow('--seeds two: expected a whole number');
     expect(decimal('--minutes', { min: 0, max: 5 })('0.5')).toBe(0.5);
   });
 
   it('an unknown name is told the names', () => {
-    expect(() => oneOf('--class', ['a', 'b'])('z')).toThrow('--class z: there are a, b');
+    expect(() => oneOf('--class', ['a', 'b'])('z')).toThrow('--class z: expected one of a, b');
   });
 
   it('a run without a seed takes it from RAFTD_SEED, else from the commit', () => {

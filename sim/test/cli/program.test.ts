@@ -76,7 +76,7 @@ describe('npm run sim', () => {
     for (const command of ['replay', 'check-history']) {
       const refused = run(failing, command, directory);
       await expect(refused).rejects.toMatchObject({ code: 'FILE_UNREADABLE' });
-      await expect(refused).rejects.toThrow('no regular file');
+      await expect(refused).rejects.toThrow('not a regular file');
     }
   });
 
@@ -123,7 +123,7 @@ describe('npm run sim', () => {
     const { code, printed } = await run(new CoreEngine(), 'determinism', '--seeds', '3');
     expect(code).toBe(0);
     expect(printed).toContain('3 seeds from 0x00000003 (RAFTD_SEED)');
-    expect(printed).toContain('All 3 seeds gave the same twice');
+    expect(printed).toContain('All 3 seeds are deterministic');
   });
 
   it.each([

@@ -39,8 +39,8 @@ describe('the summary of a run', () => {
 
   it('shows speed, faults, sizes and what must happen sometimes', () => {
     const text = describeTotals(totalsOf(8, 2), PLAIN);
-    expect(text).toMatch(/speed +8 +× real time a core/);
-    expect(text).toMatch(/crash +16 +3,600 an hour/);
+    expect(text).toMatch(/speed +8 +× real time per core/);
+    expect(text).toMatch(/crash +16 +3,600 per hour/);
     expect(text).toMatch(/3 nodes +100\.0 % +▇+/);
     expect(text).toMatch(/split vote +0/);
   });
@@ -52,9 +52,11 @@ describe('the summary of a run', () => {
 
   it('a run that did too little fails with a sentence for each gate', () => {
     const sentences = complaints(totalsOf(2_000, 4_000)).join('\n');
-    expect(sentences).toContain('Operations: 9000 a simulated hour, at least 50000 are wanted.');
+    expect(sentences).toContain('Operations: 9000 per simulated hour, expected at least 50000.');
     expect(sentences).toContain('CPU time: 4000 CPU seconds of the reference core for 2000 seeds');
-    expect(sentences).toContain('Speed: 1 times real time on the reference core, at least');
+    expect(sentences).toContain(
+      'Speed: 1 times real time on the reference core, expected at least',
+    );
     expect(sentences).toMatch(/Never happened in 2000 seeds: split vote, .*, the fault wipe[,.]/);
     expect(sentences).not.toContain('the fault crash,');
   });

@@ -226,7 +226,7 @@ describe('a file that cannot be read is refused with its line, its field and the
     [HEAD.replace('register', 'queue'), 1, 'model', 'is not one of register, key-value'],
     [file(HEAD, '{'), 2, 'the line', 'is not JSON'],
     [file(HEAD, '[]'), 2, 'the line', 'is not a JSON object'],
-    [file(HEAD, '', write.replace('"a"', '3')), 3, 'process', 'is not a text'],
+    [file(HEAD, '', write.replace('"a"', '3')), 3, 'process', 'is not a string'],
     [file(HEAD, write.replace('write', 'sing')), 2, 'operation', 'is not one of read, write, cas'],
     [file(HEAD, write.replace('"value":1,', '')), 2, 'value', 'is missing'],
     [
@@ -236,7 +236,7 @@ describe('a file that cannot be read is refused with its line, its field and the
       'is not a number of milliseconds',
     ],
     [file(HEAD, write.replace('"return":1', '"return":-1')), 2, 'return', 'is before the call'],
-    [file(HEAD, write.replace('}', ',"note":1}')), 2, 'note', 'does not belong here'],
+    [file(HEAD, write.replace('}', ',"note":1}')), 2, 'note', 'is an unknown field'],
     [
       file(HEAD, '{"process":"a","operation":"read","call":0,"result":{"value":1}}'),
       2,
@@ -262,7 +262,7 @@ describe('a file that cannot be read is refused with its line, its field and the
       file(KV_HEAD, '{"process":"a","operation":"put","key":"","value":2,"call":0}'),
       2,
       'key',
-      'is not a text',
+      'is not a string',
     ],
     [
       file(
@@ -285,7 +285,7 @@ describe('a file that cannot be read is refused with its line, its field and the
       ),
       2,
       'then[0].at',
-      'does not belong here',
+      'is an unknown field',
     ],
     [oneGetTold([]), 2, 'result.results', 'has 0 items for 1 steps'],
     ...['1e400', '-1e400'].map((time): Refused => {
@@ -309,7 +309,7 @@ describe('a file that cannot be read is refused with its line, its field and the
     ],
     ...['1e400', '9007199254740993', '[{"n":[-9007199254740992]}]'].map((value): Refused => {
       const text = file(HEAD, write.replace('"value":1', `"value":${value}`));
-      return [text, 2, 'value', 'holds a number that is not exact: text may hold it'];
+      return [text, 2, 'value', 'contains an inexact number; use a string'];
     }),
     [
       file(HEAD, '', write.replace('"value":1', `"value":${'['.repeat(5000)}${']'.repeat(5000)}`)),

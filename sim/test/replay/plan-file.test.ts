@@ -27,7 +27,7 @@ const plan = planOf(
   COMMANDS.map((command, at) => [at * 10, command] as const),
 );
 
-const TOO_SHORT = 'profile.electionTimeoutMs: at least twice heartbeatMs';
+const TOO_SHORT = 'profile.electionTimeoutMs: expected at least twice heartbeatMs';
 
 function changed(change: (document: never) => void): string {
   const document = JSON.parse(showPlanFile({ plan, checker: 'S10' })) as never;
@@ -83,7 +83,7 @@ describe('a plan as a file', () => {
       'profile.faults[0]',
     ],
     ['times out of order', (it) => (it.plan.commands[2].atMs = 0), 'commands[2].atMs'],
-    ['clocks for fewer nodes', (it) => (it.plan.profile['nodeSkews'] = []), 'one a node'],
+    ['clocks for fewer nodes', (it) => (it.plan.profile['nodeSkews'] = []), 'one per node'],
     ['heartbeats too rare', (it) => (it.plan.profile['heartbeatMs'] = 60_000), TOO_SHORT],
     ['time-outs too short', (it) => (it.plan.profile['electionTimeoutMs'] = 1), TOO_SHORT],
     [
@@ -92,12 +92,12 @@ describe('a plan as a file', () => {
         it.plan.profile['reads'] = 'lease';
         it.plan.profile['tight'] = { settings: {}, core: { promiseMsMax: 20 } };
       },
-      'at most promiseMsMax (20) is wanted',
+      'at most promiseMsMax (20)',
     ],
     [
       'messages that take a day',
       (it) => (it.plan.profile['latencyMs'] = [0, 86_400_000]),
-      'profile.latencyMs[1]: a number from 0 to 10000',
+      'profile.latencyMs[1]: expected a number from 0 to 10000',
     ],
     ['a span the wrong way round', (it) => (it.plan.profile['turnMs'] = [4, 0]), 'low is above'],
     [
@@ -107,7 +107,7 @@ describe('a plan as a file', () => {
           settings: { leaseTtlMinMs: 9, leaseTtlMaxMs: 1 },
           core: {},
         }),
-      'profile.tight.settings.leaseTtlMinMs: at most leaseTtlMaxMs (1)',
+      'profile.tight.settings.leaseTtlMinMs: expected at most leaseTtlMaxMs (1)',
     ],
     [
       'a shortest lease above the default of the longest',
@@ -155,7 +155,7 @@ describe('a plan as a file', () => {
 
   it('is refused when it is no JSON', () => {
     expect(() => parsePlanFile('{')).toThrow('JSON');
-    expect(() => parsePlanFile('[]')).toThrow('an object is wanted');
+    expect(() => parsePlanFile('[]')).toThrow('expected an object');
   });
 });
 

@@ -32,7 +32,7 @@ interface Asked {
   readonly client: string;
   readonly operation: number;
   readonly call: Judged;
-  /** What was applied when it was asked: it is done later. */
+  /** The applied index when the call began. Its entry must come later. */
   readonly floorIndex: number;
 }
 
@@ -47,7 +47,7 @@ export class AnswersAsApplied implements StormChecker, EntryReader {
   readonly finish: () => void = nothingLeft;
   readonly #context: HistoryContext;
   readonly #asked = new Map<number, Asked>();
-  /** Those entries that such a call can be. */
+  /** The entries that may belong to such a call. */
   readonly #done: CanonicalEntry[] = [];
 
   constructor(context: HistoryContext) {
@@ -89,7 +89,7 @@ export class AnswersAsApplied implements StormChecker, EntryReader {
     const log =
       alike === undefined
         ? 'no node has applied what it asked for since it was asked'
-        : `entry ${alike.index} (${at(alike.appliedAtMs)}) did it, and came out otherwise`;
+        : `entry ${alike.index} (${at(alike.appliedAtMs)}) applied it with another result`;
     const which = `the ${call.type} of ${client} (operation ${operation})`;
     this.#context.broken('I14', `${which} ${told}; ${log}`);
   }

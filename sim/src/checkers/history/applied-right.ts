@@ -15,7 +15,9 @@ import { at, describeCommand } from './sentence.js';
  * L6, L7 and L11 check lease ends.
  */
 export function appliedRight({ log, broken }: HistoryContext): StormChecker & EntryReader {
-  /** Of the entry at hand; told once all others have had their say of it: they name causes. */
+  /**
+   * The current entry's violation. It is reported last, because other checkers are more specific.
+   */
   let sentence: string | undefined;
   const wrong = (entry: CanonicalEntry, what: string): void => {
     const which = `entry ${entry.index}, ${describeCommand(entry.logged)},`;
@@ -62,7 +64,7 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker & En
       if (logged === undefined || isRepeat || wasRejected(result)) return;
       if (isKeyCommand(logged.command)) return check(entry, logged.command);
       const stray = changes?.events.find(isWrite);
-      if (stray !== undefined) wrong(entry, `is no write, and did ${describeEvents([stray])}`);
+      if (stray !== undefined) wrong(entry, `is not a write, and did ${describeEvents([stray])}`);
     },
     onSettled: () => {
       if (sentence === undefined) return;
@@ -75,7 +77,7 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker & En
 
 const NO_EVENTS = [] as const;
 
-/** What only a command on keys does. */
+/** Whether only a key command can cause this event. */
 function isWrite(event: ChangeEvent): boolean {
   return event.type === 'put' || (event.type === 'delete' && event.reason === 'user');
 }

@@ -4,18 +4,18 @@ import type { NodeId } from '@raftd/raft';
 /** One entry as the first node applied it; all others must do the same. */
 export interface CanonicalEntry {
   readonly index: number;
-  /** Who applied it first, and the true time of that. */
+  /** The node that applied it first, and when. */
   readonly node: NodeId;
   readonly appliedAtMs: number;
-  /** As stamped, and as the machine counts it: the highest stamp so far. */
+  /** The entry's own timestamp. Cluster time is the highest timestamp so far. */
   readonly stampMs: number;
   readonly clusterTimeMs: number;
   readonly payload: Uint8Array;
-  /** Undefined: time only. */
+  /** Undefined if the entry only advances time. */
   readonly logged: LoggedCommand | undefined;
   /** An earlier entry ran the same (session, sequence): this one only repeats its answer. */
   readonly isRepeat: boolean;
-  /** That answer; undefined: this is no repeat. */
+  /** The first reply, if this is a repeated request. */
   readonly firstResult: CommandResult | undefined;
   readonly result: CommandResult;
   readonly changes: Changes | undefined;

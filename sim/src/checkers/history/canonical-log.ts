@@ -15,11 +15,11 @@ import { isSameBytes, isSameContent } from './same-content.js';
 import { at, describeCommand } from './sentence.js';
 import type { CanonicalEntry } from './canonical-entry.js';
 
-/** Is shown every canonical entry once, in order of the log, at its first apply. */
+/** Receives each entry once, in log order, when the first node applies it. */
 export interface EntryReader {
-  /** The tables still show what was before the entry. */
+  /** Called before the tables are updated. */
   onEntry?(entry: CanonicalEntry): void;
-  /** The tables show what is after it. */
+  /** Called after the tables are updated. */
   onSettled?(entry: CanonicalEntry): void;
 }
 
@@ -38,8 +38,8 @@ export class CanonicalLog implements StormChecker {
   readonly #broken: Broken;
   readonly #entries: CanonicalEntry[] = [];
   readonly #readers: EntryReader[] = [];
-  /** What the requests that ran came out as, by session and sequence. */
   readonly #states = new Map<number, StateSeen>();
+  /** The results of executed requests, by session and sequence. */
   readonly #ran = new Map<string, Map<number, CommandResult>>();
   #clusterTimeMs = 0;
   #settings: Settings | undefined;
@@ -49,7 +49,7 @@ export class CanonicalLog implements StormChecker {
     this.#broken = broken;
   }
 
-  /** Readers are shown an entry in the order in which they came. */
+  /** Readers are called in registration order. */
   read(reader: EntryReader): void {
     this.#readers.push(reader);
   }
@@ -63,7 +63,7 @@ export class CanonicalLog implements StormChecker {
     return this.#clusterTimeMs;
   }
 
-  /** What the cluster was initialized with, once it is. */
+  /** The cluster's settings, once it is initialized. */
   get settings(): Settings | undefined {
     return this.#settings;
   }
@@ -128,7 +128,7 @@ export class CanonicalLog implements StormChecker {
     return undefined;
   }
 
-  /** Whole states are seen in snapshots only: two at one index are rare, and must be equal. */
+  /** Checks that snapshots at the same index have the same state. */
   #compareState(event: StateSeen): void {
     const { node, index, checksum } = event;
     const known = this.#states.get(index);
@@ -138,7 +138,7 @@ export class CanonicalLog implements StormChecker {
     }
   }
 
-  /** What ends with a lease: its keys, and whoever stands on it. */
+  /** The number of keys and campaigns that end with a lease. */
   #weightOf(lease: LeaseId): number {
     let weight = this.keys.countOn(lease);
     for (const { grants, queue } of this.elections.all()) {
@@ -180,7 +180,7 @@ const NOT_RUN: ReadonlySet<string> = new Set([
   'REPLY_DROPPED',
 ]);
 
-/** By the exactly-once check itself: the command did not run, or its answer is kept no more. */
+/** Whether deduplication rejected the command or had already dropped its reply. */
 export function wasRejected(result: CommandResult): boolean {
   if (result.type !== 'refused') return false;
   const { refusal } = result;
@@ -196,7 +196,7 @@ export function isOnceOnly({ command }: LoggedCommand): boolean {
 function readCommand(payload: Uint8Array): LoggedCommand | undefined {
   if (payload.length === 0) return undefined;
   const decoded = decodeCommand(payload);
-  // A node that can read it would have stopped: the machine's own assertion tells more.
+  // The state machine reports undecodable entries with a more specific assertion.
   return decoded.ok ? decoded.value : undefined;
 }
 

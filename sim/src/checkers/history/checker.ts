@@ -1,18 +1,18 @@
 import { InvariantBroken, type InvariantId } from '../invariants/invariant.js';
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
 
-/** What the checkers need of the world around the events. */
+/** The simulator state that checkers may read. */
 export interface HistoryProbe {
   readonly trueMs: number;
 }
 
 /** Throws `InvariantBroken` from `observe` at the moment it sees a fault, or from `finish`. */
 export interface StormChecker extends StormObserver {
-  /** All that it may name. */
+  /** The invariants that it checks. */
   readonly ids: readonly InvariantId[];
-  /** No other event needs to be shown to it. */
+  /** The event types that it receives. */
   readonly wants: readonly StormEvent['type'][];
-  /** Since the core has converged: something that must be shown was not shown yet. */
+  /** Whether a watch still lacks events after the healthy nodes have converged. */
   isUnshown?(): boolean;
   /** After the last event of the run. */
   finish(): void;

@@ -5,12 +5,12 @@ import { nothingLeft } from './checker.js';
 import { leaderAppends } from './leader-appends.js';
 import { at } from './sentence.js';
 
-/** Stamps are whole milliseconds, and clocks are products of floating point. */
+/** Allows for whole-millisecond timestamps and floating-point error. */
 const ROUNDING_MS = 1.001;
 
 /**
- * A leader discards what a stall took beyond 200 ms of its own clock. While it
- * proposes more often than this, true time, however fast its clock is, nothing is discarded.
+ * Cluster time skips stalls of over 200 ms. A leader that proposes more often than this has not
+ * stalled, whatever its clock rate.
  */
 const STEADY_MS = 150;
 
@@ -53,7 +53,7 @@ export function clusterTimeAdvances({ profile, probe, broken }: HistoryContext):
       if (event.type !== 'stepped') return;
       const { node } = event;
       for (const { kind, term, clusterTimeMs: stampMs } of leaderAppends(event)) {
-        // The core stamps its own entries as the last one before them.
+        // Entries that Raft appends itself reuse the previous timestamp.
         if (kind === 'command') onProposed({ node, term, stampMs, atMs: probe.trueMs });
       }
     },

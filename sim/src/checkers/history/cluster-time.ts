@@ -9,7 +9,7 @@ import { leaderAppends } from './leader-appends.js';
 import { isSameBytes } from './same-content.js';
 import { at } from './sentence.js';
 
-/** Stamps are whole milliseconds, and clocks are products of floating point. */
+/** Allows for whole-millisecond timestamps and floating-point error. */
 const ROUNDING_MS = 1.001;
 
 interface Append {
@@ -68,8 +68,8 @@ export function clusterTimeTrue(context: HistoryContext): StormChecker & EntryRe
       const [proposed, ...others] = candidates.filter(
         ({ stampMs, payload }) => stampMs === entry.stampMs && isSameBytes(payload, entry.payload),
       );
-      // Two leaders proposed alike, to the millisecond, and which of them wrote this is not known
-      // here: with the wrong time of the two the clock would seem to run too fast.
+      // Two leaders proposed identical entries. Using the wrong one's time could give a false
+      // alarm.
       if (proposed === undefined || others.length > 0) return;
       checkStamp(entry, proposed.atMs);
     },

@@ -2,14 +2,14 @@ import type { SeenElection } from '../../harnesses/storm/events.js';
 import type { CanonicalEntry } from './canonical-entry.js';
 import { type ElectionState, type ElectionTable, leaderOf } from './election-table.js';
 
-/** An election from an entry on, until its next change. */
+/** An election's state from one entry until its next change. */
 interface Past {
   readonly index: number;
   /** Leader, holders, queue and pause as one text. */
   readonly shape: string;
 }
 
-/** Not there, or nobody leads and nobody waits: the log does not tell which. */
+/** The log does not distinguish a missing election from one without holders or candidates. */
 const VACANT = '';
 
 /** The state of every election after each entry. */
@@ -24,13 +24,13 @@ export class ElectionHistory {
       const election = elections.get(name);
       const shape = election === undefined ? VACANT : shapeOfState(election);
       if (past.at(-1)?.shape === shape) continue;
-      // Several events of one entry: only what it led to counts.
+      // Keep only the state after an entry's last event.
       if (past.at(-1)?.index === index) past.pop();
       past.push({ index, shape });
     }
   }
 
-  /** `one`: only it was asked for; otherwise all, of which the first are shown. */
+  /** With `one`, the query named that election. Otherwise it returned the first page of all. */
   stood(
     { elections, more }: { readonly elections: readonly SeenElection[]; readonly more: boolean },
     one: string | undefined,
@@ -47,7 +47,7 @@ export class ElectionHistory {
     );
   }
 
-  /** The first, and every entry behind it that changed one of them. */
+  /** The first index, and each later one at which one of the elections changed. */
   #moments(names: readonly string[], fromIndex: number): readonly number[] {
     const moments = [fromIndex];
     for (const name of names) {
@@ -77,7 +77,7 @@ function touchedBy({ logged, changes }: CanonicalEntry): ReadonlySet<string> {
   return names;
 }
 
-/** What an operator may change that no event tells: a pause, or the order of the queue. */
+/** Operator commands that can change a pause or the queue order without an event. */
 const UNTOLD: ReadonlySet<string> = new Set([
   'election-pause',
   'election-resume',

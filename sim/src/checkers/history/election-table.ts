@@ -10,11 +10,11 @@ import { byteString } from '@raftd/protocol';
 import type { CanonicalEntry } from './canonical-entry.js';
 import type { LeaseTable } from './lease-table.js';
 
-/** What a campaign said of itself. */
+/** The arguments of a campaign. */
 interface Candidacy {
   readonly candidate: string;
   readonly metadata: ByteString;
-  /** It may hold beside others of its kind. */
+  /** Whether it asks for a shared grant. */
   readonly shared: boolean;
 }
 
@@ -26,7 +26,7 @@ export interface GrantState extends Candidacy {
   readonly token: bigint;
   readonly campaignId: CampaignId;
   readonly lease: LeaseId;
-  /** Place in the order of arrival; a grant that never waited came last. */
+  /** The position in arrival order. A grant that was never queued counts as last. */
   readonly ordinal: number;
   /** Index and true time (first apply) of the entry that granted it. */
   readonly index: number;
@@ -42,7 +42,7 @@ export interface GrantEnd {
   readonly index: number;
   readonly endedAtMs: number;
   readonly reason: EndReason;
-  /** An operator would not wait: its holder may be at work for as long as its lease had left. */
+  /** After a forced eviction, how long the old holder may keep working. */
   readonly overlapMs: number;
 }
 
@@ -58,21 +58,21 @@ export interface ElectionState {
   readonly name: string;
   /** The current ones by token, oldest first: one, or several that share. */
   readonly grants: Map<bigint, GrantState>;
-  /** In order of arrival, but for whom an operator put first. */
+  /** In arrival order, except for candidates that an operator moved to the front. */
   readonly queue: Map<CampaignId, WaitingState>;
   /** The last grant ever. */
   newest: GrantState | undefined;
-  /** How many may share it; 0: any number. */
+  /** The limit on shared holders, or 0 for none. */
   permits: number;
   lockDelayMs: number;
   isPaused: boolean;
-  /** Cluster time at which a lock delay began that nothing has ended yet. */
+  /** The cluster time at which the current lock delay began. */
   delayedSinceMs: number | undefined;
-  /** The last entry that had to give away whatever place there is. */
+  /** The last entry that was required to fill any free slot. */
   settledBy: number;
 }
 
-/** Of those who share an election nobody leads. */
+/** A shared election has no leader. */
 export function leaderOf(election: ElectionState | undefined): GrantState | undefined {
   const [oldest] = election?.grants.values() ?? [];
   return oldest?.shared === true ? undefined : oldest;
@@ -85,7 +85,7 @@ export class ElectionTable {
   readonly #grants = new Map<bigint, GrantState>();
   readonly #candidacies = new Map<CampaignId, Candidacy>();
   #arrivals = 0;
-  /** Places before all who came by themselves. */
+  /** A counter for positions ahead of all normally queued candidates. */
   #firsts = 0;
 
   constructor(leases: LeaseTable) {
@@ -110,7 +110,7 @@ export class ElectionTable {
     return this.#grants.values();
   }
 
-  /** After the leases have followed the same entry. */
+  /** Call this after the lease table has processed the same entry. */
   follow(entry: CanonicalEntry): void {
     const { logged, result, isRepeat } = entry;
     if (logged !== undefined && result.type !== 'refused' && !isRepeat) {
@@ -230,7 +230,7 @@ export class ElectionTable {
     settle(entry, election);
   }
 
-  /** Whoever takes his place back does so before all who wait. */
+  /** A reclaim goes ahead of all waiting candidates. */
   #arrive({ logged }: CanonicalEntry): number {
     if (logged?.command.type === 'reclaim') {
       this.#firsts -= 1;
@@ -256,7 +256,7 @@ export class ElectionTable {
     settle(entry, election);
   }
 
-  /** By its own holder, who has stopped: nobody need wait for what may still be under way. */
+  /** Whether the holder released the grant itself, so that no lock delay applies. */
   #isReleased({ logged }: CanonicalEntry, lease: LeaseId): boolean {
     const type = logged?.command.type;
     if (type === 'reclaim') return true;
@@ -294,7 +294,7 @@ function isForced({ logged }: CanonicalEntry): boolean {
   return command !== undefined && 'now' in command && command.now;
 }
 
-/** A lock delay that is over ends with the first entry that looks, not by itself. */
+/** An elapsed lock delay ends only when an entry touches the election. */
 function settle({ index, clusterTimeMs }: CanonicalEntry, election: ElectionState): void {
   election.settledBy = index;
   const { delayedSinceMs: sinceMs, lockDelayMs } = election;

@@ -7,24 +7,24 @@ import { nothingLeft } from './checker.js';
 type Failed = Extract<OperationReturned['outcome'], { readonly type: 'failed' }>;
 
 /**
- * Where the client's README says that the case tells more than the table: a sole attempt in a
- * session that is gone did not happen, nor did a wait in line that was taken back.
+ * Codes that the client may report as rejected despite the error table: a single attempt in an
+ * expired session, or a withdrawn campaign.
  */
 const SURELY_NOT: ReadonlySet<ErrorCode> = new Set(['SESSION_EXPIRED', 'TIMEOUT']);
 
-/** A call in flight when its client closes, a checkpoint when its grant is lost. */
+/** Codes that may be indeterminate: a call during `close()`, or a checkpoint on a lost grant. */
 const MAYBE: ReadonlySet<ErrorCode> = new Set(['CLIENT_CLOSED', 'LEADERSHIP_LOST']);
 
-/** The workload sends nothing wrong; a watch may fall behind the window. */
+/** The workload sends only valid requests, but a watch may fall behind the event window. */
 const INVALID_ALLOWED: ReadonlySet<ErrorCode> = new Set(['COMPACTED']);
 
-/** A transaction that is too much for one entry, where entries are small. */
+/** With tight limits, a transaction may be too large for one entry. */
 const TOO_MUCH = 'LIMIT_EXCEEDED';
 
-/** Of requests that the client had given up: none of these is a call that still waits. */
+/** Codes for abandoned requests, which a pending call must never get. */
 const NEVER_TOLD: ReadonlySet<ErrorCode> = new Set(['STALE_REQUEST']);
 
-/** The caller's own abort rejects with the caller's reason: no error of the library. */
+/** An abort rejects with the caller's own reason, which is not in the error table. */
 const ABORTED = 'ABORTED';
 
 /** C20: every failed call has a documented error code and a class allowed for that code. */
@@ -61,7 +61,7 @@ function isAllowed(code: ErrorCode, given: Failed['class']): boolean {
   const row = ERRORS[code];
   if (given === row.class) return true;
   if (given === 'rejected') return SURELY_NOT.has(code);
-  // A single attempt that was in doubt: what would be worth another is not known to be undone.
+  // A single attempt that failed with a retryable code may still have been applied.
   return (
     given === 'indeterminate' && row.class === 'rejected' && (row.retryable || MAYBE.has(code))
   );

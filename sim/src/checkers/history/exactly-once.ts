@@ -16,11 +16,11 @@ interface Asked {
   readonly call: Call;
   /** Names of what it would write. */
   readonly writes: readonly string[];
-  /** How it ended without effect, once that was told. */
+  /** The rejection that the client received, if any. */
   denied: string | undefined;
 }
 
-/** A key and a value that one operation alone writes, in characters of one byte. */
+/** Identifies a write by its key and unique value. */
 export function writeName(key: string, value: string): string {
   return `${key}\0${value}`;
 }
@@ -133,7 +133,7 @@ export class ExactlyOnce implements StormChecker, EntryReader {
     this.#broken(`the write ${by(asked)} ${told}; ${log}`);
   }
 
-  /** An answer that nothing was there tells a state, which linearizability judges. */
+  /** The linearizability checker covers deletes that found nothing. */
   #expectDeleted(asked: Asked, answer: Extract<Answer, { readonly type: 'deleted' }>): void {
     const { revision, deleted } = answer;
     if (deleted === 0) return;
@@ -167,7 +167,7 @@ export class ExactlyOnce implements StormChecker, EntryReader {
 const NO_EVENTS = [] as const;
 const NO_WRITES: readonly string[] = [];
 
-/** Undefined: it writes nothing. */
+/** Returns undefined if the call writes nothing. */
 function writesOf(call: Call): readonly string[] | undefined {
   switch (call.type) {
     case 'put':

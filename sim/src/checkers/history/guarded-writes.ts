@@ -20,7 +20,7 @@ type FenceAdvance = Extract<Command, { readonly type: 'fence-advance' }>;
 interface AskedWrite {
   readonly client: string;
   readonly operation: number;
-  /** Undefined: without a guard. */
+  /** Undefined if the write has no guard. */
   readonly guarded: GuardSeen | undefined;
 }
 
@@ -34,9 +34,9 @@ export class GuardedWrites implements StormChecker, EntryReader {
   readonly wants = ['operation-invoked', 'operation-returned'] as const;
   readonly finish: () => void = nothingLeft;
   readonly #context: HistoryContext;
-  /** By what they would write. */
+  /** Keyed by the key and value written. */
   readonly #writes = new Map<string, AskedWrite>();
-  /** Calls under way that may be told FENCED. */
+  /** Pending calls that may fail with FENCED. */
   readonly #guarded = new Map<number, AskedWrite>();
   /** The election to which each resource is bound. */
   readonly #fences = new Map<string, string>();
@@ -67,7 +67,7 @@ export class GuardedWrites implements StormChecker, EntryReader {
     if (command.type === 'fence-advance' && !entry.isRepeat) this.#checkFence(entry, command);
   }
 
-  /** A grant that is over never comes back: it was so already when the client was told. */
+  /** An ended grant never becomes current again, so FENCED is wrong if it is still current. */
   #onReturned({ operation, outcome }: OperationReturned): void {
     const asked = this.#guarded.get(operation);
     this.#guarded.delete(operation);

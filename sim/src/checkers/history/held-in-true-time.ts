@@ -9,7 +9,7 @@ import { at } from './sentence.js';
 interface Handle {
   readonly won: LeadershipWon;
   readonly wonAtMs: number;
-  /** Its client knows that it is over. */
+  /** Set once the client knows that the grant has ended. */
   end: { readonly reason: string; readonly atMs: number } | undefined;
 }
 
@@ -32,7 +32,7 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
   ] as const;
   readonly #context: HistoryContext;
   readonly #lives = new ClientIncarnations();
-  /** Of live processes, by token. */
+  /** The handles of running clients, by token. */
   readonly #handles = new Map<bigint, Handle>();
 
   constructor(context: HistoryContext) {
@@ -58,7 +58,7 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
     }
   }
 
-  /** After the entry that granted: the first moment at which another may act. */
+  /** Checks right after a grant is applied, which is when the new holder may first act. */
   onSettled(entry: Parameters<NonNullable<EntryReader['onSettled']>>[0]): void {
     for (const event of entry.changes?.events ?? NO_EVENTS) {
       if (event.type !== 'granted') continue;
@@ -78,7 +78,7 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
     if (won.permits !== undefined) this.#count(won, won.permits);
   }
 
-  /** Whatever the cluster was told of permits: its users have a number in mind. */
+  /** Checks the number of permits that clients expect, regardless of the stored setting. */
   #count({ election, token, client }: LeadershipWon, permits: number): void {
     const holders = [...this.#handles.values()].filter(({ won, end }) => {
       const isOther = won.election !== election || end !== undefined;
@@ -112,12 +112,12 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
       if (end !== undefined) this.#revived(client, election, token, end);
       else if (newer !== undefined) this.#broken(client, election, token, newer);
     } else if (newer !== undefined && end !== undefined) {
-      // It has said so itself, and was asked after the newer grant: nothing more to learn.
+      // The handle has reported its loss and was checked after the newer grant.
       this.#handles.delete(token);
     }
   }
 
-  /** In whose place: those who share are there beside it. */
+  /** Finds the grant that replaced this one. Concurrent shared grants do not count. */
   #newerThan(election: string, token: bigint): GrantState | undefined {
     const { elections } = this.#context.log;
     const newest = elections.get(election)?.newest;
@@ -146,7 +146,7 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
     end: { readonly reason: string; readonly atMs: number },
   ): void {
     const again = `${client} holds ${election} with token ${token} again at ${at(this.#nowMs)}`;
-    const over = `it was over (${end.reason}) at ${at(end.atMs)}, and that is for ever`;
+    const over = `it had already ended (${end.reason}) at ${at(end.atMs)}`;
     this.#context.broken('L4', `${again}; ${over}`);
   }
 

@@ -35,12 +35,11 @@ import { withdrawnGone } from './withdrawn-gone.js';
 export type { HistoryProbe, StormChecker } from './checker.js';
 
 /**
- * What is demanded of the log as it is applied, and of what clients see. In the order of causes,
- * so that a mistake is found by the checker that names it and not by one that sees its
- * consequences: first the log itself, then requests, tokens, leases, grants and guards in it, then
- * what clients hold, write, read and watch, and the whole of it at the end.
+ * The checkers of the applied log and of client results. Causes are checked before effects, so that
+ * the most specific checker reports a bug: the log, requests, tokens, leases, grants and guards,
+ * then client results, then linearizability.
  *
- * `except`: ids of invariants that are not demanded in this run.
+ * `except` lists the invariants to skip.
  */
 export function historyCheckers(
   probe: HistoryProbe,
@@ -104,7 +103,7 @@ export class HistoryObserver implements StormObserver {
     for (const checker of wanting) checker.observe(event);
   }
 
-  /** Somebody who watches lacks something that must be shown. */
+  /** Whether a watch still lacks events that it must deliver. */
   get isUnshown(): boolean {
     return this.#checkers.some((checker) => checker.isUnshown?.() ?? false);
   }

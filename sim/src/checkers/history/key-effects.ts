@@ -20,7 +20,7 @@ export type KeyCommand = Extract<
   { readonly type: 'put' | 'delete' | 'delete-range' | 'txn' }
 >;
 
-/** What an entry must change, and answer. */
+/** The expected changes and result of an entry. */
 export interface KeyEffects {
   readonly events: readonly ChangeEvent[];
   readonly result: CommandResult;
@@ -58,7 +58,7 @@ class Draft {
   readonly #table: KeyTable;
   readonly #entryMax: number;
   readonly #next: Revision;
-  /** What this entry has made of keys; undefined: deleted. */
+  /** The keys that this entry has changed. Undefined marks a deletion. */
   readonly #made = new Map<ByteString, KeyRecord | undefined>();
 
   constructor(table: KeyTable, entryMax: number) {
@@ -67,7 +67,7 @@ class Draft {
     this.#next = (table.lastRevision + 1) as Revision;
   }
 
-  /** All changes of one entry have one revision; an entry that changes nothing has the last. */
+  /** An entry's changes share one revision. Without changes, it keeps the previous one. */
   get revision(): Revision {
     return this.events.length === 0 ? ((this.#next - 1) as Revision) : this.#next;
   }
@@ -124,7 +124,7 @@ class Draft {
   }
 }
 
-/** A missing key has the numbers 0, and a value like no other. */
+/** A missing key has version and revisions 0, and differs from every value. */
 function isTrue(table: KeyTable, compare: Compare): boolean {
   const record = table.current(compare.key)?.record;
   switch (compare.target) {

@@ -2,7 +2,7 @@ import type { LeaseId, Operation, RefusalCode, Settings } from '@raftd/protocol'
 import type { CanonicalLog } from './canonical-log.js';
 import { isEveryTrue, type KeyCommand } from './key-effects.js';
 
-/** What this file knows of: others are for other checkers, or never happen here. */
+/** The refusals that this file predicts. Other checkers cover the rest. */
 export const KEY_REFUSALS: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'LEASE_NOT_FOUND',
   'LEASE_ENDING',

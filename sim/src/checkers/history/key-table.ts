@@ -12,11 +12,11 @@ import type { CanonicalEntry } from './canonical-entry.js';
 export interface KeyVersion {
   readonly key: ByteString;
   readonly revision: number;
-  /** Undefined: deleted. */
+  /** Undefined if the key was deleted. */
   readonly record: KeyRecord | undefined;
-  /** The record's value as a text of one character a byte; '' where there is none. */
+  /** The value as a byte string, or '' if there is none. */
   readonly value: string;
-  /** Of a delete. */
+  /** Why the key was deleted. */
   readonly reason: EndReason | undefined;
   /** Index and true time (first apply) of the entry that made it. */
   readonly index: number;
@@ -30,7 +30,7 @@ export class KeyTable {
   readonly #changes: Changes[] = [];
   readonly #keys: ByteString[] = [];
 
-  /** 0: nothing was changed yet. */
+  /** 0 before the first change. */
   get lastRevision(): number {
     return this.#changes.at(-1)?.revision ?? 0;
   }
@@ -53,7 +53,7 @@ export class KeyTable {
     return this.#written.get(key)?.get(value);
   }
 
-  /** The version that holds at a revision; undefined: the key was never there. */
+  /** The version at a revision, or undefined if the key had never existed. */
   versionAt(key: ByteString, revision: number): KeyVersion | undefined {
     const versions = this.versions(key);
     for (let position = versions.length - 1; position >= 0; position -= 1) {
@@ -68,7 +68,7 @@ export class KeyTable {
     return this.#keys.filter((key) => key >= start && (end === undefined || key < end));
   }
 
-  /** How many keys go with a lease now. */
+  /** The number of keys attached to a lease. */
   countOn(lease: LeaseId): number {
     let count = 0;
     for (const versions of this.#versions.values()) {

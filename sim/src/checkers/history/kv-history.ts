@@ -14,14 +14,14 @@ import type { HistoryContext } from './context.js';
 import type { KeyVersion } from './key-table.js';
 import { type DeletedKeys, type LoggedDelete, UnclaimedDeletes } from './unclaimed-deletes.js';
 
-/** A call of the library that reads or writes keys, and what came of it. */
+/** A client call that reads or writes keys, with its outcome. */
 interface KvCall {
   readonly client: string;
   readonly operation: number;
   readonly call: Call;
   readonly callMs: number;
   returned: Returned | undefined;
-  /** It did not happen, or it has no effect and no answer: it has no place in the history. */
+  /** Whether to omit the call, because it was rejected or has neither an effect nor a reply. */
   isOut: boolean;
 }
 
@@ -77,7 +77,7 @@ export class KvHistory {
     this.#unclaimed.follow(entry);
   }
 
-  /** Once, at the end: unknown deletes take what is theirs. */
+  /** Call this once, at the end. It matches deletes with unknown outcomes to log entries. */
   operations(): readonly KvOperation[] {
     const operations: KvOperation[] = [];
     const claimed = this.#claimedRevisions();
@@ -90,7 +90,7 @@ export class KvHistory {
     return operations;
   }
 
-  /** After `operations`: a delete of the log that no call of any client can have done. */
+  /** A logged delete that matches no call. Call `operations` first. */
   deleteTooMany(): LoggedDelete | undefined {
     return this.#unclaimed.leftOver(this.#claimedRevisions());
   }
@@ -162,8 +162,8 @@ export class KvHistory {
   }
 
   /**
-   * Undefined: it touches nothing, or falls into parts. `last`: where a delete of a range ended, as
-   * one entry may not touch more.
+   * Returns undefined if the call touches no key or is split into parts. `last` is where a range
+   * delete stopped at the limit per entry.
    */
   #inputOf(call: Call, last?: string): KvInput | undefined {
     switch (call.type) {
@@ -202,7 +202,7 @@ export class KvHistory {
     }
   }
 
-  /** The log tells whether the key was bound to a lease, and since when that may have taken it. */
+  /** Uses the log to find the key's lease and the earliest time at which it could end. */
   #put(write: Write): KvPut {
     const { key, value } = write;
     const version = this.#versionOf(write);
@@ -243,7 +243,7 @@ export class KvHistory {
     }
   }
 
-  /** Which keys of a range were there to delete, the log tells. */
+  /** Uses the log to find which keys of the range existed. */
   #deletedOutput(
     input: KvInput,
     { revision, deleted }: { readonly revision: number; readonly deleted: number },
@@ -264,7 +264,7 @@ export class KvHistory {
     return gone;
   }
 
-  /** All that the workload has there. */
+  /** The workload's keys in this range. */
   #keysIn({ start, end }: { readonly start: string; readonly end: string }): readonly string[] {
     return [...this.#keys].filter((key) => key >= start && key < end).sort(byText);
   }
@@ -285,7 +285,7 @@ function toOperation(
   return { id, process, callMs, returnMs, input, output };
 }
 
-/** A stale read may show anything that ever was; others are on keys of their own, or on none. */
+/** Whether the model excludes the call: stale reads, and calls that use other keys or none. */
 function isOfNoModel(call: Call): boolean {
   switch (call.type) {
     case 'odd-transaction':
@@ -330,7 +330,7 @@ function byText(one: string, other: string): number {
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
-/** Reads come first in a transaction, and nothing is told of its puts. */
+/** A transaction's reads come first. Its puts have no recorded result. */
 function resultsOf(
   input: KvInput,
   records: readonly (SeenRecord | undefined)[],

@@ -11,7 +11,7 @@ interface Since {
   readonly trueMs: number;
 }
 
-/** Election time-outs of cluster time within which an expiry that is due is applied. */
+/** A due expiry must be applied within this many election timeouts of cluster time. */
 const SLACK_TIMEOUTS = 20;
 
 const NO_EVENTS = [] as const;
@@ -49,7 +49,7 @@ export function leaseFrees({
     for (const lease of log.leases.live()) {
       const aliveMs = nowMs - Math.max(lease.movedAtMs, sinceMs);
       if (aliveMs <= lease.ttlMs / slowestRate + slackMs) continue;
-      const what = `lease ${lease.id} of ${lease.ttlMs} ms was moved last at`;
+      const what = `lease ${lease.id} of ${lease.ttlMs} ms was last renewed at`;
       const still = `${at(lease.movedAtMs)} and is not ended yet at ${at(nowMs)}`;
       broken('L11', `${what} ${still}, ${aliveMs.toFixed(0)} ms later`);
     }
@@ -61,7 +61,7 @@ export function leaseFrees({
     observe: (event) => {
       if (event.type === 'phase' && event.phase === 'liveness') isLiveness = true;
     },
-    // A leader that has forgotten its leases proposes nothing, and no entry tells.
+    // Also check at the end, because a leader that ignores its leases proposes no entry.
     finish: () => {
       if (since !== undefined) checkTrueTime(probe.trueMs, since.trueMs);
     },
@@ -74,7 +74,7 @@ export function leaseFrees({
   };
 }
 
-/** A key goes with the lease that it was put on last, and with no other. */
+/** A key must be deleted with the lease of its last put, and with no other. */
 function keysOfEnded({
   log,
   broken,

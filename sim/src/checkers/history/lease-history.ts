@@ -3,7 +3,7 @@ import type { SeenLease } from '../../harnesses/storm/events.js';
 import type { CanonicalEntry } from './canonical-entry.js';
 import type { LeaseState, LeaseTable } from './lease-table.js';
 
-/** A lease from an entry on, until its next change. */
+/** A lease's state from one entry until its next change. */
 interface Past {
   readonly index: number;
   readonly attempt: number;
@@ -19,7 +19,7 @@ interface LeasePast {
   endedBy: number;
 }
 
-/** When the state that was shown must have stood. */
+/** The interval in which a query's result must have been current. */
 export interface QueryWindow {
   readonly fromIndex: number;
   readonly fromClusterTimeMs: number;
@@ -52,7 +52,7 @@ export class LeaseHistory {
       if (known !== undefined) known.endedBy = index;
       this.#moments.push(index);
     }
-    // One moment an entry.
+    // Record each entry only once.
     if (this.#moments.length > count) this.#moments.length = count + 1;
   }
 
@@ -73,7 +73,7 @@ export class LeaseHistory {
     this.#moments.push(index);
   }
 
-  /** `one`: only it was asked for; otherwise all, of which the first are shown. */
+  /** With `one`, the query named that lease. Otherwise it returned the first page of all. */
   stood(seen: SeenLeases, one: string | undefined, window: QueryWindow): boolean {
     const { fromIndex } = window;
     const moments = [fromIndex];
@@ -110,7 +110,7 @@ export class LeaseHistory {
 
 const NONE: readonly LeaseId[] = [];
 
-/** The leases that a command moves by itself; renewals and expiries the table tells. */
+/** The leases that a command changes directly. The table reports renewals and expiries. */
 function idsOf(logged: LoggedCommand | undefined): readonly LeaseId[] {
   const command = logged?.command;
   if (command?.type === 'shorten-leases') return command.leases.map(({ lease }) => lease);
@@ -118,7 +118,7 @@ function idsOf(logged: LoggedCommand | undefined): readonly LeaseId[] {
   return [command.lease];
 }
 
-/** Undefined: not there then. */
+/** Returns undefined if the lease did not exist then. */
 function stateAt({ past, endedBy }: LeasePast, at: number): Past | undefined {
   return at >= endedBy ? undefined : past.findLast(({ index }) => index <= at);
 }

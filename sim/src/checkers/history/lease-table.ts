@@ -5,18 +5,18 @@ export interface LeaseState {
   readonly id: LeaseId;
   readonly ttlMs: number;
   readonly graceMs: number | undefined;
-  /** Only its word ends the lease at once. */
+  /** Only this session can end the lease immediately. */
   readonly owner: SessionId;
   /**
-   * Cluster time of the grant or the last renewal, plus the TTL; or, if that is earlier, of the
-   * entry that told of its connection's end, plus the grace.
+   * The cluster time of the grant or last renewal plus the TTL, or the end of the grace period if
+   * that is earlier.
    */
   expiresAtMs: number;
   renewals: number;
   attempt: number;
-  /** Somebody else ended it: nothing moves it any more. */
+  /** Revoked by another session, so it cannot be renewed. */
   isEnding: boolean;
-  /** Of the candidates that stand on it, those that lead. */
+  /** The lease's campaigns that hold a grant. */
   readonly grants: Set<CampaignId>;
   /** Index and true time (first apply) of the entry that moved the expiry last. */
   movedBy: number;
@@ -34,9 +34,9 @@ export interface EndedLease {
 export interface ExpectedRenewal {
   readonly id: LeaseId;
   readonly attempt: number;
-  /** The lease is there. */
+  /** Whether the lease exists. */
   readonly isAlive: boolean;
-  /** It moves the expiry. */
+  /** Whether the renewal extends the lease. */
   readonly isApplied: boolean;
 }
 
@@ -49,13 +49,13 @@ interface NamedLease {
 export class LeaseTable {
   readonly #live = new Map<LeaseId, LeaseState>();
   readonly #ended = new Map<LeaseId, EndedLease>();
-  /** By the last entry. */
+  /** The leases that the last entry ended. */
   endedNow: readonly EndedLease[] = [];
   renewedNow: readonly ExpectedRenewal[] = [];
   #endedBy: EndedLease[] = [];
-  /** How much ends with a lease: its keys and campaigns, before the entry. */
+  /** Counts a lease's keys and campaigns before the entry. */
   readonly #weightOf: (lease: LeaseId) => number;
-  /** How much an entry may end, unless one lease alone is more. */
+  /** The most keys and campaigns that one entry may end. A single lease may exceed it. */
   #entryMax = Number.POSITIVE_INFINITY;
 
   constructor(weightOf: (lease: LeaseId) => number) {
@@ -74,7 +74,7 @@ export class LeaseTable {
     return this.#live.values();
   }
 
-  /** Of a lease, ended or not; undefined: it was never granted. */
+  /** Looks up a lease, even an ended one. Returns undefined if it was never granted. */
   ever(id: LeaseId): LeaseState | undefined {
     return this.#live.get(id) ?? this.#ended.get(id)?.lease;
   }
@@ -135,7 +135,7 @@ export class LeaseTable {
     });
   }
 
-  /** Also past its expiry, as long as no entry has ended it. */
+  /** An overdue lease can be renewed until an entry expires it. */
   #renew(entry: CanonicalEntry, id: LeaseId, attempt: number): ExpectedRenewal {
     const lease = this.#live.get(id);
     if (lease === undefined) return { id, attempt, isAlive: false, isApplied: false };
@@ -150,7 +150,7 @@ export class LeaseTable {
     return { id, attempt, isAlive: true, isApplied };
   }
 
-  /** Only what was not renewed since its connection closed. */
+  /** Skips leases that were renewed after their connection closed. */
   #shorten({ clusterTimeMs }: CanonicalEntry, named: readonly NamedLease[]): void {
     for (const { lease: id, renewals } of named) {
       const lease = this.#live.get(id);
@@ -167,8 +167,8 @@ export class LeaseTable {
   }
 
   /**
-   * Only what was not renewed since the leader looked, and whose time has come (K-001). What would
-   * be too much for one entry waits for the next.
+   * Expires overdue leases that were not renewed since the proposal (K-001), up to the limit per
+   * entry.
    */
   #expire(entry: CanonicalEntry, named: readonly NamedLease[]): void {
     const due: LeaseState[] = [];
@@ -185,7 +185,7 @@ export class LeaseTable {
     for (const lease of due) this.#end(entry, lease, 'expired');
   }
 
-  /** A lease that somebody else ended waits for its grants only. */
+  /** A lease that another session revoked ends with its last grant. */
   #followGrants(entry: CanonicalEntry): void {
     for (const event of entry.changes?.events ?? []) {
       if (event.type === 'granted') {

@@ -26,7 +26,7 @@ export function leasesKept(context: HistoryContext): StormChecker & EntryReader 
         const id = leaseThatLost(context, event);
         if (id !== undefined) checkExpiry(context, entry, id);
       }
-      // A lease that nothing lived on ends without a trace in the changes.
+      // A lease without keys or campaigns ends without an event.
       for (const id of entry.leasesGone) checkExpiry(context, entry, id);
     },
     onSettled: (entry) => {
@@ -71,7 +71,7 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
   if (named === undefined) {
     broken('L6', `${what}, which it does not name`);
   } else if (named.renewals !== lease.renewals) {
-    const seen = `on the word of a leader that had seen ${named.renewals} renewals`;
+    const seen = `as proposed by a leader that had seen ${named.renewals} renewals`;
     const since = `it was renewed by entry ${lease.movedBy} since (${at(lease.movedAtMs)})`;
     broken('L6', `${what} ${seen}; ${since}, ${lease.renewals} times in all`);
   } else if (entry.clusterTimeMs < lease.expiresAtMs) {
@@ -104,9 +104,9 @@ function checkRenewal(
     const when = ended === undefined ? 'that was never granted' : endedWhen(ended);
     broken('L8', `${what} found a lease ${when}: nothing may revive it`);
   } else if (told.applied) {
-    broken('L8', `${what} was told that it moved the lease, but it may not`);
+    broken('L8', `${what} was reported as extending the lease, which it must not`);
   } else {
-    broken('L7', `${what} is the highest so far, and yet it moved nothing`);
+    broken('L7', `${what} is the highest so far, but did not extend the lease`);
   }
 }
 

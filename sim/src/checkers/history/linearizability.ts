@@ -55,7 +55,7 @@ export class Linearizability implements StormChecker, EntryReader {
     this.#judge(fencedLockModel, this.#locks.operations());
   }
 
-  /** The history cannot tell: in it, a delete that nobody saw between two puts is none. */
+  /** Checked separately, because an extra delete between two puts is invisible in the history. */
   #demandNoDeleteTooMany(): void {
     const left = this.#keys.deleteTooMany();
     if (left === undefined) return;

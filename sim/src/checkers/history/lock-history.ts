@@ -17,16 +17,18 @@ interface Won {
   readonly wonAtMs: number;
 }
 
-/** A call that looks at elections, or writes in the name of a grant. */
+/** An election query or a guarded write. */
 interface Asked {
   readonly client: string;
   readonly callMs: number;
   readonly guarded: GuardSeen | undefined;
-  /** A refusal tells that the grant is over. A fence may be that of another election (C3). */
+  /**
+   * Whether a refusal proves that the grant has ended. A fence may belong to another election (C3).
+   */
   readonly tells: boolean;
 }
 
-/** Campaigns that one moment answered: when the first of them was called. */
+/** Campaigns that were answered at the same time, with the earliest call time. */
 interface Answered {
   readonly callMs: number;
   readonly atMs: number;
@@ -65,7 +67,7 @@ export class LockHistory {
   readonly #won: Won[] = [];
   readonly #asked = new Map<number, Asked>();
   readonly #operations: LockOperation[] = [];
-  /** Grants that a stranger asked to end, and those that their holders gave back. */
+  /** Grants that another session asked to end, and grants that their holders released. */
   readonly #marked: Moment[] = [];
   readonly #released: Moment[] = [];
 
@@ -82,7 +84,7 @@ export class LockHistory {
     }
   }
 
-  /** The tables show what is after the entry. */
+  /** Called after the tables are updated. */
   followEntry({ changes, appliedAtMs: atMs }: CanonicalEntry): void {
     if (changes === undefined) return;
     const { elections } = this.#context.log;
@@ -114,7 +116,7 @@ export class LockHistory {
     return history.filter(({ input }) => !shared.has(input.lock));
   }
 
-  /** The model knows one holder at a time: the log alone judges the others (L2). */
+  /** The model allows only one holder, so shared elections are left to L2. */
   #sharedElections(): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { election, shared } of this.#context.log.elections.grants()) {
@@ -151,7 +153,7 @@ export class LockHistory {
     const under = this.#campaigns.get(won.client);
     const answered = this.#answered.get(won.client);
     const answeredMs = answered?.atMs === wonAtMs ? answered.callMs : wonAtMs;
-    // Which of its campaigns it was is not told: the first one began before, at any rate.
+    // The event does not identify the campaign, so use the earliest call time.
     const callMs = Math.min(answeredMs, ...(under?.values() ?? []));
     this.#won.push({ won, callMs, wonAtMs });
   }
@@ -176,7 +178,7 @@ export class LockHistory {
     }
   }
 
-  /** One reconnect may answer several at once, before the first of their wins is told. */
+  /** A reconnect may answer several campaigns before any win is reported. */
   #noteAnswered(client: string, calledMs: number): void {
     const atMs = this.#context.probe.trueMs;
     const others = this.#answered.get(client);
@@ -201,7 +203,7 @@ export class LockHistory {
 /** Names of calls that may end in leadership. */
 const CAMPAIGNS: ReadonlySet<string> = new Set(['campaign', 'run', 'acquire']);
 
-/** Nobody but the holder ends a grant that is neither marked nor expired. */
+/** Only the holder can end a grant that is neither ending nor expired. */
 function isOwnWord({ isEnding, ended }: GrantState): boolean {
   return ended !== undefined && !isEnding && ended.reason !== 'lease-expired';
 }

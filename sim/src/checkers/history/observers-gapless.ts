@@ -7,10 +7,10 @@ import { nothingLeft } from './checker.js';
 import { leaderOf } from './election-table.js';
 import { at } from './sentence.js';
 
-/** Who leads after a revision that touched the election. */
+/** The leader after a revision that changed the election. */
 interface Standing {
   readonly revision: number;
-  /** Undefined: vacant. */
+  /** Undefined if the election is vacant. */
   readonly token: bigint | undefined;
   readonly isEnding: boolean;
 }
@@ -18,13 +18,11 @@ interface Standing {
 interface Observation {
   readonly client: string;
   readonly election: string;
-  /** The standing when it was opened: what it shows first is that or a later one. */
+  /** The state when the observer opened. Its first item must be this or a later one. */
   readonly openedAt: number;
-  /** Where it may stand, as positions of standings; undefined until it has shown something. */
+  /** The observer's possible positions in the list of states. Undefined before its first item. */
   places: readonly number[] | undefined;
-  /**
-   * From places up to this one it may have begun anew: its client was told that changes are gone.
-   */
+  /** The observer may skip ahead from positions up to this one, because it got COMPACTED. */
   anewUpTo: number;
 }
 
@@ -49,7 +47,7 @@ export class ObserversGapless implements StormChecker, EntryReader {
   readonly #context: HistoryContext;
   readonly #standings = new Map<string, Standing[]>();
   readonly #observations = new Map<number, Observation>();
-  /** Every election's standing that each open observation must have shown, as its position. */
+  /** For each election, the position that every open observer must reach. */
   #due: ReadonlyMap<string, number> | undefined;
 
   constructor(context: HistoryContext) {
@@ -134,7 +132,7 @@ export class ObserversGapless implements StormChecker, EntryReader {
     return last;
   }
 
-  /** Which of its watches it was is not known. */
+  /** The event does not identify which of the client's watches was compacted. */
   #onCompacted(client: string): void {
     for (const one of this.#observations.values()) {
       if (one.client === client) one.anewUpTo = this.#standingsOf(one.election).length - 1;
@@ -175,7 +173,7 @@ export class ObserversGapless implements StormChecker, EntryReader {
       if (standings[place + 1] !== undefined && standings[place + 1]?.token === token) {
         next.add(place + 1);
       }
-      // It may have begun anew, even if what it shows is what came next: that may be its ending.
+      // The observer may have skipped ahead even if this item also matches the next state.
       if (place > anewUpTo) continue;
       for (const later of placesFrom(standings, place + 1, token)) next.add(later);
     }
@@ -192,7 +190,7 @@ export class ObserversGapless implements StormChecker, EntryReader {
   }
 }
 
-/** Every place from `first` on at which that token stands. */
+/** The positions from `first` on that have this token. */
 function placesFrom(
   standings: readonly Standing[],
   first: number,
@@ -205,7 +203,7 @@ function placesFrom(
   return places;
 }
 
-/** Who begins anew and finds things as they were tells nothing. */
+/** An observer that restarts and finds the same state emits nothing. */
 function standsAgain(standings: readonly Standing[], place: number, due: number): boolean {
   const standing = standings[place];
   return placesFrom(standings, due, standing?.token).some(
@@ -216,10 +214,10 @@ function standsAgain(standings: readonly Standing[], place: number, due: number)
 function whatWasDue({ openedAt, places }: Observation, standings: readonly Standing[]): string {
   if (places === undefined) {
     const since = standings[openedAt]?.revision ?? 0;
-    return `nothing like it stood since it was opened, at revision ${since}`;
+    return `no such state existed since it was opened, at revision ${since}`;
   }
   const due = places.map((place) => describeStanding(standings[place + 1]));
-  return `what came next for it was ${due.join(' or ')}`;
+  return `expected ${due.join(' or ')}`;
 }
 
 function describeStanding(standing: Standing | undefined): string {

@@ -6,7 +6,7 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** By token: whether it is held beside others. */
+/** Maps each token to whether its grant is shared. */
 type Holders = Map<bigint, boolean>;
 
 type Granted = Extract<ChangeEvent, { readonly type: 'granted' }>;
@@ -17,7 +17,7 @@ type Granted = Extract<ChangeEvent, { readonly type: 'granted' }>;
  */
 export function oneHolder(context: HistoryContext): StormChecker & EntryReader {
   const { log, broken } = context;
-  /** Of the elections that this entry has touched so far. */
+  /** The holders of the elections that this entry has touched so far. */
   const held = new Map<string, Holders>();
 
   const holdersOf = (election: string): Holders => {
@@ -29,7 +29,7 @@ export function oneHolder(context: HistoryContext): StormChecker & EntryReader {
     return holders;
   };
 
-  /** As this entry leaves them. */
+  /** The permits after this entry. */
   const permitsOf = ({ logged }: CanonicalEntry, election: string): number => {
     const command = logged?.command;
     const isSet = command?.type === 'election-configure' && command.election === election;

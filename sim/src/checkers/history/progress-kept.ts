@@ -14,19 +14,19 @@ import { at } from './sentence.js';
 
 const PREFIX = 'checkpoint/';
 
-/** Before the first one. */
+/** The value before the first checkpoint. */
 const BEGINNING = 0;
 
 interface Asked {
   readonly client: string;
   readonly election: string;
-  /** The log when it was asked. */
+  /** The log index when the call began. */
   readonly fromIndex: number;
-  /** Undefined: it asks how far the work has come. */
+  /** Undefined if the call reads the checkpoint. */
   readonly value: CheckpointSeen | undefined;
 }
 
-/** What a checkpoint of an election is in the store: its key, and its value as text. */
+/** The key that stores an election's checkpoint. */
 export function checkpointKey(election: string): string {
   return `${PREFIX}${election}`;
 }
@@ -84,7 +84,7 @@ export class ProgressKept implements StormChecker, EntryReader {
     this.#broken(`${told} that ${election} has come to step ${step}, which no node has applied`);
   }
 
-  /** What stood when it asked, or came since. */
+  /** The result must be the checkpoint at the time of the call, or a later one. */
   #onResumed({ client, election, fromIndex }: Asked, last: CheckpointSeen | undefined): void {
     const step = last?.step ?? BEGINNING;
     const versions = this.#versionsOf(election);

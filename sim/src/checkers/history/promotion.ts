@@ -19,7 +19,7 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
 
   const checkPlace = (entry: CanonicalEntry, election: ElectionState): void => {
     if (election.isPaused || election.delayedSinceMs !== undefined) return;
-    // Beside others only an entry that changes who stands here makes room: time alone does not.
+    // While there are holders, only a change to the election can free a slot.
     if (election.grants.size > 0 && election.settledBy !== entry.index) return;
     for (const waiting of election.queue.values()) {
       const leftMs = timeLeftMs(entry, waiting);
@@ -29,7 +29,7 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
       const free =
         election.grants.size === 0 ? `${election.name} vacant` : `room in ${election.name}`;
       const what = `entry ${entry.index} left ${free} (${at(entry.appliedAtMs)})`;
-      broken('C5', `${what} although ${who}: promotion belongs into the same entry`);
+      broken('C5', `${what} although ${who}: promotion must happen in the same entry`);
     }
   };
 
@@ -39,7 +39,7 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
     if (election.isPaused) broken('C5', `${what} while it was paused`);
     const { delayedSinceMs: sinceMs, lockDelayMs } = election;
     if (sinceMs !== undefined) {
-      const early = `${entry.clusterTimeMs - sinceMs} ms after a holder that did not let go`;
+      const early = `${entry.clusterTimeMs - sinceMs} ms after a holder that did not release it`;
       broken('C5', `${what}, ${early}: the lock delay is ${lockDelayMs} ms`);
     }
     const leftMs = timeLeftMs(entry, grant);
@@ -56,7 +56,7 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
     observe: () => undefined,
     finish: nothingLeft,
     onSettled: (entry) => {
-      // A renewal gives time again to who was passed over; nothing else does without changes.
+      // Of the entries without changes, only a renewal can make a skipped candidate eligible.
       const isQuiet = entry.changes === undefined && entry.result.type !== 'lease-renew';
       for (const election of log.elections.all()) {
         if (isQuiet && election.settledBy !== entry.index) continue;

@@ -20,7 +20,7 @@ interface AskedLook {
   readonly look: StateQuery;
   readonly stale: boolean;
   readonly askedAtMs: number;
-  /** What some node had applied when it was asked. */
+  /** The highest index applied on any node when the query began. */
   readonly floorIndex: number;
   readonly floorClusterTimeMs: number;
 }
@@ -92,11 +92,11 @@ export class QueriesFresh implements StormChecker, EntryReader {
 
   #broken(asked: AskedLook, shown: readonly string[], more: boolean): void {
     const { client, operation, look, stale, askedAtMs, floorIndex } = asked;
-    const which = `the${stale ? ' stale' : ''} look of ${client} (operation ${operation})`;
+    const which = `the${stale ? ' stale' : ''} query of ${client} (operation ${operation})`;
     const list = shown.length === 0 ? 'nothing' : shown.join('; ');
     const what = `${which} at ${nameOf(look)} showed ${list}${more ? '; and more' : ''}`;
     const since = `entry ${floorIndex} on, which was applied when it was asked (${at(askedAtMs)})`;
-    this.#context.broken('I12', `${what}; it did not stand so at any time from ${since}`);
+    this.#context.broken('I12', `${what}; that was not the state at any time from ${since}`);
   }
 }
 

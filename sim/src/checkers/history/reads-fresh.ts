@@ -17,7 +17,7 @@ interface AskedRead {
   readonly operation: number;
   readonly call: Call;
   readonly askedAtMs: number;
-  /** What some node had applied when it was asked: older is stale. */
+  /** The highest revision applied on any node when the read began. */
   readonly floorRevision: number;
 }
 
@@ -66,7 +66,7 @@ export class ReadsFresh implements StormChecker {
     }
   }
 
-  /** Its reads come before its writes, which make the revision that is answered. */
+  /** A transaction's reads precede its writes, which create the revision in the reply. */
   #checkTransacted(
     asked: AskedRead,
     call: Extract<Call, { readonly type: 'transact' }>,

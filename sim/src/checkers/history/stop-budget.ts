@@ -9,12 +9,12 @@ import { nothingLeft } from './checker.js';
 import { ClientIncarnations } from './client-incarnations.js';
 import { at } from './sentence.js';
 
-/** As the client documents it: how long after the signal the lease may pass on, ms. */
+/** The documented time between the abort signal and the earliest expiry of the lease. */
 function stopBudgetMs(ttlOrGraceMs: number): number {
   return Math.max(20, 0.1 * ttlOrGraceMs);
 }
 
-/** A timer may fire a little late, and the clocks of the world are floating point. */
+/** Allows for late timers and floating-point error. */
 const GRAIN_MS = 1;
 
 interface Expired {
@@ -40,7 +40,7 @@ export class StopBudget implements StormChecker, EntryReader {
   readonly #context: HistoryContext;
   readonly #lives = new ClientIncarnations();
   readonly #leading = new Map<bigint, { readonly won: LeadershipWon; readonly freezes: number }>();
-  /** Of each election, the handle that ran out last. */
+  /** The last expired handle of each election. */
   readonly #expired = new Map<string, Expired>();
 
   constructor(context: HistoryContext) {
@@ -78,10 +78,10 @@ export class StopBudget implements StormChecker, EntryReader {
     if (expired === undefined) return;
     const { won, endedAtMs } = expired;
     const ended = this.#context.log.elections.grantOf(won.token)?.ended;
-    // Those who share come and go beside it.
+    // Shared grants do not replace each other.
     if (ended === undefined) return;
     this.#expired.delete(election);
-    // What the holder itself gave back may pass on at once.
+    // A grant that its holder released may be replaced immediately.
     if (ended.reason !== 'lease-expired') return;
     const graceMs = this.#context.log.leases.ever(won.lease as LeaseId)?.graceMs;
     const neededMs = stopBudgetMs(graceMs ?? won.ttlMs) / FASTEST_CLOCK - GRAIN_MS;
@@ -93,7 +93,7 @@ export class StopBudget implements StormChecker, EntryReader {
   }
 }
 
-/** The holder's own clock may run this much too fast, and its budget be that much shorter. */
+/** A fast clock shortens the holder's stop budget by this factor. */
 const FASTEST_CLOCK = 1 + CLOCK_RATE_BOUND;
 
 const NO_EVENTS = [] as const;

@@ -1,21 +1,21 @@
 import type { ByteString, LoggedCommand } from '@raftd/protocol';
 import type { CanonicalEntry } from './canonical-entry.js';
 
-/** What a command to delete names: one key, or all from `start` to before `end`. */
+/** The target of a delete: one key, or the range [start, end). */
 export interface DeletedKeys {
   readonly start: ByteString;
   readonly end: ByteString | undefined;
 }
 
-/** One entry of the log that deleted something because a user asked for it. */
+/** A log entry in which a client's command deleted keys. */
 export interface LoggedDelete {
   readonly revision: number;
   /** True time of the first apply. */
   readonly appliedAtMs: number;
   readonly asked: DeletedKeys;
-  /** What was there to delete, as far as the limit of one entry allowed. */
+  /** The deleted keys, up to the limit per entry. */
   readonly keys: readonly ByteString[];
-  /** It did not. */
+  /** Whether keys remained because of that limit. */
   readonly more: boolean;
 }
 
@@ -38,8 +38,8 @@ export class UnclaimedDeletes {
   }
 
   /**
-   * Undefined: there is none that a call made at `callMs` for these keys can have done.
-   * `claimed`: revisions that answers named.
+   * Takes a delete that matches a call made at `callMs`, if any. `claimed` holds the revisions that
+   * replies already account for.
    */
   take(asked: DeletedKeys, callMs: number, claimed: ReadonlySet<number>): LoggedDelete | undefined {
     const found = this.#logged.find(
@@ -54,7 +54,7 @@ export class UnclaimedDeletes {
     return found;
   }
 
-  /** The first that no answer named and no call took. */
+  /** The first delete that no reply or call accounts for. */
   leftOver(claimed: ReadonlySet<number>): LoggedDelete | undefined {
     return this.#logged.find((one) => !claimed.has(one.revision) && !this.#taken.has(one));
   }

@@ -14,11 +14,11 @@ interface KeyWatch {
   readonly client: string;
   readonly start: ByteString;
   readonly end: ByteString;
-  /** As it asked. */
+  /** The start revision that the client requested. */
   readonly askedRevision: number | undefined;
-  /** The first revision that it shows; undefined: it does not stand yet. */
+  /** The actual start revision, or undefined until the watch is established. */
   fromRevision: number | undefined;
-  /** The revision shown last, or that it begins with, and how many of its changes were shown. */
+  /** The last delivered revision, or the start revision. */
   revision: number;
   shown: number;
 }
@@ -40,7 +40,7 @@ export class WatchGapless implements StormChecker {
   readonly finish: () => void = nothingLeft;
   readonly #context: HistoryContext;
   readonly #watches = new Map<number, KeyWatch>();
-  /** What every open watch must have been shown; 0: nothing yet. */
+  /** The revision that every open watch must reach, or 0. */
   #dueRevision = 0;
 
   constructor(context: HistoryContext) {
@@ -90,7 +90,7 @@ export class WatchGapless implements StormChecker {
     const isRight =
       askedRevision === undefined ? fromRevision <= next : fromRevision === askedRevision;
     if (isRight) return;
-    const what = `watch ${number} of ${watch.client} stands from revision ${fromRevision} on`;
+    const what = `watch ${number} of ${watch.client} starts at revision ${fromRevision}`;
     const asked = askedRevision === undefined ? `the next one, ${next}` : askedRevision;
     this.#context.broken('L9', `${what} (${at(this.#context.probe.trueMs)}); asked was ${asked}`);
   }
@@ -104,7 +104,7 @@ export class WatchGapless implements StormChecker {
       return;
     }
     if (watch.fromRevision === undefined) {
-      this.#broken(number, watch, seen, 'it does not stand yet');
+      this.#broken(number, watch, seen, 'it is not established yet');
       return;
     }
     const expected = this.#next(watch);
@@ -115,13 +115,13 @@ export class WatchGapless implements StormChecker {
     }
     if (!this.#isIt(expected.event, expected.revision, seen)) {
       const missed = this.#describeChange(expected.event, expected.revision);
-      this.#broken(number, watch, seen, `what comes next for it is ${missed}`);
+      this.#broken(number, watch, seen, `expected ${missed}`);
     }
     watch.shown = expected.revision === watch.revision ? watch.shown + 1 : 1;
     watch.revision = expected.revision;
   }
 
-  /** The change of the log that it has to show now. */
+  /** The next change that the watch must deliver. */
   #next(watch: KeyWatch): { readonly revision: number; readonly event: ChangeEvent } | undefined {
     const { keys } = this.#context.log;
     let skip = watch.shown;
@@ -144,7 +144,7 @@ export class WatchGapless implements StormChecker {
     }
     if (event.type !== 'put') return false;
     const version = this.#context.log.keys.versionAt(event.record.key, revision);
-    // Of several puts of one key at one revision the table knows the last one only.
+    // The table keeps only the last put of a key in each revision.
     return version?.record !== event.record || isSame(version, seen.record);
   }
 
@@ -166,7 +166,7 @@ export class WatchGapless implements StormChecker {
       const next = watch.fromRevision === undefined ? undefined : this.#next(watch);
       const lacks =
         next === undefined
-          ? 'does not stand'
+          ? 'is not established'
           : `was not shown ${this.#describeChange(next.event, next.revision)}`;
       const when = at(this.#context.probe.trueMs);
       const what = `watch ${number} of ${watch.client} ${lacks} (${when})`;

@@ -23,7 +23,7 @@ export function withdrawnGone({ broken }: HistoryContext): StormChecker & EntryR
       const who = event.type === 'queued' ? event.campaignId : event.leader.holder;
       if (who !== command.campaignId) continue;
       const what = `entry ${entry.index} (${at(entry.appliedAtMs)}) let ${command.campaignId}`;
-      broken('C6', `${what} stand for ${command.election}, though it had been withdrawn`);
+      broken('C6', `${what} campaign for ${command.election}, though it had been withdrawn`);
     }
   };
 

@@ -9,7 +9,7 @@ import { becameLeader, InvariantBroken } from './invariant.js';
  * R-074, R-029).
  */
 export const acknowledgedDurable: CreateInvariant = (history) => {
-  /** Of each term's leader, by index; leaders only append (S8), so longer replaces shorter. */
+  /** Each term's leader log. Leaders only append (S8), so a longer log replaces a shorter one. */
   const leaderLogs = new Map<Term, LeaderEntry[]>();
 
   return {
@@ -35,9 +35,9 @@ export const acknowledgedDurable: CreateInvariant = (history) => {
       }
       const wanted = leaderLogs.get(message.term)?.[message.matchIndex - 1];
       if (wanted === undefined) return;
-      // One that is still to be overwritten is not the leader's, though it is there.
+      // The disk may still hold a conflicting entry that has yet to be overwritten.
       if (durableTerm !== wanted.term) {
-        throw broken(message, `durable there is one of term ${durableTerm}, not ${wanted.term}`);
+        throw broken(message, `its durable entry has term ${durableTerm}, not ${wanted.term}`);
       }
       // The log in memory may have moved on to a later leader's since the write.
       if (log.termAt(message.matchIndex) !== durableTerm) return;

@@ -8,7 +8,7 @@ import { InvariantBroken } from './invariant.js';
 /** S13: all nodes apply the same sequence, across restarts (State Machine Safety, §3.6.3). */
 export function appliedAlike(): Invariant {
   const sequence: ChainHash[] = [];
-  /** The very objects: a node that replays its log applies the same ones again. */
+  /** Keeps the entry objects, because a node that replays its log applies the same ones. */
   const first: Entry[] = [];
   const positions = new Map<string, number>();
   return {

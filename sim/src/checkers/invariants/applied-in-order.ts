@@ -31,7 +31,7 @@ export function appliedInOrder(): Invariant {
       if (entry.index > commitIndex) {
         throw new InvariantBroken(
           'S5',
-          `${node} applied ${entry.index}, committed are only ${commitIndex}`,
+          `${node} applied ${entry.index}, but its commit index is ${commitIndex}`,
         );
       }
       applied.set(node, entry.index);

@@ -11,14 +11,14 @@ export interface Bounds {
   readonly appendBytesMax: number;
   readonly pendingReadsMax: number;
   readonly logTailBytesMax: number;
-  /** ρ, for the arithmetic of leases (S24); that of production where absent. */
+  /** The clock drift bound ρ for S24. Default: the production value. */
   readonly clockRateBound?: number;
 }
 
-/** Kinds of message that may wait for a write: one of each to each peer is enough. */
+/** The number of message types that may wait for a write, each at most once per peer. */
 const HELD_KINDS = 9;
 
-/** Of the largest log, how much a leader keeps at most for peers that fetch a snapshot. */
+/** The fraction of the maximum log that a leader may keep for peers that fetch a snapshot. */
 const FETCHED_TAIL = 0.5;
 
 /**
@@ -27,7 +27,7 @@ const FETCHED_TAIL = 0.5;
  * snapshot. Old configurations are kept only while a truncation could restore them.
  */
 export function bounded(bounds: Bounds): Invariant {
-  /** Snapshots whose node kept more of its log for a peer: it does so until its next. */
+  /** Snapshots after which a node kept extra entries for a peer, until its next snapshot. */
   const keptForPeers = new Set<string>();
 
   const checkTail = (node: NodeId, view: CoreView, cluster: ClusterProbe): void => {

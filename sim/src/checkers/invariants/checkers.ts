@@ -37,7 +37,7 @@ import { truncationJustified } from './truncation-justified.js';
 import { voteOnce } from './vote-once.js';
 import { voteUpToDate } from './vote-up-to-date.js';
 
-/** Every invariant in force, consequences first: the most telling one should break first. */
+/** All invariants, ordered so that the most informative one fails first. */
 export function allInvariants(history: History, bounds: Bounds): readonly Invariant[] {
   return [
     electionSafety(history),
@@ -80,7 +80,7 @@ export function allInvariants(history: History, bounds: Bounds): readonly Invari
 export interface CheckerOptions {
   /** Ids to leave out. */
   readonly except?: readonly string[] | undefined;
-  /** All clocks keep their bound; default true. Else what rests on that is not demanded. */
+  /** Whether clocks stay within the drift bound (default). If not, lease invariants are skipped. */
   readonly clocksHold?: boolean;
 }
 
@@ -89,7 +89,7 @@ export class Checkers implements WorldObserver {
   readonly history: History = emptyHistory();
   readonly wants: readonly Handled[] = HANDLED;
   readonly #cluster: ClusterProbe;
-  /** By the type of event: those that have a handler for it. Most have one or two. */
+  /** The invariants that handle each event type. */
   readonly #concerned: Readonly<Record<Handled, readonly Invariant[]>>;
   /** The handlers of the most frequent event, which saves a lookup for each. */
   readonly #stepChecks: readonly NonNullable<Invariant['onStepped']>[];

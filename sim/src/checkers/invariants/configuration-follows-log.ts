@@ -33,20 +33,23 @@ export function configurationFollowsLog(): Invariant {
   };
 }
 
-/** Looks at what a leader appended itself, at the moment it did. */
+/** Checks each configuration at the moment that the leader appends it. */
 function assertInTurn(event: Stepped, added: ConfigurationAt, cluster: ClusterProbe): void {
   const { before, after } = event;
   const isOwn = before?.role === 'leader' && before.term === after.term;
   if (!isOwn || added.index < event.log.appendedFrom) return;
   const { log } = cluster.node(event.node);
-  // What it settles when a `Ready` is taken rests on the commit index of that moment.
+  // A configuration appended during `ready()` depends on the commit index at that moment.
   const { commitIndex } = after;
   const [former = added] = log.configurationsFrom(added.index - 1);
   if (former.index > commitIndex) {
-    throw broken(event, `brings a change at ${added.index}, that of ${former.index} is under way`);
+    throw broken(
+      event,
+      `proposes a change at ${added.index} while the one at ${former.index} is pending`,
+    );
   }
   if (log.termAt(commitIndex) !== after.term) {
-    throw broken(event, `brings a change before it has committed in its term ${after.term}`);
+    throw broken(event, `proposes a change before it has committed in its term ${after.term}`);
   }
   if (isJoint(former.configuration) && !isEndOf(former.configuration, added.configuration)) {
     throw broken(event, `leaves the joint change of ${former.index} for another one`);

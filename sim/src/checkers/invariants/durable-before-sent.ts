@@ -2,7 +2,7 @@ import type { Message, Term } from '@raftd/raft';
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** The term a message binds its sender to; none for pre-votes, which promise nothing. */
+/** The term that must be durable before the message is sent. Pre-votes need none. */
 function boundTerm(message: Message): Term | undefined {
   switch (message.type) {
     case 'pre-vote-request':
@@ -31,7 +31,7 @@ export function durableBeforeSent(): Invariant {
         );
       }
       const votedFor = votedForIn(message);
-      // A later term on disk replaced the vote; that the vote was there before is S2's and S16's.
+      // A later term on disk replaces the vote. S2 and S16 check the earlier one.
       if (votedFor !== undefined && hardState.term === term && hardState.votedFor !== votedFor) {
         const durable = hardState.votedFor ?? 'no vote';
         throw new InvariantBroken(

@@ -8,7 +8,7 @@ import { becameLeader, InvariantBroken } from './invariant.js';
  * configuration.
  */
 export function electionQuorum(): Invariant {
-  /** By term and candidate: who ever had that vote on disk, also if later terms replaced it. */
+  /** The nodes that ever persisted a vote, by term and candidate. */
   const durableVotes = new Map<string, Set<NodeId>>();
   return {
     id: 'S16',

@@ -34,7 +34,7 @@ export class InvariantBroken extends Error {
   }
 }
 
-/** One entry that some node reported committed, remembered for ever. */
+/** An entry that some node reported as committed. */
 export interface CommittedEntry {
   readonly index: LogIndex;
   readonly term: Term;
@@ -60,7 +60,7 @@ export function emptyHistory(): History {
  */
 export interface Invariant {
   readonly id: InvariantId;
-  /** Promises something only as long as all clocks keep their bound. */
+  /** Whether the invariant holds only while clocks stay within the drift bound. */
   readonly restsOnClocks?: true;
   onStepped?(this: void, event: Stepped, cluster: ClusterProbe): void;
   onSent?(event: Sent, cluster: ClusterProbe): void;
@@ -71,11 +71,10 @@ export interface Invariant {
   onCrashed?(event: Crashed, cluster: ClusterProbe): void;
   onSnapshotTaken?(event: SnapshotTaken, cluster: ClusterProbe): void;
   onRestored?(event: Restored, cluster: ClusterProbe): void;
-  /** Another node has the name from here on: what the former one owed is over. */
+  /** Called when a node's disk is wiped. The new incarnation has none of the old obligations. */
   onEmptied?(event: Emptied, cluster: ClusterProbe): void;
 }
 
-/** What the files here export. */
 export type CreateInvariant = (history: History) => Invariant;
 
 export function becameLeader(event: Stepped): boolean {

@@ -12,7 +12,7 @@ export function leaderStartsClean(): Invariant {
         throw new InvariantBroken('S19', `${node} became leader with reads waiting`);
       }
       if (view.transferTo !== undefined) {
-        throw new InvariantBroken('S19', `${node} became leader and hands over already`);
+        throw new InvariantBroken('S19', `${node} became leader with a transfer in progress`);
       }
       for (const peer of cluster.nodes) {
         const progress = view.progressOf(peer.id);

@@ -11,14 +11,14 @@ import { RoundsSent } from './rounds-sent.js';
 /** Slack for rounding on the way between true time and a node's clock. */
 const ROUNDING_MS = 0.01;
 
-/** After these a core still has the time of the input before. */
+/** Inputs that do not update the Raft node's time. */
 const TIMELESS: ReadonlySet<Cause['type']> = new Set(['compact', 'restored', 'ready']);
 
-/** Of one leadership; times are on the leader's clock. */
+/** The promises of one leadership term. Times are on the leader's clock. */
 interface Cover {
-  /** By voter: before this its promise cannot have ended, however the clocks run. */
+  /** For each voter, the earliest end of its promise under worst-case drift. */
   readonly promisedUntilMs: Map<NodeId, number>;
-  /** Those that a candidate may go by. */
+  /** The configurations that a candidate may be using. */
   configurations: readonly ConfigurationAt[];
   /** Before this nobody else can have been elected. */
   untilMs: number;
@@ -56,7 +56,7 @@ export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invaria
           extend(cover, node, message, sentMs + message.promiseMs * worst);
         }
       }
-      // Counted from the last input that brought the time: this one may have none.
+      // Counted from the last input that updated the time.
       const leaseLeftMs = TIMELESS.has(cause.type) ? undefined : view.leaseLeftMs;
       assertCovered(event, cover, leaseLeftMs, cluster);
     },
@@ -96,14 +96,14 @@ function extend(
   cover.untilMs = coveredUntilMs(leader, cover);
 }
 
-/** Until then no candidate finds a quorum, whichever configuration it goes by. */
+/** The time before which no candidate can get a quorum in any configuration. */
 function coveredUntilMs(leader: NodeId, { promisedUntilMs, configurations }: Cover): number {
   const untilMsOf = (id: NodeId): number =>
     id === leader
       ? Number.POSITIVE_INFINITY
       : (promisedUntilMs.get(id) ?? Number.NEGATIVE_INFINITY);
   const blockedUntilMs = configurations.map(({ configuration }) => {
-    // It needs both halves, where there are two: one that is blocked will do.
+    // A joint configuration needs both majorities, so blocking one is enough.
     const halves = halvesOf(configuration).map((half) => {
       const latestFirst = half.map(untilMsOf).sort((a, b) => b - a);
       return latestFirst[Math.ceil(half.length / 2) - 1] ?? Number.NEGATIVE_INFINITY;
@@ -125,7 +125,7 @@ function assertCovered(
   if (leaseLeftMs !== undefined && leaseLeftMs > 0 && elapsedMs + leaseLeftMs > limitMs) {
     throw broken(node, 'counts on its lease', elapsedMs + leaseLeftMs - untilMs);
   }
-  // Whatever end it has in mind: it may not look at it.
+  // Also ask whether the lease is held, because a buggy leader may ignore its own expiry.
   if (elapsedMs > limitMs && probe.leaseHeld()) {
     throw broken(node, 'holds its lease', elapsedMs - untilMs);
   }
@@ -135,5 +135,5 @@ function broken(node: NodeId, what: string, beyondMs: number): InvariantBroken {
   const beyond = Number.isFinite(beyondMs)
     ? `${beyondMs} ms beyond the promises that it has`
     : 'without the promises of a quorum';
-  return new InvariantBroken('S24', `${node} ${what} ${beyond}, at the worst of the clock bound`);
+  return new InvariantBroken('S24', `${node} ${what} ${beyond}, under worst-case clock drift`);
 }

@@ -4,7 +4,7 @@ import { InvariantBroken } from './invariant.js';
 
 interface Call {
   readonly term: Term;
-  /** Where the log ended that its receiver would win with. */
+  /** The last log index with which the transfer target could win. */
   readonly lastIndex: LogIndex;
 }
 

@@ -8,7 +8,7 @@ import { InvariantBroken } from './invariant.js';
  * no gaps (R-018). Terms and timestamps never decrease, and no term exceeds the current one.
  */
 export function logOrdered(): Invariant {
-  /** Where the log on disk ends once all is done that this life has begun. */
+  /** The last index on disk once all pending writes complete. */
   const ends = new Map<NodeId, number>();
   return {
     id: 'S6',
@@ -64,7 +64,7 @@ export function logOrdered(): Invariant {
   };
 }
 
-/** What the next entry follows: of an entry that is gone only the term is left. */
+/** The previous entry. Only the term is known if it was compacted. */
 type Before = Pick<Entry, 'term'> & Partial<Pick<Entry, 'clusterTimeMs'>>;
 
 function beforeIn(view: CoreView, index: LogIndex): Before | undefined {

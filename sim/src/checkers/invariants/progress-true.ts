@@ -6,11 +6,11 @@ import { durableTermAt } from './durable-entry.js';
 import type { CreateInvariant, History } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
-/** What a leader was seen to know of its peers. */
+/** A leader's last observed follower progress. */
 interface Known {
-  /** Of the members that it knew then. */
+  /** The index of the leader's configuration at that time. */
   configurationIndex: number;
-  /** By peer: who has the name. */
+  /** Each peer's incarnation. */
   readonly incarnations: Map<NodeId, string>;
   readonly matches: Map<NodeId, number>;
 }
@@ -47,7 +47,7 @@ export const progressTrue: CreateInvariant = (history) => {
   };
 };
 
-/** Only a change of the members makes somebody else of a peer. */
+/** A peer's incarnation changes only with the configuration. */
 function forgetStrangers(known: Known, { node }: Stepped, cluster: ClusterProbe): void {
   const { index, configuration } = cluster.node(node).log.configuration;
   if (known.configurationIndex === index) return;

@@ -13,13 +13,13 @@ interface Promised {
   readonly untilMs: number;
 }
 
-/** What a voter owes and knows; it outlives restarts, and ends with the disk. */
+/** A voter's promises. They survive restarts, but not the loss of its disk. */
 interface Voter {
-  /** By leader and round: when the heartbeat that asked was first handled. */
+  /** When the voter first handled each heartbeat, by leader and round. */
   readonly askedAt: Map<string, number>;
   /** By leader; the time is on the voter's own clock, restarts or not. */
   readonly promises: Map<NodeId, Promised>;
-  /** By leader: the latest term in which it was heard as one. */
+  /** The latest term in which the voter saw each node lead. */
   readonly heard: Map<NodeId, Term>;
 }
 
@@ -31,7 +31,7 @@ interface Voter {
  */
 export function promiseKept(): Invariant {
   const voters = new Map<NodeId, Voter>();
-  /** Who was called, for which term and with which log. */
+  /** The transfer targets, each with its term and log position. */
   const called = new Set<string>();
 
   function voterOf(id: NodeId): Voter {
@@ -94,7 +94,7 @@ export function promiseKept(): Invariant {
   };
 }
 
-/** No promise to somebody else binds the voter any more. */
+/** Asserts that the voter has no active promise to another node. */
 function assertFree(
   { node, after }: Stepped,
   voted: NodeId,

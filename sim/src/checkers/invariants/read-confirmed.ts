@@ -7,12 +7,12 @@ import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 import { RoundsSent } from './rounds-sent.js';
 
-/** Of one leadership. Times are counts of steps of all cores. */
+/** The reads of one leadership term. Time is the total number of Raft steps. */
 interface Reads {
   lastReadId: number;
   /** By read: when it was registered. */
   readonly registeredAt: Map<number, number>;
-  /** By voter: when the latest round that it answered had left. */
+  /** For each voter, the send time of the latest round that it answered. */
   readonly answeredFrom: Map<NodeId, number>;
 }
 
@@ -70,7 +70,7 @@ function assertConfirmed(
   const { configuration } = cluster.node(node).log.configuration;
   for (const { readId } of view.confirmedReads) {
     const registeredAt = reads.registeredAt.get(readId);
-    // Judged before: it only waits to be handed over.
+    // This read was already checked and is waiting for the next `Ready`.
     if (registeredAt === undefined) continue;
     reads.registeredAt.delete(readId);
     const hasAnswered = (voter: NodeId): boolean =>

@@ -9,7 +9,7 @@ import { InvariantBroken } from './invariant.js';
  */
 export const readFresh: CreateInvariant = (history) => freshness(history, 'quorum');
 
-/** The same of reads by the leader's lease, which is worth what the clocks are. */
+/** The same check for lease reads, which depend on bounded clock drift. */
 export const leaseReadFresh: CreateInvariant = (history) => ({
   ...freshness(history, 'lease'),
   restsOnClocks: true,

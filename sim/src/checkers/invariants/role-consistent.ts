@@ -31,7 +31,7 @@ export function roleConsistent(): Invariant {
       if (before?.role !== after.role && after.role !== 'follower') {
         const configurations = log.configurationsBeside(before?.commitIndex ?? 0);
         if (!configurations.some(({ configuration }) => isVoterOf(configuration, node))) {
-          throw new InvariantBroken('S33', `${node} is ${after.role}, and votes for nothing`);
+          throw new InvariantBroken('S33', `${node} is ${after.role}, but not a voter`);
         }
       }
       if (after.role !== 'leader') return;

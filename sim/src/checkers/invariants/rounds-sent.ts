@@ -1,6 +1,6 @@
 import type { Heartbeat, HeartbeatResponse, NodeId, Term } from '@raftd/raft';
 
-/** Rounds that are remembered of a leadership: more than a core remembers, minutes of them. */
+/** Rounds kept per term. This exceeds what Raft itself keeps. */
 const ROUNDS_MAX = 4096;
 
 interface Leadership {
@@ -15,7 +15,7 @@ interface Leadership {
 export class RoundsSent {
   readonly #byLeader = new Map<NodeId, Leadership>();
 
-  /** Of the copies of a round the first counts. Round 0 is none: it is not answered. */
+  /** Records the first send of each round. Round 0 gets no reply and is ignored. */
   note({ from, term, round }: Heartbeat, at: number): void {
     if (round === 0) return;
     let known = this.#byLeader.get(from);
@@ -28,7 +28,7 @@ export class RoundsSent {
     known.sentAt.delete(round - ROUNDS_MAX);
   }
 
-  /** When the round that is answered left; undefined: it never did, or long ago. */
+  /** The send time of the answered round, or undefined if it is unknown or too old. */
   answered({ to, term, round }: HeartbeatResponse): number | undefined {
     const known = this.#byLeader.get(to);
     return known?.term === term ? known.sentAt.get(round) : undefined;

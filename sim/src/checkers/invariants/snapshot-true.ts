@@ -64,7 +64,7 @@ function textOf(snapshot: Snapshot): string {
   return `${place}, members of ${configurationIndex}: ${bytesOf(configuration)}`;
 }
 
-/** A configuration never changes, and stands in many snapshots. */
+/** A cache, because many snapshots share one immutable configuration. */
 const KNOWN = new WeakMap<Configuration, string>();
 
 function bytesOf(configuration: Configuration): string {

@@ -19,7 +19,7 @@ export function truncationJustified(): Invariant {
       if (log.truncatedFrom <= before.commitIndex) {
         throw new InvariantBroken(
           'S9',
-          `${node} removed ${log.truncatedFrom}, committed are ${before.commitIndex}`,
+          `${node} removed ${log.truncatedFrom}, but its commit index is ${before.commitIndex}`,
         );
       }
       if (cause.type === 'install' && log.isReplaced) return;
@@ -30,7 +30,7 @@ export function truncationJustified(): Invariant {
         );
       }
       if (after.lastIndex < log.truncatedFrom) {
-        throw new InvariantBroken('S9', `${node} removed ${log.truncatedFrom} for nothing`);
+        throw new InvariantBroken('S9', `${node} removed ${log.truncatedFrom} without a conflict`);
       }
       lowest.set(node, Math.min(lowest.get(node) ?? Infinity, log.truncatedFrom));
     },

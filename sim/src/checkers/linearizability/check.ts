@@ -5,7 +5,7 @@ import { Search } from './search.js';
 import type { CheckLimits, NotLinearizable, Verdict } from './verdict.js';
 import { DEFAULT_CHECK_LIMITS } from './verdict.js';
 
-/** So many partitions may spend all of their steps. */
+/** The total step limit, as a multiple of the limit per partition. */
 const PARTITIONS_SPENT_MAX = 20;
 
 /**
@@ -55,11 +55,9 @@ function betweenParts<Input, Output>(
 }
 
 /**
- * Searches once more, now that it is known which dead ends are worth keeping. Ranks blame what has
- * to wait for the culprit; without them the search gets as far as the culprit itself, and takes
- * longer, so it may not come to its end. Operations are shown
- * as they were recorded, except for an unknown one that answers prove to have had an outcome and
- * that has no place for it.
+ * Repeats a failed search to record its longest prefixes. Without ranks, the search reaches the
+ * faulty operation instead of one that waits for it, but may run out of steps. Operations are shown
+ * as recorded, except an unplaceable one whose outcome was inferred from other replies.
  */
 function explain<State extends object | string | number, Input, Output, Added>(
   model: Model<State, Input, Output, Added>,
@@ -103,7 +101,7 @@ function checkHistory(history: History<unknown, unknown>): void {
     if (!Number.isSafeInteger(id) || id < 0) throw new RangeError(`${name}: ids count from 0`);
     if (ids.has(id)) throw new RangeError(`${name} is there twice`);
     ids.add(id);
-    if (!Number.isFinite(callMs)) throw new RangeError(`${name} is called at no time`);
+    if (!Number.isFinite(callMs)) throw new RangeError(`${name} has no valid call time`);
     if ((returnMs === undefined) !== (output === undefined)) {
       throw new RangeError(`${name} has an output and no return, or a return and no output`);
     }

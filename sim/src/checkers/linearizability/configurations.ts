@@ -1,14 +1,14 @@
 import { mix } from './hash.js';
 
-/** Where a search stands. The arrays are the search's own: only their present content counts. */
+/** The current search position. The search keeps modifying these arrays. */
 export interface Configuration<State> {
-  /** Of the known outcomes placed so far, by `bitKey` and `^`. */
+  /** The XOR of `bitKey` over the placed operations with known outcomes. */
   readonly placedHash: number;
   /** Bit n: known outcome n, by time of call, is placed. */
   readonly placed: Int32Array;
-  /** Every bit of the words below is set, */
+  /** All words below this one are fully set. */
   readonly lowWord: number;
-  /** and none above this one. */
+  /** All words above this one are zero. */
   readonly highWord: number;
   /** Bit n: unknown outcome n has taken effect. */
   readonly taken: Int32Array;
@@ -40,7 +40,7 @@ export class Configurations<State extends object | string | number> {
   #index: Int32Array = new Int32Array(64 * FIELDS);
   #words: Int32Array = new Int32Array(256);
   #wordsUsed = 0;
-  /** Comparisons with what was here before, in words: most of the work where nothing is decided. */
+  /** The number of words compared, which dominates the cost of an undecided search. */
   compared = 0;
   readonly #stateWords: number;
   readonly #states: State[] = [];
@@ -61,7 +61,7 @@ export class Configurations<State extends object | string | number> {
     return this.#wordsUsed + this.#states.length * (FIELDS + this.#stateWords);
   }
 
-  /** False: this configuration, or one that can do all it can, was here before. */
+  /** Returns false if this configuration, or one that covers it, was already visited. */
   add(configuration: Configuration<State>): boolean {
     const hash = mix(configuration.placedHash, this.#hash(configuration.state));
     const slot = hash & (this.#heads.length - 1);

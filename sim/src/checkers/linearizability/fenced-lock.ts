@@ -44,7 +44,7 @@ function partition(history: readonly LockOperation[]): readonly Partition<LockIn
   }));
 }
 
-/** Undefined: it is unknown and changes nothing. */
+/** Returns undefined for an unknown outcome that changes nothing. */
 function settled(operation: LockOperation): LockOperation | undefined {
   const { input, output } = operation;
   if (output !== undefined || input.type === 'release') return operation;
@@ -52,7 +52,7 @@ function settled(operation: LockOperation): LockOperation | undefined {
   return { ...operation, input: { ...input, heldUntilMs: undefined } };
 }
 
-/** Tokens are the order of grants itself. */
+/** Grants are ordered by their tokens. */
 function hintOf({ input, output }: LockOperation): Hint | undefined {
   if (output === undefined) return { likeness: JSON.stringify(input) };
   return output.type === 'acquire' ? { rank: output.token } : undefined;

@@ -13,7 +13,7 @@ export function hashText(text: string): number {
   return hash;
 }
 
-/** Of a number of up to 53 bits. */
+/** Hashes an integer of up to 53 bits. */
 export function hashNumber(value: number): number {
   return mix(value | 0, (value / 0x1_0000_0000) | 0);
 }

@@ -71,7 +71,7 @@ export class Fields {
 
   name(field: string): string {
     const value = this.#take(field);
-    if (typeof value !== 'string' || value === '') this.fail(field, 'is not a text');
+    if (typeof value !== 'string' || value === '') this.fail(field, 'is not a string');
     const limit = this.limits.nameCharsMax;
     if (value.length > limit) this.fail(field, `is longer than ${limit} characters`);
     return value;
@@ -108,7 +108,7 @@ export class Fields {
     return this.has(field) ? this.count(field) : this.#skip(field);
   }
 
-  /** Any JSON, but it must be there. */
+  /** Reads a required field of any JSON type. */
   value(field: string): Value {
     if (!this.#fields.has(field)) this.fail(field, 'is missing');
     return this.optionalValue(field);
@@ -128,7 +128,7 @@ export class Fields {
     return this.has(field) ? this.object(field) : this.#skip(field);
   }
 
-  /** Absent: empty. */
+  /** A missing field counts as an empty list. */
   list(field: string): readonly Fields[] {
     const value = this.#take(field) ?? [];
     if (!Array.isArray(value)) this.fail(field, 'is not a list');
@@ -138,7 +138,7 @@ export class Fields {
   }
 
   end(): void {
-    for (const field of this.#fields.keys()) this.fail(field, 'does not belong here');
+    for (const field of this.#fields.keys()) this.fail(field, 'is an unknown field');
   }
 
   #within(json: unknown, field: string): Fields {
@@ -152,7 +152,7 @@ export class Fields {
     if (typeof json === 'number') {
       const isExact = Number.isSafeInteger(json) || !Number.isInteger(json);
       if (Number.isFinite(json) && isExact) return;
-      this.fail(field, 'holds a number that is not exact: text may hold it');
+      this.fail(field, 'contains an inexact number; use a string');
     }
     if (typeof json !== 'object' || json === null) return;
     const limit = this.limits.valueDepthMax;

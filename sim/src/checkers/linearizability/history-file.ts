@@ -22,11 +22,11 @@ export type HistoryFile =
 export interface HistoryFileLimits {
   readonly operationsMax: number;
   readonly lineCharsMax: number;
-  /** Of a process or a key. */
+  /** The length of a process name or key. */
   readonly nameCharsMax: number;
   /** Comparisons or steps of one transaction. */
   readonly txnStepsMax: number;
-  /** Lists and objects within each other, in a value. */
+  /** The nesting depth of a value. */
   readonly valueDepthMax: number;
 }
 

@@ -57,7 +57,7 @@ function toLines(text: string, limits: HistoryFileLimits): readonly Fields[] {
   return lines;
 }
 
-/** Of the byte order, which some editors put in front. */
+/** Removes a byte order mark. */
 function withoutMark(text: string): string {
   return text.startsWith('\uFEFF') ? text.slice(1) : text;
 }
@@ -70,7 +70,7 @@ function parse(content: string, line: number): unknown {
   }
 }
 
-/** What all operations have; `output` reads what is left: the result. */
+/** Reads the common fields. `output` reads the result. */
 function toOperation<Input, Output>(
   fields: Fields,
   input: Input,

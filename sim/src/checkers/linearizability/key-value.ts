@@ -29,7 +29,7 @@ export const keyValueModel: KeyValueModel = {
   choices: choicesOfKv,
   isRead: isKvRead,
   unasked: vanishingOf,
-  // A change has its rank as its revision; an answer without one has half more.
+  // A write's rank is its revision. A read's rank is its revision plus 0.5.
   fits: ({ revision }, rank) => revision < Math.ceil(rank),
   covers: coversState,
   words: ({ records }) => records.length,

@@ -21,17 +21,17 @@ export function conflictBetween(
 }
 
 interface Step {
-  /** Of what is unknown, with the return that an answer proves, if one does. */
+  /** An unknown outcome gets the return that other replies prove, if any. */
   readonly operation: KvOperation;
-  /** Which keys: their place in the list of components. */
+  /** The index of its group of keys. */
   readonly part: number;
-  /** Undefined: nobody knows whether it changed something. */
+  /** Undefined if it is unknown whether the operation changed anything. */
   readonly isChange: boolean | undefined;
-  /** Of its change, or of the state that it met. */
+  /** The revision that it wrote or read. */
   readonly revision: number | undefined;
   /** Changes that it shows, by revision. */
   readonly shown: readonly number[];
-  /** The store is that far at least once it is done. */
+  /** A lower bound on the store's revision after the operation. */
   readonly reached: number;
 }
 
@@ -120,7 +120,7 @@ function revisionThatFell(steps: readonly Step[]): Conflict<KvInput, KvOutput> |
   return undefined;
 }
 
-/** What the store had reached at least, and who shows it. */
+/** A lower bound on the store's revision, and the operation that proves it. */
 interface Floor {
   readonly revision: number;
   readonly by: Step | undefined;

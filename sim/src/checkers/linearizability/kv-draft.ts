@@ -18,7 +18,7 @@ export class KvDraft {
     this.#changes = from.changes;
   }
 
-  /** False: neither versions nor revisions are kept. */
+  /** Whether versions and revisions are tracked. */
   get counts(): boolean {
     return this.#from.counts;
   }
@@ -41,7 +41,7 @@ export class KvDraft {
     this.#write(slot, record);
   }
 
-  /** Whether it changes something, and the revision that was answered; false: it cannot be. */
+  /** Starts a step with the revision from the reply. Returns false on a contradiction. */
   begin(isChange: boolean, shown: number | undefined): boolean {
     const { counts } = this.#from;
     const next = this.#revision + (isChange ? 1 : 0);
@@ -56,7 +56,7 @@ export class KvDraft {
     return shown === undefined || this.learn(rangeOf(this.#changes, -Infinity, shown));
   }
 
-  /** What it tells of the revision of one change bounds that of all others; false: it cannot be. */
+  /** Uses one change's revision to narrow the others. Returns false on a contradiction. */
   learn(known: RevisionRange): boolean {
     const records = this.#records ?? this.#from.records;
     for (let slot = 0; slot < records.length; slot += 1) {
@@ -66,7 +66,7 @@ export class KvDraft {
       if (modified === undefined || created === undefined) return false;
       if (modified === record.modified && created === record.created) continue;
       this.#write(slot, { ...record, modified, created });
-      // What is known not to be may have moved a bound further than `known` does.
+      // Excluded revisions may have narrowed the range further than `known`.
       if (record.modified.not.length > 0 && !this.learn(modified)) return false;
       if (record.created.not.length > 0 && !this.learn(created)) return false;
     }

@@ -5,13 +5,13 @@ import { UNSEEN } from './value.js';
 
 interface Observation {
   readonly record: KvRecordShown;
-  /** Of the first answer that shows the value. */
+  /** The return time of the first reply that shows the value. */
   readonly returnMs: number;
 }
 
 interface ValueEvidence {
   writers: number;
-  /** A comparison names it. */
+  /** Whether a comparison uses the value. */
   named: boolean;
   sighting: Observation | undefined;
 }
@@ -27,9 +27,9 @@ export class Evidence {
   }
 
   /**
-   * An unknown outcome in the light of the answers. A value that one operation alone can have
-   * written was written, at the revision shown with it, before the first answer that shows it.
-   * Values that nobody saw and no comparison names become the same one.
+   * Infers an unknown outcome from other replies. A unique value was written, at the revision shown
+   * with it, before the first reply that shows it. Values that are never read or compared are
+   * treated as equal.
    */
   settled(operation: KvOperation): KvOperation {
     const { input, output } = operation;
@@ -61,7 +61,7 @@ export class Evidence {
     return { ...operation, input: { ...input, then, else: otherwise } };
   }
 
-  /** Of a change whose answer does not show its revision, where other answers do. */
+  /** Infers a write's revision from other replies. */
   revisionOf(operation: KvOperation): number | undefined {
     if (operation.output === undefined) return undefined;
     for (const action of possibleActions(operation)) {

@@ -14,7 +14,7 @@ export function hintOf(operation: KvOperation): Hint | undefined {
   return changes === undefined ? undefined : { rank: output.revision + (changes ? 0 : 0.5) };
 }
 
-/** The answer tells that nothing was changed. */
+/** Whether the reply proves that nothing changed. */
 export function isKvRead(input: KvInput, output: KvOutput): boolean {
   if (input.type === 'get') return true;
   if (output.type === 'delete') return output.deleted === 0;
@@ -26,7 +26,7 @@ export function isKvRead(input: KvInput, output: KvOutput): boolean {
   });
 }
 
-/** Undefined: the answer does not tell. */
+/** Returns undefined if the reply does not show it. */
 export function isChange(operation: KvOperation): boolean | undefined {
   const { output } = operation;
   switch (output?.type) {

@@ -5,10 +5,7 @@ export interface KvPut {
   readonly type: 'put';
   readonly key: string;
   readonly value: Value;
-  /**
-   * The key is bound to a lease and may go by itself from this time on: the earliest true time at
-   * which the cluster may end the lease, or at which somebody asked for its end.
-   */
+  /** For a leased key, the earliest true time at which the lease may expire or be revoked. */
   readonly leaseEndsFromMs?: number | undefined;
 }
 
@@ -51,7 +48,7 @@ export interface KvTxn {
 
 export type KvInput = KvAction | KvTxn;
 
-/** The end of a lease takes the key that this put bound to it: unasked. */
+/** A spontaneous operation: the key is deleted because its lease ended. */
 export interface KvVanish {
   readonly type: 'vanish';
   readonly put: KvPut;
@@ -83,14 +80,14 @@ export type KvOutput = (
 
 export type KvOperation = Operation<KvInput, KvOutput>;
 
-/** What an operation does, or did: both branches of a transaction unless its answer tells. */
+/** The actions that may have run: both branches, unless the reply identifies one. */
 export function possibleActions({ input, output }: KvOperation): readonly KvAction[] {
   if (input.type !== 'txn') return [input];
   if (output?.type !== 'txn') return [...input.then, ...input.else];
   return output.succeeded ? input.then : input.else;
 }
 
-/** What an answer tells, action by action. */
+/** The result of each action in a reply. */
 export function shownResults(
   operation: KvOperation,
 ): readonly { readonly action: KvAction; readonly result: KvActionOutput | undefined }[] {

@@ -10,7 +10,7 @@ export interface KvRecord {
   readonly version: number;
   readonly created: RevisionRange;
   readonly modified: RevisionRange;
-  /** The put that left it so, if a lease may take it back. */
+  /** The last put, if it attached a lease. */
   readonly leased: KvPut | undefined;
 }
 
@@ -26,7 +26,7 @@ export function isPresent({ version }: KvRecord): boolean {
   return version > 0;
 }
 
-/** Whatever `other` may still turn out to be, `record` may. */
+/** Whether `record` allows every possibility that `other` allows. */
 export function coversRecord(record: KvRecord, other: KvRecord): boolean {
   return (
     record === other ||
@@ -38,18 +38,18 @@ export function coversRecord(record: KvRecord, other: KvRecord): boolean {
   );
 }
 
-/** Infinity: never by itself. */
+/** When the key may expire, or Infinity if it has no lease. */
 export function vanishesFrom({ leased }: KvRecord): number {
   return leased?.leaseEndsFromMs ?? Infinity;
 }
 
-/** As far as the answer shows anything but revisions. */
+/** Whether the record matches the reply, ignoring revisions. */
 export function isShownAs(record: KvRecord, { value, version }: KvRecordShown): boolean {
   if (!isPresent(record) || record.value !== value) return false;
   return version === undefined || version === record.version;
 }
 
-/** Undefined: as far as is known, it may hold or not. */
+/** Returns undefined if the result cannot be determined. */
 export function holds(record: KvRecord, compare: KvCompare): boolean | undefined {
   const { operator, operand } = compare;
   switch (compare.target) {
@@ -66,7 +66,7 @@ export function holds(record: KvRecord, compare: KvCompare): boolean | undefined
   }
 }
 
-/** `<` and `>` order texts by their units and numbers by size; others are in no order. */
+/** Orders strings by code unit and numbers by value. Other values are unordered. */
 function compareValues(value: Value, operator: KvOperator, operand: Value): boolean {
   if (operator === '=') return value === operand;
   if (operator === '!=') return value !== operand;

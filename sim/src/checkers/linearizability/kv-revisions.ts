@@ -1,17 +1,17 @@
-/** What is known of the revision of one change; mostly that it is one number. */
+/** The possible revisions of one change. Usually there is exactly one. */
 export interface RevisionRange {
-  /** The n-th change of the order so far, counted from 1; 0: none, or one nobody asks about. */
+  /** The one-based position of the change in the order, or 0 if it is not tracked. */
   readonly change: number;
   readonly min: number;
-  /** Included, as `min` is. */
+  /** Inclusive. */
   readonly max: number;
-  /** Within the range, yet known not to be it. */
+  /** Revisions in the range that are ruled out. */
   readonly not: readonly number[];
 }
 
 const NOTHING: readonly number[] = [];
 
-/** Of a key that is not there. */
+/** The revision of a missing key. */
 export const NEVER: RevisionRange = { change: 0, min: 0, max: 0, not: NOTHING };
 
 export function rangeOf(change: number, min: number, max: number): RevisionRange {
@@ -34,7 +34,7 @@ export function isWithin({ min, max, not }: RevisionRange, revision: number): bo
   return revision >= min && revision <= max && !not.includes(revision);
 }
 
-/** Whatever `other` may still turn out to be, `range` may, apart from what ties it to others. */
+/** Whether `range` includes all of `other`, ignoring constraints between changes. */
 export function coversRange(range: RevisionRange, other: RevisionRange): boolean {
   if (range.min > other.min || range.max < other.max) return false;
   return range.not.length === 0 || range.not.every((revision) => !isWithin(other, revision));

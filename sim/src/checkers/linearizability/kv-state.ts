@@ -10,13 +10,13 @@ export type KvSlots = ReadonlyMap<string, number>;
 
 export interface KvState {
   readonly slots: KvSlots;
-  /** One a key. */
+  /** One per key. */
   readonly records: readonly KvRecord[];
   /** At least this revision has been reached. */
   readonly revision: number;
   /** How many changes there were. */
   readonly changes: number;
-  /** False: no answer shows a version or a revision, so none is kept. */
+  /** Whether versions and revisions are tracked. False if no reply shows any. */
   readonly counts: boolean;
 }
 
@@ -39,8 +39,8 @@ export function coversState(state: KvState, other: KvState): boolean {
 }
 
 /**
- * Uncertain revisions are tied to each other and to the store's by the changes between them. What
- * is certain has bounded the others already.
+ * Compares the constraints between uncertain revisions, which follow from the number of changes
+ * between them. Exact revisions have already been applied as bounds.
  */
 function isTiedNoMore(state: KvState, other: KvState): boolean {
   let least = 0;

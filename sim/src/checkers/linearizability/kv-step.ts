@@ -13,7 +13,7 @@ import { exactly } from './kv-revisions.js';
 import type { KvState } from './kv-state.js';
 import type { Spontaneous } from './model.js';
 
-/** The first choice of a transaction of unknown outcome; the others are how `else` came about. */
+/** For a transaction with an unknown outcome, the choice that runs `then`. Others run `else`. */
 const THEN = 0;
 
 export function stepKv(
@@ -43,7 +43,7 @@ export function choicesOfKv(input: KvInput, output: KvOutput | undefined): numbe
   return 1 + failuresOf(input);
 }
 
-/** Which comparison was the first to fail matters where it tells of a revision. */
+/** The first failing comparison matters only if it constrains a revision. */
 function failuresOf({ compare }: KvTxn): number {
   if (compare.length < 2) return 1;
   let telling = 0;
@@ -59,7 +59,10 @@ interface Told {
   readonly output: KvOutput | undefined;
 }
 
-/** All actions at one revision; undefined: not with this answer, or nothing changed unseen. */
+/**
+ * Applies the actions at one revision. Returns undefined if they contradict the reply, or if there
+ * is no reply and nothing changed.
+ */
 function act(draft: KvDraft, actions: readonly KvAction[], told: Told): KvState | undefined {
   if (!isAnswerTo(actions, told.results)) return undefined;
   const changes = isChange(draft, actions);
@@ -90,7 +93,7 @@ function isChange(draft: KvDraft, actions: readonly KvAction[]): boolean {
   return false;
 }
 
-/** False: not with this result. */
+/** Returns false if the action contradicts the result. */
 function perform(draft: KvDraft, action: KvAction, result: KvActionOutput | undefined): boolean {
   const record = draft.recordOf(action.key);
   switch (action.type) {
@@ -119,7 +122,7 @@ function perform(draft: KvDraft, action: KvAction, result: KvActionOutput | unde
   }
 }
 
-/** The key as an answer shows it, and what that tells; false: it is not so. */
+/** Narrows the state by a record in a reply. Returns false on a contradiction. */
 function shows(draft: KvDraft, key: string, shown: KvRecordShown): boolean {
   const { createRevision, modRevision } = shown;
   const record = draft.recordOf(key);
@@ -141,7 +144,7 @@ function allHold(draft: KvDraft, { compare }: KvTxn): boolean {
   return true;
 }
 
-/** Where it is not known which one fails, it is the one chosen, and none before it. */
+/** If the failing comparison is unknown, assumes that the chosen one is the first to fail. */
 function oneFails(draft: KvDraft, { compare }: KvTxn, choice: number): boolean {
   const outcomes = compare.map((it) => holds(draft.recordOf(it.key), it));
   if (outcomes.includes(false)) return choice === 0;

@@ -4,11 +4,11 @@ import type { Operation } from './operation.js';
 export interface Acquire {
   readonly type: 'acquire';
   readonly lock: string;
-  /** Who is to hold it. One owner may acquire again after it let go. */
+  /** An owner may acquire the lock again after releasing it. */
   readonly owner: string;
   /**
-   * The earliest true time at which the cluster may pass this grant on without the owner's word,
-   * as of the last renewal that is known to be applied. Undefined: at any time.
+   * The earliest true time at which the grant may expire, given the last known renewal. If
+   * undefined, it may expire at any time.
    */
   readonly heldUntilMs?: number | undefined;
 }
@@ -31,7 +31,7 @@ export type LockInput =
     }
   | { readonly type: 'holder'; readonly lock: string };
 
-/** The lease of this grant has ended: unasked. */
+/** A spontaneous operation: the grant's lease expires. */
 export interface Expire {
   readonly type: 'expire';
   readonly acquire: Acquire;

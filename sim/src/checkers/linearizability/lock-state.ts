@@ -4,19 +4,19 @@ import type { Acquire } from './lock-operations.js';
 /** The current grant. */
 export interface LockGrant {
   readonly acquire: Acquire;
-  /** Undefined: of an acquire of unknown outcome; `lastToken` or higher. */
+  /** Undefined after an acquire with an unknown outcome. It is then at least `lastToken`. */
   readonly token: number | undefined;
-  /** Somebody else asked for its end. */
+  /** Whether another client asked to end the grant. */
   readonly ending: boolean;
 }
 
 export interface LockState {
   readonly grant: LockGrant | undefined;
-  /** The highest token granted is this one or, where it is not known, not below; 0: none. */
+  /** The highest token granted, or a lower bound if that is unknown. 0 before the first grant. */
   readonly lastToken: number;
   /**
-   * Nobody holds it, as a lease ran out, and a release of that grant may still say that it ended
-   * it: of the `last` token, or of one that is `unknown` as it is not below it.
+   * Set after an expiry, when a release of that grant may still report success. Its token is
+   * `lastToken` (`last`), or at least that (`unknown`).
    */
   readonly ranOut: 'no' | 'last' | 'unknown';
 }
@@ -49,5 +49,5 @@ export function describeLockState({ grant, lastToken }: LockState): string {
   const named = token === undefined ? `a token of ${lastToken} or above` : `token ${token}`;
   const until =
     acquire.heldUntilMs === undefined ? '' : `, at least until ${acquire.heldUntilMs} ms`;
-  return `${acquire.owner} holds the lock with ${named}${until}${ending ? ', and is to go' : ''}`;
+  return `${acquire.owner} holds the lock with ${named}${until}${ending ? ', and is ending' : ''}`;
 }

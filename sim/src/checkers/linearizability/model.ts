@@ -12,37 +12,36 @@ export interface Model<State extends object | string | number, Input, Output, Ad
    */
   partition(history: History<Input, Output>): readonly Partition<Input, Output>[];
   /**
-   * What the parts need of each other, where they are not wholly independent: a conflict that no
-   * order of the whole history can have. Sound; it need not find all. Absent: there is none.
+   * Finds a conflict between partitions that rules out every order. It may miss conflicts, but must
+   * not report false ones.
    */
   conflict?(history: History<Input, Output>): Conflict<Input, Output> | undefined;
   init(partition: Partition<Input, Output>): State;
   /**
-   * The state after `input`, or undefined where this output cannot come of this state. Without an
-   * output (unknown outcome): the state if it takes effect; undefined where it would change
-   * nothing for sure, as the search also tries to leave it out.
+   * The state after `input`, or undefined if the output is impossible. For an unknown outcome,
+   * returns the state if it takes effect, or undefined if it would change nothing.
    */
   step(state: State, input: Input, output: Output | undefined, choice: number): State | undefined;
   /**
-   * Whatever state this answer comes of, the operation changes nothing in it. Pure speed: the
-   * search places such an operation as soon as it fits, and never reconsiders. Absent: false.
+   * Whether the operation changes nothing. As an optimization, the search places such operations
+   * without backtracking. Default: false.
    */
   isRead?(input: Input, output: Output): boolean;
-  /** How many states may come of it: `choice` runs from 0. Absent: one. */
+  /** The number of possible next states, selected by `choice` from 0. Default: 1. */
   choices?(input: Input, output: Output | undefined): number;
   /**
-   * What may happen in this state without any operation, such as the end of a lease: at any time
-   * from `fromMs` on, or never. `choice` runs from 0 to the first that is undefined.
+   * The spontaneous operations of this state, such as a lease expiry. Each is optional and allowed
+   * from `fromMs` on. `choice` counts from 0 until the result is undefined.
    */
   unasked?(state: State, choice: number): Spontaneous<State, Added> | undefined;
-  /** False: no operation of this rank (see `Hint`) can ever follow. Absent: always true. */
+  /** Whether an operation of this rank (see `Hint`) can still follow. Default: true. */
   fits?(state: State, rank: number): boolean;
   /**
-   * Whatever may follow in `other` may follow in `state`: such as when they are equal. Only ever
-   * asked of states after the same known outcomes.
+   * Whether every continuation of `other` is also valid from `state`. Both states follow the same
+   * set of known outcomes.
    */
   covers(state: State, other: State): boolean;
-  /** Roughly, of memory and of reading in each step; the same for all states. Absent: 1. */
+  /** The approximate size of a state, for memory and work limits. Default: 1. */
   words?(state: State): number;
   /** 32 bits; the same for a state and one that it covers. */
   hash(state: State): number;
@@ -51,10 +50,10 @@ export interface Model<State extends object | string | number, Input, Output, Ad
 }
 
 export interface Conflict<Input, Output> {
-  /** It cannot stand after this one, and it has to. */
+  /** The operation that must follow the other one but cannot. */
   readonly operation: Operation<Input, Output>;
   readonly after: Operation<Input, Output>;
-  /** What the other one shows, in words. */
+  /** A description of what the other operation observed. */
   readonly state: string;
 }
 
@@ -62,28 +61,24 @@ export interface Spontaneous<State, Added> {
   readonly state: State;
   /** True time, ms. */
   readonly fromMs: number;
-  /** For people: it stands in the orders that a verdict shows. */
+  /** Shown in failure reports. */
   readonly input: Added;
 }
 
 export interface Partition<Input, Output> {
-  /** Key, keys or lock: for people. */
+  /** The keys or the lock, for failure reports. */
   readonly name: string;
   /** Any order. */
   readonly operations: History<Input, Output>;
-  /**
-   * One an operation: what is known of its place in the order, as the model's own steps would
-   * find out, only later. Pure speed: leaving the hints out changes no verdict.
-   */
+  /** One ordering hint per operation. Hints speed up the search and never change the verdict. */
   readonly hints?: readonly (Hint | undefined)[] | undefined;
 }
 
 export interface Hint {
-  /** No operation takes its place before all known outcomes of lower rank have theirs. */
+  /** An operation is placed only after all known outcomes of lower rank. */
   readonly rank?: number | undefined;
   /**
-   * Unknown outcomes of one likeness do the same to every state: the search takes them by time of
-   * call, as trying all their subsets would find nothing else.
+   * Unknown outcomes with the same value here are interchangeable, so they are tried in call order.
    */
   readonly likeness?: string | undefined;
 }

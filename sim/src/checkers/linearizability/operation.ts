@@ -4,7 +4,9 @@ export interface Operation<Input, Output> {
   readonly id: number;
   readonly process: string;
   readonly callMs: number;
-  /** Undefined: nobody knows whether it took effect. It stays open to the end of the history. */
+  /**
+   * Undefined if the outcome is unknown. The operation then stays open to the end of the history.
+   */
   readonly returnMs: number | undefined;
   readonly input: Input;
   /** Undefined exactly when `returnMs` is. */
@@ -13,7 +15,7 @@ export interface Operation<Input, Output> {
 
 export type History<Input, Output> = readonly Operation<Input, Output>[];
 
-/** What happens unasked, such as the end of a lease, is done by this process. */
+/** The process name for spontaneous operations, such as a lease expiry. */
 export const CLUSTER_PROCESS = 'cluster';
 
 export function isUnknown({ returnMs }: Operation<unknown, unknown>): boolean {

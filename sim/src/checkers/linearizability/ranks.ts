@@ -7,7 +7,7 @@ const UNRANKED = -1;
 export class Ranks {
   /** Operation → group. */
   readonly #groupOf: Int32Array;
-  /** Group → how many of it are not placed. */
+  /** The number of unplaced operations in each group. */
   readonly #waiting: Int32Array;
   readonly #lastCallMs: Float64Array;
   /** Group → rank. */
@@ -36,7 +36,7 @@ export class Ranks {
     this.#groups = group + 1;
   }
 
-  /** Of those that have their turn; undefined: all are placed. */
+  /** The lowest rank with unplaced operations, or undefined if all are placed. */
   get turn(): number | undefined {
     return this.#turn < this.#groups ? this.#ranks[this.#turn] : undefined;
   }
@@ -46,7 +46,7 @@ export class Ranks {
     return group === UNRANKED || group === this.#turn;
   }
 
-  /** It must wait for one that is called after `limitMs` only. */
+  /** Whether the operation must follow one that is called after `limitMs`. */
   waitsBeyond(number: number, limitMs: number): boolean {
     return !this.hasTurn(number) && (this.#lastCallMs[this.#turn] as number) > limitMs;
   }

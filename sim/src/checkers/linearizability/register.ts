@@ -62,8 +62,8 @@ function step(
 export type RegisterOperation = Operation<RegisterInput, RegisterOutput>;
 
 /**
- * What the answers tell of unknown outcomes. A value that one operation alone can have written was
- * written before the first answer that shows it; values that nobody saw are all alike.
+ * Infers unknown outcomes from replies. A unique value was written before the first reply that
+ * shows it. Values that are never read are treated as equal.
  */
 function onlyPartition(
   history: History<RegisterInput, RegisterOutput>,

@@ -14,7 +14,7 @@ export interface HistoryReport {
   readonly operations: number;
   readonly partitions: number;
   readonly verdict: Verdict;
-  /** For people: several lines, the verdict first. */
+  /** A multi-line report that starts with the verdict. */
   readonly text: string;
 }
 
@@ -46,7 +46,7 @@ function counted(count: number, thing: string): string {
   return `${count} ${thing}${count === 1 ? '' : 's'}`;
 }
 
-/** A sentence and, where there is no order, the evidence: several lines. */
+/** Formats the verdict, with evidence if the history is not linearizable. */
 export function describeVerdict<State extends object | string | number, Input, Output, Added>(
   model: Model<State, Input, Output, Added>,
   verdict: Verdict<Input | Added, Output>,
@@ -67,7 +67,7 @@ export function describeVerdict<State extends object | string | number, Input, O
   }
 }
 
-/** The end of a prefix: what is before was no obstacle. */
+/** How many operations to show from the end of each prefix. */
 const SHOWN = 12;
 
 function evidence<State extends object | string | number, Input, Output, Added>(

@@ -10,26 +10,26 @@ import type { CheckLimits } from './verdict.js';
 
 export type SearchEnd = 'found' | 'none' | 'spent';
 
-/** How far a dead end came; compared field by field, `entry` first. */
+/** The progress of a failed search path. Compared field by field, `entry` first. */
 export interface Reach {
-  /** The return in the timeline that nothing gets past. */
+  /** The return in the timeline at which the path failed. */
   readonly entry: number;
   readonly placed: number;
   readonly taken: number;
 }
 
 export interface Prefix<State, Input, Output> {
-  /** What happened unasked stands among them as an operation of the cluster. */
+  /** Includes spontaneous operations. */
   readonly operations: History<Input, Output>;
   readonly state: State;
 }
 
-/** The candidate before the first unknown outcome: what the system may do unasked. */
+/** Marks spontaneous operations, which are tried before the first unknown outcome. */
 const UNASKED = -1;
-/** How it stands in a path: below all ~n. */
+/** Marks a spontaneous operation in a path. It is below every ~n. */
 const UNASKED_STEP = -(2 ** 30);
 
-/** So much of reading and passing over is the work of one step, roughly. */
+/** This many words read or entries skipped count as one step. */
 const WORK_PER_STEP = 64;
 
 const NOWHERE: Reach = { entry: HEAD, placed: -1, taken: 0 };
@@ -55,9 +55,9 @@ export class Search<State extends object | string | number, Input, Output, Added
   readonly #unknowns: Unknowns;
   readonly #ranks: Ranks;
   readonly #seen: Configurations<State>;
-  /** Of one state; so much a step on it reads. */
+  /** The size of one state, which each step reads. */
   readonly #stateWords: number;
-  /** What was passed over in looking for a step, and words read. */
+  /** The number of entries skipped and words read. */
   #passed = 0;
 
   #state: State;
@@ -70,12 +70,12 @@ export class Search<State extends object | string | number, Input, Output, Added
   #candidate: number = UNASKED;
   #choice = 0;
 
-  /** The way here; an unknown outcome n stands as ~n, what happened unasked as UNASKED_STEP. */
+  /** The current path. Unknown outcome n is ~n, and a spontaneous operation is UNASKED_STEP. */
   readonly #path: number[] = [];
   readonly #choices: number[] = [];
   readonly #highWords: number[] = [];
   readonly #states: State[] = [];
-  /** Steps beside which nothing else need be tried. */
+  /** Steps that need no backtracking. */
   readonly #isFree: boolean[] = [];
 
   constructor(
@@ -112,7 +112,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return Math.max(this.steps, read / WORK_PER_STEP);
   }
 
-  /** `record`: dead ends that came exactly as far are kept as `prefixes`. */
+  /** Failed paths that get exactly as far as `record` are kept in `prefixes`. */
   run(record?: Reach): SearchEnd {
     while (this.#placedCount < this.#known.length) {
       if (this.#isSpent()) return 'spent';
@@ -123,7 +123,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return 'found';
   }
 
-  /** Whose return is `entry` of the timeline. */
+  /** The operation that returns at this timeline entry. */
   ownerOf(entry: number): Operation<Input, Output> {
     return this.#known[this.#timeline.owner[entry] as number] as Operation<Input, Output>;
   }
@@ -162,7 +162,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return false;
   }
 
-  /** What the system does unasked by this time. */
+  /** Tries the spontaneous operations that are allowed by this time. */
   #letHappen(limitMs: number): boolean {
     for (; ; this.#choice += 1) {
       const unasked = this.#model.unasked?.(this.#state, this.#choice);
@@ -175,7 +175,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return false;
   }
 
-  /** All choices from `#choice` on; `#choice` is 0 again if none does. */
+  /** Tries the choices from `#choice` on, and resets it to 0 if none works. */
   #try(step: number, operation: Operation<Input, Output> | undefined): boolean {
     const { input, output } = operation as Operation<Input, Output>;
     const choices = this.#model.choices?.(input, output) ?? 1;
@@ -217,7 +217,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return true;
   }
 
-  /** The next one whose rank is known may still follow. */
+  /** Whether the next ranked operation can still follow. */
   #fits(): boolean {
     const { turn } = this.#ranks;
     return turn === undefined || (this.#model.fits?.(this.#state, turn) ?? true);
@@ -300,7 +300,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.prefixes.push({ operations, state: this.#state });
   }
 
-  /** Of the path's step at this index. */
+  /** The operation at this index of the path. */
   #operationOf(step: number, at: number): Operation<Input | Added, Output> {
     if (step >= 0) return this.#known[step] as Operation<Input, Output>;
     if (step !== UNASKED_STEP) return this.#unknown[~step] as Operation<Input, Output>;

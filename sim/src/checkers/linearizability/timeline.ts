@@ -22,7 +22,7 @@ export class Timeline {
   readonly callOf: Int32Array;
   readonly #returnOf: Int32Array;
 
-  /** Of known outcomes, sorted by call. */
+  /** Takes the operations with known outcomes, sorted by call time. */
   constructor(operations: History<unknown, unknown>) {
     this.size = operations.length;
     const entries = this.size * 2 + 1;
@@ -56,7 +56,7 @@ export class Timeline {
   }
 
   #append(number: number, atMs: number, isCall: 0 | 1): number {
-    // The head's own "previous" is free while the list is built: the last entry so far.
+    // While the list is built, the head's "previous" link points to the last entry.
     const last = this.#previous[HEAD] as number;
     const entry = last + 1;
     this.owner[entry] = number;
@@ -73,7 +73,7 @@ export class Timeline {
     this.#remove(this.#returnOf[number] as number);
   }
 
-  /** The inverse, in inverse order: entries keep their neighbours while they are out. */
+  /** Undoes `lift`. Call it in reverse order, because removed entries keep their links. */
   unlift(number: number): void {
     this.#restore(this.#returnOf[number] as number);
     this.#restore(this.callOf[number] as number);

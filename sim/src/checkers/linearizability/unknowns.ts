@@ -7,9 +7,9 @@ const NONE = -1;
 export class Unknowns {
   readonly size: number;
   readonly callMs: Float64Array;
-  /** One bit each: it has taken effect. */
+  /** One bit per operation, set if it has taken effect. */
   readonly taken: Int32Array;
-  /** The one of the same likeness that is called before it and so comes first. */
+  /** The previous interchangeable operation, which must be taken first. */
   readonly #before: Int32Array;
 
   constructor(operations: History<unknown, unknown>, hints: readonly (Hint | undefined)[]) {

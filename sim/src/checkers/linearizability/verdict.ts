@@ -14,14 +14,13 @@ export interface NotLinearizable<Input = unknown, Output = unknown> {
   readonly type: 'not-linearizable';
   readonly partition: string;
   /**
-   * No order gets past its return: the history up to there has one, with it there is none. Of an
-   * unknown outcome, return and output are those that other answers prove.
+   * The history is linearizable up to this operation's return, but not including it. For an unknown
+   * outcome, the return and output are inferred from other replies.
    */
   readonly firstUnplaceable: Operation<Input, Output>;
   /**
-   * The longest orders that end where `firstUnplaceable` should have had its place, at most
-   * `prefixesMax` of them. What the system did unasked stands among them as
-   * an operation of process `cluster` with an id below 0.
+   * Up to `prefixesMax` of the longest valid orders before `firstUnplaceable`. Spontaneous
+   * operations have the process `cluster` and a negative id.
    */
   readonly longestPrefixes: readonly (readonly Operation<Input, Output>[])[];
   /** The state after each of them, in words. */
@@ -32,8 +31,8 @@ export interface NotLinearizable<Input = unknown, Output = unknown> {
 /** All bounds are counts, never time: a verdict is the same on every machine. */
 export interface CheckLimits {
   /**
-   * Steps of the model in one partition, or as much work of other kind, such as comparing with what
-   * was tried before; beyond: `undecided`. All partitions together: 20 times that.
+   * Model steps, or equivalent work, per partition before the verdict is `undecided`. The total
+   * limit is 20 times this.
    */
   readonly stepsMax: number;
   /** 32-bit words of cached configurations in one partition; beyond: `undecided`. */

@@ -66,7 +66,7 @@ class Search<State> {
   #expandAll(frontier: (State | undefined)[], first: number): void {
     for (let at = 0; at < frontier.length && !this.#isOver(); at += 1) {
       const state = frontier[at];
-      // Broken states are not gone on from, and each is let go once it had its turn.
+      // Skip states that violate an invariant, and free each state once it is expanded.
       frontier[at] = undefined;
       if (state !== undefined) this.#expand(state, first + at);
     }
@@ -102,7 +102,7 @@ class Search<State> {
     this.#violations.push({ ...violation, trace: this.#traceTo(number) });
   }
 
-  /** Walks the way again: successors come in the same order every time. */
+  /** Rebuilds the trace by replaying the path. Successors have a deterministic order. */
   #traceTo(number: number): string[] {
     const trace: string[] = [];
     let state = this.#scope.initial();
@@ -131,7 +131,7 @@ class Search<State> {
   }
 }
 
-/** An invariant of the simulator says which it is; anything else is the code's own. */
+/** Simulator invariants carry their id. Other errors come from the code under test. */
 function violationOf(thrown: unknown): Violation {
   if (!(thrown instanceof Error)) return { invariant: 'crash', sentence: String(thrown) };
   const invariant = 'invariant' in thrown ? String(thrown.invariant) : invariantOf(thrown);

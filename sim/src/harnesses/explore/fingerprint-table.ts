@@ -1,6 +1,6 @@
 import type { StateWriter } from './state-writer.js';
 
-/** Fingerprints a slot may be followed by before the table grows: 5 of 8. */
+/** The load factor at which the table grows. */
 const LOAD_MAX = 0.625;
 const SLOTS_AT_FIRST = 1 << 12;
 

@@ -8,10 +8,7 @@ export interface Golden {
   readonly depth: number;
 }
 
-/**
- * Of the scopes at their size for each change. Another number is no failure by itself: the commit
- * that writes it here says what behaves differently now.
- */
+/** The expected counts at the `ci` size. A commit that changes one must say why. */
 const GOLDEN: Partial<Record<ScopeName, Golden>> = {
   elections: { states: 347_320, transitions: 1_490_959, depth: 24 },
   prevote: { states: 936_374, transitions: 6_565_362, depth: 29 },
@@ -36,5 +33,5 @@ export function unlikeGolden(
   if (isAlike) return undefined;
   const found = `${states} states, ${transitions} transitions, depth ${depth}`;
   const known = `${golden.states}, ${golden.transitions} and ${golden.depth}`;
-  return `${scope} has ${found}; golden are ${known}`;
+  return `${scope} has ${found}; expected ${known}`;
 }

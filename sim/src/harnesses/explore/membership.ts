@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Any voter may go and come again, under three leaders (§4.1). */
+/** Any voter may be removed and added again, under three leaders (§4.1). */
 const SINGLE: ClusterBounds = {
   name: 'voters go and come again, one at a time',
   nodeCount: 3,
@@ -69,7 +69,7 @@ export function membershipBounds(size: ScopeSize): readonly ClusterBounds[] {
   }
 }
 
-/** A leader that goes calls another one to take over: an election like any other here. */
+/** Leadership transfers are modeled as ordinary elections. */
 function carriesAppends({ type }: Message): boolean {
   return type === 'append-request' || type === 'append-accepted' || type === 'append-rejected';
 }

@@ -1,6 +1,6 @@
 import type { Scope } from './scope.js';
 
-/** A state of one of several worlds; none is chosen yet at the very start. */
+/** A state of one of several scopes. The initial state has not chosen one yet. */
 export type Chosen<State> =
   | { readonly world: number; readonly state: State }
   | { readonly world: undefined; readonly state: undefined };

@@ -14,14 +14,13 @@ export interface Scope<State> {
   readonly name: string;
   initial(): State;
   /**
-   * Calls back once for each thing that can happen. `state` is never changed, and `next` never
-   * after it was handed over. `label` says what happened, to people; it is called for traces only.
-   * Something that changes nothing need not be visited.
+   * Visits each successor. Neither `state` nor a visited `next` may be modified. `label` describes
+   * the step and is called only for traces. Steps without effect may be skipped.
    */
   successors(state: State, visit: Visit<State>): void;
   /**
-   * Writes every field that behaviour or an invariant depends on, so that equal writings mean equal
-   * futures. Symmetric states may be written alike.
+   * Encodes every field that behavior or an invariant depends on, so that equal encodings have
+   * equal successors. Symmetric states may share an encoding.
    */
   encode(state: State, into: StateWriter): void;
   /** The first invariant that does not hold. A state that breaks one has no successors. */
@@ -38,7 +37,7 @@ export interface ExploreLimits {
   readonly violationsMax: number;
 }
 
-/** A broken rule with a shortest way to it. */
+/** A violation with its shortest counterexample. */
 export interface FoundViolation extends Violation {
   /** What happened, in order, from the initial state. */
   readonly trace: readonly string[];
@@ -46,7 +45,7 @@ export interface FoundViolation extends Violation {
 
 export interface Exploration {
   readonly scope: string;
-  /** Distinct states, by their writing. */
+  /** The number of distinct state encodings. */
   readonly states: number;
   /** Visited successors, known ones included. */
   readonly transitions: number;

@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Logs that begin later, at any moment, and whoever lacks what is gone. */
+/** Any node may compact its log at any time, so lagging nodes need snapshots. */
 const BOUNDS: ClusterBounds = {
   name: 'logs are compacted and snapshots installed',
   nodeCount: 3,

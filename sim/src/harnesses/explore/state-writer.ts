@@ -11,7 +11,7 @@ export class StateWriter {
     this.#length = 0;
   }
 
-  /** A whole number within 32 bits. Larger ones are two words, of the writer's choosing. */
+  /** Writes a 32-bit integer. The caller splits larger ones. */
   word(value: number): void {
     if (this.#length === this.#words.length) this.#grow();
     this.#words[this.#length] = value;
@@ -28,7 +28,7 @@ export class StateWriter {
     for (let at = 0; at < value.length; at += 1) this.word(value.charCodeAt(at));
   }
 
-  /** Of an optional number: absent is none of the values. */
+  /** Writes an optional number. Undefined differs from every value. */
   optional(value: number | undefined): void {
     this.flag(value !== undefined);
     if (value !== undefined) this.word(value);

@@ -16,7 +16,7 @@ export class CommandRegistry implements CommandCodec {
   decode(payload: Uint8Array): LoggedCommand {
     const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
     const command = this.#commands[view.getUint32(0)];
-    if (command === undefined) throw new RangeError('a number that is in no book');
+    if (command === undefined) throw new RangeError('unknown command number');
     return command;
   }
 }

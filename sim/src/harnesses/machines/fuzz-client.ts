@@ -13,7 +13,7 @@ import type { Rng, Weighted } from '../storm/planner/rng.js';
 import { fuzzOperatorCommand } from './fuzz-operator.js';
 import { fuzzSystemCommand } from './fuzz-system.js';
 
-/** What a stranger may know of the cluster. */
+/** The cluster state that the generator may read. */
 export interface Dependencies {
   readonly clusterTimeMs: number;
   tokenOf(election: string): bigint;
@@ -53,7 +53,7 @@ const KINDS: readonly Weighted<Kind>[] = [
 
 const SESSIONS = 4;
 const NEW_SESSION_PERCENT = 2;
-/** Most sessions are left in peace once they are over. */
+/** Sessions older than this are rarely reused. */
 const OVER_AFTER_MS = 500;
 const OVER_PERCENT = 90;
 const LONG_AGO_MS = 1_000_000;
@@ -97,8 +97,6 @@ export class FuzzClient {
     const { clusterTimeMs } = this.#around;
     return { clusterTimeMs, tokenOf: (election) => this.#around.tokenOf(election) };
   }
-
-  // ---- who asks ----
 
   #stamp(): Stamp {
     const dice = this.#dice;
@@ -156,8 +154,6 @@ export class FuzzClient {
       { ...stamp, mark: Number.NaN },
     ]);
   }
-
-  // ---- what is asked ----
 
   #command(type: Asked): ClientCommand {
     const dice = this.#dice;
@@ -254,7 +250,7 @@ export class FuzzClient {
     return { type: 'put', key: this.#key(), value: this.#value(), lease };
   }
 
-  /** Also backwards, where there is nothing. */
+  /** Sometimes generates a reversed, empty range. */
   #deleteRange(): Extract<Operation, { readonly type: 'delete-range' }> {
     const end = this.#dice.percent(50) ? this.#key() : undefined;
     return { type: 'delete-range', start: this.#key(), end };
@@ -274,8 +270,6 @@ export class FuzzClient {
     });
   }
 
-  // ---- with what ----
-
   #odd(): boolean {
     return this.#dice.percent(ODD_ARGUMENT_PERCENT);
   }
@@ -284,7 +278,7 @@ export class FuzzClient {
     return (this.#odd() ? '' : this.#dice.pick(KEYS)) as ByteString;
   }
 
-  /** Equal ones, beginnings of each other, and differences late in them. */
+  /** Generates values that are equal, prefixes of each other, or differ near the end. */
   #value(): Uint8Array {
     const value = new Uint8Array(this.#dice.pick([0, 1, 1, 2, 60]));
     if (value.length > 0) value[value.length - 1] = this.#dice.whole(0, 2);

@@ -7,7 +7,7 @@ import type {
 } from '@raftd/coordinator';
 import type { Rng } from '../storm/planner/rng.js';
 
-/** What the command may name: what there is, what was, and what never was. */
+/** Names to use in commands: current, former and nonexistent ones. */
 export interface Named {
   readonly election: string;
   readonly token: FencingToken;

@@ -8,7 +8,7 @@ import {
 } from '@raftd/coordinator';
 import type { Rng } from '../storm/planner/rng.js';
 
-/** What a leader knew once. */
+/** An earlier leader's view of the state. */
 export interface Knowledge {
   readonly clusterTimeMs: number;
   readonly lastSession: SessionId | undefined;

@@ -24,7 +24,7 @@ export interface MachineClusterOptions {
   readonly settings: Settings;
   /** The state quota that leaders trim for. Default: none. */
   readonly quotaBytes?: number;
-  /** Another machine in place of the real one: for those broken on purpose. */
+  /** Replaces the state machine, to test the checkers with a faulty one. */
   readonly createMachine?: CreateMachine;
 }
 
@@ -61,7 +61,7 @@ export class MachineCluster implements WorldObserver {
     return this.#outcomes;
   }
 
-  /** Of a node that is up. */
+  /** The state machine of a running node. */
   machineOf(node: RaftNode): Coordinator {
     let machine = this.#machines.get(node.id);
     if (machine === undefined) {
@@ -74,12 +74,12 @@ export class MachineCluster implements WorldObserver {
     return machine;
   }
 
-  /** To whoever leads now; lost where nobody does. `afterMs`: cluster time since the last entry. */
+  /** Proposes at the current leader, if any. `afterMs` is the cluster time since the last entry. */
   propose(command: LoggedCommand, afterMs = 1): void {
     this.#give(this.#book.encode(command), afterMs);
   }
 
-  /** What the leader's own machine wants proposed after so much more cluster time. */
+  /** Advances cluster time and proposes the commands that are then due. */
   proposeDue(afterMs: number, wallTimeMs: number): void {
     const leader = this.world.leader();
     if (leader === undefined) return;
@@ -134,6 +134,7 @@ export class MachineCluster implements WorldObserver {
       known.hash === outcome.hash &&
       isSameContent(known.result, result) &&
       isSameContent(known.changes, changes);
-    if (!isAlike) throw new InvariantBroken('L5', `${node} made something else of entry ${index}`);
+    if (!isAlike)
+      throw new InvariantBroken('L5', `${node} got a different result for entry ${index}`);
   }
 }

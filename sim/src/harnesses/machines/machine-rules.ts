@@ -12,7 +12,7 @@ import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 /** One entry as the first machine applied it. */
 export interface MachineEntry {
   readonly index: number;
-  /** Undefined: time only. */
+  /** Undefined if the entry only advances time. */
   readonly logged: LoggedCommand | undefined;
   readonly result: CommandResult;
   readonly changes: Changes | undefined;
@@ -100,7 +100,7 @@ export class MachineRules {
     this.#expectAtMost(index, 'keysPerEntryMax', touched.size);
   }
 
-  /** S32: of nothing is there more than the settings say. */
+  /** S32: all counts stay within their configured limits. */
   #stateIsBounded({ index }: MachineEntry, machine: Coordinator): void {
     const listed = machine.query({ type: 'lease-list', limit: EVERYTHING });
     if (listed.type === 'lease-list') {

@@ -6,13 +6,13 @@ import type { Rng } from '../storm/planner/rng.js';
 interface Bookmark {
   readonly machine: Coordinator;
   readonly cursor: string;
-  /** What stood behind the cursor when it was given. */
+  /** The remaining records when the cursor was issued. */
   readonly rest: readonly KeyRecord[];
 }
 
 const BOOKMARKS_MAX = 100;
 const KEYS = ['', 'a', 'ab', 'b', 'c', 'z'] as const;
-/** 0 and all that is no number of records ask for as much as there may be. */
+/** Zero and invalid limits mean the maximum. */
 const LIMITS: readonly number[] = [1, 1, 1, 2, 3, 0, -1, 0.5, Number.NaN];
 const NO_CURSORS: readonly string[] = ['x', '1.2', '1.1.9.a', '1.1.1.ab', '-1.1.1.a'];
 
@@ -36,7 +36,7 @@ export class RangePager {
     if (page.type === 'range') this.#read(machine, page, whole);
   }
 
-  /** At the machine that gave the cursor: it goes on where it was, or says that it cannot. */
+  /** On the node that issued it, a cursor must continue correctly or report that it expired. */
   turn(): void {
     const bookmark = this.#take();
     if (bookmark === undefined) return;

@@ -14,7 +14,7 @@ import { MachineCluster, type MachineClusterOptions } from './machine-cluster.js
 import { RangePager } from './range-pager.js';
 import { FuzzClient } from './fuzz-client.js';
 
-/** Small enough that a stranger meets every one of them. */
+/** Limits small enough that random commands reach all of them. */
 export const SMALL_SETTINGS: Settings = {
   keysPerEntryMax: 3,
   keysPerLeaseMax: 1,
@@ -56,7 +56,7 @@ const PAUSES_MS: readonly Weighted<number>[] = [
   [0.3, DAY_MS],
 ];
 
-/** Below the highest, what came with it is refused. */
+/** At lower feature levels, newer commands must be rejected. */
 const LEVELS: readonly Weighted<number>[] = [
   [1, 1],
   [5, FEATURE_LEVEL],
@@ -96,7 +96,7 @@ export function runMachines(
   return { cluster, pages: turner.seen };
 }
 
-/** Also with a base that no cluster may have, and twice, as two leaders in a row may. */
+/** Also tries an invalid token base and a repeated initialization. */
 function initialize(cluster: MachineCluster, featureLevel: number): void {
   const command = { type: 'initialize', settings: SMALL_SETTINGS, featureLevel } as const;
   for (const tokenBase of [TOO_HIGH, 0n, 0n] as FencingToken[]) {
@@ -140,7 +140,7 @@ function turnPages(dice: Rng, turner: RangePager, machine: Coordinator): void {
   if (dice.percent(20)) turner.makeUp(machine);
 }
 
-/** What a list or a single campaign tells must fit what the whole tells. */
+/** Checks that list and campaign queries agree with the full state. */
 function askStrangely(dice: Rng, machine: Coordinator): void {
   const limit = dice.pick([1, 2, 0, -1, Number.NaN]);
   askForPart(machine, { type: 'lease-list', limit });

@@ -4,7 +4,7 @@ import { describeStormEvent } from '../../report/describe-event.js';
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 import type { StormEngine } from './engine.js';
 
-/** Events around the first difference that are told as they were. */
+/** The number of events shown around the first difference. */
 const LINES_AROUND = 5;
 
 export type Determinism =
@@ -12,12 +12,12 @@ export type Determinism =
   | {
       readonly type: 'different';
       readonly traceHashes: readonly number[];
-      /** Undefined: with observers watching, the runs were equal. */
+      /** Undefined if the runs were equal when repeated with tracing. */
       readonly first: FirstDifference | undefined;
     };
 
 export interface FirstDifference {
-  /** The how-manieth event of the run, from 0. */
+  /** The zero-based position of the event. */
   readonly event: number;
   /** What happened there in each run, with a few events before it; the last line differs. */
   readonly runs: readonly (readonly string[])[];

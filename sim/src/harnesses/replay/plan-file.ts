@@ -3,10 +3,10 @@ import type { StormPlan } from '../storm/plan.js';
 import { PlanInvalid } from './shapes.js';
 import { planFrom } from './validate-plan.js';
 
-/** A plan with what it is known for, as failures are written and regressions are kept. */
+/** The file format of failures and regression plans. */
 export interface PlanFile {
   readonly plan: StormPlan;
-  /** The checker that found something in it. */
+  /** The checker that failed. */
   readonly checker?: string;
   readonly sentence?: string;
   /** The planted bug on which it fails. */
@@ -20,10 +20,10 @@ export interface PlanFile {
  */
 export function parsePlanFile(text: string): PlanFile {
   const document = parseJson(text);
-  if (!isRecord(document)) throw new PlanInvalid('', 'an object is wanted');
+  if (!isRecord(document)) throw new PlanInvalid('', 'expected an object');
   if (!('plan' in document)) return { plan: planFrom(document) };
   const unknown = Object.keys(document).find((key) => !FIELDS.includes(key));
-  if (unknown !== undefined) throw new PlanInvalid(unknown, `there are only ${FIELDS.join(', ')}`);
+  if (unknown !== undefined) throw new PlanInvalid(unknown, `expected one of ${FIELDS.join(', ')}`);
   return {
     plan: planFrom(document['plan']),
     ...textField(document, 'checker'),
@@ -56,7 +56,7 @@ function textField<Name extends 'checker' | 'sentence' | 'bug'>(
 ): Partial<Record<Name, string>> {
   const value = document[name];
   if (value === undefined) return {};
-  if (typeof value !== 'string') throw new PlanInvalid(name, 'a text is wanted');
+  if (typeof value !== 'string') throw new PlanInvalid(name, 'expected a string');
   const field: Partial<Record<Name, string>> = {};
   field[name] = value;
   return field;
@@ -73,7 +73,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text.startsWith('\uFEFF') ? text.slice(1) : text);
   } catch (error) {
-    // It quotes the text, line ends and all.
+    // The parser's message quotes the input, including line breaks.
     const reason = error instanceof Error ? error.message : String(error);
     throw new PlanInvalid('', reason.replaceAll(/\s+/g, ' '));
   }

@@ -17,31 +17,31 @@ export type Fields = Readonly<Record<string, Shape>>;
 export function number(min: number, max: number): Shape {
   return (value, path) => {
     if (typeof value === 'number' && value >= min && value <= max) return;
-    throw new PlanInvalid(path, `a number from ${min} to ${max} is wanted`);
+    throw new PlanInvalid(path, `expected a number from ${min} to ${max}`);
   };
 }
 
 export function whole(min: number, max: number): Shape {
   return (value, path) => {
     if (Number.isInteger(value) && Number(value) >= min && Number(value) <= max) return;
-    throw new PlanInvalid(path, `a whole number from ${min} to ${max} is wanted`);
+    throw new PlanInvalid(path, `expected a whole number from ${min} to ${max}`);
   };
 }
 
 export const truth: Shape = (value, path) => {
-  if (typeof value !== 'boolean') throw new PlanInvalid(path, 'true or false is wanted');
+  if (typeof value !== 'boolean') throw new PlanInvalid(path, 'expected true or false');
 };
 
 export function word(...choices: readonly string[]): Shape {
   return (value, path) => {
     if (choices.some((choice) => choice === value)) return;
-    throw new PlanInvalid(path, `one of ${choices.join(', ')} is wanted`);
+    throw new PlanInvalid(path, `expected one of ${choices.join(', ')}`);
   };
 }
 
 export function listOf(item: Shape, maxLength: number): Shape {
   return (value, path) => {
-    if (!Array.isArray(value)) throw new PlanInvalid(path, 'a list is wanted');
+    if (!Array.isArray(value)) throw new PlanInvalid(path, 'expected a list');
     if (value.length > maxLength) throw new PlanInvalid(path, `at most ${maxLength} are allowed`);
     value.forEach((element, at) => item(element, `${path}[${at}]`));
   };
@@ -52,7 +52,7 @@ export function span(max: number): Shape {
   const bound = number(0, max);
   return (value, path) => {
     if (!Array.isArray(value) || value.length !== 2) {
-      throw new PlanInvalid(path, 'a list of two numbers is wanted, low and high');
+      throw new PlanInvalid(path, 'expected a list of two numbers, low and high');
     }
     bound(value[0], `${path}[0]`);
     bound(value[1], `${path}[1]`);
@@ -102,14 +102,14 @@ function checkFields(value: Readonly<Record<string, unknown>>, fields: Fields, p
   const unknown = Object.keys(value).find((name) => !Object.hasOwn(fields, name));
   if (unknown === undefined) return;
   const known = Object.keys(fields).join(', ');
-  throw new PlanInvalid(below(path, unknown), `there is no such field; there are ${known}`);
+  throw new PlanInvalid(below(path, unknown), `unknown field; expected one of ${known}`);
 }
 
 function asRecord(value: unknown, path: string): Readonly<Record<string, unknown>> {
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
     return value as Readonly<Record<string, unknown>>;
   }
-  throw new PlanInvalid(path, 'an object is wanted');
+  throw new PlanInvalid(path, 'expected an object');
 }
 
 function below(path: string, name: string): string {

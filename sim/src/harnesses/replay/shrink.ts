@@ -4,7 +4,7 @@ import type { StormPlan } from '../storm/plan.js';
 import { RandomStream } from '../../kernel/random.js';
 import { simplerProfiles } from './simpler-profiles.js';
 
-/** What one run of a candidate says. */
+/** The result of running one candidate plan. */
 export interface Trial {
   readonly failure: StormFailure | undefined;
   readonly events: number;
@@ -13,14 +13,14 @@ export interface Trial {
 export interface ShrinkBudget {
   /** Candidates that are tried at most. */
   readonly runsMax: number;
-  /** Events of all trials together, at most: what shrinking costs in time. */
+  /** The total number of events in all trials, which bounds the time. */
   readonly eventsMax: number;
 }
 
-/** To about a hundredth of the run. */
+/** Bisects to about a hundredth of the run's length. */
 const HALVES_MAX = 7;
 
-/** So few can be looked at as they are. */
+/** A plan with this few commands is short enough to read. */
 const FEW_COMMANDS = 4;
 const SHARES_KEPT_PERCENT: readonly number[] = [50, 70, 85, 95];
 const DRAWS_MAX = 20;
@@ -35,7 +35,7 @@ export interface Shrunk {
   readonly commandsAfter: number;
   readonly runs: number;
   readonly events: number;
-  /** Leaving out any one command more makes the failure go away; false: the budget ended first. */
+  /** True if no single command can be removed. False if the budget ran out first. */
   readonly isMinimal: boolean;
 }
 
@@ -100,7 +100,7 @@ class Shrinker {
     };
   }
 
-  /** A run that broke a rule needs no end in peace, nor what was to come afterwards. */
+  /** Drops the liveness phase and the commands after a safety failure. */
   async #endAtFailure(): Promise<void> {
     const { atMs, checker } = this.#failure;
     const stormMs = Math.ceil(atMs) + 1;
@@ -117,7 +117,7 @@ class Shrinker {
     }
   }
 
-  /** Some checkers look at the end: when it was broken is found by halves. */
+  /** Bisects the run's length, because some checkers report only at the end. */
   async #endEarlier(): Promise<void> {
     if (this.#failure.checker === 'liveness') return;
     let tooEarlyMs = 0;
@@ -132,7 +132,7 @@ class Shrinker {
     }
   }
 
-  /** Whole groups at once: most of what happened has nothing to do with it. */
+  /** Removes whole groups of commands, since most are unrelated to the failure. */
   async #leaveOutGroups(): Promise<void> {
     for (const group of new Set(this.#plan.commands.flatMap(groupsOf))) {
       const rest = this.#plan.commands.filter((command) => !groupsOf(command).includes(group));
@@ -179,10 +179,7 @@ class Shrinker {
     return isSimpler;
   }
 
-  /**
-   * Where every command seems needed, it is often but their timing: some other choice of them may
-   * fail as well, and go on shrinking from there.
-   */
+  /** Tries random subsets, because commands often matter only for their effect on timing. */
   async #leaveOutByLuck(): Promise<boolean> {
     if (this.#plan.commands.length <= FEW_COMMANDS) return false;
     for (const share of SHARES_KEPT_PERCENT) {
@@ -198,7 +195,7 @@ class Shrinker {
     return this.#keeps({ ...this.#plan, commands });
   }
 
-  /** Takes the candidate over if the same checker still finds something. */
+  /** Keeps the candidate if the same checker still fails. */
   async #keeps(candidate: StormPlan): Promise<boolean> {
     if (!this.#hasBudget()) return false;
     const { failure, events } = await this.#run(candidate);
@@ -215,13 +212,13 @@ class Shrinker {
   }
 }
 
-/** What may well go together: commands of a kind, calls of a kind, calls of a client. */
+/** Groups commands by kind, and calls by kind and by client. */
 function groupsOf({ command }: TimedCommand): readonly string[] {
   if (command.type !== 'operate') return [command.type];
   return ['operate', `client ${command.client}`, `call ${command.operation.type}`];
 }
 
-/** What was to happen after a rule had broken had no part in it. */
+/** Drops the commands after the failure. */
 function untilFailure(plan: StormPlan, failure: StormFailure): readonly TimedCommand[] {
   if (failure.checker === 'liveness') return plan.commands;
   return plan.commands.filter(({ atMs }) => atMs <= failure.atMs);

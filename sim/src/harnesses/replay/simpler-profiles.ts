@@ -29,7 +29,7 @@ function fewerNodes(plan: StormPlan): readonly StormPlan[] {
     );
 }
 
-/** A healthy core keeps its majority only if nobody of the plan goes missing. */
+/** The liveness plan keeps its majority only if none of its nodes is removed. */
 function isWhole({ liveness }: StormPlan, nodeCount: number): boolean {
   if (liveness === undefined) return true;
   const positions = [...liveness.core, ...liveness.broken.map(({ node }) => node)];
@@ -66,7 +66,7 @@ function countsBelow(count: number): readonly number[] {
   return Array.from({ length: Math.max(0, count - 1) }, (_, at) => at + 1);
 }
 
-/** The plan with that much changed; none if it is so already. */
+/** Returns the changed plan, or none if the change has no effect. */
 function change(plan: StormPlan, changes: Partial<StormProfile>): readonly StormPlan[] {
   const profile: StormProfile = { ...plan.profile, ...changes };
   const isSame = JSON.stringify(profile) === JSON.stringify(plan.profile);

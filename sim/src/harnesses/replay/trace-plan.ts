@@ -6,19 +6,19 @@ import { TracePrinter } from '../../report/trace-printer.js';
 import type { StormEngine } from './engine.js';
 
 export interface TracedRun {
-  /** Undefined: the run threw, which `failure` tells. */
+  /** Undefined if the run threw. See `failure`. */
   readonly result: StormResult | undefined;
   readonly failure: StormFailure | undefined;
   readonly heading: readonly string[];
   readonly lastLines: readonly string[];
-  /** Lines of the whole story. */
+  /** The total number of trace lines. */
   readonly lines: number;
 }
 
 export interface TracePlanOptions {
   /** How many of the last lines are kept. */
   readonly last: number;
-  /** Hears the heading, then every line as it happens. */
+  /** Receives the heading, then each line. */
   readonly tell?: (line: string) => void;
   readonly heartbeats: boolean;
 }

@@ -29,7 +29,7 @@ const CLIENTS_MAX = 8;
 const percent = number(0, 100);
 const bytes = whole(1, Number.MAX_SAFE_INTEGER);
 const moment = number(0, TIME_MAX_MS);
-/** Messages, writes and turns that take longer make a world in which nothing happens. */
+/** With longer delays, a run would make no progress. */
 const DELAY_MAX_MS = 10_000;
 const skew = number(-100, 100);
 
@@ -116,44 +116,44 @@ export function planFrom(value: unknown): StormPlan {
 function demandOrder({ commands }: StormPlan): void {
   const at = commands.findIndex(({ atMs }, index) => atMs < (commands[index - 1]?.atMs ?? 0));
   if (at === -1) return;
-  throw new PlanInvalid(`commands[${at}].atMs`, 'commands stand in the order of their times');
+  throw new PlanInvalid(`commands[${at}].atMs`, 'commands must be sorted by time');
 }
 
 function demandPositions({ profile }: StormPlan): void {
   const { nodeSkews, clientCount, clientSkews } = profile;
   const machineCount = machineCountOf(profile);
   if (nodeSkews.length !== machineCount) {
-    throw new PlanInvalid('profile.nodeSkews', `${machineCount} are wanted, one a node`);
+    throw new PlanInvalid('profile.nodeSkews', `expected ${machineCount}, one per node`);
   }
   if (clientSkews.length !== clientCount) {
-    throw new PlanInvalid('profile.clientSkews', `${clientCount} are wanted, one a client`);
+    throw new PlanInvalid('profile.clientSkews', `expected ${clientCount}, one per client`);
   }
 }
 
-/** As the core and the cluster demand it: a plan of others would end in their refusal. */
+/** Applies the same timing limits as Raft and the coordinator. */
 function demandTimes({ profile }: StormPlan): void {
   const { heartbeatMs, electionTimeoutMs, reads, tight } = profile;
   if (electionTimeoutMs < 2 * heartbeatMs) {
-    throw new PlanInvalid('profile.electionTimeoutMs', 'at least twice heartbeatMs is wanted');
+    throw new PlanInvalid('profile.electionTimeoutMs', 'expected at least twice heartbeatMs');
   }
   const promiseMsMax = tight?.core.promiseMsMax ?? DEFAULT_LIMITS.promiseMsMax;
   if (reads === 'lease' && electionTimeoutMs > promiseMsMax) {
-    const most = `with lease reads, at most promiseMsMax (${promiseMsMax}) is wanted`;
+    const most = `with lease reads, expected at most promiseMsMax (${promiseMsMax})`;
     throw new PlanInvalid('profile.electionTimeoutMs', most);
   }
   const { leaseTtlMinMs, leaseTtlMaxMs } = { ...DEFAULT_SETTINGS, ...tight?.settings };
   const place = 'profile.tight.settings';
   if (leaseTtlMaxMs > DEFAULT_SETTINGS.leaseTtlMaxMs) {
-    const most = `at most ${DEFAULT_SETTINGS.leaseTtlMaxMs} is wanted`;
+    const most = `expected at most ${DEFAULT_SETTINGS.leaseTtlMaxMs}`;
     throw new PlanInvalid(`${place}.leaseTtlMaxMs`, most);
   }
   if (leaseTtlMinMs > leaseTtlMaxMs) {
-    const most = `at most leaseTtlMaxMs (${leaseTtlMaxMs}) is wanted`;
+    const most = `expected at most leaseTtlMaxMs (${leaseTtlMaxMs})`;
     throw new PlanInvalid(`${place}.leaseTtlMinMs`, most);
   }
 }
 
-/** Not counted round: which nodes are well must be plain. */
+/** Unlike in commands, these positions are not taken modulo the node count. */
 function demandCore({ core, broken }: LivenessPlan, profile: StormProfile): void {
   const { nodeCount } = profile;
   const machineCount = machineCountOf(profile);
@@ -167,7 +167,7 @@ function demandCore({ core, broken }: LivenessPlan, profile: StormProfile): void
   };
   core.forEach((node, at) => note(node, `liveness.core[${at}]`));
   if (core.length * 2 <= nodeCount) {
-    throw new PlanInvalid('liveness.core', `a majority of ${nodeCount} nodes is wanted`);
+    throw new PlanInvalid('liveness.core', `expected a majority of ${nodeCount} nodes`);
   }
   broken.forEach(({ node }, at) => note(node, `liveness.broken[${at}].node`));
 }

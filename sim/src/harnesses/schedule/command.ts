@@ -2,12 +2,12 @@ import type { CutMode } from '../../kernel/network.js';
 import type { ReadKind } from '../../kernel/events.js';
 
 /**
- * Whom a command means: a position, or a role as it is when the command runs. `leader` is the
- * one of the highest term; `old-leader` one that was deposed and does not know, if there is one.
+ * A command's target: a position or a current role. `leader` has the highest term. `old-leader` was
+ * deposed and has not noticed.
  */
 export type Target = number | 'leader' | 'old-leader' | 'follower';
 
-/** What somebody is to be; `gone`: no member any more. */
+/** A member's new role. `gone` removes it. */
 export interface WantedMember {
   readonly node: Target;
   readonly role: 'voter' | 'learner' | 'gone';

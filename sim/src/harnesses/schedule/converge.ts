@@ -2,11 +2,11 @@ import type { RaftNode } from '../../kernel/node.js';
 import { isJoint } from '../../kernel/quorums.js';
 import type { World } from '../../kernel/world.js';
 
-/** How a node outside the core stays broken, for ever. */
+/** The permanent fault of a node outside the repaired quorum. */
 export type Breakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
 export interface Convergence {
-  /** By position; those without whom the members would have no quorum are mended all the same. */
+  /** By position. Nodes that a quorum needs are repaired anyway. */
   readonly broken: ReadonlyMap<number, Breakage>;
   /** Election timeouts (at their longest) within which the core must have a leader. */
   readonly timeoutsMax: number;
@@ -17,7 +17,7 @@ export interface Converged {
   readonly timeoutsToLeader: number;
 }
 
-/** Election timeouts for which nothing may happen, once all is well. */
+/** How many election timeouts the cluster must stay stable after it converges. */
 const CALM_TIMEOUTS = 10;
 
 /** A liveness failure: the cluster should make progress but does not. */
@@ -29,9 +29,9 @@ export class Stalled extends Error {
 }
 
 /**
- * Liveness mode: the core is healed and left alone, every other failure is permanent, and then
- * progress is demanded in bounded time. Healing everything would hide what the rest can do to
- * the core (a node that hears nothing and campaigns for ever).
+ * Repairs a quorum (the "core"), makes all other faults permanent, and requires progress in bounded
+ * time. Repairing every node would hide disruption by faulty ones.
+ *
  * @throws {Stalled}
  */
 export function converge(world: World, { broken, timeoutsMax }: Convergence): Converged {
@@ -47,7 +47,7 @@ export function converge(world: World, { broken, timeoutsMax }: Convergence): Co
   }
   const timeoutsToLeader = (world.trueMs - healedMs) / timeoutMs;
 
-  // Who lags catches up though nobody asks for anything, and a joint change ends by itself.
+  // Lagging nodes must catch up, and joint changes must finish, without further requests.
   demandLevel(world, core, limitMs);
   demandProgress(world, core, limitMs);
   const leader = leaderOf(core);
@@ -57,7 +57,7 @@ export function converge(world: World, { broken, timeoutsMax }: Convergence): Co
   return { timeoutsToLeader };
 }
 
-/** Those that are mended: of all machines, or they are too few to be a quorum of the members. */
+/** Chooses the nodes to repair, which must include a quorum of the members. */
 function coreBeside(world: World, broken: Convergence['broken']): readonly RaftNode[] {
   const lost: RaftNode[] = [];
   for (const position of broken.keys()) {
@@ -110,7 +110,7 @@ function membersOf(leader: RaftNode, core: readonly RaftNode[]): readonly RaftNo
   );
 }
 
-/** Something is proposed, again where it was lost, and all of the core come to have it. */
+/** Proposes an entry, with retries, until all healthy nodes have it. */
 function demandProgress(world: World, core: readonly RaftNode[], limitMs: number): void {
   const before = commitOf(core);
   const endMs = world.trueMs + limitMs;
@@ -147,7 +147,7 @@ function isLevel(core: readonly RaftNode[]): boolean {
   });
 }
 
-/** L2: nothing happens to a cluster that nothing happens to; S32: its queues run empty. */
+/** L2: a cluster without faults stays stable. S32: its queues drain. */
 function expectCalm(world: World, core: readonly RaftNode[], ms: number): void {
   const leader = leaderOf(core);
   if (leader === undefined) throw new Stalled(`the leader is gone: ${describe(core)}`);

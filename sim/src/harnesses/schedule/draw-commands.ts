@@ -1,7 +1,7 @@
 import { Rng } from '../storm/planner/rng.js';
 import type { Command, Target, WantedMember } from './command.js';
 
-/** Kinds of things that a run may have; each has some of them, so that none masks the others. */
+/** Groups of commands. Each run enables a subset, so that they do not mask each other. */
 export const THEMES = [
   'crashes',
   'freezes',
@@ -17,7 +17,7 @@ export const THEMES = [
 
 export type Theme = (typeof THEMES)[number];
 
-/** More than machines: positions are counted round. */
+/** Positions are taken modulo the node count. */
 const POSITIONS = 7;
 
 /** Generates the next command, or a sequence that would rarely occur by chance. */
@@ -99,7 +99,7 @@ export class CommandGenerator {
     }
   }
 
-  // ---- stories ----
+  // ---- scenarios ----
 
   /** A follower misses what its leader then has in a snapshot only. */
   #leftBehind(): readonly Command[] {
@@ -156,7 +156,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** Somebody goes, loses its disk and comes back, while its answers may still be on their way. */
+  /** A member is removed, wiped and added again while its old replies may be in flight. */
   #returnOfOne(): readonly Command[] {
     const node = this.#position();
     return [
@@ -196,7 +196,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** Nobody heard the call to campaign; long after the leader went on, somebody does. */
+  /** A TimeoutNow message arrives long after the transfer was abandoned. */
   #lateCall(): readonly Command[] {
     const to = this.#position();
     const again = (): Command => ({ type: 'replay', nth: this.#dice.whole(0, 63), delayMs: 0 });
@@ -231,7 +231,7 @@ export class CommandGenerator {
     return { type: 'isolate', node, mode: this.#dice.pick(['drop', 'hold']) };
   }
 
-  /** Of several, each is somebody else. */
+  /** Each change in one command targets a different member. */
   #change(to: Target, count: number): Command {
     const nodes = this.#dice.shuffled(POSITIONS).slice(0, count);
     const members = nodes.map((node): WantedMember => {

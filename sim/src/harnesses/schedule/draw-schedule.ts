@@ -4,7 +4,7 @@ import type { Command } from './command.js';
 import { CommandGenerator, type Theme, THEMES } from './draw-commands.js';
 import type { Schedule } from './schedule.js';
 
-/** Commands of a schedule; a story at the end may make it a few more. */
+/** Commands per schedule. A final scenario may add a few more. */
 const COMMANDS = 220;
 
 /** The chance of each theme to be in a run, per cent. */

@@ -33,7 +33,7 @@ export function runSchedule(schedule: Schedule, options: RunOptions = {}): World
   return world;
 }
 
-/** What a failing schedule told until it failed. */
+/** The trace of a schedule up to its failure. */
 export interface TracedRun {
   readonly failure: Error | undefined;
   readonly lines: readonly string[];

@@ -10,7 +10,7 @@ export type AdminRequest = Unnumbered<
   Extract<ClientRequest, { readonly type: 'member-change' | 'transfer' | 'state-check' }>
 >;
 
-/** An error TIMEOUT: it was given up, and nobody knows whether it happened. */
+/** After a TIMEOUT error, the outcome is unknown. */
 export type AdminAnswer = Reply['body'];
 
 /** A host that sends admin requests. It may lose connections or crash. */
@@ -19,20 +19,20 @@ export interface AdminHost {
   readonly process: SimProcess;
 }
 
-/** Whoever administers the cluster, over connections such as clients have. */
+/** Sends administrative requests over client connections. */
 export interface Administrators {
-  /** At the operators' console, once at a time for each kind of request. */
+  /** Sends an operator's request. Only one of each kind may be pending. */
   ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void;
-  /** Asks from within a process, until there is an answer that is no refusal. */
+  /** Sends a request from a node's process, and retries until it succeeds. */
   askFrom(
     machine: AdminHost,
     request: AdminRequest,
     onAnswer: (answer: AdminAnswer) => void,
   ): { vanish(): void };
-  /** Nothing that was asked at the console can change the members any more. */
+  /** Whether no pending operator request can still change the membership. */
   readonly isQuiet: boolean;
-  /** Nothing more is asked at the console, and what was asked is withdrawn. */
+  /** Cancels pending operator requests and accepts no more. */
   close(): void;
-  /** Liveness mode: no chance disturbs their connections any more. */
+  /** Stops random connection faults, for the liveness phase. */
   becomeCalm(): void;
 }

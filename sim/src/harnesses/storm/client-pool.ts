@@ -15,21 +15,20 @@ type ClientCommandType =
   | 'start-client'
   | 'jump-client-clock';
 
-/** What the crew is told; all other commands are the cluster's. */
+/** The commands for clients. The cluster handles all others. */
 export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommandType }>;
 
-/** What a storm lends to its clients. */
 export interface PoolDependencies extends Listeners {
-  /** `seed` keys the crew's draws, `profile` says how many clients and what network. */
+  /** `seed` determines the clients' random choices, and `profile` their number and network. */
   readonly plan: StormPlan;
   readonly agenda: EventQueue;
-  /** Of every node, by position. */
+  /** The node addresses, by position. */
   readonly addresses: readonly string[];
-  /** Whom a command means right now; undefined where nobody fits. */
+  /** The address of a command's current target, if there is one. */
   addressOf(target: NodeTarget): string | undefined;
   /** Counts, checks and records; never throws. */
   observe(event: StormEvent): void;
-  /** Client code ran: before the next event the storm lets its promises come to rest. */
+  /** Call this after client code has run, so that its promises settle before the next event. */
   touched(): void;
 }
 
@@ -39,15 +38,15 @@ export interface ClientPool {
   start(): void;
   perform(command: ClientCommand): void;
   /**
-   * Liveness mode: every client that lives thaws and reaches the nodes at `core` again, and no
-   * chance disturbs that any more. Clients that are dead stay dead.
+   * Thaws all live clients, reconnects them to the nodes in `core` and stops random faults. Killed
+   * clients are not restarted.
    */
   heal(core: readonly string[]): void;
-  /** Nothing more can come: watches and observations, which went on so far, come to their end. */
+  /** Ends all watches and observers, once no more events can occur. */
   endWatches(): void;
   /** No live client has an operation that is not settled; watches count once they are ended. */
   readonly isIdle: boolean;
-  /** What is not settled yet, for people. */
+  /** Describes the pending operations. */
   pending(): readonly string[];
 }
 

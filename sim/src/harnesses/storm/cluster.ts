@@ -26,7 +26,7 @@ import { machineCountOf, type StormProfile } from './profile.js';
 
 /** What observers may know of the cluster, beside the events. */
 export interface StormProbe extends ClusterProbe {
-  /** The last one that was committed anywhere. */
+  /** The last configuration committed on any node. */
   readonly configuration: Configuration;
   /** The state machine of a node that is up. */
   machineOf(node: NodeId): Coordinator | undefined;
@@ -40,7 +40,7 @@ export interface StormClusterOptions {
   readonly plan: StormPlan;
   readonly agenda: EventQueue;
   readonly administrators: () => Administrators;
-  /** Told of everything; never throws. */
+  /** Receives every event. Never throws. */
   readonly observe: (event: StormEvent) => void;
   /** Something happened that no fault explains. */
   readonly onDefect: (sentence: string) => void;
@@ -64,7 +64,7 @@ export class StormCluster implements StormProbe, Listeners {
   readonly #byId = new Map<NodeId, StormNode>();
   readonly #observe: (event: StormEvent) => void;
   #highestCommit: LogIndex = NO_INDEX;
-  /** For the next leader that begins a joint change. */
+  /** A crash to inject when a leader next starts a joint change. */
   #ambush: Ambush | undefined;
   #hasFormed = false;
 
@@ -108,14 +108,14 @@ export class StormCluster implements StormProbe, Listeners {
     return this.agenda.nowMs;
   }
 
-  /** Of every machine, by position. */
+  /** One per host, by position. */
   get addresses(): readonly string[] {
     return this.nodes.map(({ id }) => addressOf(id));
   }
 
   /**
-   * Every node that formed it has stored its identity. Before, a node that is lost for good keeps
-   * the others from ever forming it: that is documented, and no storm.
+   * Whether all initial members have stored the cluster identity. Losing one earlier would prevent
+   * the bootstrap, which is a documented limit.
    */
   get hasFormed(): boolean {
     this.#hasFormed ||= this.nodes.every(
@@ -128,7 +128,7 @@ export class StormCluster implements StormProbe, Listeners {
     return this.#administrators();
   }
 
-  /** The last one that was committed anywhere. */
+  /** The last configuration committed on any node. */
   get configuration(): Configuration {
     return this.committed.configurations.at(-1)?.configuration ?? this.founding;
   }
@@ -165,14 +165,14 @@ export class StormCluster implements StormProbe, Listeners {
     for (const node of this.nodes) node.start();
   }
 
-  /** The node at a position, counted round. */
+  /** The node at a position, modulo the node count. */
   nth(position: number): StormNode {
     const node = this.nodes[position % this.nodes.length];
     if (node === undefined) throw new Error('a storm without nodes');
     return node;
   }
 
-  /** Whom a target means right now. */
+  /** The node that a target currently refers to. */
   resolve(target: NodeTarget): StormNode | undefined {
     if (typeof target === 'number') return this.nth(target);
     if (target === 'leader') return this.leader();
@@ -186,7 +186,7 @@ export class StormCluster implements StormProbe, Listeners {
     return undefined;
   }
 
-  /** Who believes to lead, in the highest term of those; frozen ones count. */
+  /** The leader with the highest term, even if it is frozen. */
   leader(): StormNode | undefined {
     let best: StormNode | undefined;
     for (const node of this.nodes) {
@@ -196,7 +196,7 @@ export class StormCluster implements StormProbe, Listeners {
     return best;
   }
 
-  /** Undefined: whoever changes the members now has nothing to fear. */
+  /** Crashes the next leader that starts a joint change. Undefined cancels this. */
   crashMidChange(ambush: Ambush | undefined): void {
     this.#ambush = ambush;
   }
@@ -211,7 +211,7 @@ export class StormCluster implements StormProbe, Listeners {
     this.#observe(event);
   };
 
-  /** Called from within the core: the power goes later. */
+  /** Called from inside Raft, so the crash is deferred. */
   #spring({ landed, afterMs }: Ambush, { node, after, view }: Stepped): void {
     if (after.role !== 'leader' || !isJoint(view.configuration)) return;
     this.#ambush = undefined;

@@ -1,12 +1,12 @@
 import type { NodeId } from '@raftd/raft';
 import type { CoreView } from '../../kernel/core-view.js';
 
-/** A node of the healthy core, as far as leading it goes. */
+/** The Raft state of a node in the repaired quorum. */
 export interface CoreMember {
   readonly id: NodeId;
-  /** Undefined: it is down. */
+  /** Undefined while the node is down. */
   readonly view: Pick<CoreView, 'role' | 'term' | 'commitIndex' | 'leaderId'> | undefined;
-  /** Of the entry at its commit index. */
+  /** The term of the entry at its commit index. */
   readonly commitTerm: number | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Every so many turns the real event loop gets one: rejections that nobody handled are told there,
- * and so is an interrupt. A turn of it costs as much as several events of a storm.
+ * How often to yield to the real event loop, which reports unhandled rejections and signals. Each
+ * yield costs as much as several simulated events.
  */
 const LOOP_EVERY = 512;
 
@@ -16,7 +16,7 @@ export function createDrain(): () => Promise<void> {
   };
 }
 
-/** A turn of the event loop: what was rejected and never handled is told before it is over. */
+/** Waits for one event loop iteration, in which unhandled rejections are reported. */
 export function loopTurn(): Promise<void> {
   return new Promise(inLoop);
 }

@@ -13,7 +13,7 @@ export interface MachineApplied {
   readonly payload: Uint8Array;
   readonly result: CommandResult;
   readonly changes: Changes | undefined;
-  /** Of the leases that an expiry names, those that the machine does not know after it. */
+  /** The leases that this expiry entry named and that no longer exist. */
   readonly leasesGone: readonly LeaseId[];
 }
 
@@ -22,11 +22,11 @@ export interface StateSeen {
   readonly type: 'state-seen';
   readonly node: NodeId;
   readonly index: number;
-  /** Of all parts of its snapshot. */
+  /** The checksum of its snapshot. */
   readonly checksum: number;
 }
 
-/** A node fetches a snapshot from another one: it begins, after so many parts, and ends. */
+/** A snapshot download started, resumed or ended. */
 export interface SnapshotFetched {
   readonly type: 'snapshot-fetched';
   readonly node: NodeId;
@@ -36,7 +36,7 @@ export interface SnapshotFetched {
   readonly outcome: 'begun' | 'complete' | 'failed';
 }
 
-/** A node ended by itself: `code` of its fault, as the process would exit with. */
+/** A node exited with the fatal error `code`. */
 export interface NodeEnded {
   readonly type: 'node-ended';
   readonly node: NodeId;
@@ -62,15 +62,15 @@ export interface ClientProcessChanged {
   readonly client: string;
 }
 
-/** A fault really happened (a command that found nothing to break is none). */
+/** A fault took effect. Commands without a target do not count. */
 export interface FaultInjected {
   readonly type: 'fault-injected';
   readonly kind: FaultKind;
-  /** To whom, where no other event says so. */
+  /** The target, unless another event names it. */
   readonly of?: string;
 }
 
-/** What came of something that an operator asked for; codes are those of the table of errors. */
+/** The result of an operator's request. */
 export interface Administered {
   readonly type: 'administered';
   readonly request: string;
@@ -106,7 +106,7 @@ export type Call =
       readonly key: string;
       readonly value: string;
       readonly guarded: GuardSeen | undefined;
-      /** The key is to go with this lease. */
+      /** The lease to attach the key to. */
       readonly lease?: string | undefined;
     }
   | { readonly type: 'delete'; readonly key: string }
@@ -168,7 +168,7 @@ export type AskedStep =
   | { readonly type: 'get' | 'delete'; readonly key: string }
   | { readonly type: 'delete-range'; readonly start: string; readonly end: string };
 
-/** What came of one. */
+/** The result of one transaction step. */
 export type SeenStep =
   | { readonly type: 'put'; readonly version: number }
   | { readonly type: 'get'; readonly record: SeenRecord | undefined }
@@ -187,10 +187,10 @@ export interface GuardSeen {
   readonly token: bigint;
 }
 
-/** Each step of an election's work is named by the operation that tells it, and names the last. */
+/** A checkpoint. It is identified by its operation id, and refers to the previous checkpoint. */
 export interface CheckpointSeen {
   readonly step: number;
-  /** 0: it was the first. */
+  /** 0 for the first checkpoint. */
   readonly after: number;
 }
 
@@ -200,7 +200,7 @@ export interface SeenRecord {
   readonly version: number;
   readonly createRevision: number;
   readonly modRevision: number;
-  /** What the key goes with. */
+  /** The key's lease. */
   readonly lease?: string | undefined;
 }
 
@@ -236,7 +236,7 @@ export interface SeenLease {
   readonly grants: readonly string[];
 }
 
-/** What a call that succeeded told. */
+/** The result of a successful call. */
 export type Answer =
   | { readonly type: 'record'; readonly record: SeenRecord | undefined }
   | { readonly type: 'written'; readonly revision: number; readonly version: number }
@@ -244,7 +244,7 @@ export type Answer =
       readonly type: 'deleted';
       readonly revision: number;
       readonly deleted: number;
-      /** Of a range: the limit of one entry was reached. */
+      /** Whether a range delete reached the limit per entry. */
       readonly more?: boolean | undefined;
     }
   | {
@@ -272,7 +272,7 @@ export type Answer =
   | { readonly type: 'progress'; readonly last: CheckpointSeen | undefined }
   | { readonly type: 'nothing' };
 
-/** The call ended. A client that was killed never tells: then there is no such event. */
+/** A call returned. Calls of a killed client have no such event. */
 export interface OperationReturned {
   readonly type: 'operation-returned';
   readonly client: string;
@@ -281,7 +281,7 @@ export interface OperationReturned {
     | { readonly type: 'answered'; readonly answer: Answer }
     | {
         readonly type: 'failed';
-        /** May it have happened? */
+        /** Whether the call may have taken effect. */
         readonly class: 'rejected' | 'indeterminate' | 'invalid';
         readonly code: string;
       };
@@ -296,7 +296,7 @@ export interface LeadershipWon {
   readonly holder: string;
   readonly lease: string;
   readonly ttlMs: number;
-  /** So many may hold it at once, by the word of all who use it; absent: it does not say. */
+  /** The limit on concurrent holders that clients expect, if any. */
   readonly permits?: number | undefined;
   readonly isHeld: () => boolean;
 }
@@ -384,9 +384,9 @@ export type StormEvent =
 
 /** Sees everything that happens in a storm, right after it happened. */
 export interface StormObserver {
-  /** It need not be shown any other event; absent: it wants all. */
+  /** The event types to receive. Default: all. */
   readonly wants?: readonly StormEvent['type'][];
   observe(event: StormEvent): void;
-  /** The run is over: for what only the whole of it shows. */
+  /** Called at the end of the run. */
   finish?(): void;
 }

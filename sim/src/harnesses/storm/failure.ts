@@ -4,7 +4,7 @@
  */
 export interface StormFailure {
   readonly checker: string;
-  /** One sentence for people. */
+  /** The failure message. */
   readonly sentence: string;
   /** True time at which it was found. */
   readonly atMs: number;

@@ -30,7 +30,7 @@ export function chooseCore(
   return cluster.nodes.filter((node) => core.has(node));
 }
 
-/** Of the core those that vote now. Members come and go until the last change is done. */
+/** The repaired nodes that are currently voters. */
 export function votersOf(
   { configuration }: StormCluster,
   core: readonly StormNode[],

@@ -11,18 +11,18 @@ import { aroundOf, cutLinks } from './perform-network.js';
 import type { LastingBreakage, LivenessPlan } from './plan.js';
 import type { StormProfile } from './profile.js';
 
-/** A healthy core has this many election time-outs to elect: their base, T of [T, 2T). */
+/** The repaired quorum (the "core") must elect a leader within this many base election timeouts. */
 const ELECTIONS_MAX = 10;
-/** All calls have deadlines and all work has an end: this long after the heal nothing is open. */
+/** All calls must return within this time after the repair. */
 const SETTLE_MS = 180_000;
-/** Once nobody writes, the nodes of the core are equal again within this. */
+/** Once writes stop, the healthy nodes must converge within this time. */
 const CONVERGE_MS = 10_000;
-/** Then all that is in the log has reached every open watch. Clients ask a silent node first. */
+/** All watches must then catch up within this time, which allows for probing a silent node. */
 const SHOWN_MS = 60_000;
-/** How often the state of things is looked at; events in between cost nothing. */
+/** The polling interval for these conditions. */
 const LOOK_EVERY_MS = 20;
 
-/** Lets the storm go on to a moment of true time; false: it failed meanwhile. */
+/** Runs until the given true time. Returns false if the storm failed meanwhile. */
 export type Advance = (toMs: number) => Promise<boolean>;
 
 export interface LivenessRun {
@@ -34,7 +34,7 @@ export interface LivenessRun {
   readonly leaderChanges: () => number;
   /** Some open watch lacks something that was in the log when the core had converged. */
   readonly isUnshown: () => boolean;
-  /** The core has a leader, so many election time-outs after it was healed. */
+  /** Reports how many election timeouts the repaired quorum needed to elect a leader. */
   readonly elected: (elections: number) => void;
   readonly fail: (checker: string, sentence: string) => void;
 }
@@ -76,10 +76,7 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   run.fail('liveness', 'the core changed its leader though nothing was wrong with it');
 }
 
-/**
- * A cluster that has not formed needs every node once. A storm that began
- * before it formed first gives it the time to.
- */
+/** Lets an unfinished bootstrap complete, which needs every node. */
 async function form(run: LivenessRun): Promise<boolean> {
   const { cluster } = run;
   if (cluster.hasFormed) return true;
@@ -90,7 +87,7 @@ async function form(run: LivenessRun): Promise<boolean> {
   return waitFor(run, CONVERGE_MS, hasFormed, 'the cluster does not form', 'links were mended');
 }
 
-/** A request that comes late could remove who is healthy, while the others still seem to be. */
+/** Stops operator requests, because a late one could remove a healthy node. */
 async function endAdministration(run: LivenessRun): Promise<boolean> {
   const { administrators } = run.cluster;
   run.cluster.crashMidChange(undefined);
@@ -102,11 +99,11 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
 function healCore({ cluster, crew, plan }: LivenessRun, core: readonly StormNode[]): void {
   cluster.observe({ type: 'phase', phase: 'liveness', core: core.map(({ id }) => id) });
   for (const node of cluster.nodes) {
-    // A member that is short of room holds up the writes of all.
+    // A member with a full disk would block all writes.
     node.disk.free();
     if (core.includes(node)) continue;
     const broken = plan.broken.find(({ node: position }) => position === node.position);
-    // Who should be healthy and is no member any more must not disturb.
+    // A healthy node that was removed must not disrupt the cluster.
     if (broken !== undefined) breakForGood(cluster, node, broken.how);
   }
   const { links } = cluster.network;
@@ -148,7 +145,7 @@ function coreMember({ id, view, log }: StormNode): CoreMember {
   return { id, view, commitTerm: view && log.termAt(view.commitIndex) };
 }
 
-/** No change is half done, and whoever came in votes (R-038, R-050). */
+/** Whether no membership change is pending and all new members are voters (R-038, R-050). */
 function hasSettled(cluster: StormCluster, core: readonly StormNode[]): boolean {
   const { configuration } = cluster;
   if (isJoint(configuration) || possibleConfigurations(cluster).length > 1) return false;
@@ -176,7 +173,7 @@ function isConverged([first, ...others]: readonly StormNode[]): boolean {
   return isAt(first) && others.every(isAt);
 }
 
-/** Equal logs must have made equal states (L5): whatever apply read beside the log shows here. */
+/** L5: equal logs must produce equal states. */
 function demandEqualStates({ fail }: LivenessRun, core: readonly StormNode[]): void {
   const hashes = core.map(({ id, machine }) => {
     machine?.checkInvariants();
@@ -189,7 +186,7 @@ function demandEqualStates({ fail }: LivenessRun, core: readonly StormNode[]): v
   }
 }
 
-/** What is in the log reaches everybody who watches it, whatever node he watches it from. */
+/** Requires every watch, on any node, to deliver all logged events. */
 async function demandShown(run: LivenessRun): Promise<boolean> {
   const { cluster, crew } = run;
   cluster.observe({ type: 'phase', phase: 'converged' });
@@ -197,7 +194,7 @@ async function demandShown(run: LivenessRun): Promise<boolean> {
   while (run.isUnshown() && cluster.trueMs < endMs) {
     if (!(await run.advance(Math.min(endMs, cluster.trueMs + LOOK_EVERY_MS)))) return false;
   }
-  // Whoever has not been shown it by now is found by the checker that knows what is missing.
+  // The watch checkers report any events that are still missing.
   cluster.observe({ type: 'phase', phase: 'all-shown' });
   crew.endWatches();
   const open = (): string => `watches do not end: ${crew.pending().join(', ')}`;

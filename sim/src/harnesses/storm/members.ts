@@ -18,13 +18,13 @@ export function possibleConfigurations(cluster: StormCluster): readonly Configur
   return found.size > 0 ? [...found.values()] : [cluster.founding];
 }
 
-/** The machine still has the disk with which it became this member, and that is whole. */
+/** Whether the member still has its original, undamaged disk. */
 export function isIntact(cluster: StormCluster, { id, incarnation }: ConfigurationMember): boolean {
   const node = cluster.find(id);
   return node !== undefined && node.incarnation === incarnation && !node.isLost;
 }
 
-/** Those whose disks are lost: an operator sees to them before anything else. */
+/** The voters that lost their disks. Operators handle these first. */
 export function lostVoters(cluster: StormCluster): readonly NodeId[] {
   const lost = possibleConfigurations(cluster).flatMap(({ members }) =>
     members.filter((one) => one.role !== 'learner' && !isIntact(cluster, one)),

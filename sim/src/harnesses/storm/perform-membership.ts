@@ -54,7 +54,7 @@ function join(cluster: StormCluster, { node: target, replaces }: JoinCommand): v
   });
 }
 
-/** Whose disk is lost goes first: without him the others may be too few. */
+/** Removes a member that lost its disk first, because removing another could cost the quorum. */
 function remove(cluster: StormCluster, node: StormNode | undefined): void {
   const [lost] = lostVoters(cluster);
   const id = lost ?? node?.id;

@@ -10,7 +10,7 @@ export type NetworkCommand = Extract<StormCommand, { readonly type: NetworkComma
 
 type Cut = readonly [from: StormNode, to: StormNode];
 
-/** Cuts links between nodes, or makes them whole. */
+/** Cuts or repairs links between nodes. */
 export function performOnNetwork(cluster: StormCluster, command: NetworkCommand): void {
   switch (command.type) {
     case 'split':
@@ -77,7 +77,7 @@ function cut(cluster: StormCluster, kind: FaultKind, links: readonly Cut[]): voi
   if (cutLinks(cluster, links)) cluster.onFault(kind);
 }
 
-/** What is mended while other links stay cut was cut in another order: a swizzle. */
+/** Repairing some links while others stay cut counts as the `swizzle` fault. */
 function mend(cluster: StormCluster, from: StormNode, to: StormNode): void {
   const { links } = cluster.network;
   if (!links.mend(from.position, to.position)) return;

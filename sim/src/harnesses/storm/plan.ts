@@ -1,7 +1,7 @@
 import type { TimedCommand } from './command.js';
 import type { StormProfile } from './profile.js';
 
-/** How what lies outside the healthy core stays broken, for ever. */
+/** The permanent fault of a node outside the repaired quorum. */
 export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
 /** Liveness mode: after the storm `core` is healed, and everything else stays broken. */

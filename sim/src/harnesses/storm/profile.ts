@@ -10,15 +10,15 @@ import type { FaultKind } from './fault-kind.js';
 export interface StormProfile {
   /** Those that form the cluster: 1 to 7, even sizes too. */
   readonly nodeCount: number;
-  /** Machines beside those, which nobody has started yet: new members run there. Absent: none. */
+  /** Additional hosts for new members. Default: 0. */
   readonly spareCount?: number;
   /** 1 to 8. */
   readonly clientCount: number;
   /** How many clients, from the first, reach the nodes only through a load balancer. Default: 0. */
   readonly balancedCount?: number;
-  /** How long the storm rages before liveness mode. */
+  /** The duration of the fault phase, before the liveness phase. */
   readonly stormMs: number;
-  /** What exists in this run. */
+  /** The enabled fault kinds. */
   readonly faults: readonly FaultKind[];
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
@@ -32,36 +32,34 @@ export interface StormProfile {
   readonly duplicatePercent: number;
   /** How long a synced write takes. */
   readonly writeMs: readonly [low: number, high: number];
-  /** How long a process takes to come round to what it deferred: where batches form. */
+  /** The delay of deferred callbacks, during which batches form. */
   readonly turnMs: readonly [low: number, high: number];
   /**
-   * By process, how far its clock's rate is off as a share of the bound (1 %): −1 to 1. Without
-   * `clock-rate` all are 0. Beyond 1 the clocks break the assumption of leases: neither that
-   * reads by the leader's lease are fresh (S23, S24) nor that two clients never hold at once (L4)
-   * is demanded then; tokens must do.
+   * Each clock's drift as a fraction of the 1% bound, normally from −1 to 1, and 0 without
+   * `clock-rate`. Beyond that range, S23, S24 and L4 are not required, and only tokens give safety.
    */
   readonly nodeSkews: readonly number[];
   readonly clientSkews: readonly number[];
   /** Frames cross the codec as bytes, as in production; false: the objects themselves, faster. */
   readonly encoded: boolean;
-  /** Every node draws the same election time-outs: split votes (BUGGIFY). */
+  /** Gives all nodes the same election timeouts, to cause split votes. */
   readonly equalTimeouts: boolean;
-  /** Overrides of the server's limits: small windows and pipelines make their edges happen. */
+  /** Overrides of the server's limits, small enough to be reached. */
   readonly windowEventsMax: number;
   readonly pipelinedRequestsMax: number;
-  /** Absent: logs are kept from their beginning, as production would keep ones so short. */
+  /** If absent, no snapshots are taken. */
   readonly snapshots?: SnapshotProfile;
-  /** What is bounded more tightly than in production: refusals happen. Absent: nothing. */
+  /** Limits below the production values, to cause rejections. */
   readonly tight?: TightLimits;
 }
 
-/** Logs of a storm are short, so that all of this happens often; bytes. */
+/** Snapshot sizes in bytes, small enough for a storm's short log. */
 export interface SnapshotProfile {
   /** A snapshot is made once the log has grown by as much as the state takes, within these. */
   readonly logBytesMin: number;
   readonly logBytesMax: number;
   readonly partBytesMax: number;
-  /** What a sender has under way at once. */
+  /** The sender's flow control window. */
   readonly windowBytes: number;
 }
 
@@ -79,7 +77,7 @@ export function machineCountOf({
   return nodeCount + spareCount;
 }
 
-/** What every core of this storm runs with; the tail of a log is for the server to say. */
+/** The Raft limits of this storm. The server sets the log tail itself. */
 export function coreLimitsOf({ tight, snapshots }: StormProfile): RaftLimits {
   const { snapshotLogBytesMin } = { ...DEFAULT_SERVER_LIMITS, ...serverLimitsOf(snapshots) };
   const logTailBytesMax = Math.ceil(snapshotLogBytesMin / 4);

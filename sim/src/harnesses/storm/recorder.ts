@@ -11,7 +11,7 @@ import { TraceHash } from './trace-hash.js';
 export class Recorder {
   readonly #nowMs: () => number;
   readonly #observers: StormObserver[] = [];
-  /** Who is shown what; made when an event of a type comes for the first time. */
+  /** The observers of each event type, computed on first use. */
   readonly #concerned = new Map<StormEvent['type'], readonly StormObserver[]>();
   readonly #hash = new TraceHash();
   readonly #faults: Record<FaultKind, number>;
@@ -64,7 +64,7 @@ export class Recorder {
     }
   };
 
-  /** The run is over: whoever looks at the whole of it does so now. */
+  /** Runs the end-of-run checks. */
   finish(): void {
     try {
       for (const observer of this.#observers) {
@@ -107,7 +107,7 @@ export class Recorder {
   }
 }
 
-/** With the place it came from: an assertion's message alone may not tell. */
+/** Includes the source location, because an assertion's message may be ambiguous. */
 function sentenceOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const place = error.stack?.split('\n').find((line) => line.trimStart().startsWith('at '));

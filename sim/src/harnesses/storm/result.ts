@@ -7,7 +7,7 @@ export interface StormResult {
   readonly failure: StormFailure | undefined;
   /** Simulated true time, storm and liveness mode together. */
   readonly simulatedMs: number;
-  /** Things that happened on the agenda. */
+  /** The number of events run. */
   readonly events: number;
   readonly leaderChanges: number;
   /** From the heal to a leader of the healthy core, in election time-outs. */

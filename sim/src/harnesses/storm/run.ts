@@ -24,25 +24,25 @@ import { SnapshotSometimes } from './sometimes/snapshot-sometimes.js';
 import { SometimesTally } from './sometimes/sometimes.js';
 
 export interface StormOptions {
-  /** Further observers, made for the cluster of this run; they hear first. */
+  /** Additional observers, which receive events before the checkers. */
   readonly observers?: ((cluster: StormProbe) => readonly StormObserver[]) | undefined;
   /** Checkers to leave out, by id. */
   readonly except?: readonly string[] | undefined;
   /** Resolves when all promise work of the clients is done; rejects with what is unhandled. */
   readonly drain?: (() => Promise<void>) | undefined;
-  /** Who the clients are; the real library's by default. */
+  /** Creates the clients. Default: the real library. */
   readonly crew?: CreateClientPool | undefined;
   /** Drivers and cores that are broken on purpose. */
   readonly driverFaults?: readonly DriverFault[] | undefined;
   readonly createCore?: CreateCore | undefined;
-  /** What an operator makes of a node's options at each of its starts. */
+  /** Changes a node's options at each start. */
   readonly nodeOptions?: ChangeOptions | undefined;
 }
 
 /** Invariants that each simulated node checks itself. */
 export const NODE_RULES: readonly NodeRule[] = ['I13', 'I16', 'I17'];
 
-/** One storm from its beginning to its end. The same plan gives the same result, to the letter. */
+/** Runs one storm. The same plan always gives the same result. */
 export async function runStorm(plan: StormPlan, options: StormOptions = {}): Promise<StormResult> {
   const storm = new Storm(plan, options);
   await storm.run();
@@ -58,7 +58,7 @@ class Storm {
   readonly #history: HistoryObserver;
   readonly #tally = new SometimesTally();
   readonly #drain: () => Promise<void>;
-  /** Client code ran since its promises were last let come to rest. */
+  /** Whether client code has run since promises last settled. */
   #isTouched = false;
   #recoveryElections: number | undefined;
 
@@ -85,7 +85,7 @@ class Storm {
     });
     this.#cluster = cluster;
     this.#recorder = recorder;
-    // Before the checkers, so that a story tells the event that broke a rule.
+    // Observers come before checkers, so that a trace includes the failing event.
     for (const observer of options.observers?.(cluster) ?? []) recorder.attach(observer);
     const bounds = coreLimitsOf(plan.profile);
     recorder.attach(
@@ -146,7 +146,7 @@ class Storm {
       }
     }
     this.#recorder.finish();
-    // What a promise of this run left unhandled belongs to this run.
+    // Attribute unhandled rejections to this run.
     await loopTurn();
   }
 
@@ -184,7 +184,7 @@ class Storm {
     }
   }
 
-  /** Everything up to a moment, one thing after the other; false once something has failed. */
+  /** Runs all events up to a time. Returns false after a failure. */
   async #advance(toMs: number): Promise<boolean> {
     const { agenda } = this.#cluster;
     for (;;) {
@@ -203,7 +203,7 @@ class Storm {
     }
   }
 
-  /** Lets the next thing happen; false when nothing does before that moment. */
+  /** Runs the next event. Returns false if none is due by that time. */
   #step(toMs: number): boolean {
     try {
       return this.#cluster.agenda.step(toMs);
@@ -214,7 +214,7 @@ class Storm {
   }
 }
 
-/** Beyond it the clocks of nodes break what the leader lease assumes. */
+/** Whether the clock drift is within the bound that leader leases assume. */
 function keepsBound({ nodeSkews }: StormProfile): boolean {
   return nodeSkews.every((skew) => Math.abs(skew) <= 1);
 }

@@ -86,7 +86,7 @@ export class TraceHash {
   #stepped({ node, cause, before, after }: Stepped): void {
     this.#text(node);
     this.#text(cause.type);
-    // Nothing changed, as mostly: the step before told all of it.
+    // Most steps change nothing, and need no hashing.
     if (before === after) return;
     this.#text(after.role);
     this.#node(after.votedFor);
@@ -327,7 +327,7 @@ export class TraceHash {
   }
 }
 
-/** Those of a world that happen seldom. */
+/** Rare event types. */
 type WorldType = Exclude<
   WorldEvent['type'],
   'stepped' | 'sent' | 'delivered' | 'lost' | 'write-started' | 'write-done' | 'applied'

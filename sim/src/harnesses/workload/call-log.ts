@@ -47,7 +47,7 @@ export class CallLog {
     this.#tell = tell;
   }
 
-  /** One call from its start to its end. What is neither an answer nor a known error throws. */
+  /** Records one call. Throws if it ends with an unexpected error. */
   async record<Value>(
     describe: (operation: number) => Call,
     act: (operation: number) => Promise<Value>,
@@ -99,7 +99,7 @@ export class CallLog {
   }
 }
 
-/** Of a call that was aborted nothing can be concluded. */
+/** An aborted call has an unknown outcome. */
 function failureOf(error: unknown): {
   readonly class: 'rejected' | 'indeterminate' | 'invalid';
   readonly code: string;

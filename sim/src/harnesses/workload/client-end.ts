@@ -25,7 +25,7 @@ export interface ClientEndOptions {
   readonly carriage: Carriage;
   readonly up: OneWay<Up>;
   readonly down: OneWay<Down>;
-  /** This side was closed by its user, who must hear of the end once the other side agreed. */
+  /** Called on a local close, which completes once the other side confirms it. */
   readonly onClosing: () => void;
   readonly onClosed: () => void;
 }
@@ -46,7 +46,7 @@ export class ClientEnd implements Wire {
     return this.#state === 'closed';
   }
 
-  /** The way up and the upgrade take some round trips before the hello gets through. */
+  /** The TCP handshake and HTTP upgrade delay the hello by a few round trips. */
   open(hello: ClientHello, extraMs: number): void {
     this.#send(hello, extraMs);
   }
@@ -71,7 +71,7 @@ export class ClientEnd implements Wire {
     if (this.#state !== 'closed') this.#buffer.arrive(parcel);
   }
 
-  /** What the kernel tells of a connection that broke: unread replies are lost with it. */
+  /** Simulates a connection reset, which discards unread replies. */
   fail(reason: string): void {
     if (this.#state === 'closed') return;
     this.#buffer.clear();
@@ -81,7 +81,7 @@ export class ClientEnd implements Wire {
     reader.deliver(() => this.#finish(error));
   }
 
-  /** The process is gone: nobody hears of anything any more. */
+  /** Called when the process is killed. No handler runs afterwards. */
   vanish(): void {
     this.#state = 'closed';
     this.#buffer.clear();

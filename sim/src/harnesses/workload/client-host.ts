@@ -32,7 +32,7 @@ export interface ClientHostOptions {
   readonly resources: Resources;
 }
 
-/** The machine of one client: a clock, cables to every node, and one process at a time. */
+/** The machine of one client: a clock, links to every node, and one process at a time. */
 export class ClientHost {
   readonly name: string;
   readonly plan: StormPlan;
@@ -96,7 +96,7 @@ export class ClientHost {
     return this.#agenda.nowMs;
   }
 
-  /** Undefined: nothing runs here. */
+  /** Undefined while no process is running. */
   get life(): ClientIncarnation | undefined {
     return this.#life;
   }
@@ -126,7 +126,7 @@ export class ClientHost {
     for (const cable of this.cables) cable.clientVanished();
   }
 
-  /** Nodes that ping it in vain end its connections after a while. */
+  /** Freezes the process. Nodes close its connections after missed pings. */
   freeze(): void {
     this.observe({ type: 'client-frozen', client: this.name });
     this.process.freeze();
@@ -184,7 +184,7 @@ export class ClientHost {
     this.process.defer(() => this.#turn(callback), laterMs);
   }
 
-  /** Something goes to or comes from a resource outside the cluster. */
+  /** Calls back after the network delay to or from an external resource. */
   afterTravel(callback: () => void): void {
     this.#agenda.at(this.#agenda.nowMs + this.#toResource.nextMs(), callback);
   }
@@ -197,7 +197,7 @@ export class ClientHost {
     this.#dependencies.touched();
   }
 
-  /** Neither an answer nor a known error: the run ends with it. */
+  /** Fails the run because of an unexpected error. */
   crash(error: unknown): void {
     this.#agenda.at(this.#agenda.nowMs, () => {
       throw error;
@@ -219,8 +219,7 @@ export class ClientHost {
   }
 
   /**
-   * What waited for a thaw takes its turns one after the other, with promises between them, as
-   * an event loop does: a timer's consequences come before the next input is read.
+   * Runs queued inputs one at a time after a thaw, settling promises between them as Node.js does.
    */
   #turn(act: () => void): void {
     if (this.#isThawing) this.process.defer(act);

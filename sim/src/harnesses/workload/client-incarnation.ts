@@ -17,15 +17,15 @@ import { type ClientOperation, isSubscription, type SubscriptionType } from './o
 import { WatchingTime } from './watching-time.js';
 import type { Holding, Worker } from './worker.js';
 
-/** Operations of one client at once; a further one is left out. */
+/** Concurrent operations per client. Further ones are skipped. */
 export const OPERATIONS_MAX = 12;
 
 const RECONNECT_MS: readonly [low: number, high: number] = [50, 500];
 
-/** Most programs leave the default; some give up sooner, and hear of unknown outcomes. */
+/** Most clients use the default. Shorter timeouts cause unknown outcomes. */
 const CALL_TIMEOUTS_MS: readonly number[] = [10_000, 10_000, 2_500];
 
-/** What a process that is no more would get. */
+/** An inert connection for a process that was killed. */
 const NO_WIRE: Wire = { send: () => undefined, close: () => undefined };
 
 interface Running {
@@ -113,7 +113,7 @@ export class ClientIncarnation implements Worker {
     this.#watching.end();
   }
 
-  /** Operations that are not settled, for people. */
+  /** Describes the pending operations. */
   get pending(): readonly string[] {
     const nowMs = this.#host.trueNowMs;
     const pending = [...this.#running].filter(({ operation }) => this.#isWaitedFor(operation));
@@ -199,7 +199,7 @@ export class ClientIncarnation implements Worker {
     }
   }
 
-  /** Watches go on until they are ended: only then they too must come to rest. */
+  /** Watches count as pending only after they were told to end. */
   #isWaitedFor(operation: ClientOperation): boolean {
     return this.#watching.isEnded || !isSubscription(operation);
   }

@@ -11,7 +11,7 @@ import { ClientHost } from './client-host.js';
 import { Numbering } from './call-log.js';
 import { Resources } from './resource.js';
 
-/** Once the storm is over, ms: as long as somebody still waits. */
+/** In the liveness phase, paused elections are resumed after these delays while clients wait. */
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 
 export interface PoolOptions {
@@ -95,7 +95,7 @@ export class SimulatedClientPool implements ClientPool {
     this.#liftPauses();
   }
 
-  /** Whoever paused an election may be no more, and some requests come late. */
+  /** Resumes elections, because the client that paused one may be dead, or its request late. */
   #liftPauses(): void {
     const { agenda, plan } = this.#dependencies;
     const paused = new Set(plan.commands.flatMap(({ command }) => pausedBy(command)));
@@ -120,7 +120,9 @@ export class SimulatedClientPool implements ClientPool {
     return this.#hosts.flatMap(({ life }) => life?.pending ?? []);
   }
 
-  /** A position counts round; `holder` is whoever won last and has not heard of its end. */
+  /**
+   * Positions wrap around. `holder` is the latest winner that still considers itself the holder.
+   */
   #hostOf(target: ClientTarget): ClientHost | undefined {
     if (target !== 'holder') return this.#hosts[target % this.#hosts.length];
     let holder: ClientHost | undefined;

@@ -1,11 +1,11 @@
 import type { ClientPorts, Dial, Logger } from '@raftd/client';
 import { RandomStream } from '../../kernel/random.js';
 
-/** One life of a client's process, as its ports see it. */
+/** One run of a client process, as its dependencies see it. */
 export interface Inside {
   readonly monotonicMs: () => number;
   readonly wallMs: () => number;
-  /** Both run inside the life they were called in, or never. */
+  /** Callbacks run only if the process has not been killed since. */
   after(delayMs: number, callback: () => void): () => void;
   defer(callback: () => void): void;
   readonly dial: Dial;
@@ -26,7 +26,7 @@ export function clientPorts(inside: Inside, seed: number, life: string): ClientP
       defer: (callback) => inside.defer(callback),
     },
     random: () => jitter.next(),
-    // In no order, as real ones are, unique beyond all chance, and they say whose they are.
+    // Ids are unordered like real ones, but always unique, and include the client's name.
     randomId: () => {
       count += 1;
       return `${word(ids)}-${life}-${count}`;

@@ -8,18 +8,18 @@ import { OneWay, type Parcel, type Way } from './one-way.js';
 import { ServerEnd } from './server-end.js';
 import type { Reader } from './socket-buffer.js';
 
-/** TCP and the upgrade of HTTP take this many ways before the hello can leave. */
+/** One-way trips for the TCP handshake and HTTP upgrade. */
 const WAYS_BEFORE_HELLO = 4;
 
-/** A machine that lost power says nothing: its clients find out by a reset when it is back. */
+/** The percentage of crashes that clients notice only by a reset after the restart. */
 const DOWN_UNNOTICED_PERCENT = 25;
 const DOWN_UNNOTICED_MS = 5_000;
 
-/** A client that died without a word is found by missed pings: two to three intervals of 10 s. */
+/** The time to detect a dead client by missed pings: two to three intervals of 10 s. */
 export const PINGS_MISSED_MS: readonly [low: number, high: number] = [20_000, 30_000];
 const DEATH_UNNOTICED_PERCENT = 25;
 
-/** After a cut TCP sends again at its next interval; the longer the cut, the rarer they are. */
+/** TCP's retransmission delay after a repair, which grows with the length of the cut. */
 const RESENT_AFTER_MS = 400;
 const RESET_AT_MEND_PERCENT = 30;
 
@@ -31,7 +31,7 @@ export interface ConnectionOptions {
   readonly down: Latency;
   readonly listeners: Listeners;
   readonly carriage: Carriage;
-  /** Draws of how this connection ends. */
+  /** The random stream that decides how the connection ends. */
   readonly fate: RandomStream;
   readonly onOver: () => void;
 }
@@ -68,7 +68,7 @@ export class Connection {
     return this.#client;
   }
 
-  /** The client's process was killed. Its kernel says so, or its whole machine went. */
+  /** Called when the client is killed. The server sees a close, unless the whole host failed. */
   clientVanished(): void {
     const { fate, way } = this.#options;
     const isSilent = fate.percent(DEATH_UNNOTICED_PERCENT);
@@ -79,7 +79,7 @@ export class Connection {
     else this.#up.send(END, 0);
   }
 
-  /** The way is whole again: TCP delivers what it held, or one side had given up. */
+  /** Called when the link is repaired. Held data is delivered unless one side has timed out. */
   mended({ isCalm }: { readonly isCalm: boolean }): void {
     const { fate } = this.#options;
     const isReset = fate.percent(RESET_AT_MEND_PERCENT) && !isCalm;
@@ -118,7 +118,7 @@ export class Connection {
       this.#server.arrive(parcel);
       return;
     }
-    // A kernel that is there knows no such connection; one that is not says nothing.
+    // A running host answers with a reset. A failed host does not answer.
     const { listeners, dial } = this.#options;
     const isThere = listeners.listenerAt(dial.address) !== undefined;
     if (isThere && parcel.item !== END) this.#tellClient('ECONNRESET');
@@ -150,7 +150,7 @@ export class Connection {
     });
   }
 
-  /** What it had sent before still arrives; then its kernel says that it is gone, or nothing. */
+  /** Data in flight still arrives, followed by a close or by silence. */
   #onNodeDown(): void {
     const { fate } = this.#options;
     const isSilent = fate.percent(DOWN_UNNOTICED_PERCENT);

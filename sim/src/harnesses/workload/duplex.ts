@@ -61,7 +61,7 @@ export class Duplex implements Way {
     return connection.wire;
   }
 
-  /** Nothing passes any more, and nobody is told. False: so it was. */
+  /** Cuts the link silently. Returns false if it was already cut. */
   cut(): boolean {
     if (this.#isCut) return false;
     this.#isCut = true;
@@ -80,7 +80,7 @@ export class Duplex implements Way {
     for (const connection of [...this.#connections]) connection.mended({ isCalm: this.#isCalm });
   }
 
-  /** Every connection breaks. False: there was none. */
+  /** Resets all connections. Returns false if there were none. */
   reset(): boolean {
     for (const connection of [...this.#connections]) connection.reset();
     return this.#connections.size > 0;

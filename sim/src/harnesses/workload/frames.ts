@@ -48,7 +48,7 @@ export function readDown(bytes: Uint8Array): ServerToClientFrame {
   return expectDecoded(decodeServerFrame(bytes, DEFAULT_WIRE_LIMITS));
 }
 
-/** What a request or a small frame weighs, roughly: keys and values here are short. */
+/** The approximate size of a request or a small frame. */
 const FRAME_BYTES = 64;
 const ROW_BYTES = 96;
 

@@ -26,7 +26,7 @@ export class GrantHeld implements Holding {
     return this.#isFenced;
   }
 
-  /** Now that it is won, and once it is over as far as this process knows. */
+  /** Records the win now, and the loss when the process notices it. */
   tell(permits: number | undefined): void {
     const { election, token, holder, lease, ttlMs, signal } = this.leadership;
     const client = this.#host.name;
@@ -51,7 +51,7 @@ export class GrantHeld implements Holding {
     else signal.addEventListener('abort', onAbort, { once: true });
   }
 
-  /** It travels: whoever freezes now cannot call it back. */
+  /** Sends a write, which arrives later even if the process freezes. */
   write(asked: boolean): void {
     const { election, token, holder } = this.leadership;
     const host = this.#host;
@@ -66,10 +66,10 @@ export class GrantHeld implements Holding {
     });
   }
 
-  /** What the process would be told if it asked now; one that is dead believes nothing. */
+  /** Whether `assertHeld()` passes now. False for a killed process. */
   #isHeld(): boolean {
     if (this.#life.isOver) return false;
-    // Asking may end it, as it does in the process itself.
+    // The check itself may end the grant and run client code.
     this.#host.touched();
     try {
       this.leadership.assertHeld();

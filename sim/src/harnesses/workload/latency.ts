@@ -17,7 +17,7 @@ export class Latency {
     this.#isCalm = true;
   }
 
-  /** Both draws are made every time: the k-th thing on a way reads the same numbers always. */
+  /** Always draws both numbers, so that the k-th message gets the same ones in every run. */
   nextMs(): number {
     const { latencyMs, slowPercent, slowMs } = this.#profile;
     const [low, high] = latencyMs;

@@ -8,7 +8,7 @@ export function leasedKeyName(key: number): string {
   return `l${key}`;
 }
 
-/** Keys of odd transactions, which no search for an order follows, and of visitors. */
+/** Keys for arbitrary transactions and short-lived clients, not checked for linearizability. */
 export function oddKeyName(key: number): string {
   return `x${key}`;
 }

@@ -1,13 +1,13 @@
 import type { EventQueue } from '../../kernel/event-queue.js';
 import type { Latency } from './latency.js';
 
-/** What may lie between the two ends of a connection. */
+/** The link between the two ends of a connection. */
 export interface Way {
   readonly agenda: EventQueue;
   readonly isCut: boolean;
 }
 
-/** Something on its way, and what it weighs. */
+/** An item in flight and its size. */
 export interface Parcel<Item> {
   readonly item: Item;
   readonly bytes: number;
@@ -48,19 +48,19 @@ export class OneWay<Item> {
     agenda.at(arrivesMs, () => this.#onArrival(parcel));
   }
 
-  /** The process at the other end has taken it: there is room again. */
+  /** Frees buffer space after the receiver has read the data. */
   read(parcel: Parcel<Item>): void {
     this.#unreadBytes -= parcel.bytes;
   }
 
-  /** The way is mended: what was held arrives in `afterMs`, everything sent later behind it. */
+  /** After a repair, delivers the held data in `afterMs`, ahead of anything sent later. */
   release(afterMs: number): void {
     if (this.#held.length === 0) return;
     const { agenda } = this.#way;
     agenda.at(agenda.nowMs + afterMs, () => this.#onRelease());
   }
 
-  /** A reset: nothing of what is under way arrives any more. */
+  /** Drops all data in flight. */
   break(): void {
     this.#isBroken = true;
     this.#held = [];

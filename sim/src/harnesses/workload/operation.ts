@@ -92,7 +92,7 @@ export type ClientOperation =
 
 export type SubscriptionType = 'observe' | 'watch';
 
-/** It goes on until somebody ends it: nobody waits for its answer. */
+/** Whether the operation runs until it is cancelled. */
 export function isSubscription({ type }: ClientOperation): boolean {
   return type === 'observe' || type === 'watch';
 }

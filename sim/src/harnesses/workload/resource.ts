@@ -1,4 +1,4 @@
-/** Whoever wrote last, by the token that came with it. */
+/** The token of the last accepted write, and its writer. */
 interface Maximum {
   readonly token: bigint;
   readonly holder: string;

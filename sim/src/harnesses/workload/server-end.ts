@@ -6,7 +6,7 @@ import { bytesDown, type Carriage, carryDown, readUp } from './frames.js';
 import type { OneWay, Parcel } from './one-way.js';
 import { SocketBuffer } from './socket-buffer.js';
 
-/** What a kernel takes without asking its process to wait: the rest counts as buffered. */
+/** The kernel's send buffer size. Data beyond it counts as buffered by the process. */
 const KERNEL_BYTES = 64 * 1024;
 
 /** How long the other side may take to answer a close, as the transport has it. */
@@ -17,7 +17,7 @@ export interface ServerEndOptions {
   readonly carriage: Carriage;
   readonly up: OneWay<Up>;
   readonly down: OneWay<Down>;
-  /** The node's life is over; its kernel may still say so. */
+  /** Called when the node's process exits. */
   readonly onDown: () => void;
   readonly onClosed: () => void;
 }
@@ -53,7 +53,7 @@ export class ServerEnd implements ClientConnection {
     return Math.max(0, this.#options.down.unreadBytes - KERNEL_BYTES);
   }
 
-  /** Says why; the handlers hear of the end once the client has agreed, or took too long. */
+  /** Sends the error. `onClose` runs once the client confirms or the close times out. */
   close(error: ErrorBody): void {
     if (this.#state !== 'open') return;
     this.#send({ type: 'goodbye', error });
@@ -110,7 +110,7 @@ export class ServerEnd implements ClientConnection {
     return this.#handlers;
   }
 
-  /** Once, last, inside the process. */
+  /** Calls `onClose` once, inside the process. */
   #finish(): void {
     if (this.#state === 'closed') return;
     this.#state = 'closed';

@@ -20,7 +20,7 @@ export class SocketBuffer<Item> {
 
   arrive(parcel: Parcel<Item>): void {
     this.#waiting.push(parcel);
-    // One wake-up is enough for a process that stands still: its inbox is bounded.
+    // Queue only one wake-up, because a frozen process's inbox is bounded.
     if (this.#isRung && this.#reader.isFrozen) return;
     this.#isRung = true;
     this.#reader.deliver(this.#drain);

@@ -3,7 +3,7 @@ import type { SubscriptionType } from './operation.js';
 interface Watching {
   readonly kind: SubscriptionType;
   readonly callback: () => void;
-  /** Undefined: it goes on until all are ended. */
+  /** Undefined if the subscription stays open until the end of the run. */
   cancelTimer: (() => void) | undefined;
 }
 
@@ -15,7 +15,7 @@ export class WatchingTime {
   #isKeepingAll = false;
   #isEnded = false;
 
-  /** `isKept`: while any of a kind are open, one of them goes on until all are ended. */
+  /** With `isKept`, one subscription of each kind stays open until the end of the run. */
   constructor(
     after: (delayMs: number, callback: () => void) => () => void,
     { isKept }: { readonly isKept: boolean },
@@ -37,7 +37,7 @@ export class WatchingTime {
     return () => this.#forget(one);
   }
 
-  /** From now on each goes on until all are ended. */
+  /** Keeps all subscriptions open until the end of the run. */
   keepAll(): void {
     this.#isKeepingAll = true;
     for (const one of this.#open) {

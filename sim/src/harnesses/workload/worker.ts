@@ -6,7 +6,7 @@ import type { SubscriptionType } from './operation.js';
 /** A leadership that a client has won, as its worker handles it. */
 export interface Holding {
   readonly leadership: Leadership;
-  /** The outside resource has refused its token: even the careless stop. */
+  /** Whether the external resource has refused the token, which stops even a careless worker. */
   readonly isFenced: boolean;
   /**
    * Sends a write to the outside resource, which arrives later. `asked`: the worker asked
@@ -21,22 +21,22 @@ export interface Worker {
   readonly client: Client;
   readonly diary: CallLog;
   readonly dice: RandomStream;
-  /** The highest revision that this life has seen. */
+  /** The highest revision that this process has seen. */
   revisionSeen: number;
   /** The client's own clock. */
   nowMs(): number;
-  /** The storm is over: what waits or works on purpose comes to its end. */
+  /** Whether the fault phase is over, so that operations should finish. */
   readonly isWindingDown: boolean;
-  /** Until the time has passed or winding down begins. Never resolves in a life that ended. */
+  /** Waits for the delay or the end of the fault phase. Never resolves in a killed process. */
   rest(ms: number): Promise<void>;
-  /** Calls back as `rest` resolves; returns a cancel. */
+  /** The callback form of `rest`. Returns a function that cancels it. */
   afterRest(ms: number, callback: () => void): () => void;
   /**
-   * Calls back when a subscription has gone on for long enough; returns a cancel. One of each kind
-   * goes on in liveness mode, and all that are open then, until nothing more can come.
+   * Calls back when a subscription should end, and returns a function that cancels this. One of
+   * each kind, and all that are open in the liveness phase, last until the end of the run.
    */
   afterWatching(kind: SubscriptionType, ms: number, callback: () => void): () => void;
-  /** Tells that leadership was won, or one of so many permits, and in time that it is over. */
+  /** Records a won leadership or permit, and later its end. */
   hold(leadership: Leadership, permits?: number): Holding;
   /** Leaderships held as far as this client knows, oldest first. */
   readonly holdings: readonly Holding[];

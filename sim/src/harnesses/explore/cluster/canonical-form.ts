@@ -10,7 +10,7 @@ import type { NodeSpace } from './node-space.js';
  */
 export class CanonicalForm {
   readonly #space: NodeSpace;
-  /** By renaming: which position each new position takes its node from. */
+  /** For each renaming, the old position of each new position. */
   readonly #sources: readonly (readonly number[])[];
   readonly #shapes: number[] = [];
   #least: number[] = [];
@@ -42,7 +42,7 @@ export class CanonicalForm {
     if (this.#sources.length === 1) return true;
     const sources = this.#sources[renaming] as readonly number[];
     let previous = -1;
-    // Others than founders keep their positions.
+    // Nodes that are not initial members keep their positions.
     for (const source of sources.slice(0, this.#space.founderCount)) {
       const shape = this.#shapes[source] as number;
       if (shape < previous) return false;
@@ -80,7 +80,7 @@ export class CanonicalForm {
     words.push(state.broken === undefined ? 0 : 1);
   }
 
-  /** A set: of each message two hashes, summed up, and the count. */
+  /** Encodes the messages in any order, as their count and two sums of hashes. */
   #writeSent({ sent }: ClusterState, renaming: number, words: number[]): void {
     let first = 0;
     let second = 0;

@@ -12,7 +12,7 @@ import {
 } from './facts.js';
 import type { Acknowledged, Vote } from './node-space.js';
 
-/** History as one input leaves it, and the first rule between nodes that it broke. */
+/** The history after one input, and the first cluster invariant that it violated. */
 export interface Judged {
   readonly leaders: readonly number[];
   readonly committed: readonly CommittedEntry[];
@@ -28,7 +28,7 @@ export interface ClusterTurn {
   readonly votes: readonly Vote[];
 }
 
-/** Where the facts of a node are found by the number of its state. */
+/** Looks up a node's facts by its state id. */
 export interface FactsSource {
   readonly ids: readonly NodeId[];
   node(number: number): { readonly position: number; readonly facts: NodeFacts };
@@ -63,7 +63,7 @@ export class ClusterRules {
     return { leaders: leaders ?? state.leaders, committed, votes: cast.votes, broken };
   }
 
-  /** S7: what is acknowledged to a leader is durable, and what it has there. */
+  /** S7: acknowledged entries are durable and match the leader's. */
   brokenByAcknowledged(
     nodes: readonly number[],
     position: number,
@@ -73,7 +73,7 @@ export class ClusterRules {
     const { diskLog } = this.#factsOf(nodes, position);
     for (const { term, leader, index } of acknowledged) {
       const { role, term: itsTerm, log } = this.#factsOf(nodes, leader);
-      // One that has gone on takes no acknowledgement of this term.
+      // A node that no longer leads this term ignores the acknowledgement.
       if (role !== 'leader' || itsTerm !== term || agreeUpTo(diskLog, log, index)) continue;
       const names = `${this.#ids[position]} acknowledged ${index} to ${this.#ids[leader]}`;
       return { invariant: 'S7', sentence: `${names}, and has something else on disk up to there` };
@@ -131,7 +131,7 @@ export class ClusterRules {
     return { invariant: 'S16', sentence };
   }
 
-  /** S2: one vote a term, counting all lives: from what was sent, not from any memory. */
+  /** S2: one vote per term across restarts, counted from sent messages. */
   #cast({ state, position, votes }: ClusterTurn): {
     readonly votes: readonly number[];
     readonly broken: Violation | undefined;
@@ -166,7 +166,7 @@ export class ClusterRules {
     return undefined;
   }
 
-  /** S14, S15: what is committed is the same for ever, and a quorum of disks holds it. */
+  /** S14, S15: committed entries never change and are on a quorum of disks. */
   #brokenByCommit(turn: ClusterTurn, after: NodeFacts): Violation | undefined {
     const { state, nodes, position } = turn;
     const id = this.#ids[position] as NodeId;
@@ -195,7 +195,7 @@ export class ClusterRules {
     return this.#ids.filter((_, at) => ((set >> at) & 1) === 1).join(', ');
   }
 
-  /** S18: what a leader holds for matched is on the peer's disk. */
+  /** S18: entries up to a peer's match index are on that peer's disk. */
   #brokenByMatch(
     { nodes, position }: ClusterTurn,
     before: NodeFacts,

@@ -11,7 +11,7 @@ import { type KnownNode, NodeSpace, type Turn } from './node-space.js';
 
 import { winningSets } from './winning-sets.js';
 
-/** After these no write is under way but the one that they began. */
+/** After these inputs, any write in flight is a new one. */
 const ENDS_WRITES: ReadonlySet<Input['type']> = new Set(['land', 'crash', 'elect']);
 
 /** What an input uses up of the bounds. */
@@ -99,8 +99,8 @@ export class ClusterScope implements Scope<ClusterState> {
   }
 
   /**
-   * Where elections are one step, to the newest leader only: an older one might as well have been
-   * asked before the election, as what it appends by itself does not depend on others.
+   * If elections take one step, only the newest leader gets proposals. A proposal to an older
+   * leader is equivalent to one made before the election.
    */
   #mayPropose({ leaders }: ClusterState, { facts }: KnownNode): boolean {
     return this.#bounds.votes === 'messages' || facts.term + 1 === leaders.length;
@@ -193,7 +193,7 @@ export class ClusterScope implements Scope<ClusterState> {
     }
   }
 
-  /** The candidate asks these voters, and all wait for their disks. Undefined: one refuses. */
+  /** Runs an election with these voters in one step. Returns undefined if one refuses. */
   #elected(
     state: ClusterState,
     position: number,
@@ -253,7 +253,7 @@ export class ClusterScope implements Scope<ClusterState> {
     this.#visitWrite(state, { ...next, ...spent }, { position, input }, visit);
   }
 
-  /** A write that was begun lands at once, or takes long while the bounds allow. */
+  /** A write completes immediately or, if the bounds allow, in a later step. */
   #visitWrite(
     state: ClusterState,
     next: ClusterState,
@@ -328,7 +328,7 @@ export class ClusterScope implements Scope<ClusterState> {
     }
     const links = newlySent.map((message) => this.space.linkOf(message));
     const kept = sent.filter((message) => !links.includes(this.space.linkOf(message)));
-    // Of several in one turn the last one is the latest.
+    // If one step sends several, keep the last.
     const latest = newlySent.filter((_, at) => links.lastIndexOf(links[at] as number) === at);
     return [...kept, ...latest].filter((message) => !this.#isStale(message, nodes));
   }

@@ -6,9 +6,9 @@ export interface ClusterState {
   readonly nodes: readonly number[];
   /** Messages that may still arrive, in the order of sending. */
   readonly sent: readonly number[];
-  /** At `term · nodes + position`: 1 + the position of whom that node ever voted for, or 0. */
+  /** At `term · nodes + position`: the position of the node voted for plus 1, or 0. */
   readonly votes: readonly number[];
-  /** By term: 1 + the position of who ever led it, or 0. */
+  /** By term: the leader's position plus 1, or 0. */
   readonly leaders: readonly number[];
   /** What any node ever reported committed, from index 1 on. */
   readonly committed: readonly CommittedEntry[];

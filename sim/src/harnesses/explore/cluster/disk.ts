@@ -22,7 +22,7 @@ export const EMPTY_DISK: DurableDisk = {
   entries: [],
 };
 
-/** The disk once all of the write has landed: it lands whole or not at all. */
+/** The disk after an atomic write. */
 export function landed(disk: DurableDisk, write: LogWrite): DurableDisk {
   const { hardState, truncateFrom, entries } = write;
   const start = write.start ?? disk.start;
@@ -42,7 +42,7 @@ export function lastIndexOf({ start, entries }: DurableDisk): number {
   return (start?.base.index ?? 0) + entries.length;
 }
 
-/** What a restart finds: what is there, but for the faults that are planted. */
+/** The state that a restart loads, after any planted driver fault. */
 export function found(disk: DurableDisk, fault: PlantedDriverFault | undefined): DurableDisk {
   if (fault === 'vote-forgotten') {
     return { ...disk, hardState: { ...disk.hardState, votedFor: undefined } };

@@ -11,11 +11,11 @@ const CODES_A_TERM = 1 << 16;
 const NO_OP = 0;
 /** The entry that a snapshot ends with: its term is all that is known of it. */
 const ANYTHING = CODES_A_TERM - 1;
-/** Configurations are coded by who votes, old half and new half, a bit a position. */
+/** A configuration is encoded as bit sets of its old and new voters. */
 const CONFIGURATION = 1 << 15;
 const POSITIONS = 7;
 
-/** An entry before the end of a snapshot: it was committed, whatever it was. */
+/** A compacted entry. It is committed, but its content is unknown. */
 export const GONE: EntryCode = -1;
 
 /** Positions as bits. */
@@ -42,13 +42,12 @@ function contentOf({ kind, payload }: Entry, ids: readonly NodeId[]): number {
 /** By payload, which is never changed. */
 const CONFIGURATIONS = new WeakMap<Uint8Array, number>();
 
-/** Whether it says who the members are. */
 export function isConfiguration(code: EntryCode): boolean {
   const content = code % CODES_A_TERM;
   return content >= CONFIGURATION && content !== ANYTHING;
 }
 
-/** What it looks like to the node at a position, whatever positions the others have. */
+/** An entry's code as seen from one node, independent of the other nodes' positions. */
 export function shapeOf(code: EntryCode, position: number): number {
   if (!isConfiguration(code)) return code;
   const content = (code % CODES_A_TERM) - CONFIGURATION;
@@ -91,12 +90,12 @@ export interface NodeFacts {
   readonly commitIndex: number;
   readonly appliedIndex: number;
   readonly log: readonly EntryCode[];
-  /** By the configuration in force. */
+  /** The voters of the active configuration. */
   readonly voters: VoterSets;
   readonly diskTerm: number;
   readonly diskVote: string | undefined;
   readonly diskLog: readonly EntryCode[];
-  /** As leader, by position; undefined for itself, for who is no member, and in other roles. */
+  /** A leader's match index by position. Undefined for itself, non-members and other roles. */
   readonly matches: readonly (number | undefined)[];
 }
 

@@ -61,13 +61,13 @@ export function describeInput(input: Input, id: NodeId): string {
   }
 }
 
-/** An input that goes into the core; what the disk does is the driver's. */
+/** An input to the Raft node. The driver handles disk events. */
 export type CoreInput = Exclude<Input, { readonly type: 'land' | 'crash' | 'elect' | 'install' }>;
 
-/** Everything that one node has to do with. */
+/** Any input to one node. */
 export type NodeInput = Exclude<Input, { readonly type: 'elect' }>;
 
-/** Everything but messages, as far as it happens to one node only. */
+/** An input to one node other than a message. */
 export type LocalInput = Exclude<Input, { readonly type: 'message' | 'elect' }>;
 
 export function giveTo(core: Raft, input: CoreInput, bounds: ClusterBounds): void {
@@ -83,7 +83,7 @@ export function giveTo(core: Raft, input: CoreInput, bounds: ClusterBounds): voi
       core.tick(core.nextDeadlineMs() ?? nowMs);
       return;
     case 'silence':
-      // A follower has no heartbeat to send: it only hears how late it is.
+      // On a follower, this only advances the time.
       core.heartbeatDue(nowMs + core.state.options.electionTimeoutMs);
       return;
     case 'leader-down':
@@ -109,9 +109,8 @@ export function giveTo(core: Raft, input: CoreInput, bounds: ClusterBounds): voi
 }
 
 /**
- * Where contact is free, a vote is asked for when the leader was silent for long enough: had it
- * been heard, the request would be as good as lost. A leader is silent to itself once no quorum
- * answers it, which it finds out at that moment at the latest.
+ * With `free` contact, first lets an election timeout pass before a vote request, because an
+ * ignored request is equivalent to a lost one. A leader then fails its quorum check.
  */
 function deliver(core: Raft, message: Message, { contact }: ClusterBounds): void {
   const { nowMs, hardState } = core.state;
@@ -121,7 +120,7 @@ function deliver(core: Raft, message: Message, { contact }: ClusterBounds): void
   core.step(message, atMs);
 }
 
-/** Pre-votes are an optimisation: without contact there may always be a quorum to grant them. */
+/** Grants the pre-votes immediately, which is always possible without leader contact. */
 function campaign(core: Raft): void {
   const { nowMs, options, membership } = core.state;
   const atMs = nowMs + options.electionTimeoutMs;

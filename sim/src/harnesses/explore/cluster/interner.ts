@@ -9,7 +9,7 @@ export class Interner<Thing> {
   readonly #textOf: (thing: Thing, renaming: Renaming) => string;
   readonly #numbers = new Map<string, number>();
   readonly #things: (Thing | undefined)[] = [];
-  /** By renaming, then by number; −1: not asked for yet. */
+  /** By renaming, then by id. −1 if not computed yet. */
   readonly #renamed: Int32Array[];
 
   constructor(

@@ -19,7 +19,7 @@ export interface Turned {
   readonly before: NodeFacts;
   readonly after: NodeFacts;
   readonly carried: Carried;
-  /** Whether contact is lost in a step of its own, so that it can be said who is heard. */
+  /** Whether leader contact is modeled. */
   readonly isContactKept: boolean;
   /** All nodes, by position. */
   readonly ids: readonly NodeId[];
@@ -86,13 +86,13 @@ function undurable({ message, disk }: SentMessage): string | undefined {
   return `${message.from} voted for ${vote} in term ${message.term}, durable is ${durable}`;
 }
 
-/** Whom a message is a vote for. */
+/** The candidate that a message votes for, if any. */
 export function voteIn(message: Message): NodeId | undefined {
   if (message.type === 'vote-request') return message.from;
   return message.type === 'vote-response' && message.granted ? message.to : undefined;
 }
 
-/** S7: what is acknowledged is durable; whether it is the leader's, rules between nodes say. */
+/** S7: acknowledged entries are durable. cluster-rules.ts compares them with the leader's. */
 const acknowledgedDurable: Rule = ({ carried }) => {
   for (const { message, disk } of carried.sent) {
     const last = lastIndexOf(disk);
@@ -114,7 +114,7 @@ const termMonotonic: Rule = (turned) => {
   return { invariant: 'S1', sentence };
 };
 
-/** S4: in one life the commit index never falls. */
+/** S4: the commit index never decreases in a running node. */
 const commitMonotonic: Rule = (turned) => {
   const { id, before, after } = turned;
   if (after.commitIndex > after.log.length) {
@@ -164,7 +164,7 @@ const removalJustified: Rule = ({ id, input, before, after, ids }) => {
   return { invariant: 'S9', sentence };
 };
 
-/** S9: a snapshot takes nothing away that agrees with it (R-028, R-034). */
+/** S9: installing a snapshot removes no matching entries (R-028, R-034). */
 const installJustified: Rule = ({ id, input, before, after, carried }) => {
   const end = carried.node.core.state.start?.snapshot;
   if (input.type !== 'install' || end === undefined) return undefined;
@@ -173,7 +173,7 @@ const installJustified: Rule = ({ id, input, before, after, carried }) => {
   return { invariant: 'S9', sentence: `${id} lost entries to a snapshot that agrees with them` };
 };
 
-/** S20: in force is the last configuration in the log, or that of the snapshot. */
+/** S20: the active configuration is the last one in the log, or else the snapshot's. */
 const membersOfLog: Rule = ({ id, carried }) => {
   const { membership, log, start } = carried.node.core.state;
   const last = log.entries.findLast(({ kind }) => kind === 'configuration');
@@ -184,7 +184,7 @@ const membersOfLog: Rule = ({ id, carried }) => {
 };
 
 /**
- * S20: a leader brings one change at a time, and none before it has committed an entry of its own
+ * S20: a leader proposes one change at a time, and none before it has committed an entry of its own
  * term (§4.1).
  */
 const changeInTurn: Rule = ({ id, before, after }) => {
@@ -198,7 +198,7 @@ const changeInTurn: Rule = ({ id, before, after }) => {
   return { invariant: 'S20', sentence: `${id} changes its members out of turn: ${facts}` };
 };
 
-/** S18: within one leadership what is known of a peer only grows. */
+/** S18: a peer's match index never decreases within a term. */
 const matchGrows: Rule = ({ id, before, after }) => {
   if (before.role !== 'leader' || after.role !== 'leader') return undefined;
   if (before.term !== after.term) return undefined;
@@ -218,7 +218,7 @@ const startsClean: Rule = ({ id, before, after }) => {
   return { invariant: 'S19', sentence: `${id} became leader with a match above 0` };
 };
 
-/** S5: entries are applied in order, each once a life, none before it is committed. */
+/** S5: each process applies only committed entries, once and in order. */
 const appliedInOrder: Rule = ({ id, before, after, carried, input }) => {
   let previous = carried.restoredIndex ?? (input.type === 'crash' ? 0 : before.appliedIndex);
   for (const { index } of carried.applied) {
@@ -245,8 +245,8 @@ const preVoteHarmless: Rule = ({ id, input, before, after }) => {
 };
 
 /**
- * B2: who hears a leader grants nobody else a vote or a pre-vote (§4.2.3, §9.6). So one node that
- * hears nothing does not raise the term of a quorum that hears its leader.
+ * B2: a node with leader contact grants no other node a vote or pre-vote (§4.2.3, §9.6), so an
+ * isolated node cannot raise the term of a healthy quorum.
  */
 const withheldWhileHeard: Rule = ({ id, input, before, carried, isContactKept }) => {
   if (!isContactKept || input.type !== 'message' || before.hears === undefined) return undefined;
@@ -263,7 +263,7 @@ function isGrant(message: Message): boolean {
   return message.type === 'pre-vote-response' && message.granted;
 }
 
-/** The consequences first: the most telling one should break first. */
+/** Ordered so that the most informative rule fails first. */
 const NODE_RULES: readonly Rule[] = [
   voteKept,
   voteUpToDate,

@@ -11,13 +11,13 @@ import { brokenByNode, voteIn } from './node-rules.js';
 import { allRenamings, identityOf, type Renaming } from './renaming.js';
 import { keyOf } from './state-key.js';
 
-/** What an input does to a node, by numbers; the same each time it is met again. */
+/** The cached result of one input to one node state. */
 export interface Turn {
   /** Number of the node state afterwards; the one before, if the code threw. */
   readonly next: number;
-  /** Numbers of the messages that left, */
+  /** The ids of the sent messages. */
   readonly sent: readonly number[];
-  /** and of those that the network carries on. */
+  /** The ids of those that the network may deliver. */
   readonly carried: readonly number[];
   /** The votes among all that was sent. */
   readonly votes: readonly Vote[];
@@ -25,7 +25,7 @@ export interface Turn {
   readonly acknowledged: readonly Acknowledged[];
   /** A rule of one node that did not hold, or an assertion of the code. */
   readonly broken: Violation | undefined;
-  /** Something happened that rules between nodes look at, beside what was acknowledged. */
+  /** Whether the cluster invariants need checking, apart from acknowledgements. */
   readonly isNews: boolean;
 }
 
@@ -44,7 +44,7 @@ export interface Acknowledged {
   readonly index: number;
 }
 
-/** A node state that was reached, and all that was found out about it. */
+/** A visited node state and its cached results. */
 export interface KnownNode extends ExploredNode {
   readonly facts: NodeFacts;
   /** Equal for nodes that differ by a renaming only, and rarely for others. */
@@ -52,7 +52,7 @@ export interface KnownNode extends ExploredNode {
   readonly turns: Map<number, Turn>;
 }
 
-/** Where turns of a node that are no message's are remembered. */
+/** The cache slots for inputs other than messages. */
 const LOCAL_TURNS: Record<LocalInput['type'], number> = {
   land: -1,
   crash: -2,
@@ -67,13 +67,13 @@ const LOCAL_TURNS: Record<LocalInput['type'], number> = {
   change: -100,
 };
 
-/** What a turn led to that ended in an error. */
+/** The result of a step that threw. */
 const NOTHING = { sent: [], carried: [], votes: [], acknowledged: [], isNews: false } as const;
 
 const NODES_MAX = 16;
 const LINKS_A_TERM = NODES_MAX * NODES_MAX;
 
-/** Messages of one kind say the same again, later. */
+/** A later message supersedes an earlier one of the same kind. */
 const KIND_OF: Record<Message['type'], number> = {
   'pre-vote-request': 0,
   'pre-vote-response': 1,
@@ -282,7 +282,7 @@ export class NodeSpace {
     const { core, disk, pending, wanted } = node;
     const oldMs = this.#bounds.contact === 'kept' ? core.state.options.electionTimeoutMs : 0;
     const context = { names, nowMs: core.state.nowMs, oldMs };
-    // Apart, as it does not matter whether the core and its disk share an object.
+    // Encoded separately, so that object sharing between the node and its disk is ignored.
     const known = keyOf(core.state, context) + keyOf(disk, context) + keyOf(pending, context);
     return known + keyOf(wanted, context);
   }
@@ -309,7 +309,7 @@ function isNews(before: NodeFacts, after: NodeFacts, carried: Carried): boolean 
   return after.matches.some((match, position) => match !== before.matches[position]);
 }
 
-/** An assertion is a find; anything else that is thrown is a fault, which is one as well. */
+/** Converts a failed assertion or any other exception to a violation. */
 function thrownBy(node: ExploredNode, ids: readonly NodeId[], thrown: unknown): Violation {
   const sentence = thrown instanceof Error ? thrown.message : String(thrown);
   const invariant = thrown instanceof InvariantViolation ? 'assertion' : 'crash';

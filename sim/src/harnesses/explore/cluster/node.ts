@@ -18,7 +18,7 @@ export interface ExploredNode {
   readonly core: Raft;
   readonly disk: DurableDisk;
   readonly pending: PendingWrite | undefined;
-  /** What it was last told to fetch: it may arrive from now on, also late and more than once. */
+  /** The last snapshot requested. It may arrive at any later time, and more than once. */
   readonly wanted: Snapshot | undefined;
 }
 
@@ -37,7 +37,7 @@ export interface SentMessage {
   readonly disk: DurableDisk;
 }
 
-/** Readies in a row without an input between: more is a core that never comes to rest. */
+/** More consecutive `Ready` values than this indicate an endless loop. */
 const READIES_MAX = 100;
 
 /** All nodes begin at this time on their own clocks. */
@@ -58,7 +58,7 @@ export class Driver {
     this.#founding = configurationOf(ids.slice(0, bounds.founderCount));
   }
 
-  /** Starts a life from what is durable. */
+  /** Starts the node from its durable state. */
   boot(position: number, disk: DurableDisk): Carried {
     const loaded = { ...disk, configuration: this.#founding };
     const core = new Raft(this.#optionsOf(position), loaded, START_MS);
@@ -72,7 +72,7 @@ export class Driver {
     return this.#carryOut({ ...node, core }, []);
   }
 
-  /** The write under way is durable: what waited for it leaves, and the core is told. */
+  /** Completes the write in flight, sends the messages that waited for it and notifies Raft. */
   land(node: ExploredNode, { write, held }: PendingWrite): Carried {
     const disk = landed(node.disk, write);
     const core = node.core.fork();
@@ -81,7 +81,7 @@ export class Driver {
     return this.#carryOut({ ...node, core, disk, pending: undefined }, sent);
   }
 
-  /** Memory is gone, and with it the write under way, unless it had landed unheard of. */
+  /** Discards memory, and the write in flight unless it had already reached the disk. */
   crash(node: ExploredNode, write: LogWrite | undefined): Carried {
     const disk = write === undefined ? node.disk : landed(node.disk, write);
     return this.boot(node.position, found(disk, this.#bounds.fault));

@@ -1,4 +1,4 @@
-/** How a value is written while nodes are renamed and time is forgotten. */
+/** Options for encoding a state with renamed nodes and relative times. */
 export interface KeyContext {
   /** What a node id is written as. */
   readonly names: ReadonlyMap<string, string>;
@@ -26,7 +26,7 @@ export const LEFT_OUT: ReadonlySet<string> = new Set([
   'clusterTimeMs',
 ]);
 
-/** Whether they run at all matters, not until when. */
+/** Timers for which only their presence is encoded, not their deadline. */
 export const TIMERS: ReadonlySet<string> = new Set(['electionDeadlineMs', 'heartbeatDeadlineMs']);
 
 /** Lists that are sets: their order is that of arrival, and nothing reads it. */
@@ -107,7 +107,7 @@ class KeyWriter {
     return `[${texts.join(',')}]`;
   }
 
-  /** Without names: the fields of each kind of object come in one order, its type among them. */
+  /** Omits field names, because each kind of object has a fixed field order and a type. */
   #writeFields(value: object): string {
     let text = '{';
     const fields = value as Readonly<Record<string, unknown>>;
@@ -120,7 +120,7 @@ class KeyWriter {
     return `${text}}`;
   }
 
-  /** Who the members are is a set too, though its bytes have an order. */
+  /** Encodes members as a set, regardless of their order. */
   #writeNames(payload: unknown): string {
     const text = String.fromCharCode(...(payload as Uint8Array));
     const rows = text.replace(/"(n\d+)"/g, (_, id: string) => this.write(id, '')).split('],[');
@@ -136,7 +136,7 @@ class KeyWriter {
   }
 }
 
-/** Positions of a window that are spent are still there until it is next copied. */
+/** Drops the acknowledged slots that an in-flight window keeps until it is compacted. */
 function withoutSpent(inflight: object): object {
   const { lastIndexes, sizes, head } = inflight as Window;
   return { ...inflight, lastIndexes: lastIndexes.slice(head), sizes: sizes.slice(head), head: 0 };

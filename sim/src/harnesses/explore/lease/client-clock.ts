@@ -2,13 +2,13 @@ import type { ClientPorts, Clock } from '@raftd/client';
 import { type CorePorts, type Instant, Timekeeper } from '@raftd/client/internal';
 import { clientStepMs, type LeaseConfig } from './lease-config.js';
 
-/** A moment of one client: how far time is, and how much of it went by while it was suspended. */
+/** The current time, and how much of it the client spent suspended. */
 export interface Moment {
   readonly step: number;
   readonly slept: number;
 }
 
-/** Nothing here waits: whoever acts reads the clocks. */
+/** Timers never fire, because every action reads the clocks. */
 const IDLE_PORTS: Omit<ClientPorts, 'clock'> = {
   timers: { after: () => () => undefined, defer: () => undefined },
   random: () => 0.5,

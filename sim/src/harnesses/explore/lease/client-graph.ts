@@ -19,7 +19,7 @@ import { campaignOf, leaseOf, type Request } from './lease-commands.js';
 import { type LeaseConfig, STEP_MS } from './lease-config.js';
 import type { Reply } from './machine-node.js';
 
-/** Two readings of one clock, computed by two ways. */
+/** The tolerance for floating-point error between two clock readings. */
 const SAME_MS = 1e-6;
 
 /**
@@ -49,7 +49,7 @@ export class ClientGraph {
     return this.#intern(NEW_CLIENT);
   }
 
-  /** One step of time: whoever is awake sees what it has lost. */
+  /** Advances time by one step. A running client notices an expired lease. */
   timePassed(client: ClientNode, step: number): ClientNode {
     if (client.asleep) return this.#intern({ ...client, slept: client.slept + 1 });
     return this.#move(client, 0, step, () => this.#looked(client, { step, slept: client.slept }));
@@ -79,7 +79,7 @@ export class ClientGraph {
     });
   }
 
-  /** Checked now; when and where it arrives is not known. */
+  /** Checks the lease and sends a write, which may arrive at any later time. */
   write(client: ClientNode): ClientNode {
     if (client.standing.type !== 'granted') return client;
     return this.#intern({ ...client, write: { type: 'under-way', token: client.standing.token } });
@@ -89,12 +89,12 @@ export class ClientGraph {
     return this.#intern({ ...client, write: { type: 'arrived' } });
   }
 
-  /** First it stops to believe, then it tells the cluster. */
+  /** Gives up the grant locally, then sends the resignation. */
   resign(client: ClientNode): ClientNode {
     return this.#intern({ ...lost(client), withdrawal: UNHEEDED });
   }
 
-  /** A push under way to one that waits for it. */
+  /** Sends a grant notification to a waiting client. */
   grantPushed(client: ClientNode, token: number): ClientNode {
     const waits = client.standing.type === 'waiting' && client.campaign !== undefined;
     return waits ? this.#intern({ ...client, pushed: token }) : client;
@@ -156,7 +156,7 @@ export class ClientGraph {
     }
   }
 
-  /** As the client's candidacy and grant listen to their lease. */
+  /** Handles a renewal as the real `Candidacy` and `Grant` do. */
   #renewed(facts: ClientFacts, renewal: RenewalResult, sentAt: Instant, now: Moment): ClientFacts {
     const lease = this.#lease(facts, now);
     let heard: { readonly grants: readonly LiveGrant[]; readonly attempt: number } | undefined;
@@ -183,7 +183,7 @@ export class ClientGraph {
     return this.#lease(client, now).check() ? client : lost(client);
   }
 
-  /** The real lease, brought to where this client's stands. */
+  /** Builds a real `HeldLease` in this client's state. */
   #lease({ held }: ClientFacts, now: Moment): HeldLease {
     if (held === undefined) throw new Error('only who holds a lease is asked');
     const lease = this.#held(now, this.#ttlMs, held.acknowledgedAt);

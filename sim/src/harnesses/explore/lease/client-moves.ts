@@ -77,7 +77,7 @@ function hear({ parts, state, client, node, graph }: Actor, go: Go): void {
   answer({ type: 'lease-grant' });
   answer({ type: 'campaign' });
   for (const at of node.renewals.keys()) answer({ type: 'renew', attempt: at + 1 });
-  // Who knows that it stands in line watches from there on.
+  // A client starts watching once it knows that it is queued.
   if (node.pushed !== 0 && node.campaign?.type === 'done') {
     const label = (): string => `${clientName(client)} hears of its grant`;
     go(label, graph.pushReceived(node, state.step));

@@ -3,10 +3,7 @@ import type { Moment } from './client-clock.js';
 import type { Request } from './lease-commands.js';
 import type { Reply } from './machine-node.js';
 
-/**
- * A request of a client and the way of its answer. It may reach the log at any time after it was
- * sent, and its answer the client at any time after that; never is one of those times.
- */
+/** A request and its reply. Each may arrive after any delay, or never. */
 export type Sent =
   | { readonly type: 'under-way'; readonly sentAt: Moment }
   | { readonly type: 'answered'; readonly sentAt: Moment; readonly reply: Reply }
@@ -18,7 +15,7 @@ export type Sent =
 export const DONE: Sent = { type: 'done' };
 export const UNHEEDED: Sent = { type: 'unheeded' };
 
-/** The lease as the client believes it: what the real `HeldLease` is built again from. */
+/** The client's view of its lease, from which a real `HeldLease` is rebuilt. */
 export interface Held {
   readonly acknowledgedAt: Instant;
   readonly attempt: number;
@@ -37,7 +34,7 @@ export type Write =
   | { readonly type: 'under-way'; readonly token: number }
   | { readonly type: 'arrived' };
 
-/** One client with its share of the network. */
+/** One client and its messages in flight. */
 export interface ClientFacts {
   readonly asleep: boolean;
   /** Steps it was suspended for so far. */
@@ -72,7 +69,7 @@ export const NEW_CLIENT: ClientFacts = {
   write: { type: 'none' },
 };
 
-/** Acts on its belief now; one that is suspended does nothing. */
+/** Whether the client is running and considers itself the holder. */
 export function believes(client: ClientFacts): boolean {
   return client.standing.type === 'granted' && !client.asleep;
 }
@@ -82,7 +79,7 @@ export function won(client: ClientFacts, token: number, knownAtAttempt: number):
   return { ...client, pushed: 0, standing: { type: 'granted', token, knownAtAttempt } };
 }
 
-/** For ever; what is under way stays under way. */
+/** Ends the grant permanently. Messages in flight may still arrive. */
 export function lost(client: ClientFacts): ClientFacts {
   return {
     ...client,

@@ -25,8 +25,8 @@ function time(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): v
 }
 
 /**
- * A leader that is cut off may decide once more, by its own clock and what it had applied: its
- * command is at large from then on, though the clock may not have come to it yet.
+ * A partitioned leader may make one more decision from its own clock and state. That command may be
+ * logged at any later time, even before cluster time has reached it.
  */
 function leadership(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   const { leader, machine, step, leaderChanges } = state;
@@ -53,8 +53,8 @@ function leadership(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseStat
 }
 
 /**
- * A leader decides on what it has applied; the command reaches the log any time later, after
- * whatever, even under the next leader: more than a leader here can do.
+ * A leader decides from its applied state. The command may be logged at any later time, even under
+ * the next leader, which is more permissive than the real server.
  */
 function decisions(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   if (state.decided !== undefined) {

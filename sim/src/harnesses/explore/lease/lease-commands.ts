@@ -95,7 +95,7 @@ function writeOf(client: number, token: number, target: WriteTarget): LoggedComm
   return stamped(sessionOf(client), 4, command);
 }
 
-/** Somebody who is not its owner ends what a client has. */
+/** A command by which another session ends a client's lease or grant. */
 function foreignEndOf(client: number, what: 'lease' | 'campaign'): LoggedCommand {
   const lease = leaseOf(client);
   const campaignId = campaignOf(client);
@@ -152,7 +152,7 @@ export class LeaseCommands {
   }
 }
 
-/** Commands by number: equal ones have one payload. The wire format is another package's affair. */
+/** Encodes commands as ids instead of using the wire format. Equal commands share a payload. */
 export class CommandTable implements CommandCodec {
   readonly #commands: LoggedCommand[] = [];
   readonly #payloads = new Map<string, Uint8Array>();

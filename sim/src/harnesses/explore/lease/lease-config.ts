@@ -8,7 +8,7 @@ export type LeaseMachine = Pick<
 
 /** A mistake outside the state machine and the client, to see that the search would find it. */
 export type LeaseMistake =
-  /** The answer's arrival is taken for its request's send. */
+  /** The client counts its lease from the reply's arrival instead of the request's send time. */
   | 'deadline-from-receipt'
   /** The outside resource takes every write. */
   | 'resource-unguarded'
@@ -24,11 +24,11 @@ export interface LeaseConfig {
   readonly ttlSteps: number;
   /** The last step of time. */
   readonly horizon: number;
-  /** Of each client: leases after this step are not asked for. */
+  /** Clients request no leases after this step. */
   readonly asksUntil: number;
   /** Clients that renew, from the first one on. */
   readonly renewers: number;
-  /** Of each of these. */
+  /** Renewals per renewing client. */
   readonly renewalsMax: number;
   /** Clients that write, from the first one on: one write each, to any target. */
   readonly writers: number;
@@ -39,7 +39,7 @@ export interface LeaseConfig {
   /** Suspensions of the first client, of any length; clients are alike. */
   readonly pausesMax: number;
   readonly leaderChangesMax: number;
-  /** Revocations and withdrawals by a stranger. */
+  /** Revocations and withdrawals by another session. */
   readonly foreignEndsMax: number;
   /** `beyond`: a client's clock runs at half the rate; then L4 is not promised. */
   readonly clocks: 'within-bound' | 'beyond';
@@ -50,7 +50,7 @@ export interface LeaseConfig {
   readonly createMachine: ((codec: CommandCodec) => LeaseMachine) | undefined;
 }
 
-/** Nothing goes wrong but the network: what every variant starts from. */
+/** The base of every variant, with only network faults. */
 export const LEASE_CONFIG: LeaseConfig = {
   clients: 2,
   ttlSteps: 2,
@@ -71,25 +71,25 @@ export const LEASE_CONFIG: LeaseConfig = {
 };
 
 /**
- * In CI, one after the other: the golden count belongs to these. Each has a few troubles in full;
- * all of them at once is `LEASE_VARIANTS_LARGE`.
+ * The variants that CI runs and golden.ts counts. Each combines a few faults.
+ * `LEASE_VARIANTS_LARGE` combines all of them.
  */
 export const LEASE_VARIANTS: readonly Partial<LeaseConfig>[] = [
-  // Another leader, and commands of the old one at large.
+  // A leader change, with delayed commands from the old leader.
   { leaderChangesMax: 1, horizon: 5 },
   // A holder that is suspended, and its write that comes too late.
   { pausesMax: 1, writers: 1 },
-  // A stranger ends what the holder has; it renews meanwhile, writes, and resigns.
+  // Another session ends the grant while the holder renews, writes and resigns.
   { foreignEndsMax: 1, asksUntil: 1, resigners: 1, horizon: 3 },
   { foreignEndsMax: 1, asksUntil: 1, writers: 1, horizon: 3 },
   // Duplicates, and renewals that overtake one another.
   { duplicatesMax: 1, renewalsMax: 2, asksUntil: 1 },
-  // Outside what L4 promises: tokens and guards hold all the same.
+  // L4 does not apply here, but tokens and guards must still hold.
   { clocks: 'beyond', writers: 2, renewers: 0 },
   { pauseShowsOn: 'neither', pausesMax: 1, writers: 2, renewers: 0 },
 ];
 
-/** For a night. */
+/** These take hours. */
 export const LEASE_VARIANTS_LARGE: readonly Partial<LeaseConfig>[] = [
   { leaderChangesMax: 1, pausesMax: 1, writers: 1, horizon: 6 },
   { leaderChangesMax: 1, foreignEndsMax: 1, renewers: 2, resigners: 1, horizon: 5 },
@@ -100,10 +100,12 @@ export const LEASE_VARIANTS_LARGE: readonly Partial<LeaseConfig>[] = [
 /** One step of cluster time, ms: a TTL of one step is the shortest that is granted. */
 export const STEP_MS = 500;
 
-/** ρ as users are promised it, not as the code has it: a code that forgot it is to be caught. */
+/**
+ * The documented drift bound ρ. It is not imported, so that a wrong value in the code is detected.
+ */
 const PROMISED_RATE_BOUND = 0.01;
 
-/** Far outside of it: two steps look like one. */
+/** A clock rate far outside the bound, at which two steps look like one. */
 const BEYOND_RATE = 0.5;
 
 /**
@@ -121,7 +123,7 @@ export function marginMs(ttlMs: number): number {
   return Math.max(20, 0.02 * ttlMs);
 }
 
-/** Both are outside what L4 promises; L1 and L3 hold all the same. */
+/** Whether L4 applies. L1 and L3 always do. */
 export function promisesExclusion(config: LeaseConfig): boolean {
   return config.clocks === 'within-bound' && config.pauseShowsOn === 'wall-clock';
 }

@@ -89,7 +89,7 @@ class BoundedLeaseScope implements LeaseScope {
     return parts;
   }
 
-  /** L4: at no moment do two act on their belief. */
+  /** L4: two clients never act as the holder at the same time. */
   #overlap({ clients, step }: LeaseState, config: LeaseConfig): Violation | undefined {
     let first = -1;
     for (const [client, node] of clients.entries()) {
@@ -105,7 +105,7 @@ class BoundedLeaseScope implements LeaseScope {
   }
 }
 
-/** Clients are alike and so are moments: the first one asks at once. */
+/** By symmetry, the first client can request its lease at time 0. */
 function firstState({ machine, clients }: LeaseParts, variant: number): LeaseState {
   return {
     variant,
@@ -128,9 +128,8 @@ function firstState({ machine, clients }: LeaseParts, variant: number): LeaseSta
 }
 
 /**
- * The client's margin in this world's numbers: by the slowest clock that the bound allows, the hold
- * ends the whole margin before the fastest leader can end the lease. The margin is for granularity:
- * drift must not use it up.
+ * Checks that on the slowest allowed clock, a client stops a full margin before the fastest leader
+ * can expire its lease. The margin is for timer granularity, so drift must not use it.
  */
 function unsafeMargin(config: LeaseConfig): Violation | undefined {
   const ttlMs = config.ttlSteps * STEP_MS;

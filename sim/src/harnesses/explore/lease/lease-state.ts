@@ -19,7 +19,7 @@ export interface Decided {
 }
 
 export interface LeaseState {
-  /** Which bounds it lives under. */
+  /** The variant whose bounds apply. */
   readonly variant: number;
   /** The first state of its variant. */
   readonly isInitial: boolean;
@@ -37,7 +37,7 @@ export interface LeaseState {
   readonly pauses: number;
   readonly leaderChanges: number;
   readonly foreignEnds: number;
-  /** Set by a step that no state shows. */
+  /** A violation in the step that led to this state. */
   readonly broken: Violation | undefined;
 }
 

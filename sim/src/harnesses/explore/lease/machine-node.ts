@@ -16,11 +16,11 @@ export interface LeasePast {
   readonly renewals: number;
 }
 
-/** What an observer of the log knows, and nothing but the log told him. */
+/** Facts derived from the log alone. */
 export interface LogPast {
-  /** Of the highest grant seen; 0: none yet. */
+  /** The highest token granted, or 0. */
   readonly lastToken: number;
-  /** Of the grant that is current by the events; 0: vacant. */
+  /** The current grant's token according to the events, or 0 if vacant. */
   readonly holder: number;
   /** Highest token that a guarded write came in with. */
   readonly writtenToken: number;

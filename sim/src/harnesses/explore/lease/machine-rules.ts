@@ -9,7 +9,7 @@ export interface Step {
   readonly past: LogPast;
   readonly before: MachineView;
   readonly after: MachineView;
-  /** Undefined: an entry that carries time only. */
+  /** Undefined if the entry only advances time. */
   readonly command: LoggedCommand | undefined;
   readonly result: CommandResult;
   readonly changes: Changes | undefined;
@@ -103,7 +103,7 @@ function acceptedToken(
   return guard === undefined ? undefined : Number(guard.token);
 }
 
-/** Renewals are never answered from memory. */
+/** Renewals are never answered from the reply cache. */
 function answeredAfter({ past, command }: Step): readonly string[] {
   if (command?.stamp === undefined || command.command.type === 'lease-renew') return past.answered;
   const { session, sequence } = command.stamp;
@@ -173,7 +173,7 @@ function endViolation(
   return endsAtMs <= afterMs ? undefined : early;
 }
 
-/** C5: the entry that makes room promotes, and nobody who has no time left. */
+/** C5: the entry that frees a slot promotes a candidate, but never one with an expired lease. */
 function promotionViolation({ after, changes }: Step): Violation | undefined {
   const { election } = after;
   if (election === undefined) return undefined;

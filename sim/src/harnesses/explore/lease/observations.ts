@@ -1,4 +1,4 @@
-/** What a search has seen at least once: one that never was in danger proves nothing. */
+/** Situations that a search must reach to be meaningful. */
 const SIGHTINGS = [
   'leader-changed',
   'client-suspended',

@@ -106,7 +106,7 @@ export class ReplicatedMachine {
     return this.#table.decode(payload);
   }
 
-  /** For people; equal for equal commands. */
+  /** A description that is equal for equal commands. */
   describe(payload: Uint8Array): string {
     const { command } = this.#table.decode(payload);
     if (command.type === 'expire-leases') {
@@ -167,8 +167,8 @@ export class ReplicatedMachine {
   }
 
   /**
-   * Everything replicated but the length of the log and the replies that sessions keep: nobody here
-   * hears the answer to a duplicate, and what is answered stands in `LogPast`. Ends the machine.
+   * Hashes the replicated state, except the log length and cached replies, which `LogPast` covers.
+   * The machine is unusable afterwards.
    */
   #digest(machine: LeaseMachine, length: number, atStep: number): string {
     const atMs = atStep * STEP_MS;

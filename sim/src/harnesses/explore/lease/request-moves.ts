@@ -50,7 +50,7 @@ function arrive(
     visit(() => `${name} is applied again`, next);
     return;
   }
-  // Whoever is granted at once hears it in the answer, and watches nothing yet.
+  // An immediate grant arrives in the reply, before any watch exists.
   const isOwn = request.type === 'campaign';
   const told = isOwn ? node : (appended.state.clients[client] ?? node);
   const answered = graphOf(parts, client).applied(told, request, appended.applied.reply);

@@ -9,9 +9,9 @@ export interface DiskImage {
   readonly entries: readonly Entry[];
   /** Number of the last batch in the log, by the seal that ends it. */
   readonly sealedBatch: number;
-  /** Number of the last batch that somebody was told of, by the mark file. */
+  /** The number of the last acknowledged batch, according to the mark file. */
   readonly markedBatch: number;
-  /** A batch of which only the beginning reached the log. It has no part that opening takes. */
+  /** A partly written batch, which recovery discards. */
   readonly torn: DiskWrite | undefined;
   /** The first record whose checksum is wrong; 0 is the record of the owner. */
   readonly damagedIndex: number | undefined;

@@ -4,9 +4,9 @@ import { checksum } from '../checksum.js';
 /** The parts of a snapshot on a disk, in order. */
 export interface SnapshotFile extends LogPosition {
   readonly parts: readonly Uint8Array[];
-  /** Of all parts, chained. */
+  /** The chained checksum of all parts. */
   readonly checksum: number;
-  /** This part does not add up any more; a file that is too short has none that does. */
+  /** The part with a wrong checksum. In a truncated file, no part is valid. */
   readonly damagedPart: number | undefined;
 }
 
@@ -21,21 +21,21 @@ export function withPart(file: SnapshotFile, part: Uint8Array): SnapshotFile {
 /** A host's snapshot directory, which survives restarts. */
 export class SnapshotDirectory {
   #finished: readonly SnapshotFile[] = [];
-  /** What was on its way here: the next attempt goes on from it. */
+  /** A partial download, which the next attempt resumes. */
   #received: SnapshotFile | undefined;
 
   find({ index, term }: LogPosition): SnapshotFile | undefined {
     return this.#finished.findLast((file) => file.index === index && file.term === term);
   }
 
-  /** It has the name that it keeps. */
+  /** Gives the file its final name. */
   finish(file: SnapshotFile): void {
     const others = this.#finished.filter((one) => !isSame(one, file));
     this.#finished = [...others, file];
     if (this.#received !== undefined && isSame(this.#received, file)) this.#received = undefined;
   }
 
-  /** The log begins with the one at `index`: nothing older is ever asked for again. */
+  /** Deletes snapshots older than `index`. */
   keepFrom(index: number): void {
     this.#finished = this.#finished.filter((file) => file.index >= index);
   }
@@ -49,7 +49,7 @@ export class SnapshotDirectory {
     return file !== undefined && isSame(file, position) ? file : undefined;
   }
 
-  /** The power is gone: of what was never synced some parts may be, from the end. */
+  /** Simulates a power failure, which may lose the last unsynced parts. */
   cut(share: number): void {
     const file = this.#received;
     if (file === undefined) return;
@@ -57,7 +57,7 @@ export class SnapshotDirectory {
     this.#received = parts.reduce(withPart, emptyFile(file));
   }
 
-  /** A start: only what the log begins with stays, and what may yet be newer. */
+  /** At startup, keeps only the current snapshot and any newer partial download. */
   open(current: LogPosition | undefined): void {
     this.#finished = this.#finished.filter(
       (file) => current !== undefined && isSame(file, current),

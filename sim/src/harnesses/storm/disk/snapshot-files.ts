@@ -10,17 +10,17 @@ import {
 
 type Done = (error: Error | undefined) => void;
 
-/** How the machine does what one process asks of its files. */
+/** Runs one process's file operations. */
 export interface FileWork {
   /**
-   * `land` when it is done, if nothing fails; `done` in the process, later, and never in another
-   * life of it. `synced`: it waits for the disk, not only for the operating system.
+   * Calls `land` on success, and `done` later unless the process has exited. With `synced`, the
+   * operation waits for the disk.
    */
   run(
     work: { readonly synced: boolean; readonly land: () => void },
     done: (error: DiskFault | undefined) => void,
   ): void;
-  /** One of its own is whole and durable. */
+  /** Called when a local snapshot is complete and durable. */
   onMade(snapshot: Snapshot, file: SnapshotFile): void;
 }
 
@@ -128,12 +128,12 @@ class Writer implements SnapshotWriter {
     this.#place.onDropped();
   }
 
-  /** Another goes on with what is there. */
+  /** Closes the writer and keeps the file, so that another writer can resume it. */
   leave(): void {
     this.#isOver = true;
   }
 
-  /** After a failure nobody knows what the disk holds of it: it goes (R-073). */
+  /** Deletes the file after a failure, because its contents are unknown (R-073). */
   #call(
     { synced, done }: { readonly synced: boolean; readonly done: Done },
     act: () => void,

@@ -24,11 +24,11 @@ export interface StormDiskOptions {
   readonly agenda: EventQueue;
   /** Decides how long each write takes, and what a failed one left behind. */
   readonly draws: RandomStream;
-  /** The same of its other files, and what a power cut leaves of them. */
+  /** Like `draws`, for snapshot files. */
   readonly fileDraws: RandomStream;
   readonly writeMs: readonly [low: number, high: number];
   readonly faults: ReadonlySet<DriverFault>;
-  /** A fault did something. */
+  /** Called when a fault takes effect. */
   readonly onFault: (kind: FaultKind) => void;
 }
 
@@ -48,18 +48,18 @@ export interface FileOperation {
 /** How long the operating system takes over a part of a file, ms. */
 const CACHED_MS: readonly [low: number, high: number] = [0.02, 0.3];
 
-/** More, and less, than a node wants to have free beside its log and its state. */
+/** Free space values above and below what a node requires. */
 const EMPTY_BYTES = 1e12;
 const CROWDED_BYTES = 1e6;
 
 /** What a power cut did to the write in flight. */
 export interface DiskLoss {
   readonly lostWrites: number;
-  /** The write that had landed although nobody was told. */
+  /** The write that reached the disk without being acknowledged. */
   readonly landed: DiskWrite | undefined;
 }
 
-/** Of the writes that fail, those whose content is there nevertheless, per cent. */
+/** The percentage of failed writes that still reach the disk. */
 const FAILED_YET_LANDED_PERCENT = 50;
 
 /**
@@ -71,7 +71,7 @@ export class StormDisk implements DiskProbe {
   readonly shelf: SnapshotDirectory = new SnapshotDirectory();
   readonly #options: StormDiskOptions;
   #content: SimulatedDisk;
-  /** What a damaged or emptied disk had acknowledged: durable once, and for what was said of it. */
+  /** The acknowledged contents before the disk was damaged or wiped, kept for the checkers. */
   #former: SimulatedDisk | undefined;
   /** How many times this machine got an empty disk. */
   #generation = 1;
@@ -111,12 +111,12 @@ export class StormDisk implements DiskProbe {
     return (this.#former ?? this.#content).entryAt(index);
   }
 
-  /** As the next process finds it, whatever was there before. */
+  /** The log start that the next process will load. */
   get logStart(): LogStart | undefined {
     return this.#content.start;
   }
 
-  /** Of whoever runs on it. */
+  /** The incarnation of this disk. */
   get incarnation(): string {
     return incarnationOf(this.#options.id, this.#generation);
   }
@@ -129,18 +129,20 @@ export class StormDisk implements DiskProbe {
     return this.#isFull;
   }
 
-  /** What a process is told of the room that is left. */
+  /** The free space that is reported to the process. */
   get freeBytes(): number {
     if (this.#isFull) return 0;
     return this.#isCrowded ? CROWDED_BYTES : EMPTY_BYTES;
   }
 
-  /** The log ends with the beginning of a batch. */
+  /** Whether the log ends with a partly written batch. */
   get hasTornTail(): boolean {
     return this.#torn !== undefined;
   }
 
-  /** A record does not add up, or the end of the log is lost: the next start must refuse. */
+  /**
+   * Whether a record is corrupt or the end of the log is lost, so that the next start must fail.
+   */
   get isDamaged(): boolean {
     return this.#damagedIndex !== undefined || this.#sealedBatch < this.#markedBatch;
   }
@@ -196,9 +198,9 @@ export class StormDisk implements DiskProbe {
     this.#fileWork.add(booking);
   }
 
-  // ---- what befalls it ----
+  // ---- faults ----
 
-  /** The machine lost power or its process died: nobody hears of the write in flight. */
+  /** Simulates a crash. The write in flight is never acknowledged. */
   cut(landed: Landed): DiskLoss {
     const pending = this.#pending;
     this.#pending = undefined;
@@ -230,7 +232,7 @@ export class StormDisk implements DiskProbe {
     this.#isFull = true;
   }
 
-  /** Somebody else has taken nearly all of it. */
+  /** Makes the disk nearly full. */
   crowd(): void {
     this.#isCrowded = true;
   }
@@ -240,7 +242,7 @@ export class StormDisk implements DiskProbe {
     this.#isCrowded = false;
   }
 
-  /** As new: whatever was ordered of it is over. */
+  /** Clears all pending faults. */
   heal(): void {
     this.#extraMs = 0;
     this.free();
@@ -248,8 +250,8 @@ export class StormDisk implements DiskProbe {
   }
 
   /**
-   * A durable record changes. `fraction` says how far into the log; its end is lost at 1. Of the
-   * record of the owner, at 0, nothing is modelled but that it does not add up.
+   * Corrupts the record at `fraction` of the log. 0 corrupts the owner record, and 1 loses the end
+   * of the log.
    */
   corrupt(fraction: number): boolean {
     if (this.#sealedBatch === 0 || this.isDamaged) return false;
@@ -267,19 +269,19 @@ export class StormDisk implements DiskProbe {
     return true;
   }
 
-  /** The file that the log begins with cannot be read to its end. */
+  /** Whether the current snapshot is damaged. */
   get hasDamagedSnapshot(): boolean {
     const { snapshot } = this.logStart ?? {};
     return snapshot !== undefined && this.shelf.find(snapshot)?.damagedPart !== undefined;
   }
 
-  /** False: there is no snapshot yet. */
+  /** Returns false if there is no snapshot. */
   corruptSnapshot(part: number): boolean {
     const { snapshot } = this.logStart ?? {};
     return snapshot !== undefined && this.shelf.damage(snapshot, part);
   }
 
-  /** As `wipe`, for somebody new: what there was is given back, for what was said of it. */
+  /** Like `wipe`, but returns the old contents for the checkers. */
   replace(): DiskProbe {
     const former = this.#former ?? this.#content;
     this.wipe();
@@ -344,7 +346,7 @@ export class StormDisk implements DiskProbe {
     if (start !== undefined) this.shelf.keepFrom(start.snapshot.index);
   }
 
-  /** What recovery decided is what is there from now on. */
+  /** Stores the result of recovery. */
   #settle({ entries, hardState, cluster }: DiskContent): void {
     this.#torn = undefined;
     this.#markedBatch = this.#sealedBatch;

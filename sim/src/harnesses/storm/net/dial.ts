@@ -34,7 +34,7 @@ export interface DialOptions {
 export class Dial {
   readonly #options: DialOptions;
   #connection: PeerConnection | undefined;
-  /** Open: what it leads to. */
+  /** The remote end, while connected. */
   #inbound: InboundHandler | undefined;
   #boundMs = REDIAL_FLOOR_MS;
   #isClosed = false;
@@ -78,14 +78,14 @@ export class Dial {
       this.#options.there.report(report, this.#inbound, this.#onReset);
   }
 
-  /** It is no peer any more, or not at this address. */
+  /** Called when the peer is removed or changes its address. */
   close(): void {
     this.#isClosed = true;
     this.#inbound = undefined;
     this.#connection?.hangUp();
   }
 
-  /** What was sent met a process that knows nothing of this connection. */
+  /** Called when the remote process does not know this connection. */
   readonly #onReset = (inbound: InboundHandler): void => {
     if (this.#inbound === inbound) this.#connection?.reset();
   };

@@ -4,7 +4,7 @@ import type { PeerHandlers } from '@raftd/server';
 /** The listening side of one connection between nodes: open until either side lets go of it. */
 export interface InboundHandler {
   readonly hello: PeerHello;
-  /** Of the process that it belongs to. */
+  /** The start count of the process that owns it. */
   readonly life: number;
   isOpen: boolean;
   /** Tells the dialing side that the connection closed, with an error if it was rejected. */
@@ -28,7 +28,7 @@ export class InboundHandlers {
     if (former !== undefined) close(former, undefined);
   }
 
-  /** Everybody was let in once: would they be now? */
+  /** Rechecks whether each connected peer would still be admitted. */
   review(): void {
     for (const [name, inbound] of this.#byPeer) {
       if (!inbound.isOpen) continue;

@@ -12,11 +12,11 @@ import type { Wire } from './wire.js';
 export interface IncarnationDependencies extends PeerNetworkOptions {
   /** Both ways between this machine and that address; undefined: there is no such machine. */
   readonly wiresTo: (address: string) => { readonly there: Wire; readonly back: Wire } | undefined;
-  /** No chance disturbs anything any more. */
+  /** Whether random faults have stopped. */
   readonly isCalm: () => boolean;
 }
 
-/** As production's, where none is drawn. */
+/** The production value, used unless the profile sets one. */
 const WINDOW_BYTES = 1024 * 1024;
 
 interface Peer {

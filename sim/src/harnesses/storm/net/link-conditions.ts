@@ -60,7 +60,7 @@ export class LinkConditions {
     this.#isCalm = true;
   }
 
-  /** Of the next frame. Valid until the next call. */
+  /** The outcome for the next frame, valid until the next call. */
   next(): FrameFate {
     const draws = this.#draws;
     const { lossPercent, duplicatePercent } = this.#climate;

@@ -5,7 +5,7 @@ import { helloAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
 
-/** A dial that nobody answers is given up: the kernel's second attempt would come about then. */
+/** The dial timeout, about when the kernel would first retry. */
 const HANDSHAKE_MS = 1_000;
 
 export interface PeerConnectionOptions {
@@ -15,9 +15,9 @@ export interface PeerConnectionOptions {
   readonly back: Wire;
   readonly encoded: boolean;
   readonly lane: PeerHello['lane'];
-  /** Both sides let each other in. */
+  /** Called when both sides have accepted the handshake. */
   readonly onOpen: (inbound: InboundHandler) => void;
-  /** It did not come to that, or it is over: once, last. */
+  /** Called once, last, when the connection fails or closes. */
   readonly onClosed: (error: ErrorBody) => void;
 }
 
@@ -44,7 +44,7 @@ export class PeerConnection {
     });
   }
 
-  /** Lets go of it; nobody is told on this side. */
+  /** Closes the connection without calling the local handlers. */
   hangUp(): void {
     this.#isOver = true;
     this.#cancelTimeout();
@@ -73,7 +73,7 @@ export class PeerConnection {
     process.deliver(() => {
       const { handlers, accepted } = peerSide;
       const refusal = handlers.onHello(hello);
-      // A node that must end at what it heard says nothing more.
+      // The node may have exited because of the hello.
       if (!process.isUp || process.life !== life) return;
       if (refusal !== undefined) {
         this.#answer(() => {

@@ -3,11 +3,11 @@ import type { PeerHandlers } from '@raftd/server';
 import type { SimProcess } from '../../../kernel/process.js';
 import type { InboundHandlers } from './inbound-handlers.js';
 
-/** One life of a node, to whoever dials it. */
+/** One run of a node's process, as seen by its peers. */
 export interface PeerSide {
   readonly handlers: PeerHandlers;
   readonly accepted: InboundHandlers;
-  /** Calls back once this life is over. Returns a cancel. */
+  /** Calls back when the process exits. Returns a function that cancels this. */
   onDown(callback: () => void): () => void;
 }
 
@@ -16,6 +16,6 @@ export interface PeerEnd {
   readonly id: NodeId;
   readonly position: number;
   readonly process: SimProcess;
-  /** Of the life that runs; undefined while nobody listens there. */
+  /** Undefined while the node is not listening. */
   readonly peerSide: PeerSide | undefined;
 }

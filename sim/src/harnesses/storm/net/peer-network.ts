@@ -26,7 +26,7 @@ export class PeerNetwork {
     this.#wires = ends.map((from) => ends.map((to) => this.#makeWire(from, to)));
   }
 
-  /** Another life of `from`, with this side of it; nothing is dialled before `start`. */
+  /** Creates the connections for a new process of `from`. They dial only after `start`. */
   connect(from: PeerEnd, side: PeerSide): PeerDials {
     return new IncarnationDials(from, side, {
       ...this.#options,
@@ -38,7 +38,7 @@ export class PeerNetwork {
     });
   }
 
-  /** Between these nodes no chance disturbs anything any more. */
+  /** Stops random faults between these nodes. */
   becomeCalm(positions: readonly number[]): void {
     this.#isCalm = true;
     this.relays.becomeCalm();

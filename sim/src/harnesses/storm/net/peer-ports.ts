@@ -16,7 +16,7 @@ export interface PeerNetworkOptions {
   readonly onFault: (kind: FaultKind) => void;
 }
 
-/** The way of one life of a node to all others. */
+/** One process's outbound peer connections. */
 export interface PeerDials extends PeerTransport {
   start(): void;
 }

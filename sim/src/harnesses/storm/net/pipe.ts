@@ -1,7 +1,7 @@
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { Wire } from './wire.js';
 
-/** While a link is cut TCP sends again, about so often, ms. */
+/** The approximate TCP retransmission interval on a cut link. */
 const RESENT_MS = 250;
 
 /** Without an answer for so long a connection is given up, ms. */
@@ -31,7 +31,7 @@ export class Pipe {
     if (this.#underWay.length === 1) this.#arriveAt(this.#latestMs);
   }
 
-  /** Nothing of what is under way arrives any more. */
+  /** Drops all data in flight. */
   break(): void {
     this.#isBroken = true;
     this.#underWay = [];

@@ -9,7 +9,7 @@ import type { PeerSide } from './peer-end.js';
 import { Pipe } from './pipe.js';
 import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
 
-/** What befalls the parts under way. */
+/** The faults that affect snapshot parts in flight. */
 export interface PartsConditions {
   readonly draws: RandomStream;
   /** Chance of each part to be the last that its connection carries. */
@@ -30,7 +30,7 @@ export interface SnapshotConnectionOptions
 
 const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
 
-/** By missed pings, ms: whoever lost power says nothing. */
+/** The time to detect a power failure by missed pings. */
 const UNNOTICED_MS = 2_500;
 
 /** The receiving end of one snapshot download, on its own connection. */
@@ -42,7 +42,7 @@ export class SnapshotConnection implements PartsWay {
   readonly #toFetcher: Pipe;
   #owner: SnapshotOwner | undefined;
   #taken: number;
-  /** What the owner says of the whole of it, last. */
+  /** The sender's final summary of the snapshot. */
   #whole: { readonly parts: number; readonly checksum: number } | undefined;
   #isOver = false;
 
@@ -140,7 +140,7 @@ export class SnapshotConnection implements PartsWay {
     this.#finishIfTaken();
   };
 
-  /** What has arrived whole needs no connection any more, only to be taken. */
+  /** Once all parts have arrived, writing them can finish without the connection. */
   #finishIfTaken(): void {
     const whole = this.#whole;
     if (whole === undefined || this.#taken < whole.parts) return;

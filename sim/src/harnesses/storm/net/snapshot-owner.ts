@@ -2,7 +2,7 @@ import type { ErrorBody } from '@raftd/protocol';
 import type { SnapshotStream } from '@raftd/server';
 import type { SimProcess } from '../../../kernel/process.js';
 
-/** The way from the owner of a snapshot to whoever fetches it. */
+/** The channel from a snapshot's sender to its receiver. */
 export interface PartsWay {
   carryPart(part: number, bytes: Uint8Array): void;
   carryEnd(parts: number, checksum: number): void;
@@ -15,7 +15,7 @@ export class SnapshotOwner implements SnapshotStream {
   readonly #life: number;
   readonly #windowBytes: number;
   readonly #way: PartsWay;
-  /** Sent, and not taken yet: the bytes of each, oldest first. */
+  /** The sizes of the unacknowledged parts, oldest first. */
   readonly #underWay: number[] = [];
   #next: (() => void) | undefined;
   #isClosed = false;

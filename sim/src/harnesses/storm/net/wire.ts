@@ -60,7 +60,7 @@ export class Wire {
     this.#onReorder = onReorder;
   }
 
-  /** What left in the storm may still be late, but holds up nothing that leaves from now on. */
+  /** Stops random faults. Frames that are already delayed do not hold up new ones. */
   becomeCalm(): void {
     this.#weather.becomeCalm();
     this.#latestMs.fill(0);
@@ -75,7 +75,7 @@ export class Wire {
     return this.#weather.latencyMs();
   }
 
-  /** A packet of a handshake: the kernel repeats what is lost, only a cut link swallows it. */
+  /** Sends a handshake packet. It is lost only on a cut link, because TCP retransmits. */
   carry(arrive: () => void): void {
     const { agenda } = this.#around;
     agenda.at(agenda.nowMs + this.latencyMs(), () => {
@@ -105,7 +105,7 @@ export class Wire {
     this.#depart(frame, lane);
   }
 
-  /** How the sender is, which it says again soon. */
+  /** Sends a periodic peer report. */
   report(
     report: PeerReport,
     inbound: InboundHandler,

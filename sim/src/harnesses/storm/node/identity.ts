@@ -5,7 +5,7 @@ export function addressOf(id: NodeId): string {
   return `${id}:7400`;
 }
 
-/** Of a machine's disk, from 1: whoever has another one is another member. */
+/** The incarnation id of a host's n-th disk, counted from 1. */
 export function incarnationOf(id: NodeId, disk: number): string {
   return `${id}-${disk}`;
 }

@@ -17,7 +17,7 @@ import type { FaultKind } from '../fault-kind.js';
 import type { PeerNetwork } from '../net/peer-network.js';
 import type { StormProfile } from '../profile.js';
 
-/** The core that a node runs; for cores broken on purpose. */
+/** Creates a node's Raft instance. Tests supply faulty ones. */
 export type CreateCore = (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
 
 /**
@@ -27,10 +27,9 @@ export type CreateCore = (options: RaftOptions, loaded: LoadedState, nowMs: numb
  */
 export type NodeRule = 'I13' | 'I16' | 'I17';
 
-/** The options of one life of a node, from 1, as somebody changed them. */
+/** Changes a node's options for its n-th start, counted from 1. */
 export type ChangeOptions = (options: ServerOptions, life: number) => ServerOptions;
 
-/** What the storm lends to each of its nodes. */
 export interface NodeDependencies {
   readonly agenda: EventQueue;
   readonly seed: number;
@@ -41,11 +40,11 @@ export interface NodeDependencies {
   readonly createCore: CreateCore;
   readonly nodeOptions: ChangeOptions | undefined;
   readonly codec: CommandCodec;
-  /** One for all nodes: what their logs no longer hold. */
+  /** The committed entries of all nodes, including compacted ones. */
   readonly committed: CommittedLog;
   readonly network: () => PeerNetwork;
   readonly administrators: () => Administrators;
-  /** The last configuration that was committed anywhere has it, with the disk that it has. */
+  /** Whether the last committed configuration includes the node's current incarnation. */
   isMember(node: Pick<ConfigurationMember, 'id' | 'incarnation'>): boolean;
   /** The highest commit index that any node ever reached. */
   highestCommit(): LogIndex;

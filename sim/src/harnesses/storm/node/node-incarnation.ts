@@ -36,12 +36,12 @@ import { ObservedMachine } from './observed-machine.js';
 import { SILENT } from './silent-log.js';
 import { indexIn } from './sliced-state.js';
 
-/** The machine that a life runs on. */
+/** The host on which the process runs. */
 export interface IncarnationHost extends PeerEnd {
   readonly disk: StormDisk;
-  /** Kept over all lives. */
+  /** Kept across restarts. */
   readonly log: LogMirror;
-  /** The server says that it must end. Called from within it. */
+  /** Called from inside the server on a fatal error. */
   onFatal(error: Error): void;
 }
 
@@ -117,7 +117,7 @@ export class NodeIncarnation implements NodeListener {
     this.#server.stop(done);
   }
 
-  /** The process is gone: the kernel tells whoever was connected. */
+  /** Closes the process's connections after it has exited. */
   end(): void {
     for (const callback of this.#onDown) callback();
     this.#onDown.clear();
@@ -177,7 +177,7 @@ export class NodeIncarnation implements NodeListener {
     };
   }
 
-  /** BUGGIFY: every node draws the same time-outs. */
+  /** With `equalTimeouts`, all nodes share a random stream, which causes split votes. */
   #randomName(): string {
     const { life } = this.process;
     return this.#around.profile.equalTimeouts ? `node/all/${life}` : `node/${this.node}/${life}`;
@@ -199,7 +199,7 @@ export class NodeIncarnation implements NodeListener {
     return core;
   }
 
-  /** Whatever a machine is after an entry, the log up to there has made it. */
+  /** The state after an entry is identified by the log up to that entry. */
   #stateAt(index: number): ChainHash {
     return this.#host.log.chainAt(index as LogIndex) ?? UNKNOWN_CHAIN;
   }
@@ -243,13 +243,13 @@ export class NodeIncarnation implements NodeListener {
     });
   }
 
-  /** Brings what the disk says into this process, if it still lives then. */
+  /** Delivers a disk completion to this process, unless it has exited. */
   #teller(): (input: () => void) => void {
     const { process } = this;
     const { life } = process;
     return (input) => {
       if (process.life !== life) return;
-      // Of a frozen process's inputs the kernel may drop some, but never this one.
+      // A frozen process may drop network input, but never a disk completion.
       if (process.isFrozen) process.defer(input);
       else process.deliver(input);
     };

@@ -101,7 +101,7 @@ function observeSnapshots(core: Raft, watch: CoreWatch, around: CoreDependencies
   const installSnapshot = core.installSnapshot.bind(core);
   const applied = core.applied.bind(core);
   const ready = core.ready.bind(core);
-  /** On its way into the machine. */
+  /** The snapshot that is being restored. */
   let restoring: Snapshot | undefined;
 
   core.compact = (snapshot) => {
@@ -127,7 +127,7 @@ function observeSnapshots(core: Raft, watch: CoreWatch, around: CoreDependencies
     watch.stepped({ type: 'restored', snapshot }, before);
   };
   core.ready = () => {
-    // Whoever does not lead settles nothing here.
+    // Only a leader changes its configuration here.
     const before = watch.view.role === 'leader' ? watch.before() : undefined;
     const next = ready();
     if (before !== undefined) watch.readied(before);
@@ -141,7 +141,7 @@ function observeReads(core: Raft, watch: CoreWatch, around: CoreDependencies): v
   const readIndex = core.readIndex.bind(core);
   const leaseReadIndex = core.leaseReadIndex.bind(core);
   const ready = core.ready.bind(core);
-  /** By read: the floor when the core took it on. */
+  /** For each read, the highest commit index when it was registered. */
   const floors = new Map<number, LogIndex>();
   let confirmed: ConfirmedRead[] = [];
 

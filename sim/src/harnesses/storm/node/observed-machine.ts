@@ -21,9 +21,9 @@ const CHECK_EVERY = 64;
 
 export interface MachineDependencies {
   readonly node: NodeId;
-  /** How its snapshots are cut. */
+  /** The size limit of snapshot parts. */
   readonly partBytesMax: number;
-  /** Of the core beside it: what the log says of an entry. */
+  /** The node's Raft state, for looking up entries. */
   readonly view: () => CoreView | undefined;
   readonly observe: (event: StormEvent) => void;
 }
@@ -94,7 +94,7 @@ export class ObservedMachine implements StateMachine {
     };
   }
 
-  /** As a snapshot taken right now would say it. */
+  /** Reports the checksum of a snapshot taken now. */
   #tellState(): void {
     this.machine.checkInvariants();
     const { node, observe } = this.#around;
@@ -106,7 +106,7 @@ export class ObservedMachine implements StateMachine {
     observe({ type: 'state-seen', node, index: state.index, checksum: sum });
   }
 
-  /** What the server handed over, not what it should have. */
+  /** Uses the arguments that the server actually passed, so that wrong ones are detected. */
   #entryOf(index: number, clusterTimeMs: number, payload: Uint8Array): Entry {
     const { node, view } = this.#around;
     const logged = view()?.entryAt(index as LogIndex);

@@ -1,7 +1,7 @@
 import { snapshotCodec } from '@raftd/protocol';
 import type { StateRestore, StateSnapshot } from '@raftd/server';
 
-/** What a slice begins with: more of the same part follows, or it ends here. */
+/** A slice's first byte says whether more slices of the same part follow. */
 const MORE = 1;
 const LAST = 0;
 
@@ -63,7 +63,7 @@ export class SlicedRestore implements StateRestore {
   }
 }
 
-/** Which entry a machine had applied last of which these are the slices. */
+/** The applied index of the snapshot in these slices. */
 export function indexIn(slices: readonly Uint8Array[]): number {
   let index = 0;
   const head = new SlicedRestore({

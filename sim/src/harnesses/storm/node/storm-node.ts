@@ -23,17 +23,17 @@ const BOOT_OFFSET_MS = 100_000;
 /** How far two machines' wall clocks are apart at first. */
 const WALL_OFFSET_MS = 500;
 
-/** Why a node cannot go on as who it is. */
+/** Why a node cannot restart with its current identity. */
 type Doom = 'none' | 'damaged' | 'foreign' | 'removed';
 
-/** By the fault that it ended with: `raftd` notes these, and starts there no more. */
+/** The fatal errors after which `raftd` refuses to start on the same data. */
 const DOOMS: ReadonlyMap<string, Doom> = new Map([
   ['WRONG_IDENTITY', 'foreign'],
   ['SNAPSHOT_UNUSABLE', 'damaged'],
   ['REMOVED', 'removed'],
 ]);
 
-/** How its process is started: with `--peers`, or to ask in. */
+/** Whether the process starts with `--peers` or joins a cluster. */
 type Entry =
   | { readonly type: 'peers' }
   | { readonly type: 'join'; readonly rejoin: boolean }
@@ -54,15 +54,15 @@ export class StormNode implements NodeProbe, IncarnationHost {
   readonly #formerDisks = new Map<string, DiskProbe>();
   #log: LogMirror;
   #entry: Entry;
-  /** What the command line says: of a node that joins, where itself is. */
+  /** The members on the command line. A joining node lists only itself. */
   #members: readonly MemberAddress[];
   #life: NodeIncarnation | undefined;
   #joining: { vanish(): void } | undefined;
   #isStopping = false;
-  /** Whoever started it while it was still ending gets it back after that. */
+  /** Whether a start was requested during shutdown. */
   #isAwaited = false;
   #wasPoweredOff = false;
-  /** Whose disk was emptied since it last ran. */
+  /** Set if the disk was wiped since the last run. */
   #wiped: string | undefined;
   #doom: Doom = 'none';
   #frozenAtMs = 0;
@@ -141,7 +141,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.#doom !== 'none';
   }
 
-  /** Of what it acknowledged something is gone, or would be after a restart. */
+  /** Whether acknowledged data is lost, or would be after a restart. */
   get isLost(): boolean {
     const { isDamaged, hasDamagedSnapshot } = this.disk;
     return this.#wiped !== undefined || this.isDoomed || isDamaged || hasDamagedSnapshot;
@@ -152,7 +152,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.#entry.type === 'spare';
   }
 
-  /** It is on its way in, and no member yet as far as it knows. */
+  /** Whether the node is still joining the cluster. */
   get isJoining(): boolean {
     return this.#entry.type === 'join' && !this.disk.hasIdentity;
   }
@@ -161,12 +161,12 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.#life?.leaseHeld() ?? false;
   }
 
-  // ---- what is done to it; each tells whether it did anything ----
+  // ---- actions; each returns whether it had an effect ----
 
   start(): boolean {
     this.#isAwaited = this.#isStopping;
     if (this.isUp || this.isDoomed || this.isSpare) return false;
-    // Its command line says to join, and with nothing on its disk it does.
+    // A node that has `--join` and an empty disk joins again.
     if (this.#wiped !== undefined && this.#entry.type === 'join') this.#beginNewLife();
     if (this.disk.isFull) {
       // LevelDB makes files when it opens.
@@ -197,10 +197,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return true;
   }
 
-  /**
-   * With an empty disk, as somebody new: `raftd --join`, or `--rejoin` where it was a member
-   * before.
-   */
+  /** Starts with an empty disk, like `raftd --join`, or `--rejoin` for a former member. */
   join(): void {
     this.crash('nothing');
     const isNew = this.isSpare;
@@ -219,7 +216,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     this.#around.observe({ type: 'emptied', node, incarnation });
   }
 
-  /** SIGTERM: it ends once it has handed over and settled what waits. */
+  /** Simulates SIGTERM: transfers leadership, settles pending requests and exits. */
   stop(): boolean {
     const life = this.#life;
     if (life === undefined || this.#isStopping || this.process.isFrozen) return false;
@@ -287,7 +284,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     this.#end('nothing');
   }
 
-  /** What was done to this machine, or to the members, must explain it. */
+  /** Checks that an injected fault or a membership change explains the exit. */
   #demandReason(code: string, sentence: string): void {
     const { isMember, nodeOptions, onBroken, onDefect } = this.#around;
     switch (code) {

@@ -18,7 +18,7 @@ export const CLIENT_EPISODES: readonly Episode[] = [
   { weight: 2, needs: ['clock-jump'], write: jumpClock },
 ];
 
-/** Whoever holds leadership is where harm tells most. */
+/** Prefers holders, because faults there are most likely to expose bugs. */
 function target(script: Script): ClientTarget {
   return script.dice.percent(60) ? 'holder' : script.anyClient();
 }
@@ -49,10 +49,7 @@ function cutClient(script: Script): void {
   }
 }
 
-/**
- * A holder hears nothing until its lease has long ended and another has won: its own clock alone
- * tells it to stop, and a clock beyond the bound tells it too late.
- */
+/** Isolates a holder until long after another has won, so that only its own clock can stop it. */
 function outlastLease(script: Script): void {
   script.do({ type: 'cut-client', client: 'holder', node: 'all' });
   script.wait(script.dice.between(2_000, 8_000));
@@ -61,7 +58,7 @@ function outlastLease(script: Script): void {
   }
 }
 
-/** Again and again: each time the replies on their way are lost and asked for anew. */
+/** Resets connections repeatedly, which loses replies and causes retries. */
 function resetClient(script: Script): void {
   const client = target(script);
   for (let times = script.dice.whole(1, 6); times > 0; times -= 1) {

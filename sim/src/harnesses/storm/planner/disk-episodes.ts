@@ -18,7 +18,10 @@ function stall(script: Script): void {
   }
 }
 
-/** The process ends; once somebody has made room it starts again. Mostly it could be foreseen. */
+/**
+ * Fills the disk, usually after a low-space period. The node exits, and restarts once space is
+ * freed.
+ */
 function fill(script: Script): void {
   const node = script.target();
   if (script.dice.percent(60)) {
@@ -42,7 +45,8 @@ function failWrite(script: Script): void {
 function corrupt(script: Script): void {
   if (script.victims.length === 0) return;
   const node = script.dice.pick(script.victims);
-  // The first record and the end of the log, each one in seven, are checked by other means.
+  // Picks the first record and the end of the log one time in seven each, as they have their own
+  // checks.
   const fraction = Math.min(1, Math.max(0, script.dice.between(-0.2, 1.2)));
   script.do({ type: 'corrupt', node, fraction });
   script.wait(script.dice.skewed(1, 3_000));

@@ -3,7 +3,7 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** Mean time between two duels, ms. */
+/** The mean time between contests. */
 const GAP_MS = 10_000;
 
 /**

@@ -16,10 +16,7 @@ const EPISODES: readonly Episode[] = [
   ...MEMBERSHIP_EPISODES,
 ];
 
-/**
- * Harm begins when the cluster has formed: forming needs every node once, so a node that is lost
- * before can never be done without.
- */
+/** Faults start after the bootstrap, which needs every node. */
 const CALM_START_MS = 3_000;
 
 /** Generates faults and their repairs. Episodes may overlap. */
@@ -45,7 +42,7 @@ export function drawFaults(
     for (const command of script.commands) {
       if (command.atMs < profile.stormMs) commands.push(command);
     }
-    // Mostly one after the other, so that the cluster comes to do something in between.
+    // Episodes usually do not overlap, so that the cluster makes progress between them.
     if (dice.percent(70)) atMs = Math.max(atMs, script.atMs);
   }
 }

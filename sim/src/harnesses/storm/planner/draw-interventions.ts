@@ -6,7 +6,7 @@ import { SEMAPHORE, SHARED_LOCK } from './draw-locks.js';
 
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
 
-/** Mean time between two, ms. */
+/** The mean time between operator commands. */
 const GAP_MS = 7_000;
 
 const KINDS: readonly Weighted<Intervene['by']>[] = [
@@ -17,20 +17,20 @@ const KINDS: readonly Weighted<Intervene['by']>[] = [
   [1, 'permits'],
 ];
 
-/** Of those who end a grant, how many do not want to wait. */
+/** The percentage of evictions that do not wait for the holder. */
 const NOW_PERCENT = 30;
 
-/** Of lock delays, how many are to be none. */
+/** The percentage of lock delays that are 0. */
 const NO_DELAY_PERCENT = 40;
 
 const PAUSE_MS: readonly [low: number, high: number] = [50, 6_000];
 const LOCK_DELAY_MS: readonly [low: number, high: number] = [100, 3_000];
 
-/** In how many storms there is a lock delay from the beginning, and what that means, ms. */
+/** The percentage of storms that set a lock delay at the start. */
 const SETTLED_PERCENT = 35;
 const SETTLED_MS = 2_000;
 
-/** How far back an operator has heard of whoever wants an election, ms. */
+/** Operators target elections that had a campaign within this time. */
 const HEARD_MS = 4_000;
 
 /** Generates operator commands, mostly for elections that are active in `operations`. */
@@ -45,7 +45,7 @@ export function drawInterventions(
     const client = dice.whole(0, profile.clientCount - 1);
     commands.push({ atMs, command: { type: 'operate', client, operation } });
   };
-  // A setting matters for whatever comes after it.
+  // Configure early, so that the setting affects most of the run.
   if (dice.percent(SETTLED_PERCENT)) {
     const forMs = Math.round(dice.skewed(...LOCK_DELAY_MS));
     const election = dice.pick(ANY);
@@ -73,7 +73,7 @@ function wantedIn({ atMs, command }: TimedCommand, nowMs: number): number | unde
 
 function drawOne(dice: Rng, wanted: number): Intervene {
   const by = dice.weighted(KINDS);
-  // The users of the semaphore count on theirs.
+  // Leave the semaphore alone, because its users rely on its permits.
   const election = by === 'permits' ? SHARED_LOCK : wanted;
   const pauseMs = Math.round(dice.skewed(...PAUSE_MS));
   const delayMs = dice.percent(NO_DELAY_PERCENT) ? 0 : Math.round(dice.skewed(...LOCK_DELAY_MS));

@@ -2,14 +2,14 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** For each key that is bound to a lease. */
+/** Reads per leased key. */
 const READS: readonly [least: number, most: number] = [1, 3];
 
-/** Of those keys, how many somebody takes from their lease. */
+/** The percentage of leased keys that are detached from their lease. */
 const UNBOUND_PERCENT = 60;
 const UNBIND_BY = ['put', 'put', 'put', 'delete', 'delete-range', 'transact', 'transact'] as const;
 
-/** Keys that somebody takes from their lease, mostly while it lives, and then are read again. */
+/** Detaches keys from their leases, usually before expiry, and reads them again. */
 export function drawUnbinds(
   seed: number,
   { clientCount, stormMs }: StormProfile,

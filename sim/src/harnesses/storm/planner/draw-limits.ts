@@ -3,7 +3,7 @@ import type { RaftLimits } from '@raftd/raft';
 import type { SnapshotProfile, TightLimits } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** Share of seeds with a cluster, and with cores, that hold little. */
+/** The percentage of seeds with tight state machine limits, and with tight Raft limits. */
 const SMALL_CLUSTER_PERCENT = 10;
 const SMALL_CORES_PERCENT = 10;
 
@@ -20,9 +20,8 @@ export function drawTightLimits(seed: number): { readonly tight?: TightLimits } 
 }
 
 /**
- * Sessions are not short: the place of one is free ten minutes after its client went (or slept, or
- * had its clock set), and a candidate without a deadline rightly waits for that longer than any
- * storm lasts. `test/storm/odd-configurations` and `test/machines` run out of them.
+ * Sessions are not limited, because a slot frees up only after ten minutes, which is longer than a
+ * storm. `test/storm/odd-configurations` and `test/machines` cover that limit.
  */
 function drawSettings(dice: Rng): Partial<Settings> {
   return {
@@ -34,7 +33,7 @@ function drawSettings(dice: Rng): Partial<Settings> {
   };
 }
 
-/** One key must fit: what is due then ends lease by lease, and plain writes go on. */
+/** An entry must allow at least one key, so that expiries and plain writes still work. */
 function drawEntry(seed: number): Partial<Settings> {
   return { keysPerEntryMax: new Rng(seed, 'entries').pick([1, 2, 3, 10_000]) };
 }
@@ -48,7 +47,7 @@ function drawCore(dice: Rng): Partial<RaftLimits> {
   };
 }
 
-/** From one in some seconds to one in a storm; a state is some KiB, a storm's log some 60. */
+/** From one snapshot every few seconds to one per storm. A storm's log is about 60 KiB. */
 export function drawSnapshots(seed: number): SnapshotProfile {
   const dice = new Rng(seed, 'snapshots');
   const logBytesMin = dice.weighted([

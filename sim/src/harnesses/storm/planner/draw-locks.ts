@@ -3,17 +3,17 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** Behind the elections that have one leader at a time. */
+/** Numbered after the exclusive elections. */
 export const SHARED_LOCK = 3;
 export const SEMAPHORE = 4;
 
-/** Of the semaphore: all who use it agree. */
+/** The semaphore's size, which all its users share. */
 const PERMITS = 2;
 
-/** Mean time between two crowds, ms. */
+/** The mean time between bursts of lock requests. */
 const GAP_MS = 14_000;
 const CROWD: readonly [least: number, most: number] = [3, 5];
-/** Of those who come to the shared lock, how many want it alone. */
+/** The percentage of requests for the shared lock that are exclusive. */
 const ALONE_PERCENT = 30;
 
 /** Sometimes makes several clients compete for a shared lock or semaphore. */

@@ -3,10 +3,10 @@ import type { ClientTarget, TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng, type Weighted } from './rng.js';
 
-/** Advances of the fence of just any resource, not that of the own election. */
+/** The percentage of fence advances that pick a random resource instead of the election's own. */
 const STRANGERS_PERCENT = 25;
 
-/** Keys and elections are few: clients must meet. */
+/** Few keys and elections, to cause contention. */
 const KEYS = 8;
 /** Transactions stay among the first keys: their histories are searched as one. */
 const TXN_KEYS = 3;
@@ -17,10 +17,7 @@ const BUSY_GAP_MS = 60;
 /** Between two stretches the rate is drawn anew. */
 const STRETCH_MS = 9_000;
 
-/**
- * What comes to a leased key besides follows from its put, see `drawLeasedReads`; locks and what
- * operators do have draws of their own.
- */
+/** Reads of leased keys, locks and operator commands are generated separately. */
 type Kind = Exclude<
   ClientOperation['type'],
   'get-leased' | 'unbind' | 'acquire' | 'intervene' | 'resume-election'
@@ -119,7 +116,7 @@ function drawOperation(dice: Rng, kinds: readonly Weighted<Kind>[]): ClientOpera
       return { type, election: election(dice), by: dice.pick(['revoke', 'withdraw']) };
     case 'fence-advance': {
       const of = election(dice);
-      // A resource belongs to the election that came first: the others are strangers to it.
+      // A resource belongs to the first election that uses it, and must reject the others.
       const resource = dice.percent(STRANGERS_PERCENT) ? election(dice) : of;
       return { type, election: of, resource };
     }
@@ -158,7 +155,7 @@ function txnKeys(dice: Rng): readonly number[] {
   return dice.shuffled(TXN_KEYS).slice(0, dice.whole(1, TXN_KEYS));
 }
 
-/** From the least allowed: short leases are where renewals race. */
+/** Starts at the minimum TTL, because short leases expose renewal races. */
 function ttl(dice: Rng): number {
   return Math.round(dice.skewed(500, 14_000));
 }

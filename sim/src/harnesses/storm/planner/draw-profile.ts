@@ -9,13 +9,15 @@ export interface PlanOptions {
   readonly stormMs?: number | undefined;
   /** Exactly these fault kinds exist; default: a drawn subset. */
   readonly faults?: readonly FaultKind[] | undefined;
-  /** These do not exist, whatever is drawn; all other draws stay as they are. */
+  /** Fault kinds to exclude. Other random choices are not affected. */
   readonly without?: readonly FaultKind[] | undefined;
   readonly nodeCount?: number | undefined;
   readonly clientCount?: number | undefined;
 }
 
-/** Chance of each kind to exist in a seed, per cent. Lasting harm is rare: it ends stories. */
+/**
+ * The percentage of seeds that enable each kind. Permanent faults are rare, as they limit a run.
+ */
 const PRESENCE: Readonly<Record<FaultKind, number>> = {
   drop: 50,
   duplicate: 45,
@@ -59,7 +61,7 @@ const SIZES = [
 
 const SPARES_MAX = 2;
 
-/** So many seeds have no fault at all: in those, calm is proved. */
+/** The percentage of seeds without faults, which check stability. */
 const CALM_PERCENT = 3;
 
 export function drawProfile(seed: number, options: PlanOptions): StormProfile {

@@ -7,7 +7,7 @@ import type { Rng } from './rng.js';
 export class Script {
   readonly dice: Rng;
   readonly profile: StormProfile;
-  /** Nodes that lasting harm may hit: together never a majority. */
+  /** Nodes that may be damaged permanently. They are never a majority. */
   readonly victims: readonly number[];
   readonly commands: TimedCommand[] = [];
   #atMs: number;
@@ -37,7 +37,7 @@ export class Script {
     this.wait(this.profile.electionTimeoutMs * this.dice.between(low, high));
   }
 
-  /** Of all that may be nodes. */
+  /** Includes spare hosts. */
   get machineCount(): number {
     return machineCountOf(this.profile);
   }
@@ -50,7 +50,7 @@ export class Script {
     return this.dice.whole(0, this.profile.clientCount - 1);
   }
 
-  /** Leaders are where harm tells most. */
+  /** Prefers leaders, because faults there are most likely to expose bugs. */
   target(): NodeTarget {
     return this.dice.weighted<NodeTarget>([
       [5, 'leader'],
@@ -64,11 +64,11 @@ export class Script {
   }
 }
 
-/** One way for things to go wrong, with the kinds it needs. */
+/** A fault scenario and the fault kinds that it needs. */
 export interface Episode {
   readonly weight: number;
   readonly needs: readonly FaultKind[];
-  /** Further what the world must be like; default: anything. */
+  /** Further requirements on the profile. Default: none. */
   readonly suits?: (profile: StormProfile) => boolean;
   readonly write: (script: Script) => void;
 }

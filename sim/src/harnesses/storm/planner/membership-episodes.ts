@@ -42,7 +42,7 @@ function leaveAndReturn(script: Script): void {
   const node = script.anyNode();
   script.do({ type: 'remove-member', node });
   script.wait(script.dice.skewed(50, 6_000));
-  // Who was removed ends; started once more it must not disturb anybody.
+  // A removed node exits. If restarted, it must not disrupt the cluster.
   if (script.dice.percent(40)) {
     script.do({ type: 'restart', node });
     script.wait(script.dice.skewed(50, 2_000));
@@ -50,7 +50,7 @@ function leaveAndReturn(script: Script): void {
   script.do({ type: 'join', node, replaces: undefined });
 }
 
-/** A change is half done when its leader falls: the next one finishes it, or it never happened. */
+/** The leader crashes during a change. Its successor must finish or discard the change. */
 function leaderFallsDuringChange(script: Script): void {
   if (script.dice.percent(50)) {
     script.do({ type: 'join', node: newcomer(script), replaces: script.target() });
@@ -69,8 +69,8 @@ function hasSpare({ spareCount = 0 }: StormProfile): boolean {
 }
 
 /**
- * One voter takes the place of another, and the leader falls while both halves have to agree: if
- * anybody who can win has heard of it, the next leader has to finish it (R-038).
+ * The leader crashes during joint consensus. A successor that has the entry must finish the change
+ * (R-038).
  */
 function leaderFallsMidChange(script: Script): void {
   const [low, high] = script.profile.latencyMs;
@@ -82,7 +82,7 @@ function leaderFallsMidChange(script: Script): void {
   script.do({ type: 'restart-all' });
 }
 
-/** Nobody can take over while the other disks stand still: the leader goes last (§4.2.2). */
+/** Stalled disks prevent a transfer, so the leader commits its own removal (§4.2.2). */
 function leaderRemovesItself(script: Script): void {
   const extraMs = Math.round(script.profile.electionTimeoutMs * script.dice.between(1.2, 3));
   stallDisks(script, extraMs);
@@ -105,7 +105,7 @@ function checkStates(script: Script): void {
   script.wait(script.dice.skewed(5, 500));
 }
 
-/** What a leader appends that nobody follows any more must be undone everywhere. */
+/** A leader in a minority partition proposes a change, which must be rolled back. */
 function changeInTheMinority(script: Script): void {
   script.do({ type: 'isolate', node: 'leader' });
   script.waitElections(0, 0.3);
@@ -140,7 +140,7 @@ function transfer(script: Script): void {
   }
 }
 
-/** Nobody takes over: the old leader goes on. */
+/** The transfer target is unreachable, so the old leader continues. */
 function transferToTheDeaf(script: Script): void {
   const to = script.anyNode();
   script.do({ type: 'deafen', node: to });
@@ -155,7 +155,7 @@ function stop(script: Script): void {
   script.do({ type: 'restart-all' });
 }
 
-/** As an upgrade goes: one node after the other. */
+/** Restarts one node at a time, as in an upgrade. */
 function rollingRestart(script: Script): void {
   for (const node of script.dice.shuffled(script.machineCount)) {
     script.do({ type: 'stop', node });

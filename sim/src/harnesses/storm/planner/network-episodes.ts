@@ -23,7 +23,7 @@ function splitAndHeal(script: Script): void {
   script.do({ type: 'heal' });
 }
 
-/** A deposed leader goes on in its corner, and meets its successor when the net is whole. */
+/** A partitioned leader keeps running, and meets its successor after the repair. */
 function staleLeader(script: Script): void {
   script.do({ type: 'isolate', node: 'leader' });
   script.waitElections(1, 3);

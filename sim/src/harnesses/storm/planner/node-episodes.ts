@@ -1,7 +1,7 @@
 import type { Landed, NodeTarget } from '../command.js';
 import type { Episode, Script } from './episode.js';
 
-/** Machines that stop, come back, or stand still. */
+/** Crashes, restarts and freezes. */
 export const NODE_EPISODES: readonly Episode[] = [
   { weight: 4, needs: ['crash'], write: crashAndRestart },
   { weight: 3, needs: ['crash'], write: turmoil },
@@ -26,8 +26,8 @@ function crashAndRestart(script: Script): void {
 }
 
 /**
- * The leader falls, and while the others elect they crash and come back within milliseconds, again
- * and again: votes and promises are lost here if they ever are.
+ * Crashes the leader, then restarts voters rapidly during the election, to expose lost votes and
+ * lease promises.
  */
 function turmoil(script: Script): void {
   script.do({ type: 'crash', node: 'leader', landed: landed(script) });
@@ -43,7 +43,7 @@ function turmoil(script: Script): void {
   script.do({ type: 'restart-all' });
 }
 
-/** Each new leader falls soon after it was elected, with entries that few have. */
+/** Crashes each new leader before its entries are widely replicated. */
 function leadersFall(script: Script): void {
   const falls = script.dice.whole(2, 5);
   for (let fall = 0; fall < falls; fall += 1) {
@@ -71,7 +71,7 @@ function freeze(script: Script): void {
   thawAll(script);
 }
 
-/** A leader stands still while its voters restart and elect another. */
+/** A leader is frozen while its voters restart and elect another. */
 function frozenWhileOthersRestart(script: Script): void {
   script.do({ type: 'freeze', node: 'leader' });
   for (let count = script.dice.whole(1, 3); count > 0; count -= 1) {
@@ -110,7 +110,7 @@ function overtakenTwice(script: Script): void {
   }
 }
 
-/** Whoever stands still was meant: roles have changed since. */
+/** Thaws every node, because roles may have changed since the freeze. */
 function thawAll(script: Script): void {
   const timersFirst = script.dice.percent(50);
   for (let node = 0; node < script.machineCount; node += 1) {

@@ -4,7 +4,7 @@ import type { StormPlan } from '../plan.js';
 import { Rng } from './rng.js';
 import { drawProfile } from './draw-profile.js';
 
-/** Now and then a call: a cluster must not need traffic to stay calm, nor be upset by it. */
+/** Calls are rare, to check stability both with and without traffic. */
 const QUIET_GAP_MS = 20_000;
 
 /** Plans a run with three nodes, two clients and no faults. The leader must never change. */

@@ -36,7 +36,7 @@ export function planStorm(seed: number, options: PlanOptions = {}): StormPlan {
   };
 }
 
-/** Nodes that may be wiped or damaged for good: never so many that the others are no majority. */
+/** Chooses the nodes that may be wiped or corrupted. The others always form a majority. */
 function drawVictims(seed: number, { nodeCount, faults }: StormProfile): readonly number[] {
   if (!faults.includes('wipe') && !faults.includes('corrupt-record')) return [];
   const dice = new Rng(seed, 'victims');

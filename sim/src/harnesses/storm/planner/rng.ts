@@ -1,6 +1,6 @@
 import { RandomStream } from '../../../kernel/random.js';
 
-/** A choice and how often it is made beside the others. */
+/** A choice and its relative weight. */
 export type Weighted<Choice> = readonly [weight: number, choice: Choice];
 
 /** An independent random stream for one aspect of a plan. */
@@ -26,7 +26,7 @@ export class Rng {
     return low + Math.floor(this.#stream.next() * (high - low + 1));
   }
 
-  /** In [low, high), small values more often: every order of magnitude alike in spirit. */
+  /** A number in [low, high), skewed toward small values. */
   skewed(low: number, high: number): number {
     const drawn = this.#stream.next();
     return low + (high - low) * drawn * drawn * drawn;

@@ -21,22 +21,22 @@ export class ClientSometimes implements StormObserver {
   readonly #cluster: StormProbe;
   readonly #tally: SometimesTally;
   readonly #frozen = new Set<string>();
-  /** By token: who won it, as long as nobody said that it is over. */
+  /** The winner of each token that has not been reported as ended. */
   readonly #won = new Map<bigint, LeadershipWon>();
   #appliedIndex = 0;
   readonly #current = new Map<string, bigint>();
-  /** Tokens of those who hold beside others. */
+  /** The tokens of shared grants. */
   readonly #shared = new Set<bigint>();
-  /** Tokens whose end an operator would not wait for. */
+  /** Tokens that an operator ended without waiting. */
   readonly #forced = new Set<bigint>();
-  /** Of the requests that ran, by session and sequence. */
+  /** The executed requests, by session and sequence. */
   readonly #ran = new Set<string>();
-  /** Leases whose grace runs, as far as anybody was told. */
+  /** Leases that are in their grace period. */
   readonly #graces = new Set<string>();
   readonly #values = new Set<string>();
   readonly #pending = new Map<number, string>();
   readonly #doubted: string[] = [];
-  /** What is done to the world right now, if anything. */
+  /** The plan command that is running, if any. */
   #command: StormCommand | undefined;
 
   constructor(cluster: StormProbe, tally: SometimesTally) {
@@ -105,7 +105,7 @@ export class ClientSometimes implements StormObserver {
     }
   }
 
-  /** What was in doubt and is decided now. */
+  /** Counts how the unknown outcomes turned out. */
   finish(): void {
     for (const value of this.#doubted) {
       const there = this.#values.has(value);
@@ -122,7 +122,7 @@ export class ClientSometimes implements StormObserver {
     this.#tally.count(isFull ? 'full disk ends a node' : 'failed write ends a node');
   }
 
-  /** Commands that find nobody are followed by no fault. */
+  /** A command without a target causes no fault event. */
   #onFault(kind: FaultKind): void {
     const command = this.#command;
     if (kind === 'clock-jump' && command !== undefined && 'byMs' in command) {

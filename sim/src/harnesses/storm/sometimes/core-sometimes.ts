@@ -62,7 +62,7 @@ export class CoreSometimes implements StormObserver {
     }
   }
 
-  /** Terms whose votes were shared and that nobody won: a late winner is known only now. */
+  /** Counts split votes at the end, when it is known that the term had no winner. */
   finish(): void {
     for (const term of this.#shared) if (!this.#won.has(term)) this.#tally.count('split vote');
   }
@@ -138,7 +138,7 @@ export class CoreSometimes implements StormObserver {
     if (quorum > 1 && holders === quorum) this.#tally.count('commit by the smallest quorum');
   }
 
-  /** How many voters have on disk what that node has there, and how many must. */
+  /** How many voters have this node's entry on disk, and the quorum size. */
   #holders(node: NodeId, index: LogIndex): { readonly holders: number; readonly quorum: number } {
     const { log } = this.#cluster.node(node);
     const term = log.termAt(index);

@@ -2,7 +2,7 @@ import { commandCodec } from '@raftd/protocol';
 import type { Answer, Call, MachineApplied, StormEvent, StormObserver } from '../events.js';
 import type { Sometimes, SometimesTally } from './sometimes.js';
 
-/** What it means that a command of this type made room for somebody. */
+/** The situation to count when a command of this type leads to a grant. */
 const GRANTING: Readonly<Partial<Record<string, Sometimes>>> = {
   'election-resume': 'grant follows a pause',
   'end-lock-delays': 'grant follows a lock delay',
@@ -17,9 +17,9 @@ export class ElectionSometimes implements StormObserver {
   /** How many share each election. */
   readonly #sharing = new Map<string, Set<bigint>>();
   #appliedIndex = 0;
-  /** Tokens in whose name each step of the work was told. */
+  /** The token under which each checkpoint was written. */
   readonly #steps = new Map<number, bigint>();
-  /** Tokens of those who ask how far the work has come, by operation. */
+  /** The tokens of pending checkpoint reads, by operation. */
   readonly #resuming = new Map<number, bigint>();
 
   constructor(tally: SometimesTally) {

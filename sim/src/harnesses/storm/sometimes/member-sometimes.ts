@@ -10,7 +10,7 @@ export class MemberSometimes implements StormObserver {
   readonly wants = ['stepped', 'crashed', 'node-ended', 'emptied', 'administered'] as const;
   readonly #cluster: StormProbe;
   readonly #tally: SometimesTally;
-  /** By node: the entry that brought the members it goes by. */
+  /** The index of each node's active configuration. */
   readonly #configurations = new Map<NodeId, number>();
   /** Who led when it was last seen, and whether it had a change of members under way. */
   readonly #changing = new Map<NodeId, boolean>();

@@ -14,9 +14,9 @@ export class SnapshotSometimes implements StormObserver {
     'machine-applied',
   ] as const;
   readonly #tally: SometimesTally;
-  /** What is under way: from whom, to whom. */
+  /** The downloads in progress. */
   readonly #fetching = new Map<NodeId, NodeId>();
-  /** Machines that have forgotten what they once applied, and granted nothing since. */
+  /** Nodes that restored a snapshot and have issued no grant since. */
   readonly #restored = new Set<NodeId>();
   #appliedIndex = 0;
 
@@ -75,7 +75,7 @@ export class SnapshotSometimes implements StormObserver {
     );
   }
 
-  /** Who applies it first minted the token. */
+  /** The first node to apply an entry counts as issuing its token. */
   #onApplied({ node, index, changes }: MachineApplied): void {
     if (index <= this.#appliedIndex) return;
     this.#appliedIndex = index;

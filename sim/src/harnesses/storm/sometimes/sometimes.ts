@@ -1,6 +1,6 @@
 /**
- * What must happen now and then, or a green run has proved nothing about it (verification by
- * "sometimes" properties, as Antithesis names them). One list, so that a zero can be shown.
+ * Situations that must occur in a large run for it to be meaningful (Antithesis calls these
+ * "sometimes" properties). They are listed here so that a count of zero can be reported.
  */
 export const SOMETIMES = [
   // elections

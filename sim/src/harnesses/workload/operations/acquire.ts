@@ -16,7 +16,7 @@ export async function acquire(worker: Worker, operation: Acquire): Promise<void>
   );
   if (!acquired.ok) return;
   const held = acquired.value;
-  // Tokens of those who share say nothing to a resource that takes the highest for the only one.
+  // Shared holders must not write to the resource, which accepts only the highest token.
   const isAlone = operation.permits === undefined;
   const permits = operation.permits === 0 ? undefined : (operation.permits ?? 1);
   await work(worker, worker.hold(held, permits), { ...operation, resource: isAlone });

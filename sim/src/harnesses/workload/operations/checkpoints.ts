@@ -28,7 +28,7 @@ export class Checkpoints {
 
   async #write(): Promise<void> {
     this.#progress ??= await this.#resume();
-    // After an unknown outcome it goes on as it was: only who is told that it moved reads anew.
+    // Continue after an unknown outcome. Read again only after CHECKPOINT_MOVED.
     const code = this.#progress && (await this.#checkpoint(this.#progress));
     if (code === 'CHECKPOINT_MOVED') this.#progress = undefined;
     this.#isBusy = false;

@@ -12,7 +12,7 @@ export interface OddTxn {
 
 /** What is known when it is drawn. */
 export interface Known {
-  /** Some key, as it was a moment ago; undefined: it was not there, or nobody knows. */
+  /** A recently read key, or undefined if it was missing or the read failed. */
   readonly key: string;
   readonly record: KeyValue | undefined;
   /** A lease of this client. */
@@ -24,9 +24,9 @@ const STEPS_MAX = 3;
 const COMPARES = [0, 1, 1, 2] as const;
 const TARGETS = ['value', 'version', 'create-revision', 'mod-revision'] as const;
 const OPERATORS = ['=', '!=', '<', '>'] as const;
-/** Mostly puts: versions and revisions have to come apart. */
+/** Mostly puts, so that versions and revisions diverge. */
 const STEPS = ['put', 'put', 'put', 'put', 'get', 'get', 'delete', 'delete-range'] as const;
-/** Comparisons are of what is there, or of one more or less: there they come out wrong. */
+/** Operands are at or next to the actual value, to expose off-by-one errors. */
 const OFF_BY = [-1, 0, 0, 0, 1] as const;
 const OF_KNOWN_PERCENT = 75;
 const LEASED_PERCENT = 30;
@@ -62,7 +62,7 @@ function drawCompare(dice: RandomStream, known: Known): AskedCompare {
   if (target === 'value') {
     return { target, key, operator, operand: record?.valueText ?? String(draw(dice, NUMBER_MAX)) };
   }
-  // Either revision, whichever is asked: one must not be taken for the other.
+  // Use either revision as the operand, to detect code that confuses them.
   const { version = 0, createRevision = 0, modRevision = 0 } = record ?? {};
   const number = target === 'version' ? version : pick(dice, [createRevision, modRevision]);
   const near = Math.max(0, number + pick(dice, OFF_BY));

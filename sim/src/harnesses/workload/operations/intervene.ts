@@ -7,7 +7,7 @@ import { queryElection } from './query.js';
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
 type Resume = Extract<ClientOperation, { readonly type: 'resume-election' }>;
 
-/** Between what an operator sees and what he does. */
+/** The delay between an operator's query and command. */
 const THINKING_MS: readonly [low: number, high: number] = [0, 2_000];
 
 /** Runs an operator command on an election. */
@@ -31,12 +31,12 @@ export async function intervene(worker: Worker, operation: Intervene): Promise<v
   }
 }
 
-/** Also where a pause is over whose operator is no more. */
+/** Also used to end a pause whose operator was killed. */
 export function resumeElection(worker: Worker, operation: Resume): Promise<void> {
   return resume(worker, worker.client.election(electionName(operation.election)));
 }
 
-/** Until it is done: nobody leads before. */
+/** Retries until it succeeds, because a paused election has no leader. */
 async function resume(worker: Worker, election: Election): Promise<void> {
   for (;;) {
     const resumed = await worker.diary.other('resume', () => election.resume());
@@ -45,13 +45,13 @@ async function resume(worker: Worker, election: Election): Promise<void> {
   }
 }
 
-/** Exactly the grant that was seen; its place goes to the next in line, or to the last. */
+/** Ends the observed grant in favor of the first or last candidate. */
 async function end(worker: Worker, election: Election, operation: Intervene): Promise<void> {
   const shown = await queryElection(worker, operation.election, { stale: false });
   const record = shown.ok ? shown.value : undefined;
   const expectToken = record?.holders[0]?.token;
   if (record === undefined || expectToken === undefined) return;
-  // While he makes up his mind, somebody else may have it.
+  // The holder may change during this delay.
   if (worker.dice.percent(50)) await worker.rest(worker.dice.between(...THINKING_MS));
   const how = { expectToken, now: operation.now, reason: 'an operator wants it so' };
   if (operation.by === 'evict') {

@@ -7,7 +7,7 @@ import { work } from './work.js';
 
 type Lead = Extract<ClientOperation, { readonly type: 'lead' }>;
 
-/** The default, its opposite, and giving up at once: out of ten. */
+/** The `onSuspect` policies, weighted out of ten. */
 const POLICIES: readonly SuspectPolicy[] = [
   ...Array<SuspectPolicy>(6).fill('pause'),
   ...Array<SuspectPolicy>(3).fill('continue-fenced'),
@@ -34,7 +34,7 @@ export async function lead(worker: Worker, operation: Lead): Promise<void> {
   if (!won.ok) return;
   await work(worker, worker.hold(won.value), operation);
   if (operation.end === 'abandon' || !(await resign(worker, won.value))) {
-    // Nothing renews it any more, and nobody gives it back: the lease runs out.
+    // Stop renewing without resigning, so that the lease expires.
     stop.abort(new Stopped('the worker walked away'));
   }
 }

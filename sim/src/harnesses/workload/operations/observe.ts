@@ -6,7 +6,7 @@ import type { Worker } from '../worker.js';
 
 type Observe = Extract<ClientOperation, { readonly type: 'observe' }>;
 
-/** What goes on until somebody ends it. */
+/** An operation that runs until it is cancelled. */
 type Subscribing = Extract<ClientOperation, { readonly type: SubscriptionType }>;
 
 /** Observes an election for a while. */

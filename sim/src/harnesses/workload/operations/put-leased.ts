@@ -5,7 +5,7 @@ import type { Worker } from '../worker.js';
 import { queryLease } from './query.js';
 import { recordPut } from './write.js';
 
-/** Some want to see what a renewal came to. */
+/** The percentage of renewals that are followed by a lease query. */
 const LOOK_PERCENT = 40;
 
 type PutLeased = Extract<ClientOperation, { readonly type: 'put-leased' }>;

@@ -13,7 +13,7 @@ type Elections = Awaited<ReturnType<Client['listElections']>>;
 type Leases = Awaited<ReturnType<Client['listLeases']>>;
 
 export interface QueryOptions extends CallOptions {
-  /** What any one node has. */
+  /** Reads any node's local state. */
   readonly stale: boolean;
 }
 

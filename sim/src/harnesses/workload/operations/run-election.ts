@@ -7,13 +7,13 @@ import { work } from './work.js';
 
 type Run = Extract<ClientOperation, { readonly type: 'run' }>;
 
-/** Whoever has not led for its whole time by then goes home. */
+/** A worker that has not finished by this time gives up. */
 const PATIENCE_MS = 15_000;
 
 /** Some bodies do not come to an end in time: their leadership is left to expire. */
 const STUCK_AFTER_MS: readonly number[] = [100, 30_000, 30_000, 30_000];
 
-/** How many would have their leadership back where it was not passed on. */
+/** The percentage of workers that use `reclaim`. */
 const RECLAIM_PERCENT = 50;
 
 /** Calls `election.run` until the body finishes or the wait deadline passes. */

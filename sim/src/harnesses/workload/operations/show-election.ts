@@ -6,7 +6,7 @@ import { visit } from './visit.js';
 
 type ShowElection = Extract<ClientOperation, { readonly type: 'show-election' }>;
 
-/** Some look at what any one node has. */
+/** The percentage of stale queries. */
 const STALE_PERCENT = 15;
 
 /** Queries one election, or sometimes other election or lease state. */

@@ -8,19 +8,19 @@ export interface Work {
   readonly election: number;
   readonly holdMs: number;
   readonly workEveryMs: number;
-  /** Writes to the outside resource without asking first. */
+  /** Writes to the external resource without checking the leadership. */
   readonly careless?: boolean;
-  /** Default: true. False: to the cluster alone. */
+  /** Whether to also write to the external resource. Default: true. */
   readonly resource?: boolean;
 }
 
-/** How long a worker computes between asking and writing: a freeze may fall right there. */
+/** The delay between check and write, during which the worker may be frozen. */
 const COMPUTING_MS: readonly [low: number, high: number] = [0, 20];
 
-/** Of those who lead alone, how many tell how far they have come. */
+/** The percentage of exclusive holders that write checkpoints. */
 const CHECKPOINTS_PERCENT = 25;
 
-/** A worker that paused for doubt asks again no sooner. */
+/** How long a worker waits before it rechecks a suspect leadership. */
 const ASK_AGAIN_MS = 20;
 
 /**
@@ -31,7 +31,7 @@ export async function work(worker: Worker, holding: Holding, task: Work): Promis
   const { careless = false, resource = true } = task;
   const endsMs = worker.nowMs() + task.holdMs;
   const guarded = new GuardedWrites(worker, holding, keyName(task.election), careless);
-  // Those who share an election have no progress of one after the other.
+  // Shared holders write no checkpoints.
   const isKept = resource && worker.dice.percent(CHECKPOINTS_PERCENT);
   const checkpoints = isKept ? new Checkpoints(worker, holding) : undefined;
   while (worker.nowMs() < endsMs && !worker.isWindingDown && !holding.isFenced) {
@@ -87,7 +87,7 @@ class GuardedWrites {
     const terms = { key: this.#key, guarded: { election, token } };
     await recordPut(this.#worker, terms, (value) => {
       if (!this.#careless) return leadership.guard.put(this.#key, value);
-      // The handle would refuse by itself once it knows better: the cluster must.
+      // Bypass the handle's local check, so that the cluster must reject the write.
       return this.#worker.client.put(this.#key, value, { guard: { election, token } });
     });
     this.#isBusy = false;

@@ -10,9 +10,9 @@ export interface AdminCallOptions {
   readonly dial: Dial;
   readonly draws: RandomStream;
   readonly request: AdminRequest;
-  /** Then it is given up, ms; undefined: never, and a refusal is no answer either. */
+  /** If undefined, the call retries forever, even after a refusal. */
   readonly timeoutMs: number | undefined;
-  /** Once, last. An error with which it was given up: nobody knows whether it happened. */
+  /** Called once. After a timeout, the outcome is unknown. */
   readonly onAnswer: (answer: AdminAnswer) => void;
 }
 
@@ -25,7 +25,7 @@ export class AdminCall {
   readonly #options: AdminCallOptions;
   #position: number;
   #wire: Wire | undefined;
-  /** Counts connections: what an earlier one says is of no interest. */
+  /** Numbers the connections, so that events from earlier ones are ignored. */
   #attempt = 0;
   #isOver = false;
 
@@ -42,7 +42,6 @@ export class AdminCall {
     this.#ask(undefined);
   }
 
-  /** It is of no interest any more. */
   abandon(): void {
     this.#isOver = true;
     this.#wire?.close();
@@ -72,7 +71,7 @@ export class AdminCall {
       },
     });
     this.#wire = wire;
-    // A change may take longer: whoever asks once more hears of the same one.
+    // Retrying a slow change is safe, because the retry waits for the same change.
     process.after(SILENT_MS, () => {
       if (isCurrent()) this.#askLater();
     });

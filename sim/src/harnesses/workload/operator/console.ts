@@ -17,22 +17,22 @@ import { AdminCall } from './admin-call.js';
 export interface ConsoleDependencies extends Listeners {
   readonly plan: StormPlan;
   readonly agenda: EventQueue;
-  /** Of every machine that may be a node. */
+  /** The addresses of all hosts, including spare ones. */
   readonly addresses: readonly string[];
   observe(event: StormEvent): void;
 }
 
-/** An operator looks at the clock and gives up, ms. */
+/** The timeout of an operator's request. */
 const PATIENCE_MS: readonly [low: number, high: number] = [2_000, 10_000];
 
-/** Chance that a connection breaks while a question waits, where connections break at all. */
+/** The chance of a reset during a request, if resets are enabled. */
 const RESET_PERCENT = 30;
 const RESET_AFTER_MS = 300;
 
 /** After a reset nothing of what was under way can arrive later than this, ms. */
 const LINGERING_MS = 3_000;
 
-/** The way from one machine to all nodes. */
+/** The links from one host to all nodes. */
 interface Desk {
   readonly cables: ReadonlyMap<string, Duplex>;
   readonly draws: RandomStream;
