@@ -172,11 +172,15 @@ test('elections, locks and limits get the same responses as from etcd', async (c
   }
   await same('/v3/election/resign', {});
   const { key } = await same('/v3/lock/lock', { name, lease });
-  await same('/v3/lock/lock', { name, lease });
   await same('/v3beta/kv/range', { key: name, rangeEnd: 'AA==', sort_order: 'DESCEND' });
   await same('/v3/lock/unlock', { key });
   await same('Put', { key, value: base64('x'.repeat(1_600_000)) });
   await same('Put', '');
   await same('/v3/auth/authenticate', { name: 'a', password: 'b' });
   await same('LeaseGrant', { ID: 5, TTL: -1 });
+  // Difference: a repeated Lock call writes its key again.
+  const first = await same('/v3/lock/lock', { name, lease });
+  const again = await Promise.all(clients.map((it) => it.call('/v3/lock/lock', { name, lease })));
+  expect(again.map((it) => it.key)).toEqual([key, key]);
+  expect(again.map((it) => it.header.revision - first.header.revision)).toEqual([0, 1]);
 });
