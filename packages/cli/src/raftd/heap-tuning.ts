@@ -1,4 +1,7 @@
-import { setFlagsFromString } from 'node:v8';
+import { totalmem } from 'node:os';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+
+const MIB = 1024 * 1024;
 
 /** V8 prints an error for an unknown flag, so later versions keep their defaults. */
 const V8_VERSION_MAX = 13;
@@ -6,18 +9,36 @@ const V8_VERSION_MAX = 13;
 /** V8's own rule lets the heap grow to four times its live size between full collections. */
 const HEAP_GROWING_PERCENT = 30;
 
+/** A node with a small state stays below this size, even with a full log and event window. */
+const SMALL_NODE_BYTES = 128 * MIB;
+const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
+const ADJUST_EVERY_MS = 2_000;
+
 /** Runs `load` with a small young generation, which would otherwise stay large in an idle node. */
 export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
   const loaded = await load();
   setDefault('semi-space-growth-factor', 2);
-  setDefault('heap-growing-percent', HEAP_GROWING_PERCENT);
+  // One decoder builds both stored and short-lived objects, so V8 would pretenure them all.
+  setDefault('allocation-site-pretenuring', false);
+  const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  const roomMax = Math.min(EXTRA_ROOM_BYTES_MAX, memoryBytes / 32);
+  const adjust = (): void => setDefault('heap-growing-percent', growingPercent(roomMax));
+  adjust();
+  setInterval(adjust, ADJUST_EVERY_MS).unref();
   return loaded;
 }
 
-/** V8 reads both flags at each collection, so they can change while it runs. */
-function setDefault(flag: string, value: number): void {
+/** With little room, V8 marks the heap almost constantly. A node with more data gets more room. */
+function growingPercent(roomMax: number): number {
+  const { used_heap_size: heap, external_memory: external } = getHeapStatistics();
+  const room = Math.min(heap + external - SMALL_NODE_BYTES, roomMax);
+  return Math.max(HEAP_GROWING_PERCENT, Math.round((100 * room) / heap));
+}
+
+/** V8 reads these flags at each collection, so they can change while it runs. */
+function setDefault(flag: string, value: number | false): void {
   const isGiven = process.execArgv.some((arg) => arg.replaceAll('_', '-').includes(flag));
   if (isGiven || parseInt(process.versions.v8, 10) > V8_VERSION_MAX) return;
-  setFlagsFromString(`--${flag}=${value}`);
+  setFlagsFromString(value === false ? `--no-${flag}` : `--${flag}=${value}`);
 }
