@@ -95,6 +95,31 @@ function flushAll(): void {
   while (watches.flush());
 }
 
+test('progress reaches thousands of watches over several ticks, except those that ended', () => {
+  for (let id = 1; id <= 2_500; id += 1) watch(id, prefix('idle/'));
+  publish(put('a'));
+  watches.sendProgress(10_000);
+  expect(owner.frames).toHaveLength(1_000);
+  watches.unsubscribe(owner.watches.get(2_500) as Watch);
+  for (const nowMs of [10_050, 10_100, 10_150]) watches.sendProgress(nowMs);
+  expect(owner.frames.map(({ watchId }) => watchId)).toEqual([...owner.watches.keys()]);
+});
+
+test('the history returns single puts with their previous records as it slides', () => {
+  start({ windowEventsMax: 100 });
+  const all = [];
+  let previous: Put['previous'];
+  for (let at = 1; at <= 3_000; at += 1) {
+    const record = { ...put('a').record, modRevision: at as Revision };
+    const event: ChangeEvent = at % 7 === 0 ? queued('e', 'c') : { type: 'put', record, previous };
+    previous = record;
+    publish(event);
+    all.push({ revision: at, events: [event] });
+  }
+  expect([...(watches.history.changesAfter(2_900) ?? [])]).toEqual(all.slice(2_900));
+  expect(watches.history.changesAfter(2_899)).toBeUndefined();
+});
+
 describe('a watch', () => {
   test('starts at the next revision and gets all in order, one frame per iteration', () => {
     publish(put('a'));

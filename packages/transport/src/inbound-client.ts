@@ -81,7 +81,7 @@ export class InboundClient implements ClientConnection {
     const { frameBytesMax } = this.#options.limits;
     if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);
     // Each watch has its own frames, so a connection may get thousands at once.
-    else if (frame.type === 'events') this.#socket.sendBatched(bytes);
+    else if ('watchId' in frame) this.#socket.sendBatched(bytes);
     else this.#socket.send(bytes);
   }
 

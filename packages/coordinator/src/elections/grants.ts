@@ -71,6 +71,7 @@ export function endGrant(
   const bytes = campaignBytes(grant.leader) + reasonBytes(grant.ending?.intervention);
   state.elections.addBytes(election, -bytes);
   state.grants.delete(token);
+  forgetCachedGrants(state, lease);
   state.deadlines.endingGrants.clear(grant);
   releaseCampaign(state, lease, campaignId);
   entry.events.push({ type: 'ended', election: election.name, campaignId, lease, token, reason });
@@ -154,8 +155,14 @@ export function addGrant(
   const grant: Grant = { leader, ending, dueAtMs: 0, heapPosition: -1 };
   state.elections.edit(election).grants.set(leader.holder, grant);
   state.grants.set(leader.token, grant);
+  forgetCachedGrants(state, leader.lease);
   if (ending !== undefined) state.deadlines.endingGrants.set(grant, ending.endsAtMs);
   return grant;
+}
+
+function forgetCachedGrants(state: State, id: LeaseId): void {
+  const lease = state.leases.get(id);
+  if (lease !== undefined) lease.cachedGrants = undefined;
 }
 
 function releaseCampaign(state: State, id: LeaseId, campaignId: CampaignId): void {

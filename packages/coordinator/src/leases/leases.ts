@@ -67,6 +67,7 @@ export function addLease(state: State, fields: LeaseFields): Lease {
     keys: new Set(),
     campaigns: new Map(),
     campaignIds: new Set(),
+    cachedGrants: undefined,
     bytes: 0,
     savedAt: 0,
     goneAt: 0,
@@ -138,6 +139,8 @@ function renewalResult(
 ): RenewalResult {
   const lease = renewable(state, entry, id);
   if (lease === undefined) return { outcome: 'not-found', lease: id, attempt };
+  // The copy drops the spare capacity that `push` leaves.
+  lease.cachedGrants ??= liveGrants(state, lease).slice();
   return {
     outcome: 'renewed',
     lease: id,
@@ -146,7 +149,7 @@ function renewalResult(
     lastAttempt: lease.attempt,
     ttlMs: lease.ttlMs,
     ending: lease.ending,
-    grants: liveGrants(state, lease),
+    grants: lease.cachedGrants,
   };
 }
 

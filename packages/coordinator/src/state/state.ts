@@ -1,6 +1,6 @@
 import { type AuthTable, NO_AUTH } from '../auth/auth-table.js';
 import type { EndReason } from '../commands/events.js';
-import type { CommandResult } from '../commands/results.js';
+import type { CommandResult, LiveGrant } from '../commands/results.js';
 import type { EtcdState } from '../etcd/types.js';
 import type {
   ByteString,
@@ -48,6 +48,8 @@ export interface Lease extends LeaseFields, Timed, TableRecord {
   readonly campaigns: ReadonlyMap<CampaignId, string>;
   /** All campaign ids used or withdrawn on this lease. They cannot be reused. */
   readonly campaignIds: ReadonlySet<CampaignId>;
+  /** The result of `liveGrants`, kept from a renewal until a grant changes. Not replicated. */
+  cachedGrants: readonly LiveGrant[] | undefined;
 }
 
 export type KeyTable = OrderedMap<ByteString, KeyRecord>;

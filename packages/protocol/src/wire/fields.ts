@@ -134,14 +134,17 @@ export function list<T>(
 ): T[] {
   if (!Array.isArray(value)) throw invalid(field, 'must be an array');
   if (value.length > itemsMax) throw exceeded(field, itemsMax, value.length);
-  const result: T[] = [];
+  let at = 0;
   try {
-    for (const item of value) result.push(read(item));
+    // Not an array literal: once one decoder keeps its lists, V8 would pretenure those of all.
+    return value.map((item: unknown, index) => {
+      at = index;
+      return read(item);
+    });
   } catch (fault) {
-    if (fault instanceof DecodeFault) throw fault.within(`${field}[${result.length}]`);
+    if (fault instanceof DecodeFault) throw fault.within(`${field}[${at}]`);
     throw fault;
   }
-  return result;
 }
 
 export function unknownTag(field: string, tag: unknown): DecodeFault {

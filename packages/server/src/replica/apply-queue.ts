@@ -6,12 +6,16 @@ import type { Entry } from '@raftd/raft';
  */
 const PER_TURN_MAX = 2_000;
 
+/** One entry can renew a thousand leases, so an iteration also ends at this much payload. */
+const PER_TURN_BYTES_MAX = 256 * 1024;
+
 /** Committed entries that are waiting to be applied. */
 export class ApplyQueue {
   #batches: (readonly Entry[])[] = [];
   /** The offset into the first batch, which avoids copying its remainder at each step. */
   #taken = 0;
   #left = PER_TURN_MAX;
+  #bytesLeft = PER_TURN_BYTES_MAX;
 
   get isEmpty(): boolean {
     return this.#batches.length === 0;
@@ -19,6 +23,7 @@ export class ApplyQueue {
 
   beginTurn(): void {
     this.#left = PER_TURN_MAX;
+    this.#bytesLeft = PER_TURN_BYTES_MAX;
   }
 
   /** Discards the queue when a snapshot supersedes it. */
@@ -34,9 +39,13 @@ export class ApplyQueue {
   /** The next entries within this iteration's budget, if any. */
   take(): readonly Entry[] | undefined {
     const [batch] = this.#batches;
-    if (batch === undefined || this.#left === 0) return undefined;
+    if (batch === undefined || this.#left === 0 || this.#bytesLeft <= 0) return undefined;
     const from = this.#taken;
-    const count = Math.min(batch.length - from, this.#left);
+    const countMax = Math.min(batch.length - from, this.#left);
+    let count = 0;
+    for (; count < countMax && this.#bytesLeft > 0; count += 1) {
+      this.#bytesLeft -= (batch[from + count] as Entry).payload.length;
+    }
     this.#left -= count;
     if (from + count < batch.length) {
       this.#taken += count;

@@ -1,4 +1,4 @@
-import type { Changes } from '@raftd/protocol';
+import type { Changes, KeyRecord } from '@raftd/protocol';
 import { keptBytes } from '../requests/sizes.js';
 import { electionOf } from './watch-index.js';
 
@@ -12,7 +12,10 @@ const CUT_AFTER = 1_024;
 export class EventWindow {
   readonly #eventsMax: number;
   readonly #bytesMax: number;
-  #changes: (Changes | undefined)[] = [];
+  /** A single put is kept as its record, which saves four objects for the most common change. */
+  #changes: (Changes | KeyRecord | undefined)[] = [];
+  /** For each record in `#changes`, the one that it replaced. */
+  #previous: (KeyRecord | undefined)[] = [];
   /** The cached size of each item in `#changes`. */
   #sizes: number[] = [];
   /** The number of dropped slots at the start of `#changes`. */
@@ -48,6 +51,7 @@ export class EventWindow {
   restartAfter(revision: number): void {
     this.#firstPosition = this.endPosition;
     this.#changes = [];
+    this.#previous = [];
     this.#sizes = [];
     this.#elections.clear();
     this.#head = 0;
@@ -58,7 +62,10 @@ export class EventWindow {
 
   push(changes: Changes): void {
     const bytes = keptBytes(changes.events);
-    this.#changes.push(changes);
+    const only = changes.events.length === 1 ? changes.events[0] : undefined;
+    const isPut = only?.type === 'put' && only.record.modRevision === changes.revision;
+    this.#changes.push(isPut ? only.record : changes);
+    this.#previous.push(isPut ? only.previous : undefined);
     this.#sizes.push(bytes);
     for (const event of changes.events) {
       const election = electionOf(event);
@@ -76,14 +83,13 @@ export class EventWindow {
 
   at(position: number): Changes | undefined {
     if (position < this.#firstPosition) return undefined;
-    return this.#changes[this.#head + position - this.#firstPosition];
+    return this.#inSlot(this.#head + position - this.#firstPosition);
   }
 
   /** Returns undefined if some of these changes have left the window. */
-  changesAfter(revision: number): readonly Changes[] | undefined {
+  changesAfter(revision: number): Iterable<Changes> | undefined {
     if (revision + 1 < this.#lowestRevision) return undefined;
-    const first = this.#head + this.positionOf(revision + 1) - this.#firstPosition;
-    return this.#changes.slice(first) as Changes[];
+    return this.#from(this.positionOf(revision + 1));
   }
 
   /** Position of the first changes at or above `revision`; the end if there are none. */
@@ -92,11 +98,22 @@ export class EventWindow {
     let high = this.#changes.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const changes = this.#changes[middle];
+      const changes = this.#inSlot(middle);
       if (changes !== undefined && changes.revision < revision) low = middle + 1;
       else high = middle;
     }
     return this.#firstPosition + low - this.#head;
+  }
+
+  *#from(first: number): Generator<Changes> {
+    for (let at = first; at < this.endPosition; at += 1) yield this.at(at) as Changes;
+  }
+
+  #inSlot(slot: number): Changes | undefined {
+    const record = this.#changes[slot];
+    if (record === undefined || 'events' in record) return record;
+    const previous = this.#previous[slot];
+    return { revision: record.modRevision, events: [{ type: 'put', record, previous }] };
   }
 
   #forgetElections({ events, revision }: Changes): void {
@@ -107,7 +124,7 @@ export class EventWindow {
   }
 
   #dropFirst(): void {
-    const first = this.#changes[this.#head];
+    const first = this.#inSlot(this.#head);
     if (first === undefined) throw new Error('event window counters are inconsistent');
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
@@ -115,11 +132,11 @@ export class EventWindow {
     if (this.#elections.size > 0) this.#forgetElections(first);
     // Clear the slot now, because dropped slots could retain a gigabyte until compaction.
     this.#changes[this.#head] = undefined;
+    this.#previous[this.#head] = undefined;
     this.#head += 1;
     this.#firstPosition += 1;
-    if (this.#head >= CUT_AFTER && this.#head * 2 >= this.#changes.length) {
-      this.#changes = this.#changes.slice(this.#head);
-      this.#sizes = this.#sizes.slice(this.#head);
+    if (this.#head >= CUT_AFTER && this.#head * 4 >= this.#changes.length) {
+      for (const slots of [this.#changes, this.#previous, this.#sizes]) slots.splice(0, this.#head);
       this.#head = 0;
     }
   }

@@ -70,6 +70,9 @@ const LIVE_FRAMES_PER_TURN = 2;
 const PROGRESS_MS = 10_000;
 const PROGRESS_PART = 4;
 
+/** Each notification is a frame. Sending 100,000 at once would take an election timeout. */
+const PROGRESS_PER_TICK = 1_000;
+
 /**
  * Ordered, gapless, resumable event streams. A watch from a past revision replays the event window
  * at its client's pace, then receives new events through the index.
@@ -91,6 +94,8 @@ export class Watches {
   #revision = 0;
   /** The time and revision of the last progress notification. */
   #progress = { atMs: 0, revision: 0 };
+  /** The watches that the current round of progress notifications has not reached. */
+  #awaitingProgress: Watch[] = [];
 
   constructor(limits: ServerLimits) {
     this.#limits = limits;
@@ -220,10 +225,14 @@ export class Watches {
   sendProgress(nowMs: number): void {
     const { atMs, revision } = this.#progress;
     const isDue = this.#revision - revision >= this.#limits.windowEventsMax / PROGRESS_PART;
-    if (!isDue && nowMs - atMs < PROGRESS_MS) return;
-    this.#progress = { atMs: nowMs, revision: this.#revision };
-    this.#readers.measureAll();
-    this.sendProgressTo(this.#all);
+    if (this.#awaitingProgress.length === 0) {
+      if (!isDue && nowMs - atMs < PROGRESS_MS) return;
+      this.#progress = { atMs: nowMs, revision: this.#revision };
+      this.#readers.measureAll();
+      this.#awaitingProgress = [...this.#all];
+    }
+    const watches = this.#awaitingProgress.splice(0, PROGRESS_PER_TICK);
+    this.sendProgressTo(watches.filter((watch) => this.#all.has(watch)));
   }
 
   /** Sends the current revision to those of the watches that have been sent all their events. */
