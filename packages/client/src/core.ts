@@ -15,6 +15,7 @@ import { type CorePorts, Timekeeper } from './timekeeper.js';
 import type { Closable, LeaseContext, OperatorContext } from './contexts.js';
 import type { CoreOptions } from './core-options.js';
 import { whenAborted } from './when-aborted.js';
+import { ResumeQueue } from './watches/resume-queue.js';
 
 /** Creates and connects the components of a client, and manages their shutdown. */
 export class ClientCore implements LeaseContext, OperatorContext {
@@ -29,6 +30,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
   readonly idle = { ref: true };
+  readonly resumes: ResumeQueue;
   readonly #waiters = new Set<() => void>();
   readonly #tracked = new Set<Closable>();
   readonly #background = new Set<Promise<void>>();
@@ -47,6 +49,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     setMaxListeners(0, this.#closing.signal);
     const ports = { ...outside, time: new Timekeeper(outside.clock) };
     this.ports = ports;
+    this.resumes = new ResumeQueue(ports.timers);
     this.options = options;
     this.endpoints = endpoints;
     this.loop = new LoopWatch(ports);

@@ -104,7 +104,7 @@ export class Metrics {
   /** Tracks a campaign until `waited()` is called. */
   wait(campaign: Pick<WaitingCampaign, 'election' | 'candidate'>): WaitingCampaign {
     const sinceMs = this.#clock.monotonicMs();
-    const waiting: WaitingCampaign = { ...campaign, sinceMs, place: undefined };
+    const waiting: WaitingCampaign = { sinceMs, place: undefined, ...campaign };
     this.#waiting.add(waiting);
     return waiting;
   }

@@ -61,6 +61,8 @@ export function timerDelayMs(delayMs: number): number {
 }
 
 export interface Timers {
+  /** Like `after` with `ref`, but cheaper for many equal deadlines. May fire 1 ms early. */
+  readonly shared?: Pick<Timers, 'after'>;
   /** Sets a one-shot timer. With `ref`, it keeps the process alive. */
   after(delayMs: number, callback: () => void, options: { readonly ref: boolean }): Cancel;
   /** Runs the callback after the current event-loop turn, like `setImmediate`. */

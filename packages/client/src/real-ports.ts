@@ -14,6 +14,7 @@ import {
 import type { SecurityOptions } from './security/options.js';
 import { tlsDialer } from './security/real-tls.js';
 import { withCredentials } from './security/with-credentials.js';
+import { SharedTimers } from './shared-timers.js';
 
 /** The real clocks, timers, randomness and sockets. */
 export function realPorts(log: Logger, security: SecurityOptions = {}): ClientPorts {
@@ -21,7 +22,7 @@ export function realPorts(log: Logger, security: SecurityOptions = {}): ClientPo
   const dial = dialWith(tls && tlsDialer(tls, log));
   return {
     clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
-    timers: TIMERS,
+    timers: { ...TIMERS, shared: new SharedTimers() },
     random: Math.random,
     randomId,
     dial: auth ? withCredentials(dial, auth) : dial,

@@ -1,6 +1,7 @@
 import type { ByteString, ChangeEvent, Revision } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/client.js';
+import { RESUMING_MAX } from '../src/watches/resume-queue.js';
 import type { Subscription } from '../src/watches/subscription.js';
 import type { WatchEvent } from '../src/watches/watch.js';
 import { FakeCluster } from './harness/cluster.js';
@@ -110,6 +111,28 @@ describe('a watch', () => {
     await put('a');
     const watch = client.watch({ key: 'a' }, { fromRevision: 1 });
     expect(await read(watch, 2)).toEqual(['1 put a', '3 put a']);
+  });
+
+  it('resumes a limited number at a time, and all of them after a node stays silent', async () => {
+    const watches = Array.from({ length: 3 * RESUMING_MAX }, () => client.watch({ key: 'a' }));
+    const events = watches.map((watch) => watchOutcome(watch.next()));
+    await world.advance(5);
+    let unanswered = 0;
+    for (const node of cluster.nodes) {
+      node.script = (request, usual) => {
+        if (request.type !== 'watch') return usual();
+        unanswered += 1;
+        return undefined;
+      };
+    }
+    cluster.elect(2);
+    cluster.node(1).kill();
+    await world.advance(500);
+    expect(unanswered).toBe(RESUMING_MAX);
+    for (const node of cluster.nodes) node.script = undefined;
+    await world.advance(3_000);
+    await put('a');
+    for (const event of events) expect(valueOf(event).value).toMatchObject({ revision: 1 });
   });
 
   it('resumes at another node without gaps or duplicates', async () => {

@@ -99,7 +99,8 @@ export class Requests implements CallOwner, Caller {
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
     const answered = (): Promise<Answer> =>
       new Promise((resolve, reject) => {
-        this.start(body, { ...options, resolve, reject });
+        // On Node.js 20, `{ ...options, resolve }` builds a new hidden class for every call.
+        this.start(body, Object.assign({}, options, { resolve, reject }));
       });
     return traced('command', () => this.#describe(body), answered);
   }

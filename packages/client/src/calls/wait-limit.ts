@@ -63,3 +63,16 @@ export function waitLimit(
     },
   };
 }
+
+const ignore = (): void => undefined;
+
+/** Avoids the cost of a new signal if possible, so the caller must remove its listeners. */
+export function sharedWaitLimit(
+  core: CallContext,
+  election: string,
+  options: WaitLimitOptions,
+): WaitLimit {
+  const { signal = core.closing, timeoutMs } = options;
+  if (signal !== core.closing || timeoutMs !== undefined) return waitLimit(core, election, options);
+  return { signal, late: NEVER_LATE, onQueued: ignore, unlink: ignore };
+}

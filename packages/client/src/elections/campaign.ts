@@ -14,10 +14,11 @@ import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import { LeaseShare } from '../leases/lease-share.js';
 import { encodeMetadata, type Metadata } from './metadata.js';
 import type { WaitingCampaign } from '../metrics.js';
-import { checkWait, type WaitLimit, waitLimit } from '../calls/wait-limit.js';
+import { checkWait, type WaitLimit, sharedWaitLimit } from '../calls/wait-limit.js';
 import { pause } from '../pause.js';
 import { afterWithdrawal, type CandidacyName, withdraw } from '../leases/release.js';
 import { traced, type TracedOperation } from '../tracing.js';
+import { whenAborted } from '../when-aborted.js';
 
 export interface CampaignOptions extends HealthOptions {
   /** A display name. Default: the client's `label`. The random campaign id is the identity. */
@@ -132,7 +133,7 @@ async function untilGranted(
   const metadata = encodeMetadata(options.metadata);
   const who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
   const startedAtMs = core.ports.clock.monotonicMs();
-  const stop = waitLimit(core, election, options);
+  const stop = sharedWaitLimit(core, election, options);
   const waiting = core.metrics.wait({ election, candidate });
   const line: Line = {
     stop,
@@ -151,12 +152,14 @@ async function untilGranted(
         // Avoid an await without a health check, so that campaigns are sent in call order.
         if (options.health !== undefined) await untilHealthy(core, options, line);
         const grant = await campaignOnce(core, line, who);
-        void keepHealthy(core, options, {
-          name: election,
-          ttlMs: grant.lease.ttlMs,
-          signal: grant.signal,
-          giveUp: (cause) => grant.stop('unhealthy', { renew: false, cause }),
-        });
+        if (options.health !== undefined) {
+          void keepHealthy(core, options, {
+            name: election,
+            ttlMs: grant.lease.ttlMs,
+            signal: grant.signal,
+            giveUp: (cause) => grant.stop('unhealthy', { renew: false, cause }),
+          });
+        }
         core.metrics.follow(grant, core.ports.clock.monotonicMs() - startedAtMs);
         return grant;
       } catch (error) {
@@ -225,9 +228,9 @@ async function campaignOnce(
       candidacy.fail(error);
     }
   };
-  const candidacy = new Candidacy(core, { ...who, campaignId }, { lease, onQueued });
+  const candidacy = new Candidacy(core, { campaignId, ...who }, { lease, onQueued });
   const onAbort = (): void => candidacy.fail(signal.reason);
-  signal.addEventListener('abort', onAbort, { once: true });
+  const unlisten = whenAborted(signal, onAbort);
   void candidacy.start(signal);
   try {
     return await candidacy.outcome;
@@ -238,7 +241,7 @@ async function campaignOnce(
     core.background(afterWithdrawal(core, lease, name, startWithdrawal(core, line, name)));
     throw error;
   } finally {
-    signal.removeEventListener('abort', onAbort);
+    unlisten();
   }
 }
 

@@ -51,7 +51,9 @@ export class Candidacy {
   readonly #core: LeaseContext;
   readonly #facts: CandidacyFacts;
   readonly #lease: HeldLease;
-  readonly #onQueued: (position?: number) => void;
+  /** Dropped with the grant, because it refers to all the state of the wait. */
+  #onQueued: ((position?: number) => void) | undefined;
+  #unlisten: Cancel | undefined;
   readonly #settle: (outcome: Grant | { readonly error: unknown }) => void;
   readonly outcome: Promise<Grant>;
   #stream: WatchStream | undefined;
@@ -75,7 +77,7 @@ export class Candidacy {
       };
     });
     this.#settle = settle;
-    lease.listen({
+    this.#unlisten = lease.listen({
       onGrants: (grants) => this.#onGrants(grants),
       onLost: (reason) => {
         if (this.#over) return;
@@ -134,7 +136,7 @@ export class Candidacy {
       case 'granted':
         return this.#win(state.leader.token, revision, state.leader.ending);
       case 'queued':
-        this.#onQueued(state.position);
+        this.#onQueued?.(state.position);
         return this.#follow(((revision as number) + 1) as Revision);
       case 'absent':
         // The campaign was withdrawn or its lease expired. Assume the more likely expiry.
@@ -188,7 +190,7 @@ export class Candidacy {
       // The campaign is known to exist, so keep waiting for renewal replies and watch events.
       () => {
         if (this.#over) return;
-        this.#onQueued();
+        this.#onQueued?.();
         this.#follow(undefined);
       },
     );
@@ -242,6 +244,9 @@ export class Candidacy {
     if (ending) return this.#failAsLost('revoked');
     if (!this.#lease.check()) return;
     this.#over = true;
+    this.#unlisten?.();
+    this.#unlisten = undefined;
+    this.#onQueued = undefined;
     const { election, candidate, campaignId, metadata, onSuspect, calmMs } = this.#facts;
     const facts = { election, candidate, campaignId, token, metadata };
     const stopPushes = (): void => this.#unfollow();

@@ -39,11 +39,14 @@ export class Grant {
   readonly #suspect: SuspectState;
   /** The last renewal attempt that was built before the grant was known. */
   readonly #knownAtAttempt: number;
-  readonly #controller = new AbortController();
+  /** Created on first use, because a signal costs more than the rest of the grant. */
+  #controller: AbortController | undefined;
+  #onEnd: (() => void) | undefined;
   /** Created on first use, because most grants make no guarded write. */
   #writing: AbortController | undefined;
   #isRenewing = true;
-  readonly #listeners = new Set<() => void>();
+  /** Replaced on each change, so that a renewal can iterate it without a copy. */
+  #listeners: readonly (() => void)[] = [];
   readonly #stopPushes: () => void;
   readonly #unlisten: Cancel;
   #end: 'none' | 'resigning' | 'resigned' | 'lost' = 'none';
@@ -73,7 +76,15 @@ export class Grant {
   get signal(): AbortSignal {
     // Check now, so that a loss during a blocked event loop is seen immediately (K-062).
     this.#check();
+    this.#controller ??= new AbortController();
+    if (this.#loss !== undefined) this.#controller.abort(this.#loss);
     return this.#controller.signal;
+  }
+
+  /** Sets the one callback that runs just before the signal aborts. */
+  whenEnded(callback: () => void): void {
+    if (this.#check()) this.#onEnd = callback;
+    else callback();
   }
 
   get state(): LeadershipState {
@@ -130,8 +141,10 @@ export class Grant {
   }
 
   onChange(listener: () => void): Cancel {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    if (!this.#listeners.includes(listener)) this.#listeners = this.#listeners.concat(listener);
+    return () => {
+      this.#listeners = this.#listeners.filter((other) => other !== listener);
+    };
   }
 
   /** Handles a watch event. An event can end the grant but never extend it. */
@@ -231,12 +244,13 @@ export class Grant {
   #check(): boolean {
     if (this.#end !== 'none') return false;
     this.#core.loop.refresh(this.lease instanceof LeaseShare ? this.lease.whole : this.lease);
-    if (!this.lease.check()) {
+    const now = this.#core.ports.time.now();
+    if (!this.lease.check(now)) {
       this.lose(this.lease.lost ?? 'expired');
       return false;
     }
-    const { suspect } = this.lease;
-    const nowMs = this.#core.ports.clock.monotonicMs();
+    const suspect = this.lease.isSuspectAt(now);
+    const nowMs = now.monotonicMs;
     this.#suspect.refresh(suspect, nowMs);
     this.#awaitCalm(nowMs);
     if (this.#onSuspect !== 'abort' || !suspect) return true;
@@ -277,7 +291,8 @@ export class Grant {
   #finish(loss: LeadershipLostError): void {
     this.#loss = loss;
     this.#cancelCalm?.();
-    this.#controller.abort(loss);
+    this.#onEnd?.();
+    this.#controller?.abort(loss);
   }
 
   /** Stops renewals, the campaign's watch and guarded writes. */
@@ -290,6 +305,6 @@ export class Grant {
   }
 
   #notify(): void {
-    for (const listener of [...this.#listeners]) callListener(this.#core.ports.log, listener);
+    for (const listener of this.#listeners) callListener(this.#core.ports.log, listener);
   }
 }

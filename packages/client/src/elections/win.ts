@@ -33,5 +33,5 @@ function bind(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined)
     unlisten();
     untrack();
   };
-  grant.signal.addEventListener('abort', unbind, { once: true });
+  grant.whenEnded(unbind);
 }

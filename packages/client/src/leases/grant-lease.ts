@@ -6,7 +6,7 @@ import { checkGrace, Grace } from './grace.js';
 import { checkSpan } from './deadline.js';
 import { HeldLease, warnIfShort } from './held-lease.js';
 import { mismatch } from '../keys/keys.js';
-import { waitLimit } from '../calls/wait-limit.js';
+import { sharedWaitLimit } from '../calls/wait-limit.js';
 import { revoke } from './release.js';
 import { traced } from '../tracing.js';
 
@@ -34,7 +34,7 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
   const { ttlMs, graceMs } = options;
   const command = { type: 'lease-grant', lease: id, ttlMs, graceMs } as const;
   let granting: Call | undefined;
-  const stop = waitLimit(core, 'the lease', { signal: options.signal });
+  const stop = sharedWaitLimit(core, 'the lease', { signal: options.signal });
   try {
     return await new Promise<HeldLease>((resolve, reject) => {
       const onAnswer = (answer: Answer): void => {

@@ -17,7 +17,7 @@ export interface LeaseListener {
   /** The deadline moved or the suspect state changed. */
   onChange?(): void;
   /** No listener is called after this. */
-  onLost?(reason: LossReason, cause?: unknown): void;
+  onLost?(reason: LossReason, cause: unknown, lease: HeldLease): void;
 }
 
 const SHORT_TTL_MS = 3_000;
@@ -41,7 +41,8 @@ export class HeldLease {
   readonly grace: Grace | undefined;
   readonly #ports: CorePorts;
   readonly #deadline: Deadline;
-  readonly #listeners = new Set<LeaseListener>();
+  /** Replaced on each change, so that a renewal can iterate it without a copy. */
+  #listeners: readonly LeaseListener[] = [];
   #attempt = 0;
   #lost: LossReason | undefined;
   /** The connection of the last acknowledgement is gone. */
@@ -79,9 +80,9 @@ export class HeldLease {
   }
 
   /** Returns whether work may continue, and marks the lease as lost if not. */
-  check(): boolean {
+  check(now?: Instant): boolean {
     if (this.#lost !== undefined) return false;
-    if (this.#untilStopMs(this.#now()) > 0) return true;
+    if (this.#untilStopMs(now ?? this.#now()) > 0) return true;
     this.lose('expired');
     return false;
   }
@@ -110,13 +111,20 @@ export class HeldLease {
 
   /** No acknowledgement for half the TTL, or its connection is gone. */
   get suspect(): boolean {
-    const sinceMs = this.#standing().sinceAcknowledgedMs(this.#now());
+    return this.isSuspectAt(this.#now());
+  }
+
+  isSuspectAt(now: Instant): boolean {
+    const sinceMs = this.#standing().sinceAcknowledgedMs(now);
     return this.#shaken || sinceMs >= this.ttlMs / 2;
   }
 
   listen(listener: LeaseListener): Cancel {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    this.#listeners = this.#listeners.concat(listener);
+    return () => {
+      const at = this.#listeners.indexOf(listener);
+      if (at !== -1) this.#listeners = this.#listeners.toSpliced(at, 1);
+    };
   }
 
   /** Reads renewals from the keep-alive thread's shared memory from now on. */
@@ -152,7 +160,7 @@ export class HeldLease {
     const overtaken = !result.applied && result.attempt === this.#attempt;
     this.#attempt = Math.max(this.#attempt, result.lastAttempt);
     // Notify before moving the deadline: a grant that is ending must keep its old deadline.
-    for (const listener of [...this.#listeners]) {
+    for (const listener of this.#listeners) {
       listener.onGrants?.(result.grants, result.attempt);
       listener.onRenewed?.(result, sentAt);
     }
@@ -166,7 +174,7 @@ export class HeldLease {
   shake(): void {
     if (this.#shaken || !this.check()) return;
     this.#shaken = true;
-    for (const listener of [...this.#listeners]) listener.onShaken?.();
+    for (const listener of this.#listeners) listener.onShaken?.();
     this.#changed();
   }
 
@@ -181,9 +189,9 @@ export class HeldLease {
     if (this.#lost !== undefined) return;
     this.#lost = reason;
     this.#cancelTimer?.();
-    const listeners = [...this.#listeners];
-    this.#listeners.clear();
-    for (const listener of listeners) listener.onLost?.(reason, cause);
+    const listeners = this.#listeners;
+    this.#listeners = [];
+    for (const listener of listeners) listener.onLost?.(reason, cause, this);
   }
 
   #lostBy(reason: LossReason): false {
@@ -208,7 +216,7 @@ export class HeldLease {
   }
 
   #changed(): void {
-    for (const listener of [...this.#listeners]) listener.onChange?.();
+    for (const listener of this.#listeners) listener.onChange?.();
   }
 
   /** The timer re-arms itself when it fires, so renewals need not reset it. */
@@ -217,16 +225,16 @@ export class HeldLease {
     const untilStopMs = this.#untilStopMs(now);
     const untilSuspectMs = this.ttlMs / 2 - this.#standing().sinceAcknowledgedMs(now);
     const nextMs = untilSuspectMs > 0 ? Math.min(untilSuspectMs, untilStopMs) : untilStopMs;
-    const fire = (): void => this.#onTimer();
-    this.#cancelTimer = this.#ports.timers.after(timerDelayMs(nextMs), fire, { ref: true });
+    const timers = this.#ports.timers.shared ?? this.#ports.timers;
+    this.#cancelTimer = timers.after(timerDelayMs(nextMs), this.#onTimer, { ref: true });
   }
 
-  #onTimer(): void {
+  readonly #onTimer = (): void => {
     // Expire immediately, but read pending replies before reporting the lease as suspect.
     if (!this.check()) return;
     if (this.suspect) this.#ports.timers.defer(() => this.#onSuspect());
     this.#arm();
-  }
+  };
 
   #onSuspect(): void {
     if (this.check() && this.suspect) this.#changed();

@@ -4,7 +4,8 @@ import { backOffMs } from '../calls/back-off.js';
 import type { Answer, Call, CallBody } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
-import type { HeldLease } from './held-lease.js';
+import type { HeldLease, LeaseListener } from './held-lease.js';
+import { TtlCounts } from './ttl-counts.js';
 import type { Metrics } from '../metrics.js';
 import {
   afterReading,
@@ -64,6 +65,8 @@ export class KeepAlive implements Renewals {
   readonly #ports: ClientPorts;
   readonly #path: RenewalPath;
   readonly #leases = new Map<LeaseId, HeldLease>();
+  readonly #ttls = new TtlCounts();
+  readonly #listener: LeaseListener = { onLost: (_reason, _cause, lease) => this.remove(lease) };
   readonly #pings: GracePings;
   #latest: Round | undefined;
   #failures = 0;
@@ -83,8 +86,11 @@ export class KeepAlive implements Renewals {
   }
 
   add(lease: HeldLease, granted: Granted): void {
+    const replaced = this.#leases.get(lease.id);
+    if (replaced !== undefined) this.#ttls.change(replaced.ttlMs, -1);
     this.#leases.set(lease.id, lease);
-    lease.listen({ onLost: () => this.remove(lease) });
+    this.#ttls.change(lease.ttlMs, 1);
+    lease.listen(this.#listener);
     this.#carrier ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
     const dueAtMs = sentAtMs + this.#jittered(lease.ttlMs / 4);
@@ -104,6 +110,7 @@ export class KeepAlive implements Renewals {
   remove(lease: HeldLease): void {
     if (this.#leases.get(lease.id) !== lease) return;
     this.#leases.delete(lease.id);
+    this.#ttls.change(lease.ttlMs, -1);
     if (this.#leases.size === 0) this.#rest();
   }
 
@@ -157,16 +164,16 @@ export class KeepAlive implements Renewals {
 
   /** The leases that cannot wait for the next round. Long TTLs are renewed less often. */
   #due(): readonly HeldLease[] {
-    const nextAtMs = this.#nowMs() + (this.#shortestTtlMs() / 4) * (1 + JITTER);
+    const nextAtMs = this.#nowMs() + (this.#ttls.shortestMs / 4) * (1 + JITTER);
     return [...this.#leases.values()].filter(
-      (lease) => lease.suspect || lease.acknowledgedAtMs + lease.ttlMs / 4 <= nextAtMs,
+      (lease) => lease.acknowledgedAtMs + lease.ttlMs / 4 <= nextAtMs || lease.suspect,
     );
   }
 
   #send(wanted: readonly HeldLease[]): void {
     const leases = wanted.filter((lease) => lease.check() && lease.renewable);
     if (this.#leases.size === 0) return;
-    const shortestMs = this.#shortestTtlMs();
+    const shortestMs = this.#ttls.shortestMs;
     if (leases.length === 0) return this.#scheduleAt(this.#nowMs() + shortestMs / 20);
     const timeoutMs = Math.min(shortestMs, TIMER_MAX_MS);
     const { renewalsMax } = DEFAULT_WIRE_LIMITS;
@@ -209,7 +216,7 @@ export class KeepAlive implements Renewals {
     if (this.#leases.size === 0) return;
     if (round.overtaken.length > 0) return this.#renewAgain(round.overtaken);
     this.#overtakes = 0;
-    this.#scheduleAt(firstSentAt.monotonicMs + this.#jittered(this.#shortestTtlMs() / 4));
+    this.#scheduleAt(firstSentAt.monotonicMs + this.#jittered(this.#ttls.shortestMs / 4));
   }
 
   /** Retries immediately with higher attempt numbers, and backs off if the conflict repeats. */
@@ -217,7 +224,7 @@ export class KeepAlive implements Renewals {
     this.#overtakes += 1;
     if (this.#overtakes === 1) return this.#send(overtaken);
     const delayMs = backOffMs(this.#overtakes, this.#ports.random);
-    this.#scheduleAt(this.#nowMs() + Math.min(delayMs, this.#shortestTtlMs() / 6));
+    this.#scheduleAt(this.#nowMs() + Math.min(delayMs, this.#ttls.shortestMs / 6));
   }
 
   /** A failed renewal never ends a lease. Only its deadline does (K-064). */
@@ -232,7 +239,7 @@ export class KeepAlive implements Renewals {
     const elsewhere = code === 'NOT_LEADER' || code === 'UNAVAILABLE';
     const delayMs = elsewhere ? 0 : backOffMs(this.#failures, this.#ports.random);
     this.#failures += 1;
-    const latestMs = this.#shortestTtlMs() / 6;
+    const latestMs = this.#ttls.shortestMs / 6;
     this.#scheduleAt(this.#nowMs() + Math.min(delayMs, latestMs));
   }
 
@@ -243,7 +250,7 @@ export class KeepAlive implements Renewals {
     if (this.#leases.size === 0) return;
     const latest = this.#latest;
     if (latest !== undefined && latest.unanswered > 0) {
-      const timeoutMs = this.#shortestTtlMs() / 6;
+      const timeoutMs = this.#ttls.shortestMs / 6;
       this.#path.suspect(Math.max(timeoutMs, SILENCE_MIN_MS));
       // The last round is still queued, so a new one would not be sent any sooner.
       if (latest.calls.some(({ firstSentAt }) => firstSentAt === undefined)) {
@@ -261,12 +268,6 @@ export class KeepAlive implements Renewals {
     const delayMs = timerDelayMs(atMs - this.#nowMs());
     const onTimer = (): void => this.#onTimer();
     this.#cancelTimer = afterReading(this.#ports.timers, delayMs, onTimer, { ref: true });
-  }
-
-  #shortestTtlMs(): number {
-    let shortestMs = Number.POSITIVE_INFINITY;
-    for (const { ttlMs } of this.#leases.values()) shortestMs = Math.min(shortestMs, ttlMs);
-    return shortestMs;
   }
 
   #jittered(periodMs: number): number {

@@ -1,4 +1,5 @@
-import type { HeldLease } from './held-lease.js';
+import type { HeldLease, LeaseListener } from './held-lease.js';
+import { TtlCounts } from './ttl-counts.js';
 import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 
 /** Ticks within one TTL. */
@@ -11,6 +12,13 @@ const TICKS = 20;
 export class LoopWatch {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
   readonly #leases = new Set<HeldLease>();
+  readonly #ttls = new TtlCounts();
+  readonly #listener: LeaseListener = {
+    onLost: (_reason, _cause, lease) => {
+      if (this.#leases.delete(lease)) this.#ttls.change(lease.ttlMs, -1);
+      if (this.#leases.size === 0) this.#rest();
+    },
+  };
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
   #lagMaxMs = 0;
@@ -27,12 +35,8 @@ export class LoopWatch {
   /** Monitors the lease until it is lost. */
   watch(lease: HeldLease): void {
     this.#leases.add(lease);
-    lease.listen({
-      onLost: () => {
-        this.#leases.delete(lease);
-        if (this.#leases.size === 0) this.#rest();
-      },
-    });
+    this.#ttls.change(lease.ttlMs, 1);
+    lease.listen(this.#listener);
     if (this.#ports.clock.monotonicMs() + lease.ttlMs / TICKS < this.#dueAtMs) this.#arm();
   }
 
@@ -52,19 +56,18 @@ export class LoopWatch {
 
   #arm(): void {
     this.#cancelTimer?.();
-    const delayMs = timerDelayMs(this.#periodMs());
+    const delayMs = timerDelayMs(this.#ttls.shortestMs / TICKS);
     this.#dueAtMs = this.#ports.clock.monotonicMs() + delayMs;
     this.#cancelTimer = this.#ports.timers.after(delayMs, () => this.#tick(), { ref: false });
   }
 
   #tick(): void {
-    for (const lease of [...this.#leases]) this.refresh(lease);
+    const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
+    this.#lagMaxMs = Math.max(this.#lagMaxMs, lateMs);
+    // `stoodStill` ignores shorter stalls.
+    if (lateMs >= this.#ttls.shortestMs / 4) {
+      for (const lease of [...this.#leases]) this.refresh(lease);
+    }
     if (this.#leases.size > 0) this.#arm();
-  }
-
-  #periodMs(): number {
-    let shortestMs = Number.POSITIVE_INFINITY;
-    for (const { ttlMs } of this.#leases) shortestMs = Math.min(shortestMs, ttlMs);
-    return shortestMs / TICKS;
   }
 }

@@ -13,11 +13,13 @@ import type { Connection } from '../calls/connection.js';
 import type { Idle } from '../calls/router.js';
 import { fromBody, type RaftdError } from '../errors.js';
 import type { Cancel, ClientPorts } from '../ports.js';
+import type { ResumeQueue } from './resume-queue.js';
 
 export interface WatchHost {
   readonly ports: ClientPorts;
   readonly options: { readonly timeoutMs: number };
   readonly idle: Idle;
+  readonly resumes?: ResumeQueue;
   nextRequestId(): number;
   nextWatchId(): number;
   connection(): Connection | undefined;
@@ -117,6 +119,10 @@ export class WatchStream {
       this.#cancelWait = this.#host.whenReady(() => this.#open());
       return;
     }
+    if (this.#hasOpened && this.#host.resumes?.begin(this) === false) {
+      this.#cancelWait = this.#host.resumes.wait(() => this.#open());
+      return;
+    }
     // Use a new id each time, so that late frames of an earlier watch are dropped.
     const watchId = this.#host.nextWatchId();
     this.#watchId = watchId;
@@ -149,6 +155,7 @@ export class WatchStream {
   }
 
   #onReply(body: ReplyBody): void {
+    this.#host.resumes?.end(this);
     if (body.type === 'watching') {
       this.#failures = 0;
       this.#hasOpened = true;
@@ -169,7 +176,7 @@ export class WatchStream {
       }
       if (more) continue;
       const whole = this.#parts.length > 0 ? this.#parts : events;
-      this.#parts = [];
+      if (whole !== events) this.#parts = [];
       this.#from = ((revision as number) + 1) as Revision;
       this.#handlers.onChanges({ revision, events: whole });
       if (this.#closed || this.#paused) return;
@@ -177,6 +184,7 @@ export class WatchStream {
   }
 
   #onEnded(error: ErrorBody): void {
+    this.#host.resumes?.end(this);
     if (ELSEWHERE.has(error.code) && this.#connection?.ready) this.#host.leave(this.#connection);
     this.#connection = undefined;
     this.#watchId = 0;
@@ -203,6 +211,7 @@ export class WatchStream {
 
   /** Cancels the watch on the node, if it is open. */
   #leave(): void {
+    this.#host.resumes?.end(this);
     this.#cancelWait?.();
     this.#cancelWait = undefined;
     const connection = this.#connection;

@@ -111,7 +111,9 @@ function toEvents({ revision, events }: Changes): readonly WatchEvent[] {
     const one = toEvent(event, revision);
     if (one !== undefined) shown.push(one);
   }
-  return shown.map((event, position) => ({ ...event, last: position === shown.length - 1 }));
+  return shown.map((event, position) =>
+    Object.assign({}, event, { last: position === shown.length - 1 }),
+  );
 }
 
 type UnplacedEvent =

@@ -1,0 +1,45 @@
+import type { Cancel, Timers } from '../ports.js';
+
+/** Requests to resume a watch that one client may have in flight. */
+export const RESUMING_MAX = 128;
+
+/** Paces the watches that resume after a failover, so that renewals do not wait behind them all. */
+export class ResumeQueue {
+  readonly #timers: Timers;
+  readonly #resuming = new Set<object>();
+  readonly #waiters = new Set<() => void>();
+  #isDrainQueued = false;
+
+  constructor(timers: Timers) {
+    this.#timers = timers;
+  }
+
+  /** Returns false if the watch has to wait. */
+  begin(watch: object): boolean {
+    if (this.#resuming.size >= RESUMING_MAX) return false;
+    this.#resuming.add(watch);
+    return true;
+  }
+
+  /** Calls `waiter` once, when `begin` would succeed. */
+  wait(waiter: () => void): Cancel {
+    this.#waiters.add(waiter);
+    return () => this.#waiters.delete(waiter);
+  }
+
+  end(watch: object): void {
+    if (!this.#resuming.delete(watch) || this.#waiters.size === 0 || this.#isDrainQueued) return;
+    this.#isDrainQueued = true;
+    // Deferred, because the connection may be closing.
+    this.#timers.defer(() => this.#drain());
+  }
+
+  #drain(): void {
+    this.#isDrainQueued = false;
+    for (const waiter of this.#waiters) {
+      if (this.#resuming.size >= RESUMING_MAX) return;
+      this.#waiters.delete(waiter);
+      waiter();
+    }
+  }
+}
