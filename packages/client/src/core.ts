@@ -241,7 +241,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     if (final) this.#failConnect(fromBody(final, { attempts: this.requests.connectionErrors }));
   }
 
-  /** The error that ends `connect()` early. One node with a bad certificate does not. */
+  /** The error that makes `connect()` fail early. One node's bad certificate is not enough. */
   #finalError({ address }: Connection, error: ErrorBody): ErrorBody | undefined {
     const { code, message } = error;
     if (code === 'TLS_FAILED' || code === 'UNAUTHENTICATED') {

@@ -20,7 +20,7 @@ export interface ClientPorts {
   readonly randomId: () => string;
   readonly dial: Dial;
   readonly log: Logger;
-  /** Without them, passwords and API tokens cannot be created. */
+  /** Required to create passwords and API tokens. */
   readonly hashes?: Hashes | undefined;
   /** Exits the process. Without it, `onStuck: 'exit'` is refused. */
   readonly endProcess?: (() => void) | undefined;

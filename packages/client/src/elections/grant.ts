@@ -125,7 +125,7 @@ export class Grant {
     return this.#writing.signal;
   }
 
-  /** Whether the grant is held but suspect, and the policy is to pause. */
+  /** Whether the grant is held, renewals are unacknowledged, and the policy is to pause. */
   get isPaused(): boolean {
     return this.#check() && this.#onSuspect === 'pause' && this.#suspect.active;
   }
@@ -258,7 +258,7 @@ export class Grant {
     return false;
   }
 
-  /** Sets a timer to notify listeners when damping ends. */
+  /** Sets a timer to notify listeners once renewals have been stable for `calmMs`. */
   #awaitCalm(nowMs: number): void {
     const { calmAtMs } = this.#suspect;
     if (calmAtMs === undefined || this.#cancelCalm !== undefined) return;

@@ -45,7 +45,7 @@ export class HeldLease {
   #listeners: readonly LeaseListener[] = [];
   #attempt = 0;
   #lost: LossReason | undefined;
-  /** The connection of the last acknowledgement is gone. */
+  /** Whether the connection that acknowledged the last renewal has closed. */
   #shaken = false;
   #cancelTimer: Cancel | undefined;
   /** Set if the keep-alive thread renews this lease. */
@@ -109,7 +109,7 @@ export class HeldLease {
     return Math.min(this.#standing().remainingMs(now), byGraceMs);
   }
 
-  /** No acknowledgement for half the TTL, or its connection is gone. */
+  /** Whether no renewal was acknowledged for half the TTL, or the last one's connection closed. */
   get suspect(): boolean {
     return this.isSuspectAt(this.#now());
   }

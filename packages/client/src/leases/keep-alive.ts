@@ -94,7 +94,7 @@ export class KeepAlive implements Renewals {
     this.#carrier ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
     const dueAtMs = sentAtMs + this.#jittered(lease.ttlMs / 4);
-    // Setting a timer that is already due again would let a stream of new leases postpone it.
+    // Keep a timer that is already due. Otherwise a stream of new leases could postpone it forever.
     if (dueAtMs < this.#dueAtMs) this.#scheduleAt(dueAtMs);
     if (lease.grace !== undefined) this.#pings.add(lease);
   }

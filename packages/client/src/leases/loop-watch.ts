@@ -2,7 +2,7 @@ import type { HeldLease, LeaseListener } from './held-lease.js';
 import { TtlCounts } from './ttl-counts.js';
 import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 
-/** Ticks within one TTL. */
+/** The number of timer ticks per TTL. */
 const TICKS = 20;
 
 /**
@@ -40,7 +40,7 @@ export class LoopWatch {
     if (this.#ports.clock.monotonicMs() + lease.ttlMs / TICKS < this.#dueAtMs) this.#arm();
   }
 
-  /** Tells one lease of a current stall. The others learn of it when used or at the tick. */
+  /** Checks one lease for a stall now. Others are checked on use or at the next tick. */
   refresh(lease: HeldLease): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     if (lateMs <= 0) return;

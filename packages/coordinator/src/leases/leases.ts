@@ -21,7 +21,7 @@ import type { CampaignId, LeaseId, SessionId, Settings } from '../types.js';
 
 type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
 
-/** The TTL asked for is granted or refused, never silently changed. */
+/** A TTL outside the limits is rejected instead of adjusted. */
 export function onLeaseGrant(
   state: State,
   entry: Entry,
@@ -247,8 +247,8 @@ export function onExpireLeases(
 }
 
 /**
- * Moves each expiry forward to the end of the grace period, counted from this entry and so never
- * from before the disconnect. A renewal before then restores the full TTL.
+ * Shortens each lease to its grace period. The period counts from this entry, so it never starts
+ * before the disconnect. A renewal within it restores the full TTL.
  */
 export function onShortenLeases(
   state: State,

@@ -149,7 +149,7 @@ export interface Counters {
 export interface State extends Counters {
   auth: AuthTable;
   readonly keys: KeyTable;
-  /** Rough bytes of all keys with their values. */
+  /** The approximate size of all keys and values. */
   keyBytes: number;
   etcd: EtcdState | undefined;
   readonly leases: Table<LeaseId, Lease>;
@@ -169,7 +169,7 @@ export interface State extends Counters {
   readonly deadlines: DeadlineIndex;
 }
 
-/** Derived from the rest of the state; feeds `due` only. */
+/** Derived from the rest of the state, and used only by `due`. */
 export interface DeadlineIndex {
   readonly leases: Deadlines<Lease>;
   readonly sessions: Deadlines<Session>;
