@@ -77,13 +77,15 @@ export async function measureThroughput(
     for (const one of workloads) {
       // Opening thousands of connections or watches takes longer than measuring them.
       const isLarge = one.connections > 1_000 || one.operation === 'watch';
+      // Puts do not warm up the lock code, and handovers are too slow to do so in two seconds.
+      const firstWarmupMs = (one === LOCK ? 15 : 2) * measureMs;
       for (let round = 0; round < (isLarge ? 1 : rounds); round += 1) {
         for (const { system, client, load } of runners) {
           if (!OPERATIONS[(await system.target()).protocol].includes(one.operation)) continue;
           const isPlainPut = one.operation === 'put' && one.connections === 1;
           if (client !== system.clients[0] && !isPlainPut) continue;
           const timing = {
-            warmupMs: round === 0 ? 2 * measureMs : measureMs / 4,
+            warmupMs: round === 0 ? firstWarmupMs : measureMs / 4,
             measureMs: isLarge ? rounds * measureMs : measureMs,
           };
           record(context, one.title, system.name, await load.run(one, timing), client);
