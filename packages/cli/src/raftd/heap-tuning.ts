@@ -14,6 +14,21 @@ const SMALL_NODE_BYTES = 128 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
 const ADJUST_EVERY_MS = 2_000;
 
+/** The stored data counts as growing if it gains this much between two adjustments. */
+const GROWTH_BYTES_MIN = MIB;
+
+let isGrowing = (): boolean => false;
+
+/** While the stored data grows, full collections free little, so a small heap runs fewer. */
+export function tuneHeapForGrowth(storedBytes: () => number): void {
+  let last = storedBytes();
+  isGrowing = () => {
+    const before = last;
+    last = storedBytes();
+    return last - before >= GROWTH_BYTES_MIN;
+  };
+}
+
 /** Runs `load` with a small young generation, which would otherwise stay large in an idle node. */
 export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
@@ -32,7 +47,10 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 /** With little room, V8 marks the heap almost constantly. A node with more data gets more room. */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();
-  const room = Math.min(heap + external - SMALL_NODE_BYTES, roomMax);
+  const room =
+    isGrowing() && heap < 2 * roomMax
+      ? 2 * roomMax
+      : Math.min(heap + external - SMALL_NODE_BYTES, roomMax);
   return Math.max(HEAP_GROWING_PERCENT, Math.round((100 * room) / heap));
 }
 

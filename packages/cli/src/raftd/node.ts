@@ -28,6 +28,7 @@ import { supersededBy, writeMarker } from '../markers.js';
 import { type EnteredCluster, enterCluster } from './enter-cluster.js';
 import { warnIfUnsecured } from './exposure.js';
 import { createGateway } from './gateway.js';
+import { tuneHeapForGrowth } from './heap-tuning.js';
 import { ListenFailure } from './listen-failure.js';
 import { startMonitoring } from './monitoring.js';
 import type { NodeCertificates } from './node-certificates.js';
@@ -83,6 +84,7 @@ async function assemble(
   entered: EnteredCluster,
 ): Promise<RunningNode> {
   const machine = context.monitor?.machine ?? new Coordinator(CODECS);
+  tuneHeapForGrowth(() => machine.state.keyBytes);
   // No closure may refer to `entered`, which holds the whole loaded log.
   const { store, joined } = entered;
   const storedAuth: StoredAuth = new StoredAuth(
