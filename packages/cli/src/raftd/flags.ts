@@ -61,7 +61,10 @@ export function makeCommand(version: string): Command {
     .option('--reads <mode>', 'how the leader confirms reads: quorum (default) or lease')
     .option('--heartbeat <duration>', 'time between heartbeats (default: 50ms)')
     .option('--election-timeout <duration>', 'minimum election timeout (default: 300ms)')
-    .option('--snapshot-log <size>', 'take a snapshot after this much log (default: 64MiB)')
+    .option(
+      '--snapshot-log <size>',
+      'log size that starts a snapshot (default: 64MiB, which means 8MiB for a small state)',
+    )
     .option('--state-quota <size>', 'state size limit (default: from heap and cgroup limits)')
     .option('--etcd-api', 'serve the etcd v3 API (default)')
     .option('--no-etcd-api', 'do not serve it; in a variable or config file, etcd-api is false')

@@ -222,6 +222,21 @@ function packRenewalResult(result: RenewalResult): readonly unknown[] {
   return [lease, attempt, applied, lastAttempt, ttlMs, ending, result.grants.map(packLiveGrant)];
 }
 
+/**
+ * Results are copies of this object. A thousand are alive at once, so V8 would allocate those of an
+ * object literal in the old generation, where they keep their strings alive too.
+ */
+const RENEWED = {
+  outcome: 'renewed',
+  lease: '',
+  attempt: 0,
+  applied: false,
+  lastAttempt: 0,
+  ttlMs: 0,
+  ending: false,
+  grants: [],
+} as const;
+
 function readRenewalResult(value: unknown): RenewalResult {
   const fields = taggedRow(value, 'renewal');
   const lease = name<LeaseId>(fields[0], 'lease', ANY);
@@ -229,7 +244,7 @@ function readRenewalResult(value: unknown): RenewalResult {
   if (fields.length === 2) return { outcome: 'not-found', lease, attempt };
   expectLength(fields, 'renewal', 7);
   return {
-    outcome: 'renewed',
+    ...RENEWED,
     lease,
     attempt,
     applied: flag(fields[2], 'applied'),

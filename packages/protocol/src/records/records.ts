@@ -94,9 +94,13 @@ export function packLiveGrant(grant: LiveGrant): readonly unknown[] {
   return [grant.election, grant.campaignId, packToken(grant.token), grant.ending];
 }
 
+/** Copied for the same reason as `RENEWED` in command-results.ts. */
+const LIVE_GRANT = { election: '', campaignId: '', token: 0n, ending: false };
+
 export function readLiveGrant(value: unknown): LiveGrant {
   const fields = row(value, 'grant', 4);
   return {
+    ...LIVE_GRANT,
     election: name(fields[0], 'election', ANY),
     campaignId: name<CampaignId>(fields[1], 'campaignId', ANY),
     token: token(fields[2], 'token'),
