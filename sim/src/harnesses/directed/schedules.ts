@@ -1,12 +1,13 @@
 import type { Schedule } from '../schedule/schedule.js';
 import { CALM_PROFILE } from '../../kernel/profile.js';
 
-export type DirectedSchedule = 'late-acknowledgement' | 'equal-timing';
+export type DirectedSchedule = 'late-acknowledgement' | 'equal-timing' | 'needless-snapshot';
 
 /** Situations of bare Raft cores that random schedules almost never reach. */
 export const DIRECTED_SCHEDULES: Readonly<Record<DirectedSchedule, (seed: number) => Schedule>> = {
   'late-acknowledgement': lateAcknowledgement,
   'equal-timing': equalTiming,
+  'needless-snapshot': needlessSnapshot,
 };
 
 /** An acknowledgement arrives two terms late, when its index holds a different entry. */
@@ -48,6 +49,39 @@ function equalTiming(seed: number): Schedule {
     commands: [
       { type: 'advance', ms: 3_000 },
       { type: 'crash', node: 'leader', landed: true },
+    ],
+  };
+}
+
+/** A follower is offered a snapshot that ends inside its log, after its commit index. */
+function needlessSnapshot(seed: number): Schedule {
+  const settle = { type: 'advance', ms: 3_000 } as const;
+  const replicate = [
+    { type: 'propose', to: 0, count: 4, bytes: 8 },
+    { type: 'advance', ms: 20 },
+  ] as const;
+  return {
+    profile: { ...CALM_PROFILE, seed, logTailBytesMax: 1, snapshotMs: [1_000, 1_000] },
+    commands: [
+      settle,
+      { type: 'transfer', from: 'leader', to: 0 },
+      settle,
+      // While n3 is cut off, the leader starts a slow snapshot and appends more entries.
+      { type: 'isolate', node: 2, mode: 'drop' },
+      ...replicate,
+      { type: 'snapshot', node: 0 },
+      ...replicate,
+      // For some seeds, n3 stores all entries and its acknowledgement is lost.
+      { type: 'heal' },
+      { type: 'advance', ms: seed % 150 },
+      { type: 'mute', node: 2, mode: 'drop' },
+      { type: 'advance', ms: 20 },
+      // The restart resets its commit index.
+      { type: 'crash', node: 2, landed: true },
+      settle,
+      { type: 'heal' },
+      { type: 'restart', node: 2 },
+      settle,
     ],
   };
 }

@@ -23,6 +23,7 @@ export const SNAPSHOT_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['S9'],
     by: ['schedule'],
+    directed: { schedule: 'needless-snapshot' },
   },
   {
     id: 'M31a',
