@@ -34,6 +34,10 @@ export class MemoryLimit {
     this.#log = log;
   }
 
+  get isLow(): boolean {
+    return this.#bytes > this.#bytesMax / 4;
+  }
+
   /** Starts counting for a call on this socket. */
   open(socket: Socket): CallMemory {
     return new CallMemory(this, this.#connections.get(socket) ?? this.#track(socket));
@@ -100,6 +104,11 @@ export class CallMemory {
   /** Whether the connection is closed, so that no response needs to be built. */
   get isClosed(): boolean {
     return this.connection.socket.destroyed;
+  }
+
+  /** Whether all calls together hold so much that this one should buffer little. */
+  get isLow(): boolean {
+    return this.#limit.isLow;
   }
 
   /** May close this or other connections. A negative number frees bytes. */

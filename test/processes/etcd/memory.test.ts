@@ -112,3 +112,16 @@ test('a range or revision above half of the limit gets an error', async () => {
     .toContain('exceeds 16 MiB');
   watch.close();
 });
+
+test('many streams can replay more than the limit together', async () => {
+  const key = base64('replayed');
+  const start_revision = (await grpc.call('Put', { key })).header.revision;
+  for (let put = 1; put < 80; put += 1) await grpc.call('Put', { key, value: Buffer.alloc(16e3) });
+  const watches = times(50, () =>
+    grpc.stream('Watch', { create_request: { key, start_revision } }),
+  );
+  const counts = () =>
+    watches.map(({ responses }) => responses.flatMap(({ events }) => events ?? []).length);
+  await expect.poll(counts, EVENTUALLY).toEqual(times(50, () => 80));
+  for (const watch of watches) watch.close();
+});

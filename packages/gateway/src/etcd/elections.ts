@@ -59,9 +59,9 @@ export async function campaign(
     const ahead = firstOf(candidates, { descending: true, maxCreate: own.createRevision - 1 });
     for (;;) {
       const result = await read(backend, { ...ifOwn, success: [ahead] });
+      predecessor = result.outputs[0]?.records[0];
       signal().throwIfAborted();
       if (!result.branches[0]) throw etcdError('leaseNotFound');
-      predecessor = result.outputs[0]?.records[0];
       if (predecessor === undefined) {
         const leader = {
           name: request.name,

@@ -20,6 +20,8 @@ const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
 /** With more than this unsent, the watches of a stream pause until the client has read it. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
+/** Replaces both limits when the gateway is short of memory. */
+const LOW_MEMORY_BYTES = 64 * 1024;
 /** An estimate of the objects of one watch. */
 const WATCH_BYTES = 2_048;
 const PROGRESS_POLL_MS = 20;
@@ -115,7 +117,8 @@ class WatchSet {
     if (from < compacted) return this.#cancel(id, { compact_revision: compacted }, 0);
     const { output, memory } = this.#call;
     const feed = new Feed(backend, {
-      busyUntil: () => (output.unsentBytes > UNSENT_BYTES_MAX ? output.drained() : undefined),
+      busyUntil: () =>
+        output.unsentBytes > this.#limit(UNSENT_BYTES_MAX) ? output.drained() : undefined,
       target: { type: 'range', ...keys },
       from: Math.max(1, from),
       view: { only: undefined, previous: request.prev_kv },
@@ -151,6 +154,10 @@ class WatchSet {
     return keys;
   }
 
+  #limit(bytes: number): number {
+    return this.#call.memory.isLow ? LOW_MEMORY_BYTES : bytes;
+  }
+
   #freeId(): Int64 {
     while (this.#watches.has(String(this.#nextId))) this.#nextId += 1;
     this.#nextId += 1;
@@ -184,7 +191,7 @@ class WatchSet {
       this.#batch.revision = revision;
       this.#progressRevision = Math.max(this.#progressRevision, revision);
     }
-    if (this.#batch !== undefined && this.#batch.bytes >= BATCH_BYTES) this.#flush();
+    if (this.#batch !== undefined && this.#batch.bytes >= this.#limit(BATCH_BYTES)) this.#flush();
     this.#answerProgress();
   }
 
