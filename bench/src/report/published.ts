@@ -7,7 +7,7 @@ interface Samples {
   readonly parts: Readonly<Record<string, readonly Figure[]>>;
 }
 
-/** The samples behind docs/benchmarks.md. A part includes its peers, so it can be repeated alone. */
+/** The samples behind docs/benchmarks.md. A part includes its peers, so it can run alone. */
 export class Published {
   readonly #file: string | URL;
   readonly #machine: string;
