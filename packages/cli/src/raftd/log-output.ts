@@ -98,10 +98,10 @@ export function makeLogger(
 /** Audit lines are warnings, but only the level `silent` drops them. */
 function keepAuditLines(log: Logger): void {
   const audit = log.child({}, { level: 'warn' });
-  log.warn = ((details: { readonly event?: string }, message?: string): void => {
+  log.warn = (details: { readonly event?: string }, message?: string): void => {
     if (/^(audit|login_refused|request_denied)$/.test(details.event ?? ''))
       audit.warn(details, message);
-  }) as Logger['warn'];
+  };
 }
 
 /**
