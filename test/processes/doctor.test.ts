@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { allocatePorts, startCluster } from '@raftd/scripts';
 import { expect, test } from 'vitest';
-import { leaderOf, requireProgram, run, startRaftctl } from '../src/index.js';
+import { leaderOf, requireProgram, run, startRaftctl, withFakeClock } from '../src/index.js';
 
 test('doctor finds a skewed clock, a wrong address and a stopped node', async (context) => {
-  const skewed = [requireProgram(context, 'faketime'), '--exclude-monotonic', '-m', '-f', '+1h'];
+  requireProgram(context, 'faketime');
+  const skewed = withFakeClock({ offset: '+1h' });
   const flags = ['--election-timeout', '2s'];
   await using cluster = await startCluster({
     nodes: 3,

@@ -17,7 +17,7 @@ import { readPems } from '@raftd/transport';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 
-import { logged, run } from '../src/index.js';
+import { logged, run, withFakeClock } from '../src/index.js';
 
 const WAIT = { timeout: 60_000 };
 const BOTH = 'extendedKeyUsage=serverAuth,clientAuth';
@@ -28,20 +28,24 @@ let cluster, certificates;
 function openssl(
   file,
   name,
-  { ca = 'ca', extensions = [], time = 'now', key = 'ed25519', cwd = certificates.directory } = {},
+  { ca = 'ca', extensions = [], offset = '', key = 'ed25519', cwd = certificates.directory } = {},
 ) {
   const signer = ca ? `-CA ${ca}.crt -CAkey ${ca}.key` : '';
   const line =
     `openssl req -x509 -config /dev/null -newkey ${key} -nodes -days 2 -subj /CN=${name} ` +
     `-keyout ${file}.key -out ${file}.crt ${signer}`;
-  const args = [time, ...line.trim().split(' '), ...extensions.flatMap((one) => ['-addext', one])];
-  execFileSync('faketime', args, { cwd, stdio: 'pipe' });
+  const [command, ...args] = [
+    ...(offset ? withFakeClock({ offset }) : []),
+    ...line.trim().split(' '),
+    ...extensions.flatMap((one) => ['-addext', one]),
+  ];
+  execFileSync(command, args, { cwd, stdio: 'pipe' });
 }
 
 beforeAll(async () => {
   cluster = await startCluster({ nodes: 1, secure: true, flags: ['--log-level', 'info'] });
   certificates = cluster.certificates;
-  openssl('expired', 'n1', { extensions: [BOTH, LOCAL], time: '9 days ago' });
+  openssl('expired', 'n1', { extensions: [BOTH, LOCAL], offset: '-9d' });
   openssl('self-signed', 'n1', { extensions: [BOTH, LOCAL], ca: null });
   openssl('other', 'other', { extensions: [BOTH, 'subjectAltName=DNS:other.test'] });
   openssl('client', 'n1', { extensions: ['extendedKeyUsage=clientAuth'] });

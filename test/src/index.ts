@@ -1,6 +1,7 @@
 export { alterState } from './altered-state.js';
 export type { BlockedTask } from './blocked.js';
 export { Blocked } from './blocked.js';
+export { withFakeClock } from './fake-clock.js';
 export { Filling } from './filling.js';
 export { leaderOf } from './leader.js';
 export type { KeyOutcome } from './load.js';

@@ -2,6 +2,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withFakeClock } from '../fake-clock.js';
 
 /** A network namespace with one address, its own firewall and its own wall clock. */
 export class Host {
@@ -18,17 +19,7 @@ export class Host {
 
   /** The command prefix that runs a program on this host. */
   get wrapper(): readonly [string, ...string[]] {
-    return [
-      'nsenter',
-      ...enter(this.#namespace),
-      'env',
-      'LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1',
-      `FAKETIME_TIMESTAMP_FILE=${this.#clockFile}`,
-      'FAKETIME_CACHE_DURATION=1',
-      'FAKETIME_DONT_FAKE_MONOTONIC=1',
-      'FAKETIME_FORCE_MONOTONIC_FIX=0',
-      'NO_FAKE_STAT=1',
-    ];
+    return ['nsenter', ...enter(this.#namespace), ...withFakeClock({ file: this.#clockFile })];
   }
 
   /** Sets the offset of the wall clock. The monotonic clock is not affected. */
