@@ -165,4 +165,5 @@ export type {
   Timers,
 } from './ports.js';
 export { CLIENT_COMMAND, QUERY, REQUEST, WATCH_TARGET } from './wire/tags.js';
+export { TransientMap } from './transient-map.js';
 export { isAuthChange } from './commands/command-tag.js';

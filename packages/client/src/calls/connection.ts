@@ -8,7 +8,7 @@ import type {
   WatchEndedFrame,
   Welcome,
 } from '@raftd/protocol';
-import { DEFAULT_WIRE_LIMITS, errorBody, etcdBytes } from '@raftd/protocol';
+import { DEFAULT_WIRE_LIMITS, errorBody, etcdBytes, TransientMap } from '@raftd/protocol';
 import { afterReading, type Cancel, timerDelayMs, type Wire } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
@@ -62,7 +62,7 @@ export class Connection {
   #retired = false;
   #abandoned = false;
   #outgoing: ClientRequest[] = [];
-  readonly #pending = new Map<number, ReplySink>();
+  readonly #pending = new TransientMap<ReplySink>();
   readonly #watches = new Map<number, WatchSink>();
   #holders = 0;
   #heardAtMs: number;

@@ -1,5 +1,5 @@
 import type { ErrorBody, ReplyBody } from '@raftd/protocol';
-import { encodeClientCommand, refusalBody } from '@raftd/protocol';
+import { encodeClientCommand, refusalBody, TransientMap } from '@raftd/protocol';
 import { backOffMs } from './back-off.js';
 import { type Answer, Call, type CallBody, type CallOwner, operationOf } from './call.js';
 import { foreignField } from './check-call.js';
@@ -53,7 +53,7 @@ export class Requests implements CallOwner, Caller {
   readonly #upkeep: SessionUpkeep;
   readonly #sweep: DeadlineSweep<Call>;
   readonly #idleSweep: DeadlineSweep<Call>;
-  readonly #live = new Set<Call>();
+  readonly #live = new TransientMap<Call>();
   #liveBytes = 0;
   readonly #waiting = new WaitingCalls();
   #connectionErrors: readonly Attempt[] = [];
@@ -76,7 +76,7 @@ export class Requests implements CallOwner, Caller {
     const expire = (call: Call): void =>
       this.#fail(call, timeoutError(call, this.#connectionErrors));
     const sweep = (ref: boolean): DeadlineSweep<Call> => {
-      const live = (): Call[] => [...this.#live].filter(({ keepsAlive }) => keepsAlive === ref);
+      const live = (): Call[] => [...this.#live.values()].filter((call) => call.keepsAlive === ref);
       return new DeadlineSweep(ports, { live, expire, ref });
     };
     this.#sweep = sweep(true);
@@ -142,7 +142,7 @@ export class Requests implements CallOwner, Caller {
       call.reject(refusal.reason);
       return call;
     }
-    this.#live.add(call);
+    this.#live.set(call.requestId, call);
     this.#liveBytes += call.bytes;
     if (options.signal !== undefined) this.#listen(call, options.signal);
     this.#sweepOf(call).watch(call);
@@ -181,10 +181,10 @@ export class Requests implements CallOwner, Caller {
     this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
     if (code === 'UNAUTHENTICATED' && this.#router.leader() === undefined) {
       // Every node would refuse these credentials, so waiting for the deadline cannot help.
-      for (const call of [...this.#live]) this.#fail(call, attemptError(call, error));
+      for (const call of [...this.#live.values()]) this.#fail(call, attemptError(call, error));
     }
     if (connection.closed) return;
-    for (const call of this.#live) {
+    for (const call of this.#live.values()) {
       if (call.at !== connection || call.single || call.via !== undefined) continue;
       call.earlier = [...(call.earlier ?? []), connection];
       this.#tryAgain(call, error, connection);
@@ -238,7 +238,7 @@ export class Requests implements CallOwner, Caller {
   close(): void {
     this.#closed = true;
     this.#upkeep.end();
-    for (const call of [...this.#live]) {
+    for (const call of [...this.#live.values()]) {
       this.#fail(call, this.#options.ended(call.changes && call.doubts > 0));
     }
   }
@@ -434,7 +434,7 @@ export class Requests implements CallOwner, Caller {
   #settle(call: Call): void {
     call.settled = true;
     call.unlisten?.();
-    if (this.#live.delete(call)) {
+    if (this.#live.delete(call.requestId)) {
       this.#liveBytes -= call.bytes;
       this.#sweepOf(call).settled();
     }

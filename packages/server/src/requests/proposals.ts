@@ -4,6 +4,7 @@ import {
   type ErrorBody,
   type ReplyBody,
   type Stamp,
+  TransientMap,
 } from '@raftd/protocol';
 import type { LogIndex, Term } from '@raftd/raft';
 import type { Connection } from './connections.js';
@@ -45,8 +46,9 @@ const TIMED_OUT: ErrorBody = errorBody(
  */
 export class Proposals {
   /** Ordered by index and so by deadline, which lets `sweep` stop early. */
-  readonly #byIndex = new Map<LogIndex, Pending>();
-  readonly #bySession = new Map<string, Map<number, Pending>>();
+  readonly #byIndex = new TransientMap<Pending>();
+  /** The log index of each pending command, by session and sequence. */
+  readonly #bySession = new Map<string, Map<number, LogIndex>>();
   readonly #answers: ReplyQueue;
   readonly #timeoutMs: number;
 
@@ -61,7 +63,8 @@ export class Proposals {
 
   /** Attaches a retry to its pending proposal, so that it is not logged twice. */
   join(stamp: Stamp, connection: Connection, requestId: number): boolean {
-    const pending = this.#bySession.get(stamp.session)?.get(stamp.sequence);
+    const index = this.#bySession.get(stamp.session)?.get(stamp.sequence);
+    const pending = index === undefined ? undefined : this.#byIndex.get(index);
     if (pending === undefined) return false;
     if (pending.connection.principal?.user !== connection.principal?.user) return false;
     pending.waiters = { connection, requestId, next: pending.waiters };
@@ -76,7 +79,7 @@ export class Proposals {
     requestId: number,
     nowMs: number,
   ): void {
-    if (this.#byIndex.has(index)) throw new Error(`proposals: index ${index} is taken`);
+    if (this.#byIndex.get(index)) throw new Error(`proposals: index ${index} is taken`);
     const pending: Pending = {
       index,
       term,
@@ -88,8 +91,8 @@ export class Proposals {
     this.#byIndex.set(index, pending);
     const session = this.#bySession.get(stamp.session);
     if (session === undefined) {
-      this.#bySession.set(stamp.session, new Map([[stamp.sequence, pending]]));
-    } else session.set(stamp.sequence, pending);
+      this.#bySession.set(stamp.session, new Map([[stamp.sequence, index]]));
+    } else session.set(stamp.sequence, index);
   }
 
   /**
@@ -129,7 +132,7 @@ export class Proposals {
   #forget(pending: Pending): void {
     const { stamp } = pending;
     const session = this.#bySession.get(stamp.session);
-    if (session?.get(stamp.sequence) !== pending) return;
+    if (session?.get(stamp.sequence) !== pending.index) return;
     session.delete(stamp.sequence);
     if (session.size === 0) this.#bySession.delete(stamp.session);
   }
