@@ -9,8 +9,8 @@ const V8_VERSION_MAX = 13;
 /** V8's own rule lets the heap grow to four times its live size between full collections. */
 const HEAP_GROWING_PERCENT = 30;
 
-/** A node with a small state stays below this size, even with a full log and event window. */
-const SMALL_NODE_BYTES = 128 * MIB;
+/** Only a node with a large state or a full event window uses more than this. */
+const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
 const ADJUST_EVERY_MS = 2_000;
 
@@ -44,7 +44,10 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   return loaded;
 }
 
-/** With little room, V8 marks the heap almost constantly. A node with more data gets more room. */
+/**
+ * V8 starts to mark the heap when less room is left than the young generation takes, so with little
+ * room it marks almost constantly. A node with more data gets more room.
+ */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();
   const room =

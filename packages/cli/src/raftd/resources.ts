@@ -46,9 +46,9 @@ function memoryLimit(): number {
   return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
 
-/** LevelDB holds up to two write buffers in memory. */
+/** LevelDB holds up to two write buffers in memory. Small ones cause frequent compactions. */
 export function writeBufferBytes(): number {
-  return Math.min(4 * MIB, Math.floor(memoryLimit() / 32));
+  return least(16 * MIB, memoryLimit() / 128);
 }
 
 /** Lowers the default limits so that the state, the log, buffers and sockets fit together. */

@@ -2,6 +2,7 @@ import { assertNever } from '../assert.js';
 import type { ClientCommand, Operation, Stamp } from '../commands/commands.js';
 import { historyBytes } from '../elections/history.js';
 import type { EtcdOperation } from '../etcd/types.js';
+import type { KeyRecord } from '../types.js';
 import { campaignBytes, OVERHEAD_BYTES, recordBytes } from './sizes.js';
 import type { State } from './state.js';
 
@@ -127,7 +128,7 @@ function putBytes(state: State, operations: readonly Operation[]): number {
     if (operation.type !== 'put') continue;
     const previous = state.keys.get(operation.key);
     if (previous === undefined) bytes += KEY_BYTES + recordBytes(operation);
-    else bytes += Math.max(0, steps(operation.value) - steps(previous.value)) * VALUE_STEP_BYTES;
+    else bytes += Math.max(0, steps(operation) - steps(previous)) * VALUE_STEP_BYTES;
   }
   return bytes;
 }
@@ -142,6 +143,6 @@ function etcdBytes(state: State, operation: EtcdOperation): number {
   return putBytes(state, [{ ...operation, value: operation.value }]);
 }
 
-function steps(value: Uint8Array): number {
-  return Math.floor(value.length / VALUE_STEP_BYTES);
+function steps(record: Pick<KeyRecord, 'value' | 'valueBytes'>): number {
+  return Math.floor((record.valueBytes ?? record.value.length) / VALUE_STEP_BYTES);
 }
