@@ -5,11 +5,12 @@ import type { FaultCode } from '@raftd/server';
 import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
- * Recovery markers in the data directory. Each `NAME.json` has one line of JSON and one with its
- * CRC-32. A marker names its incarnation or cluster, so that an outdated one has no effect.
+ * Small files in the data directory that record the state of a recovery. Each `NAME.json` has one
+ * line of JSON and one with its CRC-32. A file names the data directory id (incarnation) or cluster
+ * that it applies to, so that an outdated one has no effect.
  */
 export interface Markers {
-  /** This incarnation's data is invalid and must not be served. */
+  /** The data with this directory id is invalid and must not be served. */
   readonly unfit: {
     readonly incarnation: string;
     readonly code: FaultCode;
@@ -24,7 +25,10 @@ export interface Markers {
 export interface Recovery {
   readonly cluster: string;
   readonly by: 'force-new-cluster' | 'restore';
-  /** The token base as a decimal string. `atMs` is the wall-clock time of the recovery. */
+  /**
+   * The number above which new fencing tokens start, in decimal. `atMs` is the recovery's Unix
+   * time.
+   */
   readonly tokenBase: string;
   readonly atMs: number;
   /** The id of the cluster that this one replaces, if recorded. */
@@ -84,7 +88,7 @@ export function readMarker<T extends keyof Markers>(
   throw new StorageError('DATA_DAMAGED', message);
 }
 
-/** Removes the markers of an earlier incarnation when a node joins. */
+/** Removes the recovery files that refer to the node's earlier data. Called when a node joins. */
 export function clearMarkers(directory: string): void {
   for (const name of ['unfit', 'begun'] as const) rmSync(pathOf(directory, name), { force: true });
 }

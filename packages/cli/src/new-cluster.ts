@@ -14,8 +14,9 @@ import { clusterHash, drawIncarnation } from './system.js';
 import { UsageError } from './usage-error.js';
 
 /**
- * Ends all leases, grants and sessions, and returns the new token base. The base is the highest of
- * the clock-derived value, `above`, and the bounds of earlier recoveries in `directory`.
+ * Ends all leases, grants and sessions, and returns the number above which new fencing tokens
+ * start. It is the highest of a value derived from the clock, `above`, and any token that a cluster
+ * recovered earlier in `directory` may have issued.
  */
 export function resetForNewCluster(
   machine: Coordinator,
@@ -29,12 +30,12 @@ export function resetForNewCluster(
   if (refusal === undefined) return tokenBase;
   const reason = refusal.code === 'INVALID_ARGUMENT' ? `${refusal.field} ${refusal.reason}` : '';
   const message =
-    `${reason}. This machine's clock (${new Date().toISOString()}) gives a token base of ` +
+    `${reason}. This machine's clock (${new Date().toISOString()}) starts tokens above ` +
     `${byClock}: correct the clock, or pass --fence-above with a token above all issued ones`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
-/** An upper bound for that cluster's tokens, which grow more slowly than the clock-derived base. */
+/** An upper bound for the tokens issued since a recovery. Tokens grow slower than `tokenBaseAt`. */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
   return BigInt(tokenBase) + (tokenBaseAt(now) - tokenBaseAt(Math.min(atMs, now)));

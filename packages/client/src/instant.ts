@@ -3,6 +3,6 @@ export interface Instant {
   readonly monotonicMs: number;
   /** The total suspend time, measured as the sum of all forward jumps of the wall clock. */
   readonly asleepMs: number;
-  /** The wall clock's current small lead, from resolution and slewing. */
+  /** How far the wall clock is ahead through timer resolution and slewing, rather than a jump. */
   readonly aheadMs: number;
 }

@@ -2,7 +2,7 @@ import { type TracingChannel, tracingChannel } from 'node:diagnostics_channel';
 
 /** The context of a traced operation. The names follow OpenTelemetry. */
 export interface TracedOperation {
-  /** `put`, `lease-grant`, `campaign`, … */
+  /** The operation's name, such as `put`, `lease-grant` or `campaign`. */
   readonly operation: string;
   readonly election?: string;
   /** The node of the first attempt, if known. */

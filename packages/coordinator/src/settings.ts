@@ -28,7 +28,9 @@ export const HTTP_LEASE_PREFIX = 'http:';
 /** `apply` depends on this, so changing it requires a new feature level. */
 export const GRACE_MIN_MS = 200;
 
-/** `initialize` replicates these, so changing a default does not affect existing clusters. */
+/**
+ * The first log command replicates these, so changing a default does not affect existing clusters.
+ */
 export const DEFAULT_SETTINGS: Settings = {
   keysPerEntryMax: 10_000,
   keysPerLeaseMax: 10_000,
@@ -67,8 +69,9 @@ export const PRIORITY_MAX = 1_000_000;
 export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
 
 /**
- * The shorter retention above half of `electionsMax`, so that many short-lived locks do not exhaust
- * the limit. Removal deletes the history; tokens are never reused.
+ * Vacant elections are removed after this shorter time once their number exceeds half of
+ * `electionsMax`, so that many short-lived locks do not exhaust the limit. Removal deletes the
+ * history; tokens are never reused.
  */
 export const ELECTION_VACANT_CROWDED_MS = 10_000;
 

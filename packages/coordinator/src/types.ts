@@ -25,7 +25,7 @@ export interface KeyRecord {
   readonly valueBytes?: number;
   readonly createRevision: Revision;
   readonly modRevision: Revision;
-  /** 1 at creation, +1 at each put. */
+  /** Starts at 1 when the key is created, and increases by 1 with each put. */
   readonly version: number;
   readonly lease: LeaseId | undefined;
 }

@@ -17,9 +17,11 @@ export interface RefusalResponse {
 }
 
 export interface ExpressFence {
-  /** Goes before the handler. */
+  /** The middleware to register before the handler. */
   readonly precheck: (request: Request, response: unknown, next: Next) => void;
-  /** Goes after the handler. Passes on every error that is not a refusal. */
+  /**
+   * The error middleware to register after the handler. It passes on errors other than refusals.
+   */
   readonly onError: (
     error: unknown,
     request: unknown,

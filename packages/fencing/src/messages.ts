@@ -26,7 +26,7 @@ export type Consumed =
   | { readonly accepted: false; readonly refusal: FenceError };
 
 /**
- * Runs `fence.write` under the grant of a stamped message. A refusal is returned, because
+ * Runs `fence.write` with the grant that a message carries. A refusal is returned, because
  * redelivery cannot help. Other errors are thrown: leave the message unacknowledged.
  */
 export async function consume<Work>(

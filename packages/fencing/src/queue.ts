@@ -1,6 +1,6 @@
 import { FenceError } from './fence-error.js';
 
-/** Writes that may wait for one database. */
+/** The limit on writes that wait for one database. */
 export const MAX_WAITING = 10_000;
 
 interface Queue {

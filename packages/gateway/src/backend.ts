@@ -39,7 +39,9 @@ export function hasCode(error: unknown, code: ErrorCode): error is RaftdError {
   return error instanceof RaftdError && error.code === code;
 }
 
-/** A native client that acts as one caller. It finds the leader, and its retries apply once. */
+/**
+ * A raftd client that acts as one caller. It finds the leader, and its retries are deduplicated.
+ */
 export class Backend {
   readonly node: LocalNode;
   readonly caller: Caller;

@@ -1,16 +1,16 @@
 import type { Socket } from 'node:net';
 import type { Logger } from '@raftd/protocol';
 
-/** An estimate of the objects of one open call. */
+/** The estimated memory use of one open call. */
 export const CALL_BYTES: number = 8 * 1024;
 
-/** An estimate of the objects around one buffer or record. */
+/** The estimated memory overhead of one buffer or record. */
 export const ITEM_BYTES = 256;
 
 /** Connections are closed until this fraction of the limit is in use, so that scans are rare. */
 const TARGET_FRACTION = 0.75;
 
-/** What the calls of one connection hold. */
+/** The memory that the calls of one connection use. */
 export interface ConnectionMemory {
   readonly socket: Socket;
   /** The user of the last call that logged in. */
@@ -63,7 +63,7 @@ export class MemoryLimit {
   }
 
   #closeLargest(): void {
-    // A connection's rank is what its user still holds once the larger ones are closed.
+    // Rank each connection by the memory that its user would hold after closing its larger ones.
     const totals = new Map<string | undefined, number>();
     const ranked = [...this.#connections.values()]
       .sort((a, b) => a.bytes - b.bytes)

@@ -9,7 +9,7 @@ export interface GatewayOptions extends Gateway {
   /** The scheme of the members' URLs. */
   readonly scheme: 'http' | 'https';
   readonly electionTimeoutMs: number;
-  /** The limit for all open calls, requests and unsent responses. */
+  /** The memory limit for all open calls, requests and unsent responses. */
   readonly memoryBytesMax: number;
   status(): NodeStatus;
 }

@@ -26,7 +26,7 @@ export interface Access {
 
 type Handler = (response: ServerResponse, caller: Caller, query: URLSearchParams) => Promise<void>;
 
-/** Per route, so that searches cannot block scrapes. */
+/** Requests in progress are counted per route, so that searches cannot block scrapes. */
 const CONCURRENT_MAX = 32;
 const PREFIXES_MAX = 100;
 

@@ -54,7 +54,7 @@ export interface PeerHandlers {
 export interface SnapshotStream {
   /** Calls `next` when another part may be sent, unless the connection closes first. */
   send(part: number, bytes: Uint8Array, next: () => void): void;
-  /** Ends the transfer with the total part count and chained checksum. */
+  /** Ends the transfer with the total number of parts and the checksum over all of them. */
   end(parts: number, checksum: number): void;
   /** Sends the error and closes the connection. */
   fail(error: ErrorBody): void;

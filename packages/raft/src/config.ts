@@ -41,8 +41,8 @@ export interface RaftLimits {
 export interface RaftOptions {
   readonly id: NodeId;
   /**
-   * Identifies this node's data directory. Stops a node that replays the log from taking an earlier
-   * member with the same id for itself. Default '': compare ids only.
+   * The random id of this node's data directory. A node that replays the log uses it to tell itself
+   * from an earlier member with the same node id. Default '': compare node ids only.
    */
   readonly incarnation: string;
   /**

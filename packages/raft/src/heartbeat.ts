@@ -24,7 +24,7 @@ export function startRound(state: RaftState, role: LeaderState): void {
 
 /**
  * Sends the new commit index to idle peers, so that their watches and stale reads need not wait for
- * the next heartbeat. Notices get no reply; the next heartbeat covers a lost one.
+ * the next heartbeat. These messages get no reply; the next heartbeat covers a lost one.
  */
 export function sendCommitNotices(state: RaftState, role: LeaderState): void {
   for (const progress of role.progress) {

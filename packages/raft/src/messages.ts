@@ -75,8 +75,8 @@ export interface Heartbeat extends Envelope {
   /** The index up to which the leader knows that the receiver's log matches. */
   readonly matchIndex: LogIndex;
   /**
-   * A counter that increases within a term, never a caller-supplied id (R-056). 0 marks a commit
-   * notice, which gets no reply.
+   * A counter that increases within a term, never a caller-supplied id (R-056). 0 marks a heartbeat
+   * that only updates the commit index and gets no reply.
    */
   readonly round: number;
   /** How long the receiver should refuse to vote for other nodes; 0 for no promise. */

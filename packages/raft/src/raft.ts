@@ -294,8 +294,8 @@ export class Raft {
   }
 
   /**
-   * Whether a quorum responded to this leader within the last election timeout. With `beside`, the
-   * leader does not count itself.
+   * Whether a quorum responded to this leader within the last election timeout. If `beside` is set,
+   * the other voters must form a quorum without the leader.
    */
   hearsQuorum(nowMs: number, { beside }: { readonly beside: boolean }): boolean {
     const state = this.#state;

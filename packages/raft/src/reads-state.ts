@@ -8,7 +8,7 @@ export interface Reads {
   roundDue: boolean;
   /** In order of registration, so their rounds never decrease. */
   readonly pending: PendingRead[];
-  /** When the rounds `startedRound − sentMs.length + 1 … startedRound` were sent. */
+  /** The send times of the latest heartbeat rounds, oldest first. The last is `startedRound`. */
   readonly sentMs: number[];
 }
 

@@ -22,7 +22,9 @@ export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;
   readonly kind: EntryKind;
-  /** The leader's cluster time when it appended, ms; never decreases along a log. */
+  /**
+   * The leader's cluster time in ms when it appended the entry. It never decreases along the log.
+   */
   readonly clusterTimeMs: number;
   readonly payload: Uint8Array;
 }

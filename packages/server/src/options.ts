@@ -103,9 +103,7 @@ export interface ServerLimits {
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
-  /**
-   * From this log size on, a snapshot is taken if the state is under an eighth of the log's size.
-   */
+  /** From this log size on, a snapshot is taken if the log is over eight times the state's size. */
   readonly earlySnapshotLogBytes?: number | undefined;
   /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;

@@ -60,7 +60,7 @@ export interface Ports {
   readonly storedAuth?: Pick<StateMachine, 'auth'>;
   readonly log: Logger;
   readonly checksum: Checksum;
-  /** Without them, every API token and password is refused. */
+  /** Hash functions for credentials. Without them, every API token and password is refused. */
   readonly hashes?: Hashes;
   /** Exits the process after an unrecoverable error, such as a disk failure. */
   readonly fatal: (error: Error) => void;
@@ -125,11 +125,11 @@ export interface StateMachine {
   ): {
     readonly result: CommandResult;
     readonly changes: Changes | undefined;
-    /** The node must compute its state checksum at this index. */
+    /** Set if the node must compute its state checksum at this index. */
     readonly checksState?: boolean;
     /** Changes to leases with a grace period. */
     readonly carried?: readonly Carried[] | undefined;
-    /** Set for administrative commands. */
+    /** What to write to the audit log. Set for administrative commands. */
     readonly audited?: Audited | undefined;
   };
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult;

@@ -110,7 +110,8 @@ export class LevelStore implements LogStore {
   }
 
   /**
-   * Syncs a batch that includes the new `Seal`, copies that to the `MarkFile`, then calls `done`.
+   * Syncs a batch with the new store summary (`Seal`), copies the summary to the `MarkFile` outside
+   * LevelDB, then calls `done`.
    */
   #write(operations: Operation[], seal: Seal, done: Done): void {
     this.#isWriting = true;
@@ -124,7 +125,7 @@ export class LevelStore implements LogStore {
     );
   }
 
-  /** Waits for any purge batch first. If that batch failed, the write fails too. */
+  /** First waits for any background deletion of compacted entries. If that failed, so does this. */
   #writeBatch(operations: Operation[]): Promise<void> {
     const { database } = this.#parts;
     const purged = this.#purge.pause();
@@ -140,7 +141,7 @@ export class LevelStore implements LogStore {
     try {
       mark.write(encodedSeal);
     } catch (cause) {
-      this.#fail(cause, 'writing the mark file', done);
+      this.#fail(cause, 'recording the last log write in the file "mark"', done);
       return;
     }
     if (!isVote) {
@@ -149,7 +150,7 @@ export class LevelStore implements LogStore {
     }
     mark.sync((cause) => {
       if (cause === null) this.#finish(undefined, done);
-      else this.#fail(cause, 'syncing the mark file', done);
+      else this.#fail(cause, 'syncing the file "mark", which records the last log write', done);
     });
   }
 

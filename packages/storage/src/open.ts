@@ -32,10 +32,13 @@ import type { LoadedStore, LogStore } from './store.js';
 import { EMPTY_HARD_STATE } from './store.js';
 
 export interface LevelStorageOptions {
-  /** Created if missing. Contains `log/` (LevelDB), `mark`, `snapshots/` and `ballast`. */
+  /**
+   * Created if missing. Contains `log/` (LevelDB), `snapshots/`, `mark` (records the log's last
+   * write) and `ballast` (reserves disk space).
+   */
   readonly directory: string;
   readonly nodeId: NodeId;
-  /** Generates the incarnation id. Called only for a new directory. */
+  /** Generates the random id of a data directory. Called only for a new directory. */
   readonly incarnation: () => string;
   /**
    * Size of a LevelDB memtable; up to two are in memory. Default 64 MiB. Smaller ones are flushed
@@ -92,7 +95,8 @@ async function openPlace(place: Place): Promise<OpenStorage> {
     try {
       return await openDatabase(place, checkpoint);
     } catch (cause) {
-      // If this fails too, the checkpoint stays and the next start restores it.
+      // If undoing the failed start fails too, the saved files stay and the next start restores
+      // them.
       await whileLocked(directory, () => checkpoint.restore()).catch(() => undefined);
       throw cause;
     }
@@ -178,14 +182,14 @@ async function renew(database: LevelDatabase, meta: Meta, found: Seal): Promise<
 }
 
 /**
- * Creation writes LevelDB, then the mark file, then the first batch. A directory is therefore new
- * only if the database is empty and the mark file is missing or records no batch.
+ * Creating a directory writes LevelDB, then the `MarkFile`, then the first batch. A directory is
+ * therefore new only if the database is empty and that file is missing or records no batch.
  */
 async function isUninitialized(database: LevelDatabase, place: Place): Promise<boolean> {
   const isEmpty = await database.isEmpty();
   if (!existsSync(place.mark)) {
     if (isEmpty) return true;
-    throw damaged(`the mark file ${place.mark} is missing`);
+    throw damaged(`the file ${place.mark}, which records the log's last write, is missing`);
   }
   return isEmpty && readMark(place.mark).seal.sequence === 0;
 }

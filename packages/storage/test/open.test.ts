@@ -163,7 +163,7 @@ describe('a creation that was interrupted', () => {
     rmSync(join(directory, 'mark'));
     const error = await errorOf(open(directory));
     expect(error.code).toBe('DATA_DAMAGED');
-    expect(error.message).toMatch(/mark file .* is missing/);
+    expect(error.message).toMatch(/mark, which records the log's last write, is missing/);
   });
 
   it('is not assumed for an emptied database with a mark file', async () => {
@@ -173,7 +173,7 @@ describe('a creation that was interrupted', () => {
     await withDatabase(directory, async () => undefined);
     const error = await errorOf(open(directory));
     expect(error.code).toBe('DATA_DAMAGED');
-    expect(error.message).toMatch(/owner record is missing/);
+    expect(error.message).toMatch(/record of the directory's node id is missing/);
   });
 });
 
@@ -192,7 +192,7 @@ describe('the log against the mark', () => {
       hardState: { ...mark.seal.hardState, term },
     });
     await expect(load(directory)).rejects.toThrow(
-      /log is at term 5, but the file "mark" records term 6/,
+      /log is at term 5, but the file "mark", .* has term 6/,
     );
   });
 
@@ -208,7 +208,9 @@ describe('the log against the mark', () => {
       sequence: mark.seal.sequence - 1,
       hardState: { ...mark.seal.hardState, votedFor: 'n3' as NodeId },
     });
-    await expect(load(directory)).rejects.toThrow(/voted for n2 in term 5, the file "mark" for n3/);
+    await expect(load(directory)).rejects.toThrow(
+      /voted for n2 in term 5, but the file "mark", .* has a vote for n3/,
+    );
   });
 
   it('is refused without its seal', async () => {
@@ -217,7 +219,7 @@ describe('the log against the mark', () => {
     await withDatabase(directory, (database) =>
       database.writeSynced([{ type: 'del', key: SEAL_KEY }]),
     );
-    await expect(load(directory)).rejects.toThrow(/\(seal\) is missing/);
+    await expect(load(directory)).rejects.toThrow(/checksum record is missing/);
   });
 
   it('does not touch the mark when nothing is new', async () => {

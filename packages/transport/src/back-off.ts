@@ -13,7 +13,7 @@ export class BackOff {
     this.#boundMs = floorMs;
   }
 
-  /** Delay before the next attempt, ms; its bound doubles each time up to the cap. */
+  /** The delay before the next attempt, in ms. Its upper bound doubles each time, up to a cap. */
   nextMs(): number {
     this.#boundMs = Math.min(this.#capMs, this.#boundMs * 2);
     return this.#floorMs + this.#random() * (this.#boundMs - this.#floorMs);

@@ -10,7 +10,7 @@ export interface InboxSource {
   refuse(error: ErrorBody): void;
 }
 
-/** Processes one slice of a frame and returns a function for the next slice, if any. */
+/** Processes some of a frame's requests. Returns a function that continues, if any remain. */
 export type FramePart = () => FramePart | undefined;
 
 interface WaitingFrame {
@@ -22,7 +22,7 @@ export interface ClientInboxOptions {
   readonly source: InboxSource;
   readonly scheduler: ClientScheduler;
   readonly unfinished: UnfinishedFrames;
-  /** Processes the first slice of a frame. */
+  /** Starts to process a frame. A large frame takes several steps. */
   readonly take: (frame: Uint8Array) => FramePart | undefined;
 }
 

@@ -2,7 +2,7 @@ import type { Clock, Timers } from './ports.js';
 
 /** One client's queued frames. */
 export interface WaitingFrames {
-  /** Processes one slice of the first frame. Returns true if more is queued. */
+  /** Processes some requests of the first queued frame. Returns true if more work is queued. */
   takeNext(): boolean;
 }
 

@@ -1,11 +1,12 @@
 import type { Message, Timers } from './ports.js';
 
-/** The longest delay of a commit notice, and so of the events on a follower's watches. */
+/** The longest that a commit index update is held back. It delays watch events on a follower. */
 const HOLD_MS = 5;
 
 /**
- * Filters the messages to one peer. A commit notice is a heartbeat with round 0. An isolated one is
- * sent at once. In a series of writes it is held, because the next append has the commit index too.
+ * Reduces the commit notices sent to one peer. A commit notice is a heartbeat that only updates the
+ * commit index (its `round` is 0). The first is sent at once. Those that follow closely are held
+ * back, and dropped if an append follows, because that carries the commit index too.
  */
 export class CommitNotices {
   readonly #timers: Timers;

@@ -14,13 +14,15 @@ import { verifiedCertificate } from './tls/identity.js';
 /** Returns false to leave the request to the next route. */
 export type HttpRoute = (request: IncomingMessage, response: ServerResponse) => boolean;
 
-/** What a request presents to identify its sender. */
+/** The address and credentials that identify the sender of a request. */
 export interface Presented {
   /** The IP address, without the port. */
   readonly address: string;
   /** `Bearer TOKEN`, `Basic …` or a bare token. */
   readonly authorization?: string | undefined;
-  /** Must be verified. The listener closes HTTP/2 connections with an invalid one. */
+  /**
+   * The caller must have verified it. The listener closes HTTP/2 connections with an invalid one.
+   */
   readonly certificate?: PeerCertificate | undefined;
 }
 
@@ -30,9 +32,9 @@ export interface Caller {
   readonly user: string | undefined;
   /** Equal for callers that may share a connection. It is not secret. */
   readonly key: string;
-  /** The API token, or one that is valid on every node until the password changes. */
+  /** The caller's API token. After a password login, a token that is derived from the password. */
   readonly token: string | undefined;
-  /** Uses the current roles on each call. */
+  /** Whether the caller has the `monitor` permission. Checks the current roles on each call. */
   mayMonitor(): boolean;
   /** Whether the caller may read this from the local state. False until the node has caught up. */
   may(query: Query): boolean;
@@ -63,7 +65,7 @@ export function presentedBy({ socket, headers }: IncomingMessage): Presented {
   };
 }
 
-/** Room for the longest user name and password in Base64. */
+/** Long enough for the longest user name and password in Base64. */
 const AUTHORIZATION_CHARS_MAX = 8_192;
 
 /** Browsers can send only Basic credentials, so the password is also tried as an API token. */

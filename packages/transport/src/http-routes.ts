@@ -27,7 +27,7 @@ export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefu
   // Reject browsers, so that a web page cannot reach a local node. Nodes and clients send no
   // Origin. WebSocket version 8, which `ws` accepts, uses a different header name.
   if ((request.headers.origin ?? request.headers['sec-websocket-origin']) !== undefined) {
-    return { status: 403, text: 'browsers are not served' };
+    return { status: 403, text: 'WebSocket connections from browsers are not allowed' };
   }
   const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
   if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {

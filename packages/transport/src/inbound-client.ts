@@ -34,7 +34,7 @@ export interface InboundClientOptions {
   readonly onClosed: () => void;
 }
 
-/** Requests decoded per slice. A slice of invalid requests takes about a millisecond. */
+/** Requests decoded in one step. Even if all are invalid, a step takes about a millisecond. */
 const REQUESTS_PER_PART = 100;
 
 /** The server side of a client connection. Decodes the hello and then the requests. */

@@ -103,7 +103,7 @@ export class InboundSocket {
 
   send(bytes: Uint8Array): void {
     this.#frames.send(bytes);
-    // A batch counts as unread data, so it must stay small.
+    // Flush a large batch now, because batched bytes count towards the slow client limit.
     const { stream } = this.#options;
     if (stream.writableLength >= BATCH_BYTES_MAX) stream.uncork();
   }
@@ -138,7 +138,10 @@ export class InboundSocket {
     this.#options.onHandshakeDone();
   }
 
-  /** Counts incomplete frame bytes. Admitted peers are exempt, so client load cannot evict them. */
+  /**
+   * Counts the bytes of incomplete frames towards the node's memory limit. Admitted peers are
+   * exempt, so that client load cannot disconnect them.
+   */
   #onRead(bytes: number): void {
     const came = this.#came;
     this.#came = undefined;

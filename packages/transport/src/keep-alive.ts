@@ -5,7 +5,7 @@ export interface KeepAliveOptions {
   /** Consecutive silent intervals after which the connection counts as dead. */
   readonly missesMax: number;
   readonly timers: Timers;
-  /** A no-op on the side that only receives pings. */
+  /** Sends a ping. Does nothing on the side that only receives pings. */
   readonly ping: () => void;
   readonly dead: () => void;
 }

@@ -15,7 +15,7 @@ import type { ClientConnection, ClientHandlers } from './ports.js';
 export interface LocalDialOptions {
   readonly accept: (connection: ClientConnection) => ClientHandlers;
   readonly remote: Remote;
-  /** The server forwards the requests to another member, which validates them. */
+  /** True if the server forwards the requests to another member, which then validates them. */
   readonly isRelayed?: boolean;
   readonly hello: ClientHello;
   readonly handlers: ClientDialHandlers;
@@ -33,7 +33,8 @@ export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 
       handlers.onClose(error);
     });
   const send = (frame: ServerToClientFrame): void => later(() => deliver(frame, handlers));
-  // Frames are delivered before the next event loop iteration. The receiver limits what it keeps.
+  // Report no buffered bytes: frames are delivered before the next event loop iteration, and the
+  // receiver limits what it keeps.
   const server = accept({ remote, send, close, bufferedBytes: () => 0 });
   later(() => server.onHello(hello));
   return {

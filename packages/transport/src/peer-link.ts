@@ -24,14 +24,14 @@ export interface PeerLinkOptions extends PeerContext {
  */
 const PROBE_DELAYS_MS: readonly number[] = [1, 10, 25];
 
-/** `waiting` is the back-off before the next dial. */
+/** The state of the connection. `waiting` is the back-off before the next dial. */
 type LinkState =
   | { readonly type: 'idle' }
   | { readonly type: 'waiting'; readonly cancel: () => void }
   | { readonly type: 'dialled'; readonly dial: PeerDial }
   | { readonly type: 'closed'; readonly done: () => void };
 
-/** A send-only connection to a peer on one lane. It reconnects indefinitely. */
+/** A send-only connection to a peer for one kind of traffic (`Lane`). It always reconnects. */
 export class PeerLink {
   readonly #options: PeerLinkOptions;
   readonly #backOff: BackOff;
@@ -194,7 +194,8 @@ export class PeerLink {
     this.#state = { type: 'waiting', cancel };
     const complaint = `${error.code}: ${error.message}`;
     const details = { peer: peer.id, lane, error: complaint };
-    // One warning per outage and kind of error. The bulk lane fails with the control lane.
+    // Warn once per outage and kind of error. An unreachable peer is reported only for the control
+    // connection, because the bulk connection fails at the same time.
     const kind = error.code === 'SHUTTING_DOWN' ? 'UNAVAILABLE' : error.code;
     const isKnown = kind === this.#warnedOf || (lane === 'bulk' && kind === 'UNAVAILABLE');
     if (isKnown)

@@ -20,7 +20,7 @@ export interface PeerNetworkOptions extends PeerContext {
 
 /** This node's outbound connections to its peers. */
 export interface PeerNetwork {
-  /** Dials every peer, on both lanes, until `close`. */
+  /** Opens the control and bulk connections to every peer, and keeps them open until `close`. */
   start(): void;
   /** Opens and closes links to match `members` and their addresses. */
   setPeers(members: readonly PeerAddress[]): void;
@@ -30,9 +30,9 @@ export interface PeerNetwork {
   report(report: PeerReport): void;
   /** Downloads over a separate connection. A peer serves only this node's latest request. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
-  /** Opens a client connection to a peer, for a relay. The caller closes it. */
+  /** Opens a client connection to a peer, to forward a client's requests. The caller closes it. */
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial;
-  /** Peers with both lanes open. */
+  /** The peers whose control and bulk connections are both open. */
   connected(): readonly NodeId[];
   /** Total messages dropped by `send`. */
   dropped(): number;
@@ -61,7 +61,7 @@ class LanedNetwork implements PeerNetwork {
   readonly #peers = new Map<NodeId, Peer>();
   readonly #fetches = new Set<SnapshotFetch>();
   #phase: 'new' | 'started' | 'closed' = 'new';
-  /** Links and fetches that have not closed yet, including those of removed peers. */
+  /** The number of peer links and snapshot downloads still open, including to removed peers. */
   #unclosed = 0;
   #onAllClosed: (() => void) | undefined;
   /** Messages dropped by links that have since closed. */

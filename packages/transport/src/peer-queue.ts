@@ -16,8 +16,8 @@ export function messageBytes(message: Message): number {
 }
 
 /**
- * Buffers one lane's messages until the end of the event loop callback. Messages over the count or
- * byte limit are dropped, which Raft tolerates (R-084).
+ * Buffers the messages for one peer connection until the end of the event loop callback. Messages
+ * over the count or byte limit are dropped, which Raft tolerates (R-084).
  */
 export class PeerQueue {
   readonly #messagesMax: number;

@@ -6,14 +6,14 @@ import { certificateRefusal } from './tls/identity.js';
 export interface ListenerTls {
   /** The current certificates. A new object replaces the old one for later connections. */
   pems(): Pems;
-  /** Also accepts plain text. */
+  /** Whether unencrypted connections are accepted too. */
   readonly optional: boolean;
   isMember(id: string): boolean;
 }
 
 export interface MultiplexerOptions {
   readonly tls: ListenerTls | undefined;
-  /** Applies to the first bytes, and again to the TLS handshake. */
+  /** The time limit for the first bytes to arrive, and again for the TLS handshake. */
   readonly timeoutMs: number;
   readonly http1: (socket: Socket) => void;
   readonly http2: ((socket: Socket) => void) | undefined;
@@ -22,7 +22,9 @@ export interface MultiplexerOptions {
 const TLS_HANDSHAKE = 0x16;
 const HTTP2_PREFACE = 'PRI';
 
-/** A TLS handshake takes milliseconds of the event loop, so a burst must not delay heartbeats. */
+/**
+ * Limits TLS handshakes. Each blocks the event loop for milliseconds and could delay heartbeats.
+ */
 const HANDSHAKES_PER_TURN = 2;
 
 /** Tells TLS, HTTP/1 and HTTP/2 apart by their first bytes, so that they share one port. */
@@ -110,7 +112,7 @@ export class PortMultiplexer {
   }
 }
 
-/** The same for a TCP socket and the TLS socket on top of it. */
+/** Identifies a connection. A TCP socket and the TLS socket on top of it have the same id. */
 function idOf({ localAddress, remoteAddress, remotePort }: Socket): string {
   return `${localAddress} ${remoteAddress} ${remotePort}`;
 }

@@ -18,9 +18,9 @@ interface Name {
 const names = new Map<string, Name>();
 
 /**
- * The `lookup` option of every dial. `getaddrinfo` cannot be cancelled and has few threads, so a
- * name has one lookup in flight at most, and an answer that is too late for one dial serves the
- * next. While DNS is slow or failing, the last answer is used.
+ * The DNS `lookup` function for all outbound connections. `getaddrinfo` cannot be cancelled and has
+ * few threads, so each name has at most one lookup in flight. While DNS is slow or failing, the
+ * last answer is used. A late answer is kept for the next connection attempt.
  */
 export const lookup: LookupFunction = (host, options, callback) => {
   const name = names.get(host) ?? { addresses: [], waiters: undefined, dials: 0 };

@@ -6,11 +6,14 @@ export interface TransportSettings {
   readonly pendingHandshakesMax: number;
   /** Limit on concurrent client connections. */
   readonly clientConnectionsMax: number;
-  /** Further sockets, for peers, handshakes, probes and 503 responses. Default: 1,024. */
+  /**
+   * Sockets allowed beyond the client limit, for peers, handshakes, health probes and 503
+   * responses. Default: 1,024.
+   */
   readonly spareSockets?: number;
   /**
-   * Client handshakes per window of about one heartbeat, so that mass reconnects cannot starve
-   * Raft.
+   * The limit on client handshakes per `handshakeWindowMs` (about one heartbeat), so that mass
+   * reconnects cannot starve Raft.
    */
   readonly handshakesPerWindowMax: number;
   readonly handshakeWindowMs: number;
@@ -29,13 +32,16 @@ export interface TransportSettings {
   /** Minimum and maximum delay of the reconnect back-off. */
   readonly redialFloorMs: number;
   readonly redialCapMs: number;
-  /** Unsent bytes per lane, including the next frame. Messages over the limit are dropped. */
+  /** The limit on unsent bytes per peer connection. Messages over the limit are dropped. */
   readonly controlBytesMax: number;
   readonly bulkBytesMax: number;
   readonly laneMessagesMax: number;
   /** Unacknowledged snapshot bytes in flight. One part is always allowed. */
   readonly snapshotWindowBytes: number;
-  /** Incomplete or queued frame bytes of all clients. Above it, the largest gets OVERLOADED. */
+  /**
+   * The limit on incomplete or queued frame bytes of all clients together. Above it, the client
+   * with the most is disconnected with OVERLOADED.
+   */
   readonly unfinishedBytesMax: number;
   /** Time spent on client frames per event loop iteration. */
   readonly clientTurnMs: number;

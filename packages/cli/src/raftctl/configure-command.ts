@@ -19,17 +19,19 @@ interface ConfigureOptions {
 export function addConfigureCommand(election: Command, globals: () => GlobalOptions): void {
   election
     .command('set <NAME>')
-    .description('set the permit limit or the lock delay of an election')
+    .description('set how many may hold an election at once, or the delay after a holder fails')
     .option('--permits <N>', 'maximum number of shared grants, or `any`', permitsOf)
     .option('--lock-delay <DURATION>', 'delay the next grant after a holder fails', lockDelayMs)
     .action((name: string, options: ConfigureOptions) => configure(name, options, globals()));
   election
     .command('bind <NAME> <PREFIX>')
-    .description('require a guard from this election for writes under PREFIX')
+    .description("require this election's fencing token for writes under PREFIX")
     .action((name: string, prefix: string) => bind(name, prefix, globals()));
   election
     .command('unbind <NAME> <PREFIX>')
-    .description('allow unguarded writes under PREFIX; exit code 3 if it was not bound')
+    .description(
+      "stop requiring this election's fencing token under PREFIX; exit code 3 if not required",
+    )
     .action((name: string, prefix: string) => unbind(name, prefix, globals()));
 }
 

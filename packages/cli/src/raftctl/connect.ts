@@ -14,7 +14,9 @@ export interface ConnectionOptions {
   readonly explainsWait?: boolean;
 }
 
-/** The wait before the probe in `explainWait`, and its time limit. */
+/**
+ * How long to wait before explaining a slow connection, and the time limit for finding the cause.
+ */
 const PROBE_MS = 500;
 
 /** Every command connects here, so all report an unreachable cluster in the same way. */

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 
-/** One for each command. */
+/** The usage examples in `--help`, one for each command. */
 export const EXAMPLES: readonly string[] = [
   'raftctl status --endpoints 10.0.0.1:7400,10.0.0.2:7400',
   'raftctl get app/mode',
@@ -66,7 +66,7 @@ export const EXAMPLES: readonly string[] = [
   'raftctl version',
 ];
 
-/** A group of commands shows only its first few. */
+/** The maximum number of examples in the help of a command that has subcommands. */
 const SHOWN_MAX = 4;
 
 export function examplesHelp(command: Command): string {

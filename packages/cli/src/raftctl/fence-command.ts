@@ -8,7 +8,7 @@ export function addFenceCommand(program: Command, globals: () => GlobalOptions):
   const fence = program.command('fence').description('protect a resource with fencing tokens');
   fence
     .command('advance <RESOURCE> <ELECTION> <TOKEN>')
-    .description('raise the token of RESOURCE; exit code 4 unless TOKEN is the current grant')
+    .description('record TOKEN as the highest for RESOURCE; exit code 4 if TOKEN is not current')
     .action((resource: string, election: string, token: string) => {
       return advance(resource, election, tokenArgument(token), globals());
     });

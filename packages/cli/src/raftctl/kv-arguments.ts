@@ -6,7 +6,7 @@ import { ExitError } from './exit.js';
 
 /** `--guard`, which collects all of its values. */
 export function guardOption(): Option {
-  const description = 'write only while this grant is current; repeat to require several';
+  const description = 'write only while this fencing token is current; repeat to require several';
   return new Option('--guard <ELECTION:TOKEN>', description).argParser<readonly WriteGuard[]>(
     (text, earlier = []) => [...earlier, parseGuard(text)],
   );

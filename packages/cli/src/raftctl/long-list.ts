@@ -23,7 +23,7 @@ export class LongList {
     this.#before = ',';
   }
 
-  /** `rest` has the JSON fields that follow the list. */
+  /** Ends the output. `rest` has the JSON fields that follow the list. */
   async end(rest: object): Promise<void> {
     if (this.#format === 'table') return;
     const begin = this.#before === BEGIN ? BEGIN : '';

@@ -1,8 +1,8 @@
 import { codeOfSignal, onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 import { readVersion } from '../version.js';
 
-// Signal handlers come first. Commands with something to clean up add their own listeners.
-// Otherwise the default action is right, except that PID 1 has none and SIGQUIT's dumps core.
+// Install signal handlers first. They exit unless a command has added its own listener to clean up.
+// The default action is not enough: PID 1 has none, and SIGQUIT would dump core.
 onSignals(USER_SIGNALS, () => undefined);
 onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
   if (process.listenerCount(signal) === 1) process.exit(codeOfSignal(signal));

@@ -10,7 +10,7 @@ const PAUSE_MS = 1_000;
 function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
   if (tls === undefined) return connect(endpoints, options);
   const { ca, cert, key, optional } = tls;
-  // A worker's token or password in the same environment would take precedence.
+  // Unset any client token or password in the environment, which would override the certificate.
   if (!optional) unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES]);
   return connect(endpoints.replaceAll('ws://', 'wss://'), {
     ...options,
@@ -59,7 +59,7 @@ export async function requestOnce<T>(
   }
 }
 
-/** Whether the error is temporary. `alive` means that the old incarnation was seen recently. */
+/** Whether the error is temporary. `alive` means that the node being replaced was seen recently. */
 function isTransient({ retryable, code, details }: RaftdError): boolean {
   return retryable || code === 'QUORUM_AT_RISK' || details['alive'] === true;
 }

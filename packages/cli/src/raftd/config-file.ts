@@ -68,7 +68,7 @@ function parseFile(path: string, source: string): ParsedDocument {
 function parseYaml(text: string): ParsedDocument {
   // Loaded on first use, because the library takes several megabytes in every node.
   const { parseDocument } = createRequire(import.meta.url)('yaml') as typeof Yaml;
-  // Scalars stay strings, so that `id: 01` is not 1. Only null is recognized, to be refused.
+  // Scalars stay strings, so that `id: 01` is not read as 1. Null is parsed, in order to reject it.
   const document = parseDocument(text, { schema: 'failsafe', customTags: ['null'] });
   const [error] = [...document.errors, ...document.warnings];
   if (error?.code === 'MULTIPLE_DOCS') throw new Error('the file has more than one YAML document');

@@ -41,7 +41,7 @@ export async function enterCluster(settings: RaftdSettings, log: Logger): Promis
   }
 }
 
-/** Throws a `NodeFault` if this incarnation's data was marked as diverged or rolled back. */
+/** Throws a `NodeFault` if this directory's data was marked as diverged or rolled back. */
 function assertDataValid(
   { dataDirectory }: RaftdSettings,
   { incarnation, cluster }: LoadedStore,

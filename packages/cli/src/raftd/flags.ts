@@ -63,17 +63,17 @@ export function makeCommand(version: string): Command {
     .option('--election-timeout <duration>', 'minimum election timeout (default: 300ms)')
     .option(
       '--snapshot-log <size>',
-      'log size that starts a snapshot (default: 64MiB, which means 8MiB for a small state)',
+      'log size that triggers a snapshot (default: 64MiB, or 8MiB for a small state)',
     )
     .option('--state-quota <size>', 'state size limit (default: from heap and cgroup limits)')
     .option('--etcd-api', 'serve the etcd v3 API (default)')
-    .option('--no-etcd-api', 'do not serve it; in a variable or config file, etcd-api is false')
+    .option('--no-etcd-api', 'do not serve the etcd API (in a config file, etcd-api: false)')
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')
     .option('--tls-key <file>', 'private key of that certificate')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
     .option('--tls-mode <mode>', 'required (default), or optional while moving a cluster to TLS')
     .option('--monitoring <mode>', 'serve /metrics, /status and the dashboard: on (default) or off')
-    .option('--http-hosts <list>', 'further host names at which to serve them without TLS')
+    .option('--http-hosts <list>', 'extra host names to accept in HTTP requests without TLS')
     .option('--check-config', 'validate and print the settings, then exit')
     .option('--config <file>', 'read settings from a YAML or JSON file')
     .option('--log-level <level>', 'trace, debug, info (default), warn, error, fatal, silent')

@@ -9,7 +9,7 @@ const V8_VERSION_MAX = 13;
 /** V8's own rule lets the heap grow to four times its live size between full collections. */
 const HEAP_GROWING_PERCENT = 30;
 
-/** Only a node with a large state or a full event window uses more than this. */
+/** A node uses more memory than this only with a large state or many events kept for watches. */
 const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
 const ADJUST_EVERY_MS = 2_000;
@@ -19,7 +19,9 @@ const GROWTH_BYTES_MIN = MIB;
 
 let isGrowing = (): boolean => false;
 
-/** While the stored data grows, full collections free little, so a small heap runs fewer. */
+/**
+ * Lets the heap grow more while the stored data grows, because full collections then free little.
+ */
 export function tuneHeapForGrowth(storedBytes: () => number): void {
   let last = storedBytes();
   isGrowing = () => {
@@ -34,7 +36,8 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
   const loaded = await load();
   setDefault('semi-space-growth-factor', 2);
-  // One decoder builds both stored and short-lived objects, so V8 would pretenure them all.
+  // One decoder builds both long-lived and short-lived objects. With pretenuring, V8 would allocate
+  // them all in the old generation.
   setDefault('allocation-site-pretenuring', false);
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const roomMax = Math.min(EXTRA_ROOM_BYTES_MAX, memoryBytes / 32);
@@ -45,8 +48,9 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * V8 starts to mark the heap when less room is left than the young generation takes, so with little
- * room it marks almost constantly. A node with more data gets more room.
+ * How much the heap may grow before the next full collection, in percent. If that growth (`room`,
+ * in bytes) is less than the young generation's size, V8 runs its marking phase almost constantly.
+ * A node with more data is therefore allowed more growth.
  */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

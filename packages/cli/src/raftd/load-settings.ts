@@ -21,9 +21,8 @@ interface Ignored {
 }
 
 /**
- * Combines flags, environment and config file. Ignored input is a warning, unless it looks like the
- * reason why this node would start its own cluster, which would grant the same locks a second time.
- *
+ * Combines flags, environment and config file. Ignored input causes a warning. It is an error if it
+ * may be why this node would start its own cluster, which would grant the same locks again.
  * @throws {UsageError}
  */
 export function loadSettings(flags: Flags, environment: Environment): LoadedSettings {
@@ -68,7 +67,7 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // A name that is not a key is --config, or a node id in the map of peers.
+    // A name that is not a setting is either --config or a node id in the map of peers.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

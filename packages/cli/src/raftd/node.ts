@@ -85,7 +85,7 @@ async function assemble(
 ): Promise<RunningNode> {
   const machine = context.monitor?.machine ?? new Coordinator(CODECS);
   tuneHeapForGrowth(() => machine.state.keyBytes);
-  // No closure may refer to `entered`, which holds the whole loaded log.
+  // No closure may refer to `entered`, or it would keep the whole loaded log in memory.
   const { store, joined } = entered;
   const storedAuth: StoredAuth = new StoredAuth(
     { hasState: () => server.hasState() },

@@ -48,7 +48,7 @@ async function whyUnusable(
     await closeStorage(storage.store);
     loaded = storage.loaded;
     unfit = readMarker(dataDirectory, 'unfit');
-    // Only checks that this marker is intact, because start-up needs it.
+    // Throws if the record of earlier recoveries is damaged, because start-up needs it.
     readMarker(dataDirectory, 'begun');
   } catch (error) {
     if (error instanceof StorageError && error.code === 'DATA_DAMAGED') return error.message;
@@ -68,7 +68,7 @@ async function whyUnusable(
     return undefined;
   }
   if (list.cluster !== cluster.clusterId) {
-    return `the data belongs to cluster ${cluster.clusterId}, but ${endpoints} to ${list.cluster}`;
+    return `the data belongs to cluster ${cluster.clusterId}, not ${list.cluster} at ${endpoints}`;
   }
   const self = list.members.find((member) => member.id === settings.id);
   if (self?.incarnation !== incarnation) {

@@ -24,12 +24,12 @@ export interface Resources {
 export interface NodeLimits {
   readonly server: ServerLimits;
   readonly transport: TransportSettings;
-  /** For the calls of the etcd and HTTP APIs. */
+  /** The memory limit for calls in progress on the etcd and HTTP APIs. */
   readonly gatewayBytesMax: number;
 }
 
 export function readResources(): Resources {
-  // `heap_size_limit` includes the young generation, where the state cannot stay.
+  // Subtracts the young generation from `heap_size_limit`, because it cannot hold long-lived state.
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
   const oldSpace = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
   const report = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } };
@@ -78,7 +78,7 @@ export function limitsFor(
       heldBytesMax: least(defaults.heldBytesMax, budget / 8),
       queryBytesMax: least(defaults.queryBytesMax, budget / 16),
       bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),
-      // Four fifths of the client connections, so that other users can always connect.
+      // One user may take four fifths of the client connections, so that others can still connect.
       connectionsPerUserMax: least(defaults.connectionsMax * 0.8, sockets / 2),
       relaysMax: least(defaults.connectionsMax, sockets / 4),
     },

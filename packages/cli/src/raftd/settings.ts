@@ -26,7 +26,9 @@ export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal' |
 /** One node's settings, checked and complete. */
 export interface RaftdSettings {
   readonly id: NodeId;
-  /** Every node of `--peers`, this one included, as peers reach it; with `join` only this one. */
+  /**
+   * All nodes in `--peers`, including this one, with their peer addresses. With `join`, only this.
+   */
   readonly peers: readonly MemberAddress[];
   /** Nodes of the cluster that this one joins. */
   readonly join: string | undefined;
@@ -43,10 +45,10 @@ export interface RaftdSettings {
   readonly snapshotLogBytes: number;
   /** If undefined, it is derived from the heap and cgroup limits. */
   readonly stateQuotaBytes?: number | undefined;
-  /** Default: true. */
+  /** Whether to serve the etcd API. Default: true. */
   readonly etcdApi?: boolean | undefined;
   readonly tls?: TlsSettings | undefined;
-  /** Default: true. */
+  /** Whether to serve /metrics, /status and the dashboard. Default: true. */
   readonly monitoring?: boolean | undefined;
   /** Further host names that unencrypted HTTP requests may use. */
   readonly httpHosts?: readonly string[] | undefined;

@@ -2,7 +2,7 @@ import { isatty } from 'node:tty';
 import { EXIT } from '../exit-codes.js';
 import { onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 
-/** The caller replaces these as start-up proceeds. */
+/** The actions for signals. The caller replaces them as start-up proceeds. */
 export interface SignalHandlers {
   onStop: (signal: NodeJS.Signals) => void;
   onIgnored: (signal: NodeJS.Signals) => void;

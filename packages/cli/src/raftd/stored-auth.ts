@@ -11,7 +11,7 @@ import type { EnteredCluster } from './enter-cluster.js';
 export class StoredAuth {
   readonly #server: Pick<Server, 'hasState'>;
   readonly #machine: Coordinator;
-  /** Nothing is known before this index is applied or the node has caught up. */
+  /** Users and roles are unknown until this index is applied or the node has caught up. */
   #knownFrom: number;
   #changes: readonly Entry[];
   #preview: AuthTable | undefined;

@@ -1,7 +1,7 @@
 /** The maximum edit distance for a suggestion. */
 const DISTANCE_MAX = 3;
 
-/** ` (did you mean X?)` for the nearest known word, or nothing. */
+/** Returns ` (did you mean X?)` for the most similar known word, or an empty string. */
 export function suggestion(word: string, known: readonly string[]): string {
   let best: string | undefined;
   let bestDistance = DISTANCE_MAX + 1;

@@ -33,9 +33,11 @@ function letters(name: string): string {
   return name.toLowerCase().replace(/[-_]/g, '');
 }
 
-/** One wrong letter, swapped letters, or a longer form such as CONFIG_FILE. */
+/**
+ * Matches a likely typo: one wrong letter, swapped letters, or a longer form such as CONFIG_FILE.
+ */
 function resembles(name: string, key: string): boolean {
-  // PID and UID are one letter from ID.
+  // No near matches for `id`: PID and UID differ from it by one letter but are not typos.
   if (key === 'id') return name === 'id' || name === 'nodeid';
   const sorted = (word: string): string => [...word].sort().join('');
   return editDistance(name, key) <= 1 || sorted(name) === sorted(key) || name.startsWith(key);

@@ -66,7 +66,7 @@ export class Call implements ReplySink {
   readonly single: boolean;
   /** Pins the call to a connection, because a cursor exists only on the node that created it. */
   readonly via: Connection | undefined;
-  /** Exempt from queue limits and sent first. Used for renewals, releases and session upkeep. */
+  /** Exempt from queue limits and sent first. Used to renew, release and keep sessions alive. */
   readonly vital: boolean;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
@@ -147,9 +147,9 @@ export class Call implements ReplySink {
   }
 
   /**
-   * The share of the session's window of unanswered commands that this call may use. Renewals and
-   * session closes bypass it. Other lease and election commands get half, which reserves the rest
-   * for releases.
+   * How much of the session's limit on unanswered commands this call may use. Renewals and session
+   * closes are exempt. Other lease and election commands get half, which reserves the rest for
+   * releases.
    */
   get windowShare(): WindowShare {
     const { body, vital } = this;

@@ -18,7 +18,7 @@ import { mismatch } from '../keys/keys.js';
 
 export interface SubmitOptions extends CallOptions {
   readonly via?: Connection;
-  /** Exempt from queue limits and sent first. Used for renewals, releases and session upkeep. */
+  /** Exempt from queue limits and sent first. Used to renew, release and keep sessions alive. */
   readonly vital?: boolean;
   /** Makes one attempt only. The caller decides whether to retry. */
   readonly single?: boolean;

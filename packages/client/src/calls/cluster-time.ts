@@ -4,14 +4,14 @@ import type { Cancel } from '../ports.js';
 import { type CorePorts, elapsedMs } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
 
-/** The cluster time from a Welcome frame, and when it was received. */
+/** The cluster time that a node reported in its handshake, and when it was received. */
 export interface TimeSample {
   readonly timeMs: number;
   readonly at: Instant;
 }
 
 export interface WelcomeSource {
-  /** Requests a new Welcome frame. Each `turn` selects a different node. */
+  /** Reconnects to get a node's cluster time. Each value of `turn` selects a different node. */
   ask(turn: number): void;
   /** Whether a call is still waiting for the cluster time. */
   wanted(): boolean;

@@ -68,7 +68,7 @@ export class Connection {
   #heardAtMs: number;
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
-  /** Whether the watchdog is timing pending requests rather than idle watches. */
+  /** Whether the silence timer is waiting for replies to requests, rather than for idle watches. */
   #watchdogStrict = false;
 
   constructor(ports: CorePorts, options: ConnectionOptions, events: ConnectionEvents) {
@@ -190,7 +190,7 @@ export class Connection {
     this.#closeIfDone();
   }
 
-  /** Keeps a retired connection open between the requests of a multi-part read. */
+  /** Keeps the connection open between the requests of a multi-part read, even after `retire`. */
   hold(): Cancel {
     this.#holders += 1;
     return () => {
@@ -230,7 +230,7 @@ export class Connection {
   }
 
   #flush(): void {
-    // Requests are buffered until the Welcome arrives.
+    // Requests are buffered until the node has answered the handshake.
     if (!this.ready) return;
     const requests = this.#outgoing;
     this.#outgoing = [];

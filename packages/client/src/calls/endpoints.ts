@@ -49,7 +49,7 @@ export function isAddress(text: string): boolean {
 
 interface Reached {
   readonly address: string;
-  /** The member's advertised address at that time. If it changes, this entry is obsolete. */
+  /** The address that the member advertised when it answered. If that changes, this is obsolete. */
   readonly advertised: string;
 }
 

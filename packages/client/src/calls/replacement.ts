@@ -1,6 +1,9 @@
-/** How long most addresses must answer as another cluster. This tolerates brief DNS changes. */
+/**
+ * How long most addresses must answer as another cluster before the client's cluster counts as
+ * replaced. The delay tolerates brief DNS changes.
+ */
 const MOST_FOR_MS = 5_000;
-/** How long a single former member must answer as another cluster. */
+/** The same delay if only one former member answers as another cluster. */
 const ONE_FOR_MS = 600_000;
 /** A longer gap between two replies from an address restarts its measurement. */
 const GAP_MAX_MS = 60_000;
@@ -32,7 +35,7 @@ export class Replacement {
     this.#oursAtMs = nowMs;
   }
 
-  /** Records a reply from another cluster. Returns true if the own cluster was replaced. */
+  /** Records a reply from another cluster. Returns true if the client's cluster was replaced. */
   foreign(address: string, nowMs: number, { addresses, isOurs }: KnownAddresses): boolean {
     const known = this.#foreign.get(address);
     const isContinuous = known !== undefined && nowMs - known.lastMs <= GAP_MAX_MS;

@@ -28,7 +28,7 @@ import { whenAborted } from '../when-aborted.js';
 export interface RequestsOptions {
   /** The default timeout of a call. */
   readonly timeoutMs: number;
-  /** Calls that may wait for a connection or for room in the session's window. */
+  /** The limit on calls that wait for a connection, or for earlier commands to be answered. */
   readonly waitingMax: number;
   readonly pendingBytesMax: number;
   readonly nextRequestId: () => number;
@@ -155,7 +155,7 @@ export class Requests implements CallOwner, Caller {
     if (!call.settled) this.#settle(call);
   }
 
-  /** Sends waiting calls. Called when a connection is ready or a session window has room. */
+  /** Sends waiting calls. Called when a connection is ready or a session can take more commands. */
   pump(): void {
     if (this.#waiting.size === 0 || this.#closed) return;
     const leader = this.#router.leader();
@@ -392,7 +392,7 @@ export class Requests implements CallOwner, Caller {
     call.at = undefined;
     if (call.single) return this.#fail(call, attemptError(call, error));
     call.sentOver = undefined;
-    // Free the window slot while the rejected call waits to be retried.
+    // Release the sequence number, so that the waiting retry does not hold up other commands.
     if (isCongestion(code) && call.doubts === 0) call.unstamp();
     const refused = from.ready && call.stale;
     if (refused || isCongestion(code)) return this.#pauseThenWait(call);

@@ -77,7 +77,7 @@ export class Router {
   #redirects = 0;
   #cancelBackOff: Cancel | undefined;
   #membersAtMs = 0;
-  /** Provisional until a node names a leader, and fixed from then on. */
+  /** The id of the client's cluster. It is provisional until a node names a leader, then fixed. */
   #clusterId: string | undefined;
   #isLed = false;
   readonly #replacement = new Replacement();
@@ -128,7 +128,7 @@ export class Router {
     return this.#connections.get(address) ?? this.#open(address);
   }
 
-  /** A connection to a member through any connected node. The caller retires it. */
+  /** Opens a connection to a member, relayed by any connected node. The caller must `retire` it. */
   relayTo(id: NodeId): Connection | undefined {
     const via = this.any();
     return via && this.#open(via.address, id);
@@ -225,7 +225,7 @@ export class Router {
     else this.#renew(target);
   }
 
-  /** A relayed connection takes new requests only while it is the target. */
+  /** A relayed connection takes new requests only while it is the chosen route to the leader. */
   #setTarget(connection: Connection): void {
     const previous = this.#target;
     this.#target = connection;
@@ -341,7 +341,7 @@ export class Router {
     }
   }
 
-  /** Uses the target if it leads, follows its leader hint, or backs off. */
+  /** Uses the node if it is the leader. Otherwise follows its leader hint, or backs off. */
   #examine(connection: Connection): void {
     if (this.#leads(connection)) return this.#found();
     const address = this.#endpoints.leaderAddress();
@@ -404,7 +404,7 @@ export class Router {
   }
 
   #onSilent(connection: Connection): void {
-    // Retired connections are abandoned too, because they may still carry watches.
+    // Also give up on connections that take no new requests, because they may still carry watches.
     if (!connection.abandoned) {
       this.#abandon(connection, `no answer for ${this.#options.silenceMs} ms`);
     }

@@ -25,7 +25,7 @@ export class SessionUpkeep {
     this.#send = send;
   }
 
-  /** Starts the upkeep timer, which does not keep the process alive. */
+  /** Starts the timer that keeps idle sessions open. It does not keep the process alive. */
   arm(): void {
     if (this.#cancelTouch !== undefined || this.#ended) return;
     const touch = (): void => this.#touch();

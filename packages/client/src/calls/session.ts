@@ -2,7 +2,10 @@ import type { SessionId, Stamp } from '@raftd/protocol';
 import { elapsedMs } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
 
-/** The state machine keeps this many outcomes above the lowest unanswered sequence. */
+/**
+ * The session window: how far a sequence number may be ahead of the lowest unanswered one. The
+ * state machine keeps the outcomes of that many commands.
+ */
 export const SESSION_WINDOW: number = 1_024;
 
 /**
@@ -14,7 +17,7 @@ export type WindowShare = 'all' | 'half' | 'none';
 /** Commands that bypass the window take their sequence numbers from this separate range. */
 const BEYOND_WINDOWS = 2 ** 52;
 
-/** Idle sessions are touched this often; the cluster forgets one after 10 minutes. */
+/** An idle session is refreshed this often, because the cluster expires it after 10 minutes. */
 export const SESSION_TOUCH_MS: number = 3 * 60_000;
 
 /** A session without an acknowledgement for this long may have expired and is replaced. */

@@ -15,7 +15,10 @@ export class Sessions {
     this.#clusterTime = clusterTime;
   }
 
-  /** Returns the lane's session, or undefined if it needs a cluster time to open one. */
+  /**
+   * Returns the session for this kind of command, or undefined if opening it needs the cluster
+   * time.
+   */
   acquire(lane: Lane, now: Instant): Session | undefined {
     const present = this.#present.get(lane);
     // Checked for each call, because the session may have expired during a suspend.

@@ -1,8 +1,9 @@
 import type { Call, Lane } from './call.js';
 
 /**
- * `again` holds retries that keep their sequence number. `windowless` holds commands that bypass
- * the session window. `vital` and the lanes hold commands that still need a number.
+ * The queues. `again` holds retries that keep their sequence number, and `windowless` commands that
+ * are exempt from the session's limit on unanswered commands. The others hold commands that still
+ * need a sequence number: `vital` the urgent ones, and one queue per session (`Lane`) the rest.
  */
 type Line = 'again' | 'query' | 'stale' | 'windowless' | 'vital' | Lane;
 

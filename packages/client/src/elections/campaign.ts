@@ -24,8 +24,9 @@ export interface CampaignOptions extends HealthOptions {
   /** A display name. Default: the client's `label`. The random campaign id is the identity. */
   readonly candidate?: string | undefined;
   /**
-   * Campaigns on this lease instead of a new one, so that many grants share its renewals. The
-   * grant then lasts until it is resigned or the lease ends. A lease takes 10,000 campaigns in all.
+   * Campaigns on this lease instead of a new one, so that many grants share its renewals. The grant
+   * then lasts until it is resigned or the lease ends. One lease allows at most 10,000 campaigns
+   * over its lifetime.
    */
   readonly onLease?: Lease | undefined;
   /** How long leadership lasts after the last renewal, from 500 ms to 24 h. Default: 10,000. */
@@ -50,8 +51,9 @@ export interface CampaignOptions extends HealthOptions {
    */
   readonly onSuspect?: SuspectPolicy | undefined;
   /**
-   * Prevents flapping: if leadership becomes suspect three times within twice this period, it stays
-   * suspect until renewals have been stable for this long. 0 disables it. Default: the TTL.
+   * Prevents flapping. Leadership is suspect while renewals are not acknowledged. If that happens
+   * three times within twice this period, it stays suspect until renewals have been stable for this
+   * long. 0 disables it. Default: the TTL.
    */
   readonly calmMs?: number | undefined;
   /** Withdraws the campaign. If it has already won, the leadership's signal aborts. */

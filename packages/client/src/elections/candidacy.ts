@@ -51,7 +51,7 @@ export class Candidacy {
   readonly #core: LeaseContext;
   readonly #facts: CandidacyFacts;
   readonly #lease: HeldLease;
-  /** Dropped with the grant, because it refers to all the state of the wait. */
+  /** Cleared once the campaign is granted, to free the state that was needed only for waiting. */
   #onQueued: ((position?: number) => void) | undefined;
   #unlisten: Cancel | undefined;
   readonly #settle: (outcome: Grant | { readonly error: unknown }) => void;

@@ -14,7 +14,7 @@ export interface ElectionOptions extends CallOptions {
   readonly lockDelayMs?: number | undefined;
 }
 
-/** Adds or removes the rule that writes under the prefix need a guard of this election. */
+/** Adds or removes the rule that writes under the prefix need this election's fencing token. */
 export async function bind(
   core: CallContext,
   name: string,

@@ -106,8 +106,8 @@ export class Election {
   }
 
   /**
-   * Makes writes under `prefix` fail with GUARD_REQUIRED unless they have a guard of this election.
-   * Keys still expire with their leases.
+   * Makes writes under `prefix` fail with GUARD_REQUIRED unless they carry this election's fencing
+   * token as a guard. Keys still expire with their leases.
    */
   bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
     return checked(this.#core, shapes.CALL, options, () =>

@@ -37,7 +37,7 @@ export class Grant {
   readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;
-  /** The last renewal attempt that was built before the grant was known. */
+  /** The number of the last renewal attempt that was built before the grant was known. */
   readonly #knownAtAttempt: number;
   /** Created on first use, because a signal costs more than the rest of the grant. */
   #controller: AbortController | undefined;

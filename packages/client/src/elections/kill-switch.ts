@@ -18,7 +18,10 @@ export interface KillSwitchOptions {
   readonly exitAfterMs?: number | undefined;
 }
 
-/** Checks per TTL. Polling is needed because a clock step shortens the lease without an event. */
+/**
+ * How often the lease is checked per TTL. Polling is needed because a clock step shortens the lease
+ * without an event.
+ */
 const CHECKS_PER_TTL = 20;
 
 /** Throws INVALID_ARGUMENT if this client cannot enforce the policy. */

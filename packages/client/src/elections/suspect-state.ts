@@ -1,10 +1,11 @@
-/** This many suspect periods in quick succession count as flapping. */
+/** A grant whose renewals stop this many times in quick succession counts as flapping. */
 const FLAPS = 3;
 
 /**
- * Damps the suspect state, so that a flapping connection does not repeatedly start and stop work.
- * After three suspect periods within twice `calmMs`, the grant stays suspect until renewals have
- * been stable for `calmMs`. The lease deadline is not affected.
+ * A grant is suspect while its renewals are not acknowledged. This class keeps a flapping
+ * connection from repeatedly starting and stopping work: after three suspect periods within twice
+ * `calmMs`, the grant stays suspect until renewals have been stable for `calmMs`. The lease
+ * deadline is not affected.
  */
 export class SuspectState {
   readonly #calmMs: number;

@@ -120,7 +120,7 @@ function settled<T>(
   body: () => Promise<T> | T,
 ): Promise<Settled<T> | 'stuck'> {
   const { stuckAfterMs = STUCK_AFTER_MS } = options;
-  // The kill switch stays armed if the body is stuck, because it is still running.
+  // If the body is stuck, `onStuck: 'exit'` stays in force, because the body is still running.
   const disarm = armKillSwitch(core, grant, options);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;

@@ -128,7 +128,7 @@ export function isMember(prefix: string, { keyText, lease }: KeyValue): boolean 
   return lease !== undefined && !keyText.includes('/', prefix.length);
 }
 
-/** Observes the members' keys through `show`. */
+/** Observes the members' keys, and converts each state to an item with `show`. */
 export function observeRecords<T>(
   core: LeaseContext,
   prefix: string,

@@ -9,7 +9,7 @@ const CELLS = {
   asleepAtSend: 2,
   /** Written by the main thread: the grant's token, 0 for a plain lease, or NOTHING if queued. */
   token: 3,
-  /** Written by the main thread: `exitAfterMs` while the kill switch is armed, or NOTHING. */
+  /** Written by the main thread: `exitAfterMs` while `onStuck: 'exit'` applies, or NOTHING. */
   exitAfter: 4,
   /** Written by the main thread: its last acknowledged send time when the work began. */
   workSentAt: 5,
@@ -69,7 +69,7 @@ export class LeaseMemory {
     this.#set('token', token);
   }
 
-  /** Arms the kill switch until `settle()` is called. */
+  /** Enables `onStuck: 'exit'` for this lease until `settle()` is called. */
   work(exitAfterMs: number, sentAtMs: number): void {
     this.#set('workSentAt', toMicroseconds(sentAtMs));
     this.#set('exitAfter', toMicroseconds(exitAfterMs));
@@ -79,7 +79,7 @@ export class LeaseMemory {
     this.#set('exitAfter', NOTHING);
   }
 
-  /** The kill switch's parameters while it is armed. */
+  /** The parameters of `onStuck: 'exit'`, while it is enabled. */
   get working(): { readonly sentAtMs: number; readonly exitAfterMs: number } | undefined {
     const exitAfter = this.#get('exitAfter');
     if (exitAfter === NOTHING) return undefined;

@@ -26,7 +26,7 @@ export type WorkerCommand =
       readonly memory: SharedArrayBuffer;
     }
   | { readonly type: 'drop'; readonly lease: LeaseId }
-  /** Arms the kill switch for this lease. */
+  /** Makes the thread exit the process if the work outlives this lease (`onStuck: 'exit'`). */
   | { readonly type: 'guard'; readonly lease: LeaseId };
 
 /** A message from the keep-alive thread to the main thread. */

@@ -21,7 +21,7 @@ export class KeyValue {
   readonly value: Uint8Array;
   readonly createRevision: Revision;
   readonly modRevision: Revision;
-  /** 1 at creation, +1 at each put. */
+  /** Starts at 1 when the key is created, and increases by 1 with each put. */
   readonly version: number;
   /** The key is deleted when this lease ends. */
   readonly lease: LeaseId | undefined;
@@ -77,7 +77,7 @@ export class KeyValue {
   }
 }
 
-/** For `console.log`: shows the properties that give the key and value as text, if they are. */
+/** For `console.log`: shows the key and value as text if they are valid UTF-8. */
 function inspectRecord(this: KeyValue, _depth: number, options: InspectOptions): string {
   const { key, value, createRevision, modRevision, version, lease } = this;
   const shown = {

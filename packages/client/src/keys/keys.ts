@@ -98,7 +98,7 @@ export function toRange(range: KeyRange): ByteRange {
   };
 }
 
-/** [key, key + the lowest byte): exactly one key. */
+/** The range that contains only this key: it ends at the key followed by a zero byte. */
 export function toSingleRange(key: Bytes): ByteRange {
   const start = toKey(key);
   return { start, end: `${start}\0` as ByteString };

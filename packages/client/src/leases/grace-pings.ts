@@ -1,7 +1,7 @@
 import type { HeldLease } from './held-lease.js';
 import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 
-/** Pings per shortest grace period. */
+/** How many pings are sent within the shortest grace period. */
 const PINGS = 4;
 
 export interface GracePingOptions {

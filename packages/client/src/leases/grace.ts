@@ -25,10 +25,10 @@ export function checkGrace(
 }
 
 /**
- * The second deadline of a lease with a grace period. The cluster starts the period when the
- * connection of the last applied renewal closes. Any attempt since the last acknowledged one may be
- * that renewal, so the client takes the last time at which each of their connections was known to
- * be open, and counts from the earliest.
+ * The second deadline of a lease with a grace period (`graceMs`). The cluster starts that period
+ * when the connection of the last applied renewal closes. The client cannot tell which attempt
+ * since the last acknowledged one was applied last. It therefore counts from the last time at which
+ * all their connections were known to be open.
  */
 export class Grace {
   readonly ms: number;

@@ -34,7 +34,9 @@ export interface Renewals {
   loseAll(cause: RaftdError): void;
   /** A connection is gone or silent. */
   connectionFailed(connection: Connection): void;
-  /** Arms the keep-alive thread's kill switch, and returns a function that disarms it. */
+  /**
+   * Makes the keep-alive thread enforce `onStuck: 'exit'`. Returns a function that cancels this.
+   */
   guard(lease: HeldLease, exitAfterMs: number): Cancel;
   /** Calls back once renewals can be sent. */
   whenReady(then: () => void): void;

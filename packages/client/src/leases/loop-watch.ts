@@ -64,7 +64,7 @@ export class LoopWatch {
   #tick(): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     this.#lagMaxMs = Math.max(this.#lagMaxMs, lateMs);
-    // `stoodStill` ignores shorter stalls.
+    // A stall below a quarter of the shortest TTL affects no lease.
     if (lateMs >= this.#ttls.shortestMs / 4) {
       for (const lease of [...this.#leases]) this.refresh(lease);
     }

@@ -20,9 +20,9 @@ export interface SnapshotSource extends Snapshot {
 }
 
 export interface SnapshotPart {
-  /** The same with every part. */
+  /** The backup's state and source node. Every part repeats them. */
   readonly source: SnapshotSource;
-  /** From 0. */
+  /** The part number, starting at 0. */
   readonly part: number;
   /** Opaque data for `raftctl snapshot restore`. */
   readonly bytes: Uint8Array;

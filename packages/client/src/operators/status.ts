@@ -35,7 +35,7 @@ export interface ReachableNode {
   readonly freeBytes: number | undefined;
   /** The estimated memory use of the state, which counts against `quotaBytes`. */
   readonly quotaUsedBytes?: number | undefined;
-  /** The state quota of the smallest voter that this node knows. */
+  /** The lowest limit on the state's size among the voters that this node knows. */
   readonly quotaBytes?: number | undefined;
   /** The node's wall clock when it answered, in milliseconds since 1970. */
   readonly wallMs?: number | undefined;

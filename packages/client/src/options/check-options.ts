@@ -6,7 +6,10 @@ import type { Logger } from '../ports.js';
 export interface Shape<Name extends PropertyKey> {
   readonly names: Readonly<Record<Name, 1>>;
   readonly known: readonly string[];
-  /** Names, normalized, that would be unsafe to ignore, each with advice. First match wins. */
+  /**
+   * Patterns for option names that would be unsafe to ignore, each with advice. The first match
+   * wins.
+   */
   readonly refused: readonly Advice[];
   /** Advice for names that only cause a warning. */
   readonly hints?: readonly Advice[];
@@ -86,7 +89,9 @@ function adviceFor(typed: string, list: readonly Advice[] = []): string | undefi
   return list.find(([names]) => names.test(typed))?.[1];
 }
 
-/** Differs only in its unit, or by one added, missing, changed or swapped letter. */
+/**
+ * Whether two names differ only in their unit, or by one added, missing, changed or swapped letter.
+ */
 function isNearMiss(typed: string, known: string): boolean {
   if (typed === known) return true;
   if (known.endsWith('ms') && typed.replace(UNIT, '') === known.slice(0, -2)) return true;

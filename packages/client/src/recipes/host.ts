@@ -10,7 +10,7 @@ import type { ClusterStatus } from '../operators/status.js';
 import { pause } from '../pause.js';
 import type { ClientPorts } from '../ports.js';
 
-/** What a recipe uses: part of the public client API, a clock and a logger. */
+/** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */
 export interface RecipeHost {
   readonly client: {
     readonly members: Pick<Members, 'list'>;

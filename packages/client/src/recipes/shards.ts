@@ -109,7 +109,7 @@ class ShardWorker {
   /** Stores the assignment as the base of the next one. If that fails, more shards move later. */
   #plan(records: readonly KeyValue[], workers: readonly number[]): readonly number[] {
     const { client, ports } = this.#host;
-    // The prefix itself, which cannot be the key of a member.
+    // The key is the group's prefix itself, which cannot collide with a member's key.
     const key = this.#prefix;
     const stored = records.find(({ keyText }) => keyText === key);
     const previous = stored?.valueText.split(',').map(Number) ?? [];

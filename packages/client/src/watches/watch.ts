@@ -156,7 +156,7 @@ function toKeyValue(record: KeyRecord | undefined): KeyValue | undefined {
   return record === undefined ? undefined : new KeyValue(record);
 }
 
-/** Returns undefined for the default view, which older nodes also accept. */
+/** Returns undefined if no option is set, so that older nodes accept the request too. */
 function toView({ only, previous = false }: WatchOptions): WatchView | undefined {
   if (only !== undefined && only !== 'put' && only !== 'delete') {
     throw invalidArgument('only', "must be 'put' or 'delete'");

@@ -12,7 +12,7 @@ export class AuthTable {
   readonly record: AuthRecord;
   readonly users: ReadonlyMap<string, UserRecord>;
   readonly roles: ReadonlyMap<string, RoleRecord>;
-  /** By id. */
+  /** Keyed by the id of the password or API token. */
   readonly secrets: ReadonlyMap<string, Secret & { readonly user: string }>;
   readonly bytes: number;
   readonly #rights = new Map<string, Rights>();
@@ -28,7 +28,7 @@ export class AuthTable {
     this.bytes = authBytes(record);
   }
 
-  /** Undefined without a principal, or if its user or secret has been removed. */
+  /** Undefined for an anonymous sender, or if its user, password or API token has been removed. */
   rightsOf(principal: Principal | undefined): Rights | undefined {
     const user = principal && this.users.get(principal.user);
     if (principal === undefined || user === undefined) return undefined;
@@ -43,7 +43,7 @@ export class AuthTable {
     return rights;
   }
 
-  /** What the user may see: everything, or only its own record and roles. Never a digest. */
+  /** The users and roles that the user may see: all, or only its own. Hashes are never included. */
   shownTo(rights: Rights | undefined): AuthRecord {
     const seesAll = rights === undefined || rights.isAdmin;
     const users = this.record.users

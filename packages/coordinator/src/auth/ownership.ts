@@ -29,7 +29,7 @@ export function checkGuard(rights: Rights, state: State, guard: Guard): Refusal 
   return rights.check('campaign', election) ?? foreign;
 }
 
-/** A lease granted anonymously belongs to every user who could have created its content. */
+/** A lease created without a user belongs to any user with the rights to its keys and campaigns. */
 function owns(rights: Rights, lease: Lease): boolean {
   if (rights.isAdmin) return true;
   if (lease.user !== undefined) return lease.user === rights.user;

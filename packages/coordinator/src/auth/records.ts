@@ -15,9 +15,9 @@ export interface RoleRecord {
   readonly permissions: readonly Permission[];
 }
 
-/** The verifier of a password or an API token. */
+/** The stored hash of a password or an API token. */
 export interface Secret {
-  /** Random. It is also the salt of a password. */
+  /** A random id. For a password, it is also the salt. */
   readonly id: string;
   readonly kind: 'password' | 'token';
   /** Empty in query results. */
@@ -33,7 +33,7 @@ export interface UserRecord {
 export interface AuthRecord {
   readonly enabled: boolean;
   readonly users: readonly UserRecord[];
-  /** Without the built-in role. */
+  /** All roles except the built-in `admin`. */
   readonly roles: readonly RoleRecord[];
 }
 

@@ -41,7 +41,7 @@ const COMMANDS: Rules<ClientCommand> = {
   put: OPERATIONS.put,
   delete: OPERATIONS.delete,
   'delete-range': OPERATIONS['delete-range'],
-  // Both branches count, or the refusal would reveal the outcome of the comparisons.
+  // Both branches are checked, or a refusal would reveal the outcome of the comparisons.
   txn: (rights, { compares, success, failure }, state) =>
     first(compares, ({ key }) => rights.check('read', key)) ??
     first([...success, ...failure], (operation) => run(OPERATIONS, rights, operation, state)),

@@ -24,7 +24,7 @@ export interface Stamp {
   readonly mark: number;
 }
 
-/** The write commits only if this grant is current and not ending. */
+/** A fencing condition: the write succeeds only if this grant is current and not being ended. */
 export interface Guard {
   readonly election: string;
   readonly token: FencingToken;

@@ -136,7 +136,7 @@ function promote(state: State, entry: Entry, election: Election): readonly Grant
   return granted;
 }
 
-/** An ending grant still occupies its slot, because its holder may still be working. */
+/** A grant that is being ended still counts, because its holder may still be working. */
 export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shared'>): boolean {
   const { grants, settings } = election;
   const oldest = oldestGrant(election);

@@ -3,7 +3,7 @@ import type { FencingToken } from '../types.js';
 /** Tokens stay exact as JSON numbers, SQL BIGINT and Lua doubles. */
 export const TOKEN_LIMIT: bigint = 1n << 53n;
 
-/** Leaves about a trillion tokens above any manually chosen base. */
+/** The highest starting value for tokens. It leaves about a trillion tokens to issue. */
 export const TOKEN_BASE_LIMIT: bigint = TOKEN_LIMIT - (1n << 40n);
 
 /** 2025-01-01T00:00Z in milliseconds since 1970. */
@@ -19,8 +19,9 @@ export const LAST_BEGINNING_MS: number =
   TOKEN_EPOCH_MS + Number((TOKEN_BASE_LIMIT - 1n) / TOKENS_PER_MS);
 
 /**
- * The token base for a cluster created at this wall time. A clock before 2025 gives 0. That fails
- * safely, because resources reject tokens lower than those they have seen.
+ * The number above which fencing tokens start in a cluster created at this wall time. A clock
+ * before 2025 gives 0. That fails safely, because resources reject tokens lower than those they
+ * have seen.
  */
 export function tokenBaseAt(wallTimeMs: number): FencingToken {
   const sinceEpochMs = Math.max(0, Math.floor(wallTimeMs) - TOKEN_EPOCH_MS);

@@ -32,7 +32,9 @@ const SCAN_TOO_LARGE: Refusal = {
   limit: SCANNED_KEYS_MAX,
 };
 
-/** Comparing this many bytes of values counts as one more key. */
+/**
+ * For the limit on keys per request, comparing this many bytes of values counts as one more key.
+ */
 const BYTES_PER_SCANNED_KEY = 128;
 
 /** The events that one request may undo to read past revisions. */

@@ -171,7 +171,7 @@ function touch(state: State, entry: Entry, settings: Settings, session: Session)
   state.deadlines.sessions.set(session, endsAtMs(session, settings));
 }
 
-/** Drops the cached replies below the new watermark. */
+/** Drops the cached replies below the lowest sequence that the client still waits for. */
 function advanceMark(state: State, session: Session, mark: number, window: number): void {
   if (mark <= session.mark) return;
   const draft = state.sessions.edit(session);

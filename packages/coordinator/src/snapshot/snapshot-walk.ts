@@ -174,7 +174,7 @@ function sizeOf(record: SnapshotRecord): number {
   }
 }
 
-/** The size of an election's pause reason and bound prefixes. */
+/** The size of an election's pause reason and of the key prefixes bound to it. */
 function settingBytes({ pause, settings }: Extract<SnapshotRecord, { type: 'election' }>): number {
   return reasonBytes(pause) + prefixBytes(settings);
 }

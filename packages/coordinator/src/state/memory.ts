@@ -35,7 +35,7 @@ export interface MemoryUse {
 /** The memory that a command would add, and its quota category. */
 export interface Growth {
   /**
-   * `data` covers keys, new elections and new fences. The other kinds may use the quota's reserve.
+   * `data` covers keys, new elections and new fences. Other kinds may exceed the quota slightly.
    */
   readonly kind: 'data' | 'leadership' | 'sessions';
   readonly bytes: number;

@@ -119,9 +119,9 @@ export interface SessionFields {
   readonly user?: string | undefined;
   readonly openedAtMs: number;
   readonly touchedAtMs: number;
-  /** The watermark: the client needs no replies below this sequence. */
+  /** The lowest sequence that the client still waits for. Earlier replies are dropped. */
   readonly mark: number;
-  /** A tombstone, kept until no late duplicate could open the session again. */
+  /** Whether the session is closed. It is kept until no late duplicate could open it again. */
   readonly closed: boolean;
 }
 
@@ -158,7 +158,7 @@ export interface State extends Counters {
   readonly electionNames: OrderedMap<string, Election>;
   /** Derived index of all grants by token, for checking guards. */
   readonly grants: Map<FencingToken, Grant>;
-  /** Derived index from bound prefix to election name. */
+  /** Derived index from a key prefix to the election whose token is required to write under it. */
   readonly boundPrefixes: OrderedMap<ByteString, string>;
   readonly fences: OrderedMap<string, Fence>;
   /** The history of all elections, oldest first. */

@@ -5,7 +5,9 @@ import type { CommandResult } from '../commands/results.js';
 import { TOKEN_LIMIT } from '../elections/tokens.js';
 import type { State } from '../state/state.js';
 
-/** Sets a new cluster's limits and a token base above that of any earlier cluster. */
+/**
+ * Sets a new cluster's limits, and starts its fencing tokens above those of any earlier cluster.
+ */
 export function onInitialize(
   state: State,
   featureLevelMax: number,

@@ -9,13 +9,13 @@ const PREFIX = '!raftd-fence!';
 const PREFIX_BYTES = Uint8Array.from(PREFIX, (character) => character.charCodeAt(0));
 const UTF8 = { keyEncoding: 'utf8', valueEncoding: 'utf8' } as const;
 
-/** The stored maximum of a lock, or `undefined` for a new lock. */
+/** The highest token stored for a lock, or `undefined` for a new lock. */
 export async function readMaximum(db: LevelLike, lock: string): Promise<Maximum | undefined> {
   const text = await db.get(PREFIX + lock, UTF8);
   return text === undefined ? undefined : decodeMaximum(lock, text);
 }
 
-/** The operation that stores a maximum; it goes in the same batch as the write that it admits. */
+/** The operation that stores the highest token. It goes in the same batch as the guarded write. */
 export function putMaximum({ lock, token, holder }: Grant): FenceOperation {
   const value = JSON.stringify([String(token), holder]);
   return { type: 'put', key: PREFIX + lock, value, ...UTF8 };

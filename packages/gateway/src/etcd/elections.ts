@@ -49,7 +49,7 @@ export async function campaign(
   const entered = await write(backend, {
     ...ifCreatedAt(key, 0),
     success: [put, get],
-    // This write keeps an earlier call that fails late from deleting the key.
+    // Rewrite the key, so that an earlier call that fails late does not delete it.
     failure: [{ ...put, value: request.value }, get],
   });
   const own = entered.outputs.at(-1)?.records[0] as KeyRecord;

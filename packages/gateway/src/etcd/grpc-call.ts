@@ -31,7 +31,10 @@ const OK = { code: 0, details: '' };
 const RESPONSE_METADATA = new Metadata();
 RESPONSE_METADATA.set('grpc-accept-encoding', 'identity');
 
-/** One gRPC call. It reads nothing until `dispatch` asks, and counts all that it holds. */
+/**
+ * One gRPC call. It reads nothing until `dispatch` asks, and counts its buffers towards the
+ * gateway's memory limit.
+ */
 export class GrpcCall implements Incoming {
   readonly isDuplex = true;
   readonly memory: CallMemory;
@@ -127,7 +130,9 @@ export class GrpcCall implements Incoming {
     throw new EtcdError('Unimplemented', 'raftd: this call takes exactly one request');
   }
 
-  /** Starts reading immediately, because a paused stream counts as a full window. */
+  /**
+   * Starts reading immediately, because a paused stream is charged a full HTTP/2 window of memory.
+   */
   requests(): AsyncIterable<object> {
     this.#resume();
     return this.#decodeAll();

@@ -14,7 +14,7 @@ const TTL_MIN_SECONDS = 2;
 /** A keep-alive stream stops reading while this many of its renewals are pending. */
 const RENEWALS_MAX = 256;
 
-/** An estimate of the objects of one pending renewal. */
+/** The estimated memory use of one pending renewal. */
 const RENEWAL_BYTES = 2_048;
 
 interface LeaseRequest {
@@ -79,7 +79,7 @@ export async function timeToLive(
   const names = keys
     ? await allNames(call, (after) => ({ type: 'etcd-lease-keys', lease, after }))
     : [];
-  // Some time has always passed since the last log entry, so a whole number is rounded down too.
+  // Rounds down even a whole number of seconds, because time has passed since the last log entry.
   const TTL = Math.max(0, Math.ceil(shown.lease.remainingMs / 1000) - 1);
   return {
     ...response,

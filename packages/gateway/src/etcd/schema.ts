@@ -208,7 +208,7 @@ function checkWireTypes(
     if (field && wireType !== expected && !isPacked)
       throw new TypeError(`${field.name} has the wrong wire type`);
     if (isPacked && expected === VARINT) {
-      // Each byte can be one item.
+      // Count each byte as an item, because an item of a packed list can be a single byte.
       budget.fields -= reader.bytes().length;
       if (budget.fields < 0) throw new RangeError('too many fields');
     } else if (nested === undefined) reader.skipType(wireType);

@@ -22,7 +22,7 @@ const BATCH_BYTES = 512 * 1024;
 const UNSENT_BYTES_MAX = 1024 * 1024;
 /** Replaces both limits when the gateway is short of memory. */
 const LOW_MEMORY_BYTES = 64 * 1024;
-/** An estimate of the objects of one watch. */
+/** The estimated memory use of one watch. */
 const WATCH_BYTES = 2_048;
 const PROGRESS_POLL_MS = 20;
 const PROGRESS_NOTIFY_MS = 10_000;

@@ -32,7 +32,7 @@ export interface ImportResult {
   /** The revision of etcd that was copied, and its revision at the end. */
   readonly etcdRevision: number;
   readonly etcdRevisionAfter: number;
-  /** The revision of raftd at the end. It is above both. */
+  /** The revision of raftd at the end. It is above both etcd revisions. */
   readonly revision: number;
 }
 
@@ -79,7 +79,7 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
     return keys;
   };
   await forEachKey('checking', (key) => check(client, key, options.overwrite));
-  // Advance first, so that every copied key has a higher revision than it had in etcd.
+  // Raise raftd's revision first, so that every copied key gets a higher one than it had in etcd.
   await advance(client, etcdRevision + 1);
   const keys = await forEachKey('copying', ({ key, value }) => client.put(key, value));
   await forEachKey('verifying', async ({ key, value }) => {

@@ -33,7 +33,7 @@ const PAGE_BYTES_MAX = 32 * 1024 * 1024;
 export class Source {
   readonly #options: SourceOptions;
   readonly #range: { readonly key: Buffer; readonly range_end: Buffer };
-  /** The first is in use. One that fails moves to the end. */
+  /** The etcd endpoints. The first is in use, and one that fails moves to the end. */
   readonly #clients: Client[];
   readonly #metadata = new Metadata();
   #pageKeys = PAGE_KEYS;

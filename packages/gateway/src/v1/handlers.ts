@@ -25,7 +25,10 @@ export const HANDLERS: {
   ) => Promise<object>;
 } = { campaign, renew, resign, leader, observe, write, read };
 
-/** Observers can see lease ids. The hash keeps them from deriving the id that resigns. */
+/**
+ * The lease id is a hash of the campaign's secret id. Observers can see lease ids, and must not be
+ * able to resign the campaign.
+ */
 function idsOf({ election, id }: Requests['resign']): { lease: LeaseId; campaignId: CampaignId } {
   const hash = createHash('sha256')
     .update(JSON.stringify([election, id]))

@@ -1,6 +1,6 @@
 import { Counter, exponentialBuckets, Gauge, Histogram, Registry } from 'prom-client';
 
-/** From 0.25 ms to 8 s. */
+/** Histogram buckets from 0.25 ms to 8 s. */
 const LATENCY_BUCKETS = exponentialBuckets(0.00025, 2, 16);
 
 /** Creates metrics with the prefix `raftd_` in one registry. */

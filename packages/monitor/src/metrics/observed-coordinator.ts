@@ -18,7 +18,7 @@ const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 3
 
 /** A coordinator that records metrics and refused writes. Its results and state are unchanged. */
 export class ObservedCoordinator extends Coordinator {
-  /** By token and election, oldest first. */
+  /** Refused writes, grouped by token and election, oldest first. */
   readonly refused: Map<string, RefusedWrite> = new Map();
   /** Entries up to this index are replayed at start-up, and are not counted again. */
   replayedIndex = 0;

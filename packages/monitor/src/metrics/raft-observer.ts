@@ -21,7 +21,7 @@ interface Probe {
 export class RaftObserver {
   /** Undefined until the cluster has formed. */
   raft: Raft | undefined;
-  /** Oldest first. */
+  /** The recent leader changes, oldest first. */
   readonly leaderChanges: ActivityEvent[] = [];
   readonly #changes: Counter;
   readonly #duration: Histogram;

@@ -57,7 +57,7 @@ function addNode(metrics: Instruments, { server, machine, clusterName }: Sources
     ['log_bytes', 'Size of the log since the latest snapshot.', status.logBytes],
     ['disk_free_bytes', 'Free space for the data directory.', status.freeBytes],
     ['quota_used_bytes', 'Estimated memory use of the state.', status.quotaUsedBytes],
-    ['quota_bytes', 'The state quota of the smallest voter.', status.quotaBytes],
+    ['quota_bytes', 'The lowest state quota among the voters.', status.quotaBytes],
     ['revision', 'The revision of keys and elections.', status.revision],
     ['keys', 'Stored keys.', state.keys.size],
     ['leases', 'Live leases.', state.leases.size],

@@ -7,6 +7,6 @@ export interface ListQuery {
   readonly state: State;
   readonly viewer: Viewer;
   readonly search: string;
-  /** `next` of the previous page, or empty. */
+  /** Where the page starts: the `next` value of the previous page, or empty for the first. */
   readonly from: string;
 }

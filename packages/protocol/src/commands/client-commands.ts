@@ -92,7 +92,8 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   },
   'lease-grant': {
     count: 2,
-    // An unset grace period is omitted, for members below feature level 3.
+    // An unset grace period is omitted, so that members below feature level 3 can decode the
+    // command.
     extra: 1,
     pack: (c) => [c.lease, c.ttlMs, ...(c.graceMs === undefined ? [] : [c.graceMs])],
     read: (f, limits) => ({
@@ -263,7 +264,10 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   'session-close': { count: 0, pack: () => [], read: () => ({ type: 'session-close' }) },
 });
 
-/** `[tag, session, openedAtMs, sequence, mark, …fields]`. */
+/**
+ * Encodes as `[tag, session, openedAtMs, sequence, mark, …fields]`. The four values after the tag
+ * deduplicate retries: `mark` is the lowest sequence that the client still waits for.
+ */
 export function packClientCommand(stamp: Stamp, command: ClientCommand): readonly unknown[] {
   const { session, openedAtMs, sequence, mark } = stamp;
   const tag = CLIENT_COMMAND[command.type];

@@ -30,7 +30,7 @@ export class CodecTable<C extends { readonly type: string }> {
     return this.#codecs[type].pack(command);
   }
 
-  /** Decodes a row whose first field is the tag and whose command fields begin at `start`. */
+  /** Decodes an array whose first item is the command's tag and whose fields begin at `start`. */
   read(row: readonly unknown[], start: number, limits: WireLimits): C {
     const type = this.#types.get(row[0]);
     if (type === undefined) throw unknownKind('command', row[0]);

@@ -28,7 +28,7 @@ const prefixes = new WeakMap<Principal, Uint8Array>();
 export function withPrincipal(payload: Uint8Array, principal: Principal): Uint8Array {
   let prefix = prefixes.get(principal);
   if (prefix === undefined) {
-    // The payload takes the place of the last field, which is one byte here.
+    // Encode a one-byte nil as the last field and cut it off, so that the payload can follow.
     const bytes = pack([SENT_BY, principal.user, principal.secret, undefined]);
     prefix = new Uint8Array(bytes.subarray(0, -1));
     prefixes.set(principal, prefix);

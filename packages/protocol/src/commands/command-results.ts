@@ -214,7 +214,7 @@ function readOperationResult(value: unknown): OperationResult {
   }
 }
 
-/** A missing lease is encoded as just `[lease, attempt]`. */
+/** The result for a lease that does not exist is encoded as just `[lease, attempt]`. */
 function packRenewalResult(result: RenewalResult): readonly unknown[] {
   const { lease, attempt } = result;
   if (result.outcome === 'not-found') return [lease, attempt];
@@ -223,8 +223,8 @@ function packRenewalResult(result: RenewalResult): readonly unknown[] {
 }
 
 /**
- * Results are copies of this object. A thousand are alive at once, so V8 would allocate those of an
- * object literal in the old generation, where they keep their strings alive too.
+ * A template that is copied for each renewal result. With an object literal, V8 would see many
+ * results alive at once and allocate them in the old generation, which delays freeing them.
  */
 const RENEWED = {
   outcome: 'renewed',

@@ -159,7 +159,7 @@ function readCompare(value: unknown, limits: WireLimits): EtcdCompare {
   return { ...shared, target, operand: bytes(f[4], 'operand', limits.valueBytesMax) };
 }
 
-/** The fields after the tag. */
+/** Encodes the fields of an etcd result, without the leading tag. */
 export function packEtcdResult(result: EtcdResult): readonly unknown[] {
   const outputs = result.outputs.map((output) => [
     output.revision,

@@ -119,7 +119,7 @@ export function readGuards(value: unknown, limits: WireLimits): readonly Guard[]
   });
 }
 
-/** Both branches of a transaction; the limit is on their sum. */
+/** Reads both branches of a transaction. The limit applies to their total number of operations. */
 export function readBranches(
   success: unknown,
   failure: unknown,

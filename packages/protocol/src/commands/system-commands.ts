@@ -87,7 +87,7 @@ const CODECS = new CodecTable<SystemCommand>(SYSTEM_COMMAND, {
   'check-state': { count: 0, pack: () => [], read: () => ({ type: 'check-state' }) },
 });
 
-/** `[tag, …fields]`. */
+/** Encodes a command that only the leader proposes, as its type tag followed by its fields. */
 export function packSystemCommand(command: SystemCommand): readonly unknown[] {
   return [SYSTEM_COMMAND[command.type], ...CODECS.pack(command)];
 }
@@ -129,7 +129,7 @@ function readGrantEnd(item: unknown): { election: string; token: ReturnType<type
   };
 }
 
-/** The position of each setting in its row. */
+/** The order of the settings in the encoded array. */
 const SETTINGS_ORDER = {
   keysPerEntryMax: 0,
   keysPerLeaseMax: 1,
@@ -152,7 +152,7 @@ const SETTING_NAMES = Object.keys(SETTINGS_ORDER) as readonly NumericSetting[];
 export function packSettings(settings: Settings): readonly unknown[] {
   const numbers = SETTING_NAMES.map((setting) => settings[setting]);
   const { history } = settings;
-  // Omit unset history limits, for members below feature level 3.
+  // Omit unset history limits, so that members below feature level 3 can decode the settings.
   return history === undefined ? numbers : [...numbers, [history.perElectionMax, history.bytesMax]];
 }
 

@@ -7,7 +7,10 @@ import type { ErrorBody } from './errors.js';
 const ANY = Number.MAX_SAFE_INTEGER;
 const DETAILS_MAX = 32;
 
-/** `[code, message, [[name, value], …]]`. Using pairs prevents prototype pollution. */
+/**
+ * Encodes an error as `[code, message, details]`. The details are `[name, value]` pairs instead of
+ * a map, which prevents prototype pollution.
+ */
 export function packError(error: ErrorBody, version: ProtocolVersion): readonly unknown[] {
   return [codeFor(version, error.code), error.message, Object.entries(error.details)];
 }

@@ -22,7 +22,9 @@ function invalid(says: string): ErrorRow {
 /** Every error code, with its class and advice. docs/errors.md is generated from this table. */
 export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   FENCED: refused('The token is no longer current. Stop working: another holder may be active.'),
-  GUARD_REQUIRED: refused('The key is bound to an election. Guard the write with its token.'),
+  GUARD_REQUIRED: refused(
+    "Writes to this key need an election's fencing token. Pass it as a guard.",
+  ),
   NOT_EXCLUSIVE: refused('The grant is shared, but the operation needs an exclusive grant.'),
   LEASE_NOT_FOUND: refused('The lease does not exist or has ended. Grant a new one.'),
   LEASE_EXISTS: invalid('The lease id is already in use. Choose a new random id.'),
@@ -136,9 +138,9 @@ export const SINCE_VERSION_4: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /**
- * Maps newer codes for older versions, which treat unknown codes as malformed. The substitute
- * has the same class. OVERLOADED makes the client retry, so it still accounts for an earlier
- * attempt that may be applied.
+ * Replaces an error code that this protocol version lacks with an older one of the same class,
+ * because the receiver would treat an unknown code as malformed. After OVERLOADED the client
+ * retries, so it still learns the outcome of an earlier attempt.
  */
 export function codeFor(version: ProtocolVersion, code: ErrorCode): ErrorCode {
   if (version < 4 && SINCE_VERSION_4.has(code)) return 'UNSUPPORTED_VERSION';

@@ -5,7 +5,7 @@ const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
     'txnReplyBytesMax',
     (limit) => `a transaction reads at most ${limit} bytes: get fewer keys at once`,
   ],
-  ['prefix', (limit) => `an election has at most ${limit} bound prefixes: unbind one first`],
+  ['prefix', (limit) => `at most ${limit} key prefixes can be bound to an election: unbind one`],
 ]);
 
 export function limitMessage(field: string, limit: number): string {

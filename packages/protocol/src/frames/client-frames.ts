@@ -19,7 +19,7 @@ export interface DecodedRequests extends ReadRequests {
 
 export type DecodedClientFrame = ClientHello | DecodedRequests;
 
-/** Requests that are not validated yet. Pass the rows, or slices of them, to `decodeRequests`. */
+/** Requests that are not validated yet. Pass all or some of the rows to `decodeRequests`. */
 export interface PackedRequests {
   readonly type: 'packed-requests';
   readonly rows: readonly unknown[];
@@ -48,7 +48,7 @@ export function encodeClientFrame(
   }
 }
 
-/** The most msgpack values in one request (a watch). A command payload counts as one. */
+/** The maximum number of msgpack values in one request. A command payload counts as one value. */
 const VALUES_PER_REQUEST = 12;
 
 /** Checks the request count before decoding, so that rejecting a frame is cheap. */

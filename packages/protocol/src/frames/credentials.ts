@@ -21,7 +21,7 @@ export const CREDENTIAL_CHARS_MAX = 1024;
 
 const TOKEN = /^raftd_([0-9a-f]{32})_([0-9a-f]{64})$/;
 
-/** `id` is public and names the verifier. Only the digest of `key` is stored. */
+/** Builds an API token. `id` is public and identifies the token. Only a hash of `key` is stored. */
 export function formatApiToken(id: string, key: string): string {
   return `raftd_${id}_${key}`;
 }

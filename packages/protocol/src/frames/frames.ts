@@ -46,7 +46,7 @@ export interface ClientHello {
    * before protocol version 3 answer themselves, so the client checks `nodeId` in the welcome.
    */
   readonly target?: NodeId | undefined;
-  /** They take precedence over a client certificate. Since protocol version 4. */
+  /** If given, these credentials override a client certificate. Since protocol version 4. */
   readonly credentials?: Credentials | undefined;
   /**
    * On a relayed connection, the original client. Trusted only if the sender has a node
@@ -68,7 +68,10 @@ export interface Welcome {
    */
   readonly clusterTimeMs: number | undefined;
   readonly featureLevel: number;
-  /** After a password login: a token for reconnecting without hashing. Since version 4. */
+  /**
+   * After a password login, a token that lets the client reconnect without the slow password check.
+   * Since protocol version 4.
+   */
   readonly token?: string | undefined;
 }
 
@@ -143,12 +146,12 @@ export type ClientRequest =
   | { readonly type: 'state-check'; readonly requestId: number; readonly begin: boolean };
 
 export type MemberChange =
-  /** Registers a learner that has not started yet and so has no incarnation. */
+  /** Registers a learner that has not started yet, so its data directory id is not known. */
   | {
       readonly type: 'add';
       readonly id: NodeId;
       readonly address: string;
-      /** The voter that it replaces after catching up. */
+      /** The voter that the new node replaces after it has caught up. */
       readonly replaces: NodeId | undefined;
     }
   /** Sent by a running node that wants to join. */
@@ -192,7 +195,7 @@ export interface NodeStatus {
   readonly freeBytes: number | undefined;
   /** The estimated memory use of the state. Since protocol version 3. */
   readonly quotaUsedBytes?: number | undefined;
-  /** The state quota of the smallest voter. Since protocol version 3. */
+  /** The lowest limit on the state's size among the voters. Since protocol version 3. */
   readonly quotaBytes?: number | undefined;
   /** The node's wall clock, in milliseconds since 1970. Since protocol version 3. */
   readonly wallMs?: number | undefined;
@@ -228,7 +231,7 @@ export type ReplyBody =
       readonly snapshot: Snapshot | undefined;
       readonly bytes: Uint8Array;
       readonly last: boolean;
-      /** The chained checksum of all parts so far. */
+      /** A running checksum that covers all parts so far. */
       readonly checksum: number;
     }
   | { readonly type: 'state-checks'; readonly checks: readonly StateCheck[] }

@@ -16,7 +16,7 @@ export interface PeerHello {
   readonly from: Member;
   /** The intended recipient. Any other node rejects the connection. */
   readonly to: NodeId;
-  /** Undefined until bootstrap has formed or adopted an identity. */
+  /** Undefined until the node has formed or joined a cluster. */
   readonly cluster: ClusterIdentity | undefined;
   readonly lane: PeerLane;
   readonly featureLevel: number;
@@ -73,7 +73,7 @@ export interface SnapshotEnd {
   readonly type: 'snapshot-end';
   /** The total number of parts. */
   readonly parts: number;
-  /** The chained checksum of all parts. */
+  /** The running checksum after the last part, which covers all parts. */
   readonly checksum: number;
 }
 

@@ -37,7 +37,7 @@ export function isReadableBy(version: ProtocolVersion, message: Message): boolea
   }
 }
 
-/** `[tag, from, to, term, …fields]`. */
+/** Encodes a Raft message as `[tag, from, to, term]`, followed by the fields of its type. */
 export function packMessage(message: Message, version: ProtocolVersion): readonly unknown[] {
   const tag = MESSAGE[message.type];
   const { from, to, term } = message;

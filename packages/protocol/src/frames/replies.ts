@@ -21,7 +21,7 @@ import {
   readLeaderHint,
 } from './members.js';
 
-/** `[tag, requestId, body]`. `unwatched` has no body. */
+/** Encodes a reply as `[tag, requestId, body]`. An `unwatched` reply has no body. */
 export function packReply(reply: Reply, version: ProtocolVersion): readonly unknown[] {
   const { requestId } = reply;
   const body = version < 4 ? withoutUsers(reply.body) : reply.body;

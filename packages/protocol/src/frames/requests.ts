@@ -31,7 +31,7 @@ export interface RefusedRequest {
 
 const CONSISTENCIES: readonly Consistency[] = ['linearizable', 'stale'];
 
-/** `[tag, requestId, …fields]`. */
+/** Encodes a request as `[tag, requestId]`, followed by the fields of its type. */
 export function packRequest(request: ClientRequest): readonly unknown[] {
   const tag = REQUEST[request.type];
   const { requestId } = request;
@@ -45,7 +45,7 @@ export function packRequest(request: ClientRequest): readonly unknown[] {
     case 'watch': {
       const target = packTarget(request.target);
       const asked = [tag, requestId, request.watchId, target, request.fromRevision];
-      // Omit an unused view, so that older nodes can decode the request.
+      // Omit the watch's options (`view`) if unset, so that older nodes can decode the request.
       return request.view === undefined ? asked : [...asked, packView(request.view)];
     }
     case 'unwatch':
@@ -157,7 +157,7 @@ function readAdministration(fields: readonly unknown[], requestId: number): Clie
 }
 
 function readCommand(value: unknown, requestId: number, limits: WireLimits): ClientRequest {
-  // Copy first, so that the views in `logged` refer to the copy and not to the frame.
+  // Copy the payload first, so that byte fields in `logged` do not keep the whole frame alive.
   const payload = retain(bytes(value, 'command', limits.txnBytesMax));
   const logged = readClientPayload(payload, limits);
   rememberValidated(payload, logged);

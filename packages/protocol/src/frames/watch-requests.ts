@@ -19,7 +19,10 @@ import type { WatchTarget, WatchView } from './frames.js';
 
 const ONLY = ['put', 'delete'] as const;
 
-/** `[only, previous]`. */
+/**
+ * Encodes a watch's options as `[only, previous]`: the only event type to deliver, if any, and
+ * whether events include the key's previous record.
+ */
 export function packView({ only, previous }: WatchView): readonly unknown[] {
   return [only === undefined ? undefined : ONLY.indexOf(only), previous];
 }

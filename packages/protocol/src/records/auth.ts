@@ -12,7 +12,7 @@ import type { WireLimits } from '../wire/limits.js';
 
 const ANY = Number.MAX_SAFE_INTEGER;
 
-// Positions in these lists are stored and sent. Only append to them.
+// Values are stored and sent as their position in these lists, so only append to them.
 export const ACCESSES: readonly Access[] = [
   'read',
   'write',
@@ -72,7 +72,7 @@ export function packAuth({ enabled, users, roles }: AuthRecord): readonly unknow
   ];
 }
 
-/** Reads the three fields of `packAuth`. */
+/** Decodes the three fields that `packAuth` encodes. */
 export function readAuth([enabled, users, roles]: readonly unknown[]): AuthRecord {
   return {
     enabled: flag(enabled, 'enabled'),
@@ -95,7 +95,8 @@ export function readAuth([enabled, users, roles]: readonly unknown[]): AuthRecor
 }
 
 /**
- * A record's user is its last field. It is omitted if unknown, for members below feature level 5.
+ * Encodes a record's user as its last field. An unknown user is omitted, so that members below
+ * feature level 5 can decode the record.
  */
 export function packUser(user: string | undefined): readonly unknown[] {
   return user === undefined ? [] : [user];

@@ -27,7 +27,9 @@ import { packKeyRecord, packLeader, readKeyRecord, readLeader, revision } from '
 const ANY = Number.MAX_SAFE_INTEGER;
 export const REASONS: readonly EndReason[] = ['user', 'lease-expired', 'lease-revoked'];
 
-/** `[revision, more, events]`. */
+/**
+ * Encodes as `[revision, more, events]`. `more` means that the revision continues in a later frame.
+ */
 export function packChanges(changes: Changes & { readonly more: boolean }): readonly unknown[] {
   return [changes.revision, changes.more, changes.events.map(packChangeEvent)];
 }

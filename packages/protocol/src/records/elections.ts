@@ -23,7 +23,10 @@ import {
 } from '../wire/fields.js';
 import { packLeader, readLeader } from './records.js';
 
-/** No field limits: frames bound replies, and replicas must read any snapshot. */
+/**
+ * Field lengths are not limited here: the frame size already bounds replies, and a replica must be
+ * able to read any snapshot.
+ */
 const ANY = Number.MAX_SAFE_INTEGER;
 
 /** The optional fields of a campaign. */
@@ -32,7 +35,7 @@ interface CampaignOptions {
   readonly priority: number;
 }
 
-// Omits default values, so that members below feature level 3 can read the row.
+// Omits default values, so that members below feature level 3 can decode the campaign.
 
 export function packCampaignOptions({ shared, priority }: CampaignOptions): readonly unknown[] {
   return shared || priority > 0 ? [shared, priority] : [];

@@ -25,7 +25,7 @@ import { packUser, readUser, rowWithUser } from './auth.js';
 /** No field limits, because replicas must be able to read any snapshot. */
 const ANY = Number.MAX_SAFE_INTEGER;
 
-/** Positions are stored in snapshots and sent on the wire. Only append to this list. */
+/** Values are stored and sent as their position in this list, so only append to it. */
 const CAUSES: readonly HandOverCause[] = [
   'campaigned',
   'resigned',

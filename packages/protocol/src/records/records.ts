@@ -27,7 +27,10 @@ import {
 } from '../wire/fields.js';
 import { retain } from '../wire/pack.js';
 
-/** No field limits, because a server's may differ from the client's. The frame bounds the size. */
+/**
+ * Field lengths are not limited here, because the server's limits may differ from the client's. The
+ * frame size still bounds them.
+ */
 const ANY = Number.MAX_SAFE_INTEGER;
 
 export function revision(value: unknown): Revision {
@@ -56,7 +59,7 @@ export function readKeyRecord(value: unknown, keep: typeof retain = retain): Key
   };
 }
 
-/** `shared` is omitted if false, for members below feature level 3. */
+/** `shared` is omitted if false, so that members below feature level 3 can decode the record. */
 export function packLeader(leader: LeaderRecord): readonly unknown[] {
   return [
     leader.election,
@@ -94,7 +97,7 @@ export function packLiveGrant(grant: LiveGrant): readonly unknown[] {
   return [grant.election, grant.campaignId, packToken(grant.token), grant.ending];
 }
 
-/** Copied for the same reason as `RENEWED` in command-results.ts. */
+/** A template that is copied for each grant, so that V8 does not allocate them as long-lived. */
 const LIVE_GRANT = { election: '', campaignId: '', token: 0n, ending: false };
 
 export function readLiveGrant(value: unknown): LiveGrant {

@@ -17,7 +17,7 @@ import { pack, retain, unpack } from '../wire/pack.js';
 import { SNAPSHOT_PART } from '../wire/tags.js';
 import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
 
-/** The only supported format. Its type forces an update here if the coordinator's changes. */
+/** The only supported snapshot format. It fails to compile if the coordinator's format changes. */
 const FORMAT: SnapshotHead['format'] = 1;
 
 /** The deepest nesting is a record in a cached transaction result. */
@@ -69,7 +69,7 @@ function packHead(head: SnapshotHead): readonly unknown[] {
     head.elections,
     head.fences,
     head.keys,
-    // Omitted if there is no history, for members below feature level 3.
+    // Omitted if there is no history, so that members below feature level 3 can read the header.
     ...(head.handOvers === 0 ? [] : [head.handOvers]),
   ];
 }

@@ -42,7 +42,7 @@ type RecordOf<T extends SnapshotRecord['type']> = Extract<SnapshotRecord, { type
 /** No field limits, because replicas must be able to read any snapshot. */
 const ANY = Number.MAX_SAFE_INTEGER;
 
-/** `[tag, …fields]`. */
+/** Encodes a snapshot record as its type tag followed by its fields. */
 export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   const tag = SNAPSHOT_RECORD[record.type];
   switch (record.type) {
@@ -99,7 +99,7 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   }
 }
 
-/** Values stay views of the part. Copying a million of them here would add a second to startup. */
+/** Values share the snapshot part's buffer. Copying a million would add a second to startup. */
 const withoutCopy = (value: Uint8Array): Uint8Array => value;
 
 export function readSnapshotRecord(value: unknown): SnapshotRecord {
@@ -160,7 +160,7 @@ function readSession(fields: readonly unknown[]): RecordOf<'session'> {
   rowWithUser(fields, 'session', 7);
   const session = {
     id: name<SessionId>(fields[1], 'session', ANY),
-    // May be negative.
+    // The client chooses this time, and it may be negative.
     openedAtMs: integer(fields[2], 'openedAtMs'),
     touchedAtMs: natural(fields[3], 'touchedAtMs'),
     mark: natural(fields[4], 'mark'),
@@ -196,7 +196,7 @@ function packEnding({ ending }: { readonly ending: Ending }): readonly unknown[]
   return [endsAtMs, REASONS.indexOf(reason), ...extra];
 }
 
-/** Omits fields with default values, for members below feature level 3. */
+/** Omits fields with default values, so that members below feature level 3 can read the record. */
 function packSinceLevel3(record: RecordOf<'election'>): readonly unknown[] {
   const { pause, refusedWrites, settings, delayedSinceMs, sharing } = record;
   const watched = [packPause(pause), refusedWrites];

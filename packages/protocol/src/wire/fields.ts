@@ -92,7 +92,7 @@ export function packToken(value: FencingToken): bigint {
   return value;
 }
 
-/** Nil, or a field that the sender's version did not have yet. */
+/** Reads a field that may be nil, or absent because the sender's version does not have it. */
 export function optional<T>(value: unknown, read: (present: unknown) => T): T | undefined {
   return value === null || value === undefined ? undefined : read(value);
 }
@@ -136,7 +136,8 @@ export function list<T>(
   if (value.length > itemsMax) throw exceeded(field, itemsMax, value.length);
   let at = 0;
   try {
-    // Not an array literal: once one decoder keeps its lists, V8 would pretenure those of all.
+    // Use `map`, not an array literal. All decoders share this code, so if one kept its lists, V8
+    // would allocate every list from that literal in the old generation.
     return value.map((item: unknown, index) => {
       at = index;
       return read(item);

@@ -3,8 +3,9 @@ import { invalid } from './decoded.js';
 import { type ShapeBounds, shapeFault } from './wire-shape.js';
 
 /**
- * Records are off because they are stateful and use `new Function`. Extension types are unused.
- * `copyBuffers` is off because each copy costs 1.5 µs on Node 20; `retain` is cheaper.
+ * msgpackr's record extension is off because it keeps state and uses `new Function`. Extension
+ * types are unused. `copyBuffers` is off because each copy costs 1.5 µs on Node 20; `retain` is
+ * cheaper.
  */
 const packr = new Packr({
   useRecords: false,

@@ -22,8 +22,8 @@ import type {
 import type { PeerFrame } from '../frames/lanes.js';
 
 /**
- * A tag is the first field of a row. Tags are sent on the wire and stored in the log, so never
- * reuse or renumber them.
+ * Messages are encoded as arrays ("rows") whose first field, the tag, identifies their type. Tags
+ * are sent on the wire and stored in the log, so never reuse or renumber them.
  */
 type Tags<T extends { readonly type: string }> = Readonly<Record<T['type'], number>>;
 
@@ -135,7 +135,10 @@ export const SYSTEM_COMMAND: Tags<SystemCommand> = {
   trim: 74,
 };
 
-/** `[SENT_BY, user, secret id, client command]`. Only the leader can create this row. */
+/**
+ * The tag of a client command that is wrapped with its authenticated sender, encoded as `[SENT_BY,
+ * user, id of the password or API token, command]`. Only the leader adds this wrapper.
+ */
 export const SENT_BY = 127;
 
 export const OPERATION: Tags<Operation> = {

@@ -51,7 +51,10 @@ export class AccessControl {
     return true;
   }
 
-  /** Checks permissions in the state that is read, so that no write after a revocation is seen. */
+  /**
+   * Checks permissions against the same state that is read, so that a user never sees a write made
+   * after its access was revoked.
+   */
   query(connection: Connection, query: Query): QueryResult {
     const { machine } = this.#ports;
     const { principal } = connection;
@@ -90,7 +93,7 @@ export class AccessControl {
       for (const watch of connection.watches.values()) {
         const error = this.#check(connection, checkWatch, watch.target);
         if (error === undefined) continue;
-        // The watch's confirmation may still be queued.
+        // Flush replies first, because the one that confirms the watch may still be queued.
         connection.flush();
         this.#watches.unsubscribe(watch);
         connection.sendWatchEnded(watch.watchId, error);

@@ -30,7 +30,7 @@ const CATCHING_UP = errorBody(
   'this node has no leader or is catching up, and cannot verify the credentials',
 );
 
-/** Turns certificates, API tokens and passwords into principals. */
+/** Verifies certificates, API tokens and passwords, and determines the user. */
 export class Logins {
   readonly #ports: Ports;
   readonly #isUpToDate: () => boolean;

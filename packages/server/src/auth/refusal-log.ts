@@ -2,7 +2,7 @@ import type { Logger, Timers } from '../ports.js';
 
 const WINDOW_MS = 10_000;
 
-/** Distinct lines per window. Further refusals are counted together. */
+/** The limit on distinct log lines per interval. Further refusals are counted together. */
 const LINES_MAX = 200;
 const USER_CHARS_MAX = 64;
 

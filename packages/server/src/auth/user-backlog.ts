@@ -9,7 +9,7 @@ interface Backlog {
   bytes: number;
 }
 
-/** Bounds each user's proposals that are not applied yet, because renewals queue behind them. */
+/** Limits each user's unapplied proposals, so that they cannot delay lease renewals for long. */
 export class UserBacklog {
   readonly #users = new Map<string, Backlog>();
   /** In log order. */

@@ -54,7 +54,8 @@ export class Members {
   /** Addresses from members' hellos, which may be newer than those in the log. */
   readonly #announced = new Map<NodeId, string>();
   /**
-   * Whether this incarnation was ever a member. A joining node must not conclude it was removed.
+   * Whether this node was ever a member with its current data directory. A joining node must not
+   * conclude that it was removed.
    */
   #wasMember = false;
   #isRemoved = false;

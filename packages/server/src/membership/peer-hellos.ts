@@ -1,7 +1,7 @@
 import { errorBody, type ErrorBody, type PeerHello } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 
-/** What every hello must match, whether or not a cluster has formed. */
+/** What every peer handshake must match, whether or not a cluster has formed. */
 export interface HelloRules {
   readonly id: NodeId;
   readonly clusterName: string;

@@ -14,7 +14,9 @@ export class LeaseConnections {
   /** Leases whose connection closed and whose `shorten-leases` is not proposed yet. */
   readonly #lost = new Map<LeaseId, number>();
 
-  /** `from` is the connection that sent the entry, if it is known on this node. */
+  /**
+   * Records the lease changes of an applied entry. `from` is the connection that sent it, if known.
+   */
   applied(carried: readonly Carried[], from: Connection | undefined): void {
     for (const { lease, renewals } of carried) {
       this.#forget(lease);

@@ -1,9 +1,12 @@
 import type { ClientCommand, EtcdOperation } from '@raftd/protocol';
 
 interface Policy {
-  /** May exceed overload limits, so that renewals, releases and operator commands still work. */
+  /**
+   * Whether the command may exceed overload limits, so that renewals, releases and operator
+   * commands still work under load.
+   */
   readonly urgent: boolean;
-  /** Rejected while a voter's disk is nearly full. */
+  /** Whether the command is rejected while a voter's disk is nearly full. */
   readonly needsSpace: boolean;
 }
 

@@ -8,7 +8,7 @@ import {
 import type { DialClient, Timers, Upstream } from '../ports.js';
 import type { Connection } from './connections.js';
 
-/** With this much unsent to one side, the relay stops reading from the other. */
+/** Above this many unsent bytes to one side, the relay stops reading from the other. */
 const BUFFERED_BYTES_MAX = 256 * 1024;
 const DRAIN_CHECK_MS = 5;
 
@@ -23,10 +23,9 @@ export interface RelayOptions {
 }
 
 /**
- * Forwards one client connection to one member, over one connection of its own.
- *
- * A client takes any reply as proof that the leader had not yet seen the connection close, and
- * counts its grace period from that. So a relay never answers a valid request itself, never
+ * Forwards one client connection to one member, over a connection of its own. A client takes any
+ * reply as proof that the leader still saw it as connected, and counts its lease's grace period
+ * from when it sent the request. A relay therefore never answers a valid request itself, never
  * reconnects, and closes each side when the other closes.
  */
 export class Relay {

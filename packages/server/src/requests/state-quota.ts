@@ -15,12 +15,12 @@ import type { Connection } from './connections.js';
 const RESERVE_SHARE = 1 / 8;
 
 /**
- * A campaign starts with a lease, so leases may use the reserve. One connection gets this many
- * that have no campaign yet, so that a client that leaks leases cannot block other candidates.
+ * Leases may exceed the quota because a campaign needs one. Each connection may have only this many
+ * such leases without a campaign, so that a client that leaks leases cannot block other candidates.
  */
 const IDLE_LEASES_MAX = 64;
 
-// The warning is logged above the first share, and again only after use fell below the second.
+// Warn above the first fraction of the quota, and warn again only after use fell below the second.
 const WARN_ABOVE_SHARE = 0.8;
 const WARN_RESET_SHARE = 0.7;
 

@@ -18,7 +18,7 @@ export interface SnapshotStore {
 
 export interface SnapshotWriter {
   readonly parts: number;
-  /** The chained checksum of all parts so far. */
+  /** A running checksum that covers all parts so far. */
   readonly checksum: number;
   write(part: Uint8Array, done: (error: Error | undefined) => void): void;
   /** Makes the snapshot durable, so that the log can be compacted. */

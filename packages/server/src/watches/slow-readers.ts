@@ -1,4 +1,7 @@
-/** Unsent bytes for all slow connections together. TLS may encrypt them all in one iteration. */
+/**
+ * The limit on unsent bytes for all slow connections together. TLS may have to encrypt them all in
+ * one event loop iteration.
+ */
 const SHARED_BYTES = 32 * 1024 * 1024;
 
 /** A connection counts as slow above this many unsent bytes. */

@@ -41,7 +41,7 @@ export interface Watch {
   readonly view: WatchView;
   /** Earlier revisions are never delivered, even if this node is lagging (K-038, K-043). */
   readonly fromRevision: number;
-  /** The next window position to read, or undefined once the watch has caught up. */
+  /** The next position to read in the buffer of recent events, or undefined once caught up. */
   position: number | undefined;
   /** Events of the revision that is being published. */
   events: ChangeEvent[];
@@ -57,15 +57,18 @@ export interface Watch {
  */
 const CATCH_UP_CHANGES = 1_000;
 
-/** The budget for all watches together, because many resume at once when another node fails. */
+/**
+ * The replay limit for all watches together, because many resume at once when another node fails.
+ */
 const CATCH_UP_CHANGES_PER_TURN = 10_000;
 const CATCH_UP_FRAMES_PER_TURN = 2;
 
-/** Frames per iteration for caught-up watches. The rest switch to replaying from the window. */
+/** The limit on frames per iteration for caught-up watches. The rest replay their events later. */
 const LIVE_FRAMES_PER_TURN = 2;
 
 /**
- * Progress notifications are sent at this interval, or after a quarter of the window is written.
+ * Progress notifications are sent at this interval, or sooner if new events have filled a quarter
+ * of the buffer of recent events.
  */
 const PROGRESS_MS = 10_000;
 const PROGRESS_PART = 4;
@@ -74,8 +77,8 @@ const PROGRESS_PART = 4;
 const PROGRESS_PER_TICK = 1_000;
 
 /**
- * Ordered, gapless, resumable event streams. A watch from a past revision replays the event window
- * at its client's pace, then receives new events through the index.
+ * Ordered, gapless, resumable event streams. A watch from a past revision first replays the buffer
+ * of recent events (`EventWindow`) at its client's pace, then receives new events as they occur.
  */
 export class Watches {
   readonly #limits: ServerLimits;
@@ -204,8 +207,7 @@ export class Watches {
   }
 
   /**
-   * Drops a watch's queued events, to replay them later. Returns false if they have left the
-   * window.
+   * Drops a watch's queued events, to replay them later. Returns false if they are no longer kept.
    */
   #fallBehind(watch: Watch): boolean {
     const [first] = watch.outbox;
@@ -284,12 +286,12 @@ export class Watches {
     if (this.#readers.measure(watch.owner) > bytesMax) return false;
     let position = watch.position ?? this.#window.endPosition;
     if (position < this.#window.firstPosition) {
-      // The window moved past this watch. Report the gap instead of skipping it (K-036).
+      // The watch's next events are no longer kept. Report the gap instead of skipping it (K-036).
       this.#end(watch, this.#compacted());
       return false;
     }
     const stop = Math.min(position + CATCH_UP_CHANGES, this.#window.endPosition);
-    // A TLS socket keeps a buffer as large as its largest write.
+    // Limit the batch size, because a TLS socket keeps a buffer as large as its largest write.
     const batchBytes = Math.min(bytesMax, shareAmong(this.#catchingUp.size));
     while (position < stop && watch.outboxBytes < batchBytes) {
       const changes = this.#window.at(position);
@@ -416,7 +418,7 @@ const JUMPED: ErrorBody = errorBody(
 
 const PLAIN: WatchView = { only: undefined, previous: false };
 
-/** Applies the watch's view to an event. Returns undefined if it is filtered out. */
+/** Applies the watch's options to an event. Returns undefined if the event is filtered out. */
 function shownIn({ only, previous }: WatchView, event: ChangeEvent): ChangeEvent | undefined {
   if (event.type !== 'put' && event.type !== 'delete') return event;
   if (only !== undefined && only !== event.type) return undefined;

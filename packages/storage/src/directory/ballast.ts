@@ -21,7 +21,7 @@ export class Ballast {
   readonly #buffer = Buffer.allocUnsafeSlow(STEP_BYTES);
   #step: Promise<void> | undefined = undefined;
 
-  /** A size of 0 disables the ballast. */
+  /** A size of 0 reserves no space. */
   constructor(directory: string, bytes: number) {
     this.#path = join(directory, 'ballast');
     this.#bytes = bytes;
@@ -86,8 +86,8 @@ export class Ballast {
 }
 
 /**
- * Runs `attempt`, first deleting the ballast if space is low. If the disk fills up while the
- * ballast still exists, deletes it and retries once.
+ * Runs `attempt`, first deleting the file that reserves disk space if space is low. If the disk
+ * fills up while that file still exists, deletes it and retries once.
  */
 export async function withDiskSpace<T>(ballast: Ballast, attempt: () => Promise<T>): Promise<T> {
   if (ballast.isNeeded()) ballast.release();

@@ -7,9 +7,10 @@ import { Ballast, withDiskSpace } from './ballast.js';
 import { makeDirectory, syncDirectory } from './directory.js';
 
 /**
- * The parts of a data directory, in the order in which they are moved. They move one by one because
- * the directory may be a mount point. An interrupted move leaves a log without a `MarkFile`, which
- * fails to open. The log moves last, so a `retired-N` without one is resumed.
+ * The parts of a data directory, in the order in which they are moved to an archive (`retired-N`).
+ * They move one by one because the directory may be a mount point. After an interrupted move, the
+ * log has no `MarkFile` and fails to open. The log moves last, so an archive without one is
+ * incomplete and is continued.
  */
 const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 
@@ -112,7 +113,7 @@ function retireContent(directory: string): string | undefined {
   return path;
 }
 
-/** The next free `retired-N`, or the last one if it is not complete. */
+/** The path of the next archive (`retired-N`), or of the last one if it is incomplete. */
 function retiredPath(directory: string): string {
   let last = 0;
   for (const name of readdirSync(directory)) {

@@ -7,7 +7,7 @@ import { beginContent, commitContent } from './content.js';
 export interface SeedOptions {
   readonly directory: string;
   readonly nodeId: NodeId;
-  /** The new incarnation of the directory. */
+  /** The new random id of the data directory. */
   readonly incarnation: string;
   readonly identity: ClusterIdentity;
   readonly snapshot: Snapshot;

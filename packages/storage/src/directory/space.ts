@@ -16,8 +16,8 @@ export class Space {
   }
 
   /**
-   * Reports free space, or undefined if unknown. Calls `reclaim` if space is low, and grows the
-   * ballast if there is plenty.
+   * Reports free space, or undefined if unknown. Calls `reclaim` if space is low, and reserves more
+   * space in the `Ballast` file if there is plenty.
    */
   freeBytes(reclaim: () => void, done: (bytes: number | undefined) => void): void {
     statfs(this.#directory, (error, stats) => {

@@ -78,7 +78,7 @@ export class Checkpoint {
   restore(): void {
     rmSync(this.#partial, { recursive: true, force: true });
     if (!this.#exists()) return;
-    // If the `MarkFile` changed, a release that ignores checkpoints has written newer data.
+    // If the `MarkFile` changed, a raftd release that ignores checkpoints has since written data.
     if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
       const names = dataFiles(this.#complete);
       for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));

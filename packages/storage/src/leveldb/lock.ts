@@ -31,8 +31,8 @@ function assertNotOpen(log: string): void {
 }
 
 /**
- * Removes probe directories left by crashes. One without `CURRENT` may belong to a process that is
- * about to try the lock.
+ * Removes the empty databases (`probe-*`) that crashed processes used to take the lock. One without
+ * a `CURRENT` file is kept, because its process may be about to take the lock.
  */
 function removeOldProbes(directory: string, own: string): void {
   for (const name of readdirSync(directory)) {

@@ -3,6 +3,8 @@ import type { Entry, EntryKind, LogIndex, Term } from '@raftd/raft';
 import { readWide, writeWide } from './wide-integer.js';
 
 /**
+ * The byte layout of a stored entry:
+ *
  * chain u32 · kind u8 · term u64 · cluster time f64 · payload length u32 · payload
  *
  * `chain` is the record's CRC-32, computed with the previous entry's chain in that field. It

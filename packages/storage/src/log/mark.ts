@@ -13,12 +13,12 @@ import { syncDirectory } from '../directory/directory.js';
 import type { Seal } from './seal.js';
 import { decodeSeal, encodeSeal } from './seal.js';
 
-/** The slots are in different pages, so one torn write cannot damage both. */
+/** The file has two slots in different pages, so one torn write cannot damage both. */
 const SLOT_BYTES = 4096;
 const FILE_BYTES = 2 * SLOT_BYTES;
 
 export interface MarkContent {
-  /** The latest valid seal. */
+  /** The latest valid summary of the store. */
   readonly seal: Seal;
   /** The slot that holds `seal`. */
   readonly slot: 0 | 1;
@@ -27,9 +27,9 @@ export interface MarkContent {
 }
 
 /**
- * Stores the last two summaries of the store (see `Seal`) outside LevelDB, which silently drops a
- * damaged end of its write-ahead log. Comparing the two detects that loss. A seal overwrites the
- * older slot after its batch is synced.
+ * The file `mark`, which records the log's last two writes as summaries (`Seal`). It is outside
+ * LevelDB, which silently drops a damaged end of its write-ahead log; comparing the file with the
+ * database detects that loss. After a batch is synced, its summary overwrites the older one.
  */
 export class MarkFile {
   readonly #descriptor: number;

@@ -6,10 +6,10 @@ import type { ClusterIdentity, Member, NodeId } from '@raftd/raft';
  * snapshots and log compaction.
  */
 export const FORMAT_VERSION = 2;
-/** Still supported, and upgraded when opened. */
+/** The previous format. It is still supported, and upgraded when opened. */
 export const FORMER_FORMAT_VERSION = 1;
 
-/** Identifies the directory's owner. Written by the first batch. */
+/** Identifies the node that owns the data directory. Written by the first batch. */
 export interface Meta {
   readonly format: number;
   readonly nodeId: NodeId;
@@ -25,7 +25,7 @@ export function encodeDocument(document: object): Buffer {
   return bytes;
 }
 
-/** A record's checksum as stored in the `Seal`. Never 0, which means that there is no record. */
+/** A record's checksum for the store summary (`Seal`). Never 0, which means "no record". */
 export function recordChecksum(encoded: Uint8Array): number {
   return crc32(encoded) || 1;
 }

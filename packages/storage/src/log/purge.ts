@@ -11,15 +11,14 @@ const RUNS_AT_ONCE = 64;
 /**
  * Deletes compacted runs (LevelDB records of consecutive entries) a few at a time. Correctness does
  * not depend on it: startup skips leftover runs and resumes deleting them.
- *
- * Its unsynced batches never overlap a write. LevelDB continues after failing to log one, which
- * could leave a later, acknowledged batch unreadable.
+ * Its unsynced batches never run during a log write. If one failed, LevelDB would continue, and a
+ * later, acknowledged batch could be unreadable.
  */
 export class Purge {
   readonly #database: Pick<Database, 'write' | 'compact'>;
-  /** First indexes of the runs to remove, the lowest last. */
+  /** The first entry index of each record to delete, in descending order. */
   #runs: number[];
-  /** First index of the last run deleted since the last manual compaction. */
+  /** The first entry index of the last record deleted since the last manual LevelDB compaction. */
   #removed = 0;
   #isRunning = false;
   #next: NodeJS.Immediate | undefined = undefined;
@@ -64,7 +63,7 @@ export class Purge {
   }
 
   /**
-   * Reclaims the space of deleted runs immediately. Used only if disk space is low, because
+   * Reclaims the space of deleted records immediately. Used only if disk space is low, because
    * automatic compaction is cheaper.
    */
   compact(): void {

@@ -17,13 +17,13 @@ import { decodeSeal, describeSeal, encodeSeal } from './seal.js';
 import type { StartRecord } from './start-record.js';
 import { decodeStart } from './start-record.js';
 
-// Reads the owner record and checks its format and node id.
+// Reads the record that names the directory's node, and checks its format and node id.
 
 export function readMeta(database: LevelDatabase, directory: string, nodeId: NodeId): Meta {
   const bytes = database.readNow(META_KEY);
-  if (bytes === undefined) throw damaged("the directory's owner record is missing");
+  if (bytes === undefined) throw damaged("the record of the directory's node id is missing");
   const meta = decodeMeta(bytes);
-  if (meta === undefined) throw damaged("the directory's owner record is damaged");
+  if (meta === undefined) throw damaged("the record of the directory's node id is damaged");
   if (meta.format !== FORMAT_VERSION && meta.format !== FORMER_FORMAT_VERSION) {
     throw new StorageError(
       'DATA_FORMAT_UNKNOWN',
@@ -43,15 +43,16 @@ export function readMeta(database: LevelDatabase, directory: string, nodeId: Nod
 
 export function readMark(path: string): MarkContent {
   const content = MarkFile.read(path);
-  if (content === undefined) throw damaged(`the mark file ${path} is damaged`);
+  if (content === undefined)
+    throw damaged(`the file ${path}, which records the log's last write, is damaged`);
   return content;
 }
 
 export function readSeal(database: LevelDatabase): Seal {
   const bytes = database.readNow(SEAL_KEY);
-  if (bytes === undefined) throw damaged("the log's checksum record (seal) is missing");
+  if (bytes === undefined) throw damaged("the log's checksum record is missing");
   const seal = decodeSeal(bytes);
-  if (seal === undefined) throw damaged("the log's checksum record (seal) is damaged");
+  if (seal === undefined) throw damaged("the log's checksum record is damaged");
   return seal;
 }
 
@@ -65,7 +66,8 @@ export function readIdentity(database: LevelDatabase, seal: Seal): ClusterIdenti
 }
 
 /**
- * Reads a record and verifies it against the `checksum` from the `Seal`, where 0 means no record.
+ * Reads a record and verifies it against its `checksum` from the store summary (`Seal`). A checksum
+ * of 0 means that the record must not exist.
  */
 function readSealed<T>(
   database: LevelDatabase,
@@ -83,31 +85,40 @@ function readSealed<T>(
   return value;
 }
 
-/** The `MarkFile` is written after each batch, so the log may be ahead of it but never behind. */
+/**
+ * Throws if the log is behind the `MarkFile`, which records the log's last write. That file is
+ * written after each batch, so the log may be ahead of it.
+ */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;
-  // If one of its two slots is invalid, a write to it had begun, so one more batch was durable.
+  // If one of the file's two slots is invalid, a write to it had begun, so one more batch was
+  // durable.
   const leastSequence = content.bothValid ? mark.sequence : mark.sequence + 1;
   if (seal.sequence < leastSequence) {
     throw damaged(
-      `the end of the log is missing: it is at ${describeSeal(seal)}, but the mark file ` +
-        'records ' +
+      `the end of the log is missing: it is at ${describeSeal(seal)}, but the file "mark", ` +
+        "which records the log's last write, has " +
         (content.bothValid ? describeSeal(mark) : `more than ${describeSeal(mark)}`),
     );
   }
   const isSame = encodeSeal(seal).equals(encodeSeal(mark));
   if (seal.sequence === mark.sequence && !isSame) {
     throw damaged(
-      `the log is at ${describeSeal(seal)}, but the file "mark" records ${describeSeal(mark)}`,
+      `the log is at ${describeSeal(seal)}, but the file "mark", which records the log's last ` +
+        `write, has ${describeSeal(mark)}`,
     );
   }
   const { term, votedFor } = seal.hardState;
   const { term: markTerm, votedFor: markVote } = mark.hardState;
   if (term < markTerm)
-    throw damaged(`the log is at term ${term}, but the file "mark" records term ${markTerm}`);
+    throw damaged(
+      `the log is at term ${term}, but the file "mark", which records the log's last write, ` +
+        `has term ${markTerm}`,
+    );
   if (term === markTerm && markVote !== undefined && votedFor !== markVote) {
     throw damaged(
-      `the log voted for ${votedFor ?? 'nobody'} in term ${term}, the file "mark" for ${markVote}`,
+      `the log voted for ${votedFor ?? 'nobody'} in term ${term}, but the file "mark", which ` +
+        `records the log's last write, has a vote for ${markVote}`,
     );
   }
 }

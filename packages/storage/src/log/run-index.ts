@@ -44,9 +44,9 @@ export class RunIndex {
   }
 
   /**
-   * Drops the runs that end at or before `base`; `end` is the end of the log. A run that spans
-   * `base` is kept, to avoid reading it. Returns the new origin and the first indexes of the
-   * dropped runs.
+   * Forgets the records that end at or before `base`, the last compacted entry. `end` is the end of
+   * the log. A record that spans `base` is kept, to avoid reading it. Returns the position before
+   * the first remaining record, and the first indexes of the forgotten ones.
    */
   begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly passed: number[] } {
     const count = base < end.index ? this.#positionOf(base + 1) : this.#firstIndexes.length;
@@ -62,7 +62,7 @@ export class RunIndex {
     return { origin: { index: index - 1, chain, term }, passed };
   }
 
-  /** The array position of the run that contains entry `index`. */
+  /** The array position of the record that contains entry `index`. */
   #positionOf(index: number): number {
     let [low, high] = [0, this.#firstIndexes.length];
     while (high - low > 1) {
@@ -74,7 +74,7 @@ export class RunIndex {
   }
 }
 
-/** Truncates a run before `from` and returns its new end. */
+/** Truncates a record before entry `from` and returns its new end. */
 function cutRun(
   firstIndex: number,
   before: LogPoint,

@@ -2,12 +2,14 @@ import type { Entry } from '@raftd/raft';
 import type { EntryRecord } from './entry-record.js';
 import { entryRecordBytes, readEntryRecord, writeEntryRecord } from './entry-record.js';
 
-/** A `Run` ends at this size, which limits how much a truncation rewrites. */
+/** The size limit of one LevelDB record of entries. It bounds how much a truncation rewrites. */
 const RUN_BYTES = 256 * 1024;
 /** Writes up to this size reuse one buffer. Larger ones allocate their own. */
 const SCRATCH_BYTES = 1024 * 1024;
 
-/** The chain checksum and term at an entry. Before the first entry: the seed and term 0. */
+/**
+ * The running checksum and the term at an entry. An empty log has the initial checksum and term 0.
+ */
 export interface LogPoint {
   readonly chain: number;
   readonly term: number;
@@ -27,11 +29,13 @@ export interface Run {
 
 export interface EncodedEntries {
   readonly runs: readonly Run[];
-  /** The chain checksum of the last entry. */
+  /** The running checksum of the log up to the last entry. */
   readonly chain: number;
 }
 
-/** Encodes entries as runs. The result shares a buffer and is valid until the next call. */
+/**
+ * Groups entries into LevelDB records. The result shares a buffer and is valid until the next call.
+ */
 export class RunEncoder {
   readonly #scratch: Buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES);
 
@@ -63,8 +67,8 @@ export class RunEncoder {
 }
 
 /**
- * Yields a run's records up to the first invalid one. The caller must check that the whole run was
- * read.
+ * Yields the entries of one LevelDB record up to the first invalid one. The caller must check that
+ * the whole record was read.
  */
 export function* recordsOf(run: Run): Generator<EntryRecord, void, undefined> {
   let index = run.firstIndex;

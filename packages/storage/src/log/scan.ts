@@ -15,8 +15,9 @@ export interface ScannedLog {
 }
 
 /**
- * Reads the log and verifies its indexes, terms and checksums against the `Seal`. `origin` precedes
- * the first stored run. `base` is the last compacted entry, which may be inside that run.
+ * Reads the log and verifies its indexes, terms and checksums against the store summary (`Seal`).
+ * `origin` is the entry before the first stored record. `base` is the last compacted entry, which
+ * may be inside that record.
  */
 export async function scanLog(
   database: LevelDatabase,
@@ -52,7 +53,7 @@ function assertSealed(seal: Seal, end: LogPlace): void {
   }
 }
 
-/** Removes the compacted entries that the first run still contains. */
+/** Removes the compacted entries that the first LevelDB record still contains. */
 function dropThrough(base: LogPosition, origin: LogPlace, entries: Entry[]): void {
   const gone = entries.splice(0, base.index - origin.index);
   const term = gone.at(-1)?.term ?? origin.term;

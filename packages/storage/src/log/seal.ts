@@ -5,18 +5,18 @@ import type { LogPlace } from './run.js';
 import { readWide, writeWide } from './wide-integer.js';
 
 /**
- * A summary of the whole store, rewritten by every batch. It holds the hard state and the log's
- * chain checksum, so the loss of any earlier batch that still matters is detected.
+ * A summary of the whole store, rewritten by every batch. It holds the hard state and a running
+ * checksum of all entries, so the loss of any earlier batch that still matters is detected.
  */
 export interface Seal {
   /** Number of the batch, from 1; 0 is the state before the first. */
   readonly sequence: number;
   readonly hardState: HardState;
-  /** The entry before the first `Run` in use. Earlier runs are awaiting deletion. */
+  /** The entry before the first log record in use. Earlier records are awaiting deletion. */
   readonly origin: LogPlace;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The chain checksum of the last entry, or of the origin if the log is empty. */
+  /** The running checksum up to the last entry, or that of `origin` if the log is empty. */
   readonly chain: number;
   /** CRC-32 of the stored cluster identity, or 0 if there is none. */
   readonly identity: number;
@@ -24,10 +24,12 @@ export interface Seal {
   readonly start: number;
 }
 
-/** The origin of an uncompacted log. Its real chain seed is derived from the incarnation. */
+/** The position before entry 1. The actual initial checksum is derived from the directory's id. */
 export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
 
 /**
+ * The byte layout of an encoded `Seal`:
+ *
  * crc u32 (of the rest) · layout u8 · sequence u64 · term u64 · promise f64 · last index u64 · last
  * term u64 · chain u32 · identity u32 · origin: index u64, term u64, chain u32 · start u32 · vote
  * length u8 · vote (UTF-8)
@@ -114,6 +116,6 @@ function readCommon(source: Buffer, at: number, vote: string): Omit<Seal, 'origi
 
 export function describeSeal(seal: Seal): string {
   const { term, votedFor } = seal.hardState;
-  const log = `log ends at ${seal.lastIndex}/${seal.lastTerm}`;
+  const log = `last entry ${seal.lastIndex} of term ${seal.lastTerm}`;
   return `batch ${seal.sequence} (term ${term}, vote ${votedFor ?? 'none'}, ${log})`;
 }

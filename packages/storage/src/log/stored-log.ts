@@ -32,8 +32,8 @@ export class StoredLog {
   }
 
   /**
-   * `record` describes `write.start`, if present. The operations are valid until the next call.
-   * Throws a `StorageError` if a run to truncate is unreadable.
+   * Returns the operations for `write`, which are valid until the next call. `record` describes
+   * `write.start`, if present. Throws a `StorageError` if a record to truncate is unreadable.
    */
   change(write: LogWrite, seal: Seal, record: StartRecord | undefined): LogChange {
     const { hardState, lastIndex } = seal;
@@ -93,7 +93,7 @@ export class StoredLog {
     const start = recordChecksum(value);
     const { origin, passed } = this.#runs.begin(base.index, kept);
     if (base.index <= kept.index) return { origin, start, end: kept, passed };
-    // The snapshot replaces the whole log, so start a new checksum chain from the start record.
+    // The snapshot replaces the whole log, so restart the running checksum from the start record.
     const restarted: LogPlace = { ...base, chain: start };
     return { origin: restarted, start, end: restarted, passed };
   }

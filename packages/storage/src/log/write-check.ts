@@ -30,7 +30,7 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   }
   assert(lastIndex === previous, `lastIndex ${lastIndex}, but the log ends at ${previous}`);
   assert(lastTerm <= hardState.term, `lastTerm ${lastTerm} is above term ${hardState.term}`);
-  if (entries.length > 0) assert(lastTerm === term, `lastTerm ${lastTerm}, last entry's ${term}`);
+  if (entries.length > 0) assert(lastTerm === term, `lastTerm is ${lastTerm}, expected ${term}`);
 }
 
 /** The log start never moves back, and the log must reach its snapshot index (R-034). */
@@ -47,7 +47,7 @@ function assertBeginsLater(before: LogStart | undefined, start: LogStart, lastIn
 export function assertTermContinues(termBefore: number, write: LogWrite): void {
   const first = write.entries[0];
   if (first === undefined) {
-    assert(write.lastTerm === termBefore, `lastTerm ${write.lastTerm}, last entry's ${termBefore}`);
+    assert(write.lastTerm === termBefore, `lastTerm is ${write.lastTerm}, expected ${termBefore}`);
   } else {
     assert(first.term >= termBefore, `term ${first.term} of ${first.index} after ${termBefore}`);
   }

@@ -1,6 +1,6 @@
 import type { FileHandle } from 'node:fs/promises';
 
-/** A window holds a few snapshot parts. The event loop runs between windows. */
+/** The size of one read, enough for a few snapshot parts. The event loop runs between reads. */
 const WINDOW_BYTES = 256 * 1024;
 
 interface Window {
@@ -10,11 +10,9 @@ interface Window {
 }
 
 /**
- * A sequential file reader that reads one window ahead. Thread pool round trips cost more than the
- * reads: two per part added three seconds to a start with a million keys.
- *
- * Each window is a new buffer, so callers can keep data without copying it, and the page faults
- * happen off the event loop.
+ * Reads a file sequentially in large blocks ("windows"), one block ahead. Small reads spend most of
+ * their time on thread pool round trips. Each block is a new buffer, so callers can keep data
+ * without copying it, and the page faults happen off the event loop.
  */
 export class FileWindow {
   readonly #handle: FileHandle;
@@ -25,7 +23,9 @@ export class FileWindow {
     this.#handle = handle;
   }
 
-  /** Returns exactly `length` bytes, which may pin their window, or undefined at end of file. */
+  /**
+   * Returns exactly `length` bytes, or undefined at end of file. They may share a larger buffer.
+   */
   async read(length: number, at: number): Promise<Buffer | undefined> {
     if (at < this.#window.startsAt || at > endOf(this.#window)) await this.#moveTo(at);
     else if (at === endOf(this.#window)) await this.#advance();

@@ -5,6 +5,8 @@ import type { FileWindow } from './file-window.js';
 import { PART_BYTES_MAX } from './snapshot-store.js';
 
 /**
+ * The byte layout of a snapshot file:
+ *
  * 'raftsnp' · format u8, then for each part: length u32 · checksum u32 · bytes
  *
  * `checksum` is the part's CRC-32, seeded with the previous part's. The log start record stores the
@@ -21,7 +23,7 @@ export interface SnapshotFile extends LogPosition {
   readonly parts: number;
   /** Length of the file. */
   readonly bytes: number;
-  /** The last part's chained checksum, which covers all parts. */
+  /** The running checksum after the last part, which covers all parts. */
   readonly checksum: number;
 }
 

@@ -26,7 +26,7 @@ export class SnapshotFileReader implements SnapshotReader {
   #part = 0;
   #at: number = PARTS_AT;
   #checksum = 0;
-  /** The part that is asked for next. */
+  /** The number of the part that the next read returns. */
   #wanted = 0;
   #isBusy = false;
   #isClosed = false;

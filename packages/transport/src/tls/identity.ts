@@ -20,8 +20,9 @@ export function isServerCertificate(certificate: PeerCertificate): boolean {
 }
 
 /**
- * Classifies a verified certificate. Many tools allow server use in client certificates too, so a
- * node's must also have `NODE_UNIT` or name a known member.
+ * Decides whether a verified certificate belongs to a node or a user. A node's certificate must
+ * allow the extended key usage `serverAuth`. Many tools add that to client certificates too, so it
+ * must also have the organizational unit `raftd-node`, or a member's id as its common name.
  */
 export function remoteOf(
   address: string,

@@ -1,6 +1,6 @@
 import { errorBody, type ErrorBody } from '@raftd/protocol';
 
-/** Marks the response to an unencrypted request on a port that requires TLS. */
+/** The HTTP header in the response to an unencrypted request on a port that requires TLS. */
 export const TLS_REQUIRED_HEADER = 'raftd-tls-required';
 
 const UNTRUSTED = 'it is not signed by a trusted CA; check --tls-ca';
@@ -9,7 +9,7 @@ const PROBLEMS: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: 'it has expired, or its CA has',
   CERT_NOT_YET_VALID: 'it is not valid yet; check the clocks',
   DEPTH_ZERO_SELF_SIGNED_CERT: 'it is self-signed; use one that the CA has signed',
-  INVALID_PURPOSE: 'its extended key usage does not allow this use',
+  INVALID_PURPOSE: 'its extended key usage lacks the required serverAuth or clientAuth',
   SELF_SIGNED_CERT_IN_CHAIN: UNTRUSTED,
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNTRUSTED,
   UNABLE_TO_GET_ISSUER_CERT: UNTRUSTED,

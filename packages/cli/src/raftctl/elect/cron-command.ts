@@ -9,13 +9,17 @@ import type { CronOptions } from './cron.js';
 export function addCronCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('cron <NAME> <EXPR> <CMD...>')
-    .description('run a job on a schedule, on one instance per tick')
+    .description('run a job on a schedule; only one instance runs it at each scheduled time (tick)')
     .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
     .option('--timezone <ZONE>', 'IANA time zone of EXPR', 'UTC')
     .addOption(
       choiceOption('--missed <POLICY>', 'which overdue ticks to run', MISSED).default('latest'),
     )
-    .option('--late <DURATION>', 'how late a tick may start with skip (default: 30s)', durationMs)
+    .option(
+      '--late <DURATION>',
+      'how late a tick may start if overdue ticks are skipped (default: 30s)',
+      durationMs,
+    )
     .option(
       '--retries <N>',
       'repeats of a failed tick before giving up on it, or Infinity',

@@ -18,7 +18,7 @@ export function addHoldOptions(command: Command): Command {
   return command
     .addOption(graceOption())
     .option('--wait <DURATION>', 'give up after waiting this long; 0: do not wait', waitMs)
-    .option('--priority <N>', 'higher goes first; never preempts a holder', priority)
+    .option('--priority <N>', 'queue ahead of lower priorities; never preempts a holder', priority)
     .addOption(
       choiceOption(
         '--restart <WHEN>',

@@ -6,11 +6,14 @@ import { EXIT } from '../../exit-codes.js';
 import { codeOfSignal, onSignals, USER_SIGNALS } from '../../signals.js';
 import { ExitError } from '../exit.js';
 
-/** After an interrupt the command has this long before SIGKILL (and never past its lease). */
+/** The time from an interrupt to SIGKILL. It is shorter if the lease would expire first. */
 const STOP_GRACE_MS = 10_000;
 /** How late a healthy watchdog may be before raftctl ends the command itself. */
 const WATCHDOG_SLACK_MS = 50;
-/** Deadline updates per grace period. Ping replies move the deadline without an event. */
+/**
+ * How often the watchdog is sent the current deadline per grace period. Polling is needed because
+ * ping replies extend the deadline without an event.
+ */
 const UPDATES_PER_GRACE = 8;
 
 /** After a lost grant, `term` sends SIGTERM first and `kill` sends SIGKILL immediately. */

@@ -1,7 +1,7 @@
 export interface ChildCommand {
   readonly command: string;
   readonly args: readonly string[];
-  /** Added to raftctl's own environment. */
+  /** Environment variables for the command, in addition to raftctl's own. */
   readonly environment: Readonly<Record<string, string>>;
 }
 
@@ -28,7 +28,7 @@ export type ToWatchdog =
 export type FromWatchdog =
   /** The watchdog is ready to run commands. */
   | { readonly type: 'ready' }
-  /** Reports the session, so that raftctl can kill it if the watchdog dies. */
+  /** Reports the command's Unix session, so that raftctl can kill it if the watchdog dies. */
   | { readonly type: 'started'; readonly session: number }
   | { readonly type: 'failed'; readonly message: string }
   /** Permission to signal this group was denied. */

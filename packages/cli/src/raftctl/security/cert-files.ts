@@ -22,7 +22,7 @@ export interface InitOptions extends IssueOptions {
   readonly host?: readonly string[];
 }
 
-/** For health checks and port forwarding. */
+/** Every node certificate also names these hosts, for health checks and port forwarding. */
 const LOOPBACK = ['localhost', '127.0.0.1', '::1'];
 
 export async function init(options: InitOptions): Promise<string[]> {

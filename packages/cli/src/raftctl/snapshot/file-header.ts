@@ -18,7 +18,7 @@ export interface SnapshotHeader {
   readonly index: number;
   readonly term: number;
   readonly members: readonly { readonly id: string; readonly address: string }[];
-  /** ISO 8601. */
+  /** A time in ISO 8601 format. */
   readonly takenAt: string;
 }
 
