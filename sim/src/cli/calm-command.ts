@@ -29,7 +29,7 @@ export async function runCalm(
     terminal.print(`At ${failure.atMs} ms: ${failure.sentence}`);
     return exitCodeOf(failure.checker);
   }
-  const what = `${leaderChanges} changes of leader, ${operations} operations, ${events} events.`;
+  const what = `${leaderChanges} leader changes, ${operations} operations, ${events} events.`;
   terminal.print(what);
   return leaderChanges === 0 ? EXIT.ok : EXIT.liveness;
 }

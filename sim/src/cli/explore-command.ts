@@ -97,10 +97,10 @@ function describeExplorations(
     exploration.transitions,
     exploration.depth,
     Math.round((exploration.transitions / wallMs) * 1_000),
-    exploration.exhausted ? 'all of them' : 'NOT ALL',
-    exploration.violations.length === 0 ? 'none broken' : 'BROKEN',
+    exploration.exhausted ? 'all' : 'NOT ALL',
+    exploration.violations.length === 0 ? 'all hold' : 'VIOLATED',
   ]);
-  const head = ['scope', 'states', 'transitions', 'depth', 'a second', 'visited', 'invariants'];
+  const head = ['scope', 'states', 'transitions', 'depth', 'per second', 'visited', 'invariants'];
   const [heading = '', ...lines] = table([head, ...rows]);
   const states = results.reduce((sum, { exploration }) => sum + exploration.states, 0);
   return [

@@ -84,7 +84,7 @@ export async function runAblations(request: PlantedRequest, terminal: Terminal):
   const lines = request.table ? markdownRows(head, rows) : ['', ...table([head, ...rows]), ''];
   terminal.print(lines.join('\n'));
   terminal.print(
-    `${ablations.length - idle.length} of ${ablations.length} bugs need what was switched off.`,
+    `${ablations.length - idle.length} of ${ablations.length} mutants need the disabled feature.`,
   );
   if (request.json) terminal.print(JSON.stringify({ ablations: rows.length, idle }));
   return idle.length === 0 ? EXIT.ok : EXIT.gate;
@@ -102,7 +102,7 @@ export async function runShrinkings(request: PlantedRequest, terminal: Terminal)
     row.ratio.toFixed(2),
     row.commands.join(', '),
   ]);
-  const head = ['bug', 'replays', 'commands', 'CPU', 'decisions', 'ratio', 'what is left'];
+  const head = ['bug', 'replays', 'commands', 'CPU', 'decisions', 'ratio', 'remaining commands'];
   const lines = request.table ? markdownRows(head, rows) : ['', ...table([head, ...rows]), ''];
   terminal.print(lines.join('\n'));
   const { medianRatio, isRepeatable, missed } = report;
@@ -134,7 +134,7 @@ function chosenBugs(
   if (chosen.length > 0) return { bugs: chosen.map(({ id }) => id), cores };
   const called = bug === undefined ? '' : ` called ${bug}`;
   const ofClass = bugClass === undefined ? '' : ` of class ${bugClass}`;
-  throw new UsageError('NOTHING_CHOSEN', `no bug${called}${ofClass} suits this command`);
+  throw new UsageError('NOTHING_CHOSEN', `no bug${called}${ofClass} applies to this command`);
 }
 
 function bugNamed(id: string): Mutant {

@@ -87,7 +87,7 @@ function describePlan(plan: StormPlan): string {
 function describeEnd({ heading, lastLines, lines }: TracedRun): string {
   const before = lines - lastLines.length;
   const hint =
-    before > 0 ? [`… ${before} events before these; --trace shows them, heartbeats too`] : [];
+    before > 0 ? [`… ${before} earlier events; --trace shows all, including heartbeats`] : [];
   return [...heading, ...hint, ...lastLines].join('\n');
 }
 
@@ -118,9 +118,11 @@ async function repeats(
       again.lines === first.lines &&
       again.failure?.sentence === first.failure?.sentence;
     if (isSame) continue;
-    terminal.print(`run ${time} of ${times} differs: npm run sim -- determinism finds where`);
+    terminal.print(
+      `run ${time} of ${times} differs: npm run sim -- determinism finds the first difference`,
+    );
     return false;
   }
-  if (times > 1) terminal.print(`the same in ${times} of ${times} runs`);
+  if (times > 1) terminal.print(`identical in ${times} of ${times} runs`);
   return true;
 }

@@ -53,10 +53,10 @@ function happened(totals: StormTotals, paint: Colors): readonly string[] {
     ['CPU time', cpuSeconds, 'seconds'],
     ['speed', (clusterHours * 3600) / cpuSeconds, '× real time per core'],
     ['reference speed', onReferenceCore(totals).speed, '× real time on the reference core'],
-    ['events', totals.events, `${showNumber(totals.events / cpuSeconds)} a CPU second`],
+    ['events', totals.events, `${showNumber(totals.events / cpuSeconds)} per CPU second`],
     ['leader changes', totals.leaderChanges, perHour(totals.leaderChanges, totals)],
     ['operations', totals.operations, perHour(totals.operations, totals)],
-    ['slowest recovery', totals.slowestRecovery, 'election time-outs, of 10'],
+    ['slowest recovery', totals.slowestRecovery, 'election timeouts (limit 10)'],
     ['faults', totals.faults, perHour(totals.faults, totals)],
   ];
   return section('what happened', table(rows), paint);

@@ -80,7 +80,7 @@ class SimulatedClientPool<Job, Result> {
       this.#lose(member, { type: 'died', reason });
     });
     thread.on('exit', (code) => {
-      this.#lose(member, { type: 'died', reason: `the thread ended with code ${code}` });
+      this.#lose(member, { type: 'died', reason: `the thread exited with code ${code}` });
     });
     this.#assign(member);
   }

@@ -282,7 +282,7 @@ export class RaftNode implements NodeProbe {
       const ready = core.ready();
       watch.readied(before);
       if (ready === undefined) return;
-      if (count > READY_MAX) throw new Error(`${this.id} never runs out of readies`);
+      if (count > READY_MAX) throw new Error(`${this.id} returned over ${READY_MAX} Ready batches`);
       this.#persist(core, ready);
       for (const message of ready.messages) this.#send(message);
       if (ready.restore !== undefined) this.#snapshots.restore(ready.restore);
@@ -297,7 +297,8 @@ export class RaftNode implements NodeProbe {
   #persist(core: Raft, ready: Ready): void {
     const { write, messagesAfterWrite } = ready;
     if (write === undefined) {
-      if (messagesAfterWrite.length > 0) throw new Error('messages wait for a write of nothing');
+      if (messagesAfterWrite.length > 0)
+        throw new Error('Ready has messagesAfterWrite but no write');
       return;
     }
     const isEarly = this.#around.faults.has('persisted-early');

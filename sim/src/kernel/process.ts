@@ -42,7 +42,7 @@ export class SimProcess {
 
   /** Starts the process and runs `main`. */
   start(main: () => void): void {
-    if (this.#isUp) throw new Error(`${this.name} runs already`);
+    if (this.#isUp) throw new Error(`${this.name} is already running`);
     this.#isUp = true;
     this.#life += 1;
     this.#run(main);

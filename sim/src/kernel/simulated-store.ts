@@ -64,15 +64,15 @@ export class SimulatedStore<Failure extends Error = Error> {
   }
 
   close(done: () => void): void {
-    if (this.#isClosed) throw new Error('a store is closed once');
+    if (this.#isClosed) throw new Error('the store is already closed');
     this.#isClosed = true;
     if (this.#isBusy) this.#onClosed = done;
     else this.#later(done);
   }
 
   #submit(content: DiskWrite, done: Done<Failure>): void {
-    if (this.#isClosed) throw new Error('a closed store takes no write');
-    if (this.#isBusy) throw new Error('one write in flight at a time');
+    if (this.#isClosed) throw new Error('cannot write to a closed store');
+    if (this.#isBusy) throw new Error('only one write in flight at a time');
     this.#isBusy = true;
     const failure = this.#failure ?? this.#failNext;
     if (failure !== undefined) {

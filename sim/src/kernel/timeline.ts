@@ -13,7 +13,7 @@ const EVENTS_MAX = 200_000;
 /** Runs events in time order until `endMs`. Ties go to the source listed first. */
 export function runUntil(clock: TrueClock, sources: readonly TimedSource[], endMs: number): void {
   for (let count = 0; ; count += 1) {
-    if (count > EVENTS_MAX) throw new Error(`no end of events before ${endMs} ms`);
+    if (count > EVENTS_MAX) throw new Error(`too many events before ${endMs} ms`);
     let earliest: TimedSource | undefined;
     let earliestMs = endMs;
     for (const source of sources) {

@@ -50,9 +50,9 @@ export class Trace implements WorldObserver {
       case 'lost':
         return `${at(event.message.to)}  x ${describeMessage(event.message)} (${event.reason})`;
       case 'write-started':
-        return `${at(event.node)}  disk begins ${describeWrite(event.write)}`;
+        return `${at(event.node)}  starts writing ${describeWrite(event.write)}`;
       case 'write-done':
-        return `${at(event.node)}  disk holds ${describeWrite(event.write)}`;
+        return `${at(event.node)}  synced ${describeWrite(event.write)}`;
       case 'applied':
         return `${at(event.node)}  applies ${describeEntry(event.entry)}`;
       case 'proposed':
@@ -66,7 +66,7 @@ export class Trace implements WorldObserver {
       case 'frozen':
         return `${at(event.node)}  frozen`;
       case 'thawed':
-        return `${at(event.node)}  thawed after ${event.frozenMs.toFixed(3)} ms`;
+        return `${at(event.node)}  resumed after ${event.frozenMs.toFixed(3)} ms`;
       case 'requested':
         return `${at(event.node)}  ${event.request} ${event.outcome}`;
       case 'snapshot-taken':
@@ -74,7 +74,7 @@ export class Trace implements WorldObserver {
       case 'restored':
         return `${at(event.node)}  restored from snapshot ${describePlace(event.snapshot)}`;
       case 'emptied':
-        return `${at(event.node)}  ! emptied, now ${event.incarnation}`;
+        return `${at(event.node)}  ! disk wiped, now ${event.incarnation}`;
       case 'rewired':
         return event.cuts.length === 0 ? '    healed' : `    cut ${event.cuts.join(' ')}`;
     }
@@ -105,7 +105,7 @@ function describeRead({ kind, outcome, floorIndex }: ReadAnswered): string {
 }
 
 function describeLoss({ lostWrites, landedWrites }: Crashed): string {
-  return `${lostWrites} writes lost, ${landedWrites} landed`;
+  return `${lostWrites} writes lost, ${landedWrites} persisted`;
 }
 
 function describeCause(cause: Cause): string {
@@ -113,7 +113,7 @@ function describeCause(cause: Cause): string {
 }
 
 function messageName(message: Message): string {
-  return `${message.type} of ${message.from}`;
+  return `${message.type} from ${message.from}`;
 }
 
 function describePlace({ index, term }: LogPosition): string {
@@ -127,7 +127,7 @@ function describeWrite(write: Extract<WorldEvent, { type: 'write-done' }>['write
     parts.push(`term ${hardState.term} vote ${hardState.votedFor ?? '-'}`);
     parts.push(`promise ${hardState.promiseMs} ms`);
   }
-  if (truncateFrom !== undefined) parts.push(`cut from ${truncateFrom}`);
+  if (truncateFrom !== undefined) parts.push(`truncate from ${truncateFrom}`);
   if (start !== undefined) {
     parts.push(`snapshot ${describePlace(start.snapshot)}, log after ${start.base.index}`);
   }

@@ -8,10 +8,10 @@ import { replicationBounds } from '../harnesses/explore/replication.js';
  */
 const COURSE: readonly RegExp[] = [
   /^\S+ receives /,
-  /^\S+: the write lands$/,
+  /^\S+: the write completes$/,
   /^time passes: /,
-  / is heard$/,
-  / hears of its grant$/,
+  /^the reply to .+ arrives$/,
+  / is notified of its grant$/,
   / asks for a lease$/,
   / sends renewal \d+$/,
   / resigns$/,

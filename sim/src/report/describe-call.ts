@@ -50,7 +50,7 @@ export function describeCall(call: Call): string {
     case 'checkpoint':
       return `checkpoint ${describeCheckpoint(call.value)}${describeGuard(call.guarded)}`;
     case 'look':
-      return `look at ${describeLook(call.at)}${call.stale ? ', stale' : ''}`;
+      return `query ${describeLook(call.at)}${call.stale ? ', stale' : ''}`;
     case 'other':
       return call.name;
   }
@@ -74,7 +74,7 @@ function describeSeenStep(step: SeenStep): string {
   if (step.type === 'put') return `v${step.version}`;
   if (step.type === 'get') return describeRecord(step.record);
   const isMore = step.type === 'delete-range' && step.more;
-  return `${step.deleted} deleted${isMore ? ' of more' : ''}`;
+  return `${step.deleted} deleted${isMore ? ', more left' : ''}`;
 }
 
 function describeGuard(guard: GuardSeen | undefined): string {
@@ -104,7 +104,7 @@ export function describeOutcome(outcome: OperationReturned['outcome']): string {
 
 /** `k3 = 17 v2 at r9`. */
 export function describeRecord(record: SeenRecord | undefined): string {
-  if (record === undefined) return 'nothing there';
+  if (record === undefined) return 'not found';
   const { key, value, version, modRevision } = record;
   return `${key} = ${value} v${version} at r${modRevision}${describeLease(record)}`;
 }
@@ -116,7 +116,7 @@ function describeAnswer(answer: Answer): string {
     case 'written':
       return `written v${answer.version} at r${answer.revision}`;
     case 'deleted':
-      return `${answer.deleted} deleted${answer.more ? ' of more' : ''} at r${answer.revision}`;
+      return `${answer.deleted} deleted${answer.more ? ', more left' : ''} at r${answer.revision}`;
     case 'transacted': {
       const records = answer.records.map(describeRecord).join(', ');
       const verdict = answer.succeeded ? 'succeeded' : 'compare failed';
@@ -133,7 +133,7 @@ function describeAnswer(answer: Answer): string {
     case 'leases':
       return describeList(answer.leases.map(describeSeenLease), answer.more);
     case 'progress':
-      return answer.last === undefined ? 'nothing done yet' : describeCheckpoint(answer.last);
+      return answer.last === undefined ? 'no checkpoint' : describeCheckpoint(answer.last);
     case 'nothing':
       return 'done';
   }
@@ -148,7 +148,7 @@ function describeList(items: readonly string[], more: boolean): string {
 export function describeElection(shown: SeenElection): string {
   const { election, leader, holders, queue, paused } = shown;
   const pause = paused ? '; paused' : '';
-  const waiting = `${queue.length === 0 ? '' : `; ${queue.length} wait`}${pause}`;
+  const waiting = `${queue.length === 0 ? '' : `; ${queue.length} waiting`}${pause}`;
   if (leader === undefined) {
     const tokens = holders.map(({ token, ending }) => `${token}${ending ? ' (ending)' : ''}`);
     const state = tokens.length === 0 ? 'vacant' : `shared by tokens ${tokens.join(', ')}`;

@@ -91,5 +91,5 @@ function maskOf(mask: number, size: WorldSize): string {
   for (let position = 0; position < Math.min(32, machineCountOf(size)); position += 1) {
     if (((mask >>> position) & 1) === 1) names.push(nameOfNode(position));
   }
-  return `${names.length === 0 ? 'nobody' : names.join(' ')} against the others`;
+  return `${names.length === 0 ? 'nobody' : names.join(' ')} partitioned from the others`;
 }

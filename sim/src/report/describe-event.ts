@@ -15,14 +15,14 @@ export function describeStormEvent(event: StormEvent, size: WorldSize): string {
       return `sends ${describeMessage(event.message)}`;
     case 'delivered': {
       const copy = event.copy === 'original' ? '' : ` (${event.copy})`;
-      return `hears ${describeMessage(event.message)}${copy}`;
+      return `receives ${describeMessage(event.message)}${copy}`;
     }
     case 'lost':
-      return `never hears ${describeMessage(event.message)}: ${event.reason}`;
+      return `does not receive ${describeMessage(event.message)}: ${event.reason}`;
     case 'write-started':
-      return `disk begins ${describeWrite(event.write)}`;
+      return `starts writing ${describeWrite(event.write)}`;
     case 'write-done':
-      return `disk holds ${describeWrite(event.write)}`;
+      return `synced ${describeWrite(event.write)}`;
     case 'applied':
       return `applies ${describeEntry(event.entry)}`;
     case 'proposed':
@@ -30,41 +30,41 @@ export function describeStormEvent(event: StormEvent, size: WorldSize): string {
     case 'read-answered':
       return `${event.kind} read ${event.outcome.type}, floor ${event.floorIndex}`;
     case 'crashed':
-      return `crash: ${event.lostWrites} writes lost, ${event.landedWrites} landed`;
+      return `crash: ${event.lostWrites} writes lost, ${event.landedWrites} persisted`;
     case 'restarted':
       return 'restart';
     case 'frozen':
       return 'frozen';
     case 'thawed':
-      return `thawed after ${event.frozenMs.toFixed(3)} ms`;
+      return `resumed after ${event.frozenMs.toFixed(3)} ms`;
     case 'rewired':
-      return event.cuts.length === 0 ? 'network whole' : `network cut ${event.cuts.join(' ')}`;
+      return event.cuts.length === 0 ? 'network healed' : `network cut ${event.cuts.join(' ')}`;
     case 'requested':
-      return `${event.request === 'change' ? 'change of members' : 'transfer'} ${event.outcome}`;
+      return `${event.request === 'change' ? 'membership change' : 'transfer'} ${event.outcome}`;
     case 'snapshot-taken':
-      return `has a snapshot of ${event.snapshot.index}`;
+      return `takes a snapshot at index ${event.snapshot.index}`;
     case 'restored':
-      return `is what its snapshot of ${event.snapshot.index} holds`;
+      return `restores the snapshot at index ${event.snapshot.index}`;
     case 'emptied':
       return `gets an empty disk, as ${event.incarnation}`;
     case 'machine-applied': {
       const kind = event.payload.length === 0 ? 'time' : `${event.payload.length} B`;
       const { type } = event.result;
-      return `machine at ${event.index}: ${kind} at ${event.clusterTimeMs} ms gives ${type}`;
+      return `state machine at ${event.index}: ${kind} at ${event.clusterTimeMs} ms: ${type}`;
     }
     case 'snapshot-fetched': {
       const { from, index, fromPart, outcome } = event;
       const after = fromPart === 0 ? '' : `, after ${fromPart} parts`;
-      return `fetches the snapshot of ${index} from ${from}${after}: ${outcome}`;
+      return `fetches the snapshot at index ${index} from ${from}${after}: ${outcome}`;
     }
     case 'state-seen':
       return `state after ${event.index} has checksum ${event.checksum.toString(16)}`;
     case 'node-ended':
-      return `ends by itself, ${event.code}: ${event.message}`;
+      return `exits with ${event.code}: ${event.message}`;
     case 'node-refused':
       return `refuses to start: ${event.code}`;
     case 'tail-cut':
-      return 'cuts off the beginning of a batch';
+      return 'discards a partly written batch';
     case 'fault-injected':
       return `fault: ${event.kind}${event.of === undefined ? '' : ` of ${event.of}`}`;
     case 'commanded':
@@ -90,7 +90,7 @@ function describeClientEvent(event: ClientEvent): string {
     case 'client-frozen':
       return 'process frozen';
     case 'client-thawed':
-      return 'process thawed';
+      return 'process resumed';
     case 'operation-invoked':
       return `#${event.operation} ${describeCall(event.call)} …`;
     case 'operation-returned':
@@ -98,15 +98,15 @@ function describeClientEvent(event: ClientEvent): string {
     case 'leadership-won':
       return `leads ${event.election}, token ${event.token}, ttl ${event.ttlMs} ms`;
     case 'leadership-ended':
-      return `leads ${event.election} no more, token ${event.token}: ${event.reason}`;
+      return `stops leading ${event.election}, token ${event.token}: ${event.reason}`;
     case 'resource-write': {
       const verdict = event.accepted ? 'accepted' : 'refused';
-      const asked = event.asked ? '' : ', did not ask first';
+      const asked = event.asked ? '' : ', without checking its leadership';
       const { election, token } = event;
       return `writes to the resource of ${election}, token ${token}: ${verdict}${asked}`;
     }
     case 'watch-compacted':
-      return 'hears that what a watch asks for is gone';
+      return 'watch revision is compacted';
     case 'watch-opened':
     case 'watch-stands':
     case 'watch-event':
@@ -122,9 +122,9 @@ function describePhase(event: PhaseChanged): string {
     case 'liveness':
       return `=== liveness: ${event.core.join(' ')} are healthy from here on`;
     case 'converged':
-      return '=== the core is equal: all watches must be shown what is in the log';
+      return '=== the healthy nodes have converged: all watches must catch up';
     case 'all-shown':
-      return '=== all watches have been shown what was in the log';
+      return '=== all watches have caught up';
   }
 }
 
@@ -137,9 +137,9 @@ function describeWatch(event: WatchSeen): string {
       return `watch ${event.watch} opens: ${what}`;
     }
     case 'watch-stands':
-      return `watch ${event.watch} stands, from revision ${event.fromRevision} on`;
+      return `watch ${event.watch} established at revision ${event.fromRevision}`;
     case 'watch-event':
-      return `watch ${event.watch} sees ${describeSight(event.event)}`;
+      return `watch ${event.watch} receives ${describeSight(event.event)}`;
     case 'watch-closed':
       return `watch ${event.watch} ends${event.code === undefined ? '' : `: ${event.code}`}`;
   }
@@ -157,7 +157,7 @@ function describeSight(event: Extract<WatchSeen, { type: 'watch-event' }>['event
 }
 
 function describeStep({ cause, after, log }: Stepped): string {
-  const cut = log.truncatedFrom === undefined ? '' : `, log cut from ${log.truncatedFrom}`;
+  const cut = log.truncatedFrom === undefined ? '' : `, log truncated from ${log.truncatedFrom}`;
   const vote = after.votedFor === undefined ? '' : `, vote ${after.votedFor}`;
   const indexes = `applied ${after.appliedIndex}, commit ${after.commitIndex}`;
   const state = `${after.role} of term ${after.term}${vote}, ${indexes}, last ${after.lastIndex}`;
@@ -165,7 +165,7 @@ function describeStep({ cause, after, log }: Stepped): string {
 }
 
 function describeCause(cause: Cause): string {
-  return cause.type === 'message' ? `${cause.message.type} of ${cause.message.from}` : cause.type;
+  return cause.type === 'message' ? `${cause.message.type} from ${cause.message.from}` : cause.type;
 }
 
 function describeWrite({ hardState, truncateFrom, entries, lastIndex }: LogWrite): string {
@@ -174,7 +174,7 @@ function describeWrite({ hardState, truncateFrom, entries, lastIndex }: LogWrite
     parts.push(`term ${hardState.term} vote ${hardState.votedFor ?? '-'}`);
     if (hardState.promiseMs > 0) parts.push(`promise ${hardState.promiseMs} ms`);
   }
-  if (truncateFrom !== undefined) parts.push(`cut from ${truncateFrom}`);
+  if (truncateFrom !== undefined) parts.push(`truncate from ${truncateFrom}`);
   parts.push(`${entries.length} entries to ${lastIndex}`);
   return parts.join(', ');
 }

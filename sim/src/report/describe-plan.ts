@@ -29,24 +29,24 @@ export function describeSize({ nodeCount, spareCount = 0, clientCount }: WorldSi
 }
 
 /**
- * Lists the faults that remain in a plan, which may have been shrunk: `faults by chance: delay; in
- * the schedule: 2 × crash, 1 × split`.
+ * Lists the faults that remain in a plan, which may have been shrunk: `random faults: delay;
+ * scheduled faults: 2 × crash, 1 × split`.
  */
 export function describeFaults(plan: StormPlan): string {
   const byChance = chancesOf(plan);
   const scheduled = harmOf(plan);
   const parts = [
-    ...(byChance.length === 0 ? [] : [`by chance: ${byChance.join(', ')}`]),
-    ...(scheduled.length === 0 ? [] : [`in the schedule: ${scheduled.join(', ')}`]),
+    ...(byChance.length === 0 ? [] : [`random faults: ${byChance.join(', ')}`]),
+    ...(scheduled.length === 0 ? [] : [`scheduled faults: ${scheduled.join(', ')}`]),
   ];
-  return parts.length === 0 ? 'no faults' : `faults ${parts.join('; ')}`;
+  return parts.length === 0 ? 'no faults' : parts.join('; ');
 }
 
-/** `core n1 n2 n3; for ever: n4 down`. */
+/** `healthy nodes n1 n2 n3; permanent faults: n4 down`. */
 export function describeLiveness({ core, broken }: LivenessPlan): string {
   const lasting = broken.map(({ node, how }) => `${nameOfNode(node)} ${how}`);
-  const rest = lasting.length === 0 ? '' : `; for ever: ${lasting.join(', ')}`;
-  return `core ${core.map((position) => nameOfNode(position)).join(' ')}${rest}`;
+  const rest = lasting.length === 0 ? '' : `; permanent faults: ${lasting.join(', ')}`;
+  return `healthy nodes ${core.map((position) => nameOfNode(position)).join(' ')}${rest}`;
 }
 
 function chancesOf({ profile }: StormPlan): readonly string[] {

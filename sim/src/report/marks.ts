@@ -41,12 +41,12 @@ export function eventMark(event: StormEvent): string | undefined {
 
 export const LEGEND: readonly string[] = [
   'marks: * leader, % candidate, ? pre-candidate, . follower, ~ frozen, blank down',
-  '       ! crash, ^ restart, X ends or refuses to start, > sends, < hears, x never hears,',
-  '       w disk begins, $ disk holds, + applies',
+  '       ! crash, ^ restart, X exits or refuses to start, > sends, < receives, x dropped,',
+  '       w starts writing, $ synced, + applies',
   'state: log 1:5 has entries 1 to 5; com/app committed and applied up to; synced on disk up to',
-  'words: 5/1 is entry 5 of term 1; t3 is term 3; n1 a node, c1 a client, k1 a key, e1 an election',
-  '       crash … landed whole, torn, nothing: all of the write in flight was on disk when the',
-  '       power went, or only its beginning (cut off at the start), or nothing of it',
-  '       never hears …: by chance, on a cut link, node-down, stale-connection (made with a former',
+  'names: 5/1 is entry 5 of term 1; t3 is term 3; n1 a node, c1 a client, k1 a key, e1 an election',
+  '       crash … landed whole, torn, nothing: all, only the start (discarded at restart),',
+  '       or none of the write in flight reached the disk before the crash',
+  '       does not receive …: by chance, on a cut link, node-down, stale-connection (to an earlier',
   '       process of the receiver), not-connected (the sender had no connection)',
 ];

@@ -147,7 +147,7 @@ function labelOf({ kind, words }: DrawnEvent): string {
 
 function isTold({ kind, changes, words }: DrawnEvent): boolean {
   if (kind === 'life' || kind === 'told') return true;
-  if (kind === 'client') return words.startsWith('leads ') || words.startsWith('writes to');
+  if (kind === 'client') return /^(leads |stops leading |writes to)/.test(words);
   return kind === 'state' && changes.some((it) => it.startsWith('role') || it.startsWith('term'));
 }
 

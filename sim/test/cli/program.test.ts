@@ -39,7 +39,7 @@ describe('npm run sim', () => {
     expect(code).toBe(0);
     expect(printed).toContain('storm 0x00000007: 3 nodes, 2 clients');
     expect(printed).toMatch(/passed, \d+ events, trace hash 0x[0-9a-f]{8}/);
-    expect(printed).toContain('the same in 3 of 3 runs');
+    expect(printed).toContain('identical in 3 of 3 runs');
   });
 
   it('replays a file, draws it, and ends with the exit code of the failure', async () => {

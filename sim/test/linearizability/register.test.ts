@@ -145,8 +145,8 @@ describe('what cannot be a history is refused as a mistake of the caller', () =>
   } as const;
 
   it.each([
-    ['an id twice', [operation, operation], 'operation 0 is there twice'],
-    ['an id below 0', [{ ...operation, id: -1 }], 'operation -1: ids count from 0'],
+    ['an id twice', [operation, operation], 'operation 0 appears twice'],
+    ['an id below 0', [{ ...operation, id: -1 }], 'operation -1: ids start at 0'],
     ['no time of call', [{ ...operation, callMs: Number.NaN }], 'has no valid call time'],
     ['a return before the call', [{ ...operation, returnMs: 0 }], 'returns before it is called'],
     ['a return without an output', [{ ...operation, output: undefined }], 'no output'],

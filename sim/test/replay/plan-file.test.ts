@@ -130,7 +130,7 @@ describe('a plan as a file', () => {
       (it) => (it.plan['liveness'] = { core: [0, 3], broken: [] }),
       'liveness.core[1]: there are 3 nodes',
     ],
-    ['an unknown bug', (it) => (it['bug'] = 'NOPE'), 'bug: no bug of the catalogue'],
+    ['an unknown bug', (it) => (it['bug'] = 'NOPE'), 'bug: no mutant is called'],
     ['another version', (it) => (it.plan['version'] = 2), 'only version 1'],
     ['an unknown heading', (it) => (it['seed'] = 1), 'plan, checker, sentence, bug'],
   ])('is refused for %s, and the place is named', (_, change, message) => {

@@ -11,8 +11,8 @@ describe('a command for people', () => {
     [{ type: 'crash', node: 2, landed: 'torn' }, 'crash n3 landed torn'],
     [{ type: 'crash', node: 4, landed: 'torn' }, 'crash n2 landed torn'],
     [{ type: 'freeze', node: 'old-leader' }, 'freeze old-leader'],
-    [{ type: 'split', mask: 0b101 }, 'split n1 n3 against the others'],
-    [{ type: 'split', mask: 0b1000 }, 'split nobody against the others'],
+    [{ type: 'split', mask: 0b101 }, 'split n1 n3 partitioned from the others'],
+    [{ type: 'split', mask: 0b1000 }, 'split nobody partitioned from the others'],
     [{ type: 'cut-one-way', from: 0, to: 'leader' }, 'cut-one-way from n1 to leader'],
     [{ type: 'stall-disk', node: 1, extraMs: 40 }, 'stall-disk n2 extraMs 40'],
     [{ type: 'cut-client', client: 2, node: 'all' }, 'cut-client c1 all'],
@@ -64,7 +64,7 @@ describe('a plan for people', () => {
     const { profile } = plan;
     const quiet = { ...plan, profile: { ...profile, faults: ['delay', 'wipe'] as const } };
     expect(describeFaults(quiet)).toBe(
-      'faults by chance: delay; in the schedule: 2 × crash, 1 × split',
+      'random faults: delay; scheduled faults: 2 × crash, 1 × split',
     );
   });
 
@@ -72,12 +72,14 @@ describe('a plan for people', () => {
     const calm = { ...plan, commands: [], profile: { ...plan.profile, faults: [] } };
     expect(describeFaults(calm)).toBe('no faults');
     const skewed = { ...calm, profile: { ...calm.profile, nodeSkews: [0, 1, 0] } };
-    expect(describeFaults(skewed)).toBe('faults by chance: clock-rate');
+    expect(describeFaults(skewed)).toBe('random faults: clock-rate');
   });
 
   it('names the nodes of the healthy core and of the rest', () => {
     const broken = [{ node: 3, how: 'down' as const }];
-    expect(describeLiveness({ core: [0, 1, 2], broken })).toBe('core n1 n2 n3; for ever: n4 down');
-    expect(describeLiveness({ core: [0], broken: [] })).toBe('core n1');
+    expect(describeLiveness({ core: [0, 1, 2], broken })).toBe(
+      'healthy nodes n1 n2 n3; permanent faults: n4 down',
+    );
+    expect(describeLiveness({ core: [0], broken: [] })).toBe('healthy nodes n1');
   });
 });

@@ -122,7 +122,7 @@ describe('the drawing of a run', () => {
 
   it('says what can go wrong in it', async () => {
     const page = await drawPlan(engine, plan, { events: 100, heartbeats: false });
-    expect(page).toContain('faults by chance: drop; in the schedule: 1 × freeze, 1 × crash');
+    expect(page).toContain('random faults: drop; scheduled faults: 1 × freeze, 1 × crash');
   });
 
   it('is cut to the events before the end', async () => {

@@ -33,9 +33,9 @@ describe('what happened to the world', () => {
     const crash: Timed = [4_030, { type: 'crash', node: 'leader', landed: 'torn' }];
     const down = await play([crash], slow);
     expect(down.faults['torn-write']).toBe(1);
-    expect(down.sometimes['torn tail cut at start']).toBe(0);
+    expect(down.sometimes['torn write truncated at startup']).toBe(0);
     const started = await play([crash, [5_000, { type: 'restart-all' }]], slow);
-    expect(started.sometimes['torn tail cut at start']).toBe(1);
+    expect(started.sometimes['torn write truncated at startup']).toBe(1);
   });
 
   it('a clock that nobody has does not jump', async () => {
@@ -48,7 +48,7 @@ describe('what happened to the world', () => {
   });
 
   it('a leader is cut off one way if there is one, and from all others', async () => {
-    const name = 'leader cut off one way';
+    const name = 'leader isolated by a one-way partition';
     const mute = { type: 'mute', node: 'leader' } as const;
     expect((await play([[4_000, mute]])).sometimes[name]).toBe(1);
     expect((await play([[1, mute]])).sometimes[name]).toBe(0);
@@ -57,7 +57,7 @@ describe('what happened to the world', () => {
   });
 
   it('no majority means that none is in touch', async () => {
-    const name = 'no majority, no progress';
+    const name = 'request fails without a quorum';
     const apart = [0, 1, 2].map((node): Timed => [3_000, { type: 'isolate', node }]);
     expect((await play(apart)).sometimes[name]).toBeGreaterThan(0);
     const lone = await play([[3_000, { type: 'isolate', node: 'leader' }]]);
@@ -80,7 +80,7 @@ describe('what happened to the world', () => {
       [6_000, { type: 'corrupt', node: 0, fraction: 0.2 }],
     ]);
     expect(faults['corrupt-record']).toBe(1);
-    expect(sometimes['damaged record refused at start']).toBe(1);
+    expect(sometimes['corrupt record detected at startup']).toBe(1);
   });
 });
 
@@ -127,5 +127,5 @@ function countRetries(...applied: readonly (readonly [LoggedCommand, CommandResu
       leasesGone: [],
     });
   }
-  return tally.counts['retry answered from the kept reply'];
+  return tally.counts['retry answered from the reply cache'];
 }

@@ -71,7 +71,7 @@ describe('a vote refused for the log', () => {
       const ballot = new Ballot();
       ballot.step('n1', { term: 2, entries: log(1, 2) });
       ballot.ask('n1', 'n2', 3, end, {});
-      expect(ballot.count('vote refused for the log')).toBe(1);
+      expect(ballot.count('vote refused because the candidate log is behind')).toBe(1);
     }
   });
 
@@ -79,6 +79,6 @@ describe('a vote refused for the log', () => {
     const ballot = new Ballot();
     ballot.step('n1', { term: 2, entries: log(1, 2) });
     ballot.ask('n1', 'n2', 3, [2, 2], {});
-    expect(ballot.count('vote refused for the log')).toBe(0);
+    expect(ballot.count('vote refused because the candidate log is behind')).toBe(0);
   });
 });

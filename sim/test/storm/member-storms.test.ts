@@ -24,7 +24,7 @@ describe('a leader that changes the members', () => {
     const { failure, faults, sometimes } = await runStorm(plan);
     expect(failure).toBeUndefined();
     expect(faults.crash).toBe(1);
-    expect(sometimes['leader dies during a change of members']).toBe(1);
+    expect(sometimes['leader crashes during a membership change']).toBe(1);
     expect(sometimes['joint change finished by another leader']).toBe(1);
   });
 
@@ -38,7 +38,7 @@ describe('a leader that changes the members', () => {
     const { failure, sometimes } = await runStorm(plan);
     expect(failure).toBeUndefined();
     expect(sometimes['leader removes itself']).toBe(1);
-    expect(sometimes['removed node ends']).toBe(1);
+    expect(sometimes['removed node exits']).toBe(1);
   });
 
   it('has all members compare their states', async () => {
@@ -46,6 +46,6 @@ describe('a leader that changes the members', () => {
       handMadePlan([[3_000, { type: 'check-states' }]]),
     );
     expect(failure).toBeUndefined();
-    expect(sometimes['states compared']).toBe(1);
+    expect(sometimes['replica states compared']).toBe(1);
   });
 });

@@ -16,5 +16,5 @@ it('a leader that slept through two terms meets a term two above its own', async
   ]);
   const { failure, sometimes } = await runStorm(plan);
   expect(failure).toBeUndefined();
-  expect(sometimes['leader meets a term two above its own']).toBeGreaterThan(0);
+  expect(sometimes['leader sees a term at least two higher']).toBeGreaterThan(0);
 });

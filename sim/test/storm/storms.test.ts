@@ -14,18 +14,18 @@ const STORM_MS = 25_000;
 
 /** So many seeds may pass without these; and without a few others, where seeds are not fixed. */
 const SELDOM: readonly Sometimes[] = [
-  'snapshot resumed after a part',
+  'snapshot download resumed',
   'snapshot interrupted by a crash',
-  'snapshot came in vain, the log has it',
-  'damaged snapshot refused at a restore',
-  'change of members rolled back',
+  'snapshot ignored because the log already has its entries',
+  'corrupt snapshot detected during a restore',
+  'membership change rolled back',
   'leader removes itself',
-  'write refused for want of room',
+  'write refused by the state quota',
   'wiped node refused by its peers',
-  'full disk ends a node',
-  'failed write ends a node',
+  'node exits on a full disk',
+  'node exits after a failed write',
   'lease expires while its holder is frozen',
-  'two clients believe to lead',
+  'two clients both consider themselves leader',
 ];
 const OTHERS_MAX = FIRST_SEED === FIXED_SEED ? 0 : 3;
 

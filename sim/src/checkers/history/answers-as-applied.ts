@@ -85,11 +85,11 @@ export class AnswersAsApplied implements StormChecker, EntryReader {
       if (isToldBy(entry.result, answer)) return;
       alike = entry;
     }
-    const told = `was told at ${at(this.#context.probe.trueMs)}: ${tell(answer)}`;
+    const told = `returned at ${at(this.#context.probe.trueMs)}: ${tell(answer)}`;
     const log =
       alike === undefined
-        ? 'no node has applied what it asked for since it was asked'
-        : `entry ${alike.index} (${at(alike.appliedAtMs)}) applied it with another result`;
+        ? 'no node has applied the request since it was sent'
+        : `entry ${alike.index} (${at(alike.appliedAtMs)}) applied it with a different result`;
     const which = `the ${call.type} of ${client} (operation ${operation})`;
     this.#context.broken('I14', `${which} ${told}; ${log}`);
   }

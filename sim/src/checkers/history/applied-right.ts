@@ -32,26 +32,23 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker & En
     if (result.type === 'refused') {
       const { code } = result.refusal;
       if (changes !== undefined) {
-        return wrong(entry, `was refused, ${code}, and changed something`);
+        return wrong(entry, `was refused with ${code} but changed the state`);
       }
       if (code === refusal || !KEY_REFUSALS.has(code)) return;
-      const due = refusal === undefined ? 'nothing stands in its way' : `it must be ${refusal}`;
-      return wrong(entry, `was refused, ${code}; by the log before it ${due}`);
+      const due = refusal === undefined ? 'success' : `${refusal}`;
+      return wrong(entry, `was refused with ${code}; expected ${due}`);
     }
     if (refusal !== undefined) {
-      return wrong(entry, `was done; by the log before it, it must be refused: ${refusal}`);
+      return wrong(entry, `succeeded; expected it to be refused with ${refusal}`);
     }
     const due = keyEffects(log.keys, command, settings.keysPerEntryMax);
     if (!isSameContent(changes?.events ?? NO_EVENTS, due.events)) {
       const did = describeEvents(changes?.events ?? NO_EVENTS);
-      return wrong(
-        entry,
-        `did ${did}; by the log before it, it must ${describeEvents(due.events)}`,
-      );
+      return wrong(entry, `had the effect: ${did}; expected: ${describeEvents(due.events)}`);
     }
     if (isSameContent(result, due.result)) return;
-    const told = `answered ${describeResult(result)}`;
-    wrong(entry, `${told}; by the log before it, it must be ${describeResult(due.result)}`);
+    const told = `returned ${describeResult(result)}`;
+    wrong(entry, `${told}; expected ${describeResult(due.result)}`);
   };
 
   return {
@@ -64,7 +61,8 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker & En
       if (logged === undefined || isRepeat || wasRejected(result)) return;
       if (isKeyCommand(logged.command)) return check(entry, logged.command);
       const stray = changes?.events.find(isWrite);
-      if (stray !== undefined) wrong(entry, `is not a write, and did ${describeEvents([stray])}`);
+      if (stray !== undefined)
+        wrong(entry, `is not a write, but had the effect: ${describeEvents([stray])}`);
     },
     onSettled: () => {
       if (sentence === undefined) return;
@@ -83,7 +81,7 @@ function isWrite(event: ChangeEvent): boolean {
 }
 
 function describeEvents(events: readonly ChangeEvent[]): string {
-  return events.length === 0 ? 'change nothing' : events.map(describeEvent).join(', ');
+  return events.length === 0 ? 'no change' : events.map(describeEvent).join(', ');
 }
 
 function describeEvent(event: ChangeEvent): string {

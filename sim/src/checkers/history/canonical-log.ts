@@ -80,7 +80,10 @@ export class CanonicalLog implements StormChecker {
     const { index, node } = event;
     if (index !== this.#entries.length + 1) {
       const expected = this.#entries.length + 1;
-      this.#broken('I7', `${node} applied entry ${index} while nobody has applied ${expected} yet`);
+      this.#broken(
+        'I7',
+        `${node} applied entry ${index} before any node applied entry ${expected}`,
+      );
       return;
     }
     const entry = this.#toEntry(event);
@@ -134,7 +137,7 @@ export class CanonicalLog implements StormChecker {
     const known = this.#states.get(index);
     if (known === undefined) this.#states.set(index, event);
     else if (known.checksum !== checksum) {
-      this.#broken('L5', `${node} has another state after entry ${index} than ${known.node} had`);
+      this.#broken('L5', `${node} and ${known.node} have different states after entry ${index}`);
     }
   }
 
@@ -152,7 +155,7 @@ export class CanonicalLog implements StormChecker {
     const { lastRevision } = this.keys;
     if (changes === undefined || changes.revision === lastRevision + 1) return;
     const jump = `from revision ${lastRevision} to ${changes.revision}`;
-    this.#broken('C25', `entry ${index} led ${jump}: they must grow by one`);
+    this.#broken('C25', `entry ${index} moved ${jump}; revisions must increase by one`);
   }
 
   #compare(known: CanonicalEntry, event: MachineApplied): void {
@@ -169,7 +172,7 @@ export class CanonicalLog implements StormChecker {
     if (isAlike) return;
     const what = `entry ${index}, ${describeEntry(known)}`;
     const outcomes = `${outcomeOf(known)} on ${known.node} and ${outcomeOf(event)} on ${node}`;
-    this.#broken('L5', `${what}, came out as ${outcomes}`);
+    this.#broken('L5', `${what}, had different results: ${outcomes}`);
   }
 }
 

@@ -42,7 +42,7 @@ export function clusterTimeAdvances({ profile, probe, broken }: HistoryContext):
     const gainedMs = next.stampMs - first.stampMs;
     if (gainedMs >= slowest * passedMs - ROUNDING_MS) return;
     const between = `between proposals of ${next.node} at ${at(first.atMs)} and ${at(next.atMs)}`;
-    const gained = `cluster time gained ${gainedMs} ms only`;
+    const gained = `cluster time advanced only ${gainedMs} ms`;
     broken('L7', `${between}, none of them late, ${gained}, in ${passedMs.toFixed(1)} ms`);
   };
 

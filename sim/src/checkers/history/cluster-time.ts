@@ -46,7 +46,7 @@ export function clusterTimeTrue(context: HistoryContext): StormChecker & EntryRe
       const aheadMs = (phi - lowest.phi).toFixed(1);
       const between = `between entries ${lowest.index} (proposed ${at(lowest.atMs)})`;
       const and = `and ${entry.index} (proposed ${at(proposedAtMs)})`;
-      broken('L7', `${between} ${and} cluster time gained ${aheadMs} ms on the fastest clock`);
+      broken('L7', `${between} ${and} cluster time ran ${aheadMs} ms ahead of the fastest clock`);
     }
     if (lowest === undefined || phi < lowest.phi) {
       lowest = { phi, index: entry.index, atMs: proposedAtMs };

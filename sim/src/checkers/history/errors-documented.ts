@@ -37,12 +37,13 @@ export function errorsDocumented({ broken, profile }: HistoryContext): StormChec
     const { code } = failed;
     const what = `operation ${operation} of ${client} failed as ${failed.class} with ${code}`;
     if (code === ABORTED && failed.class === 'indeterminate') return;
-    if (!isErrorCode(code)) broken('C20', `${what}, which is not in the table of errors`);
-    else if (NEVER_TOLD.has(code)) broken('C20', `${what}: it still waited for its first answer`);
+    if (!isErrorCode(code)) broken('C20', `${what}, which is not a documented error code`);
+    else if (NEVER_TOLD.has(code))
+      broken('C20', `${what}: the client was still waiting for its first response`);
     else if (failed.class === 'invalid' && isWrong(code)) {
-      broken('C20', `${what}: the workload asks for nothing invalid`);
+      broken('C20', `${what}: the workload sends no invalid requests`);
     } else if (!isAllowed(code, failed.class)) {
-      broken('C20', `${what}; the table says ${ERRORS[code].class}`);
+      broken('C20', `${what}; the documented class is ${ERRORS[code].class}`);
     }
   };
 

@@ -60,9 +60,9 @@ export class ExactlyOnce implements StormChecker, EntryReader {
     const again = `entry ${index}, ${describeCommand(entry.logged)}, (${at(appliedAtMs)})`;
     if (changes !== undefined) {
       const what = `${changes.events.length} changes at revision ${changes.revision}`;
-      this.#broken(`${again} is a repeated request and took effect again: ${what}`);
+      this.#broken(`${again} is a duplicate request but was applied again: ${what}`);
     } else if (!wasRejected(result) && !isSameContent(result, firstResult)) {
-      this.#broken(`${again} is a repeated request and was not answered as at first`);
+      this.#broken(`${again} is a duplicate request but returned a different result`);
     }
   }
 
@@ -125,11 +125,11 @@ export class ExactlyOnce implements StormChecker, EntryReader {
     const stands = written?.record?.version;
     if (written?.revision === revision && (version === undefined || version === stands)) return;
     const answer = version === undefined ? `${revision}` : `${revision}, version ${version}`;
-    const told = `was answered revision ${answer} at ${at(this.#context.probe.trueMs)}`;
+    const told = `returned revision ${answer} at ${at(this.#context.probe.trueMs)}`;
     const log =
       written === undefined
         ? 'no node has applied it'
-        : `in the log it stands at revision ${written.revision}, version ${stands ?? 0}`;
+        : `the log has it at revision ${written.revision}, version ${stands ?? 0}`;
     this.#broken(`the write ${by(asked)} ${told}; ${log}`);
   }
 
@@ -145,7 +145,7 @@ export class ExactlyOnce implements StormChecker, EntryReader {
       }
     }
     if (found === deleted) return;
-    const told = `was answered ${deleted} deleted at revision ${revision}`;
+    const told = `returned ${deleted} deleted at revision ${revision}`;
     this.#broken(`the delete ${by(asked)} ${told}; in the log that revision deletes ${found}`);
   }
 
@@ -154,7 +154,7 @@ export class ExactlyOnce implements StormChecker, EntryReader {
     for (const name of asked.writes) {
       const written = this.#written.get(name);
       if (written === undefined) continue;
-      const told = `was told at ${at(this.#context.probe.trueMs)}: ${how}`;
+      const told = `returned at ${at(this.#context.probe.trueMs)}: ${how}`;
       this.#broken(`the write ${by(asked)} ${told}; but ${where(written)} wrote it`);
     }
   }

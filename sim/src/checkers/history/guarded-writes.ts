@@ -89,7 +89,9 @@ export class GuardedWrites implements StormChecker, EntryReader {
     const inLog = guards.map(describeGuard).join(' and ');
     const what = `entry ${entry.index} (${at(entry.appliedAtMs)}), the write ${by(asked)},`;
     const given = guarded === undefined ? 'none' : describeGuard(guarded);
-    this.#broken(`${what} is guarded by ${inLog === '' ? 'nothing' : inLog}; given was ${given}`);
+    this.#broken(
+      `${what} is guarded by ${inLog === '' ? 'nothing' : inLog}; the client sent ${given}`,
+    );
   }
 
   #writerOf(command: Command): AskedWrite | undefined {
@@ -110,7 +112,7 @@ export class GuardedWrites implements StormChecker, EntryReader {
     } else {
       const sentence = `${what} wrote under token ${failing.token}`;
       const when = `when ${this.#standing(failing)}`;
-      this.#broken(`${sentence}, ${when}: a guard holds at apply or not at all`);
+      this.#broken(`${sentence}, ${when}: a guard must be valid when the entry is applied`);
     }
   }
 
@@ -127,7 +129,7 @@ export class GuardedWrites implements StormChecker, EntryReader {
     const moving = `moving the fence of ${resource} to ${token}`;
     const what = `entry ${entry.index} (${at(entry.appliedAtMs)}), ${moving},`;
     const verdict = isMoved ? 'was accepted, when' : 'was FENCED although';
-    const standing = `${this.#standing(command)}${isShared ? ', beside others' : ''}`;
+    const standing = `${this.#standing(command)}${isShared ? ', shared with other holders' : ''}`;
     const why = isOfAnother ? `${resource} is bound to ${bound}` : standing;
     this.#broken(`${what} ${verdict} ${why}`);
   }

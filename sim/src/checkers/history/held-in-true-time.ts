@@ -89,7 +89,10 @@ export class HeldInTrueTime implements StormChecker, EntryReader {
     if (held.length <= permits) return;
     const what = `${client} got ${election} with token ${token} at ${at(this.#nowMs)}`;
     const tokens = held.map(({ won }) => won.token).join(', ');
-    this.#context.broken('L4', `${what}; ${held.length} hold it (${tokens}), ${permits} may`);
+    this.#context.broken(
+      'L4',
+      `${what}; ${held.length} clients hold it (${tokens}), the limit is ${permits}`,
+    );
   }
 
   #onEnded({ token, reason }: LeadershipEnded): void {

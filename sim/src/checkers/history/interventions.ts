@@ -18,12 +18,12 @@ export function interventionsExact({ log, broken }: HistoryContext): StormChecke
       if (seen === undefined || entry.isRepeat) return;
       const { election, token } = seen;
       const isCurrent = log.elections.get(election)?.grants.has(token) === true;
-      const what = `entry ${entry.index} (${at(entry.appliedAtMs)}), to end token ${token}`;
+      const what = `entry ${entry.index} (${at(entry.appliedAtMs)}), ending token ${token}`;
       if (isFenced(entry) && isCurrent) {
-        broken('C26', `${what} of ${election}, was FENCED although that was current`);
+        broken('C26', `${what} of ${election}, was FENCED although the token was current`);
       }
       if (entry.result.type === 'intervention' && !isCurrent) {
-        broken('C26', `${what} of ${election}, was accepted although that was not current`);
+        broken('C26', `${what} of ${election}, was accepted although the token was not current`);
       }
       for (const event of entry.changes?.events ?? []) {
         const ended = tokenEndedBy(event);

@@ -237,7 +237,7 @@ export class KvHistory {
       case 'leases':
       case 'progress':
       case 'nothing':
-        throw new Error('assertion failed: the answer of a call that is one operation');
+        throw new Error('assertion failed: expected the result of a single-operation call');
       default:
         return answer satisfies never;
     }

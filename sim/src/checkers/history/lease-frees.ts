@@ -38,8 +38,8 @@ export function leaseFrees({
     for (const lease of log.leases.live()) {
       const overdueMs = entry.clusterTimeMs - Math.max(lease.expiresAtMs, clusterTimeMs);
       if (overdueMs <= slackMs) continue;
-      const still = `and is not ended yet by entry ${entry.index} (${at(entry.appliedAtMs)})`;
-      const what = `lease ${lease.id} ran out at cluster time ${lease.expiresAtMs} ms`;
+      const still = `but still exists after entry ${entry.index} (${at(entry.appliedAtMs)})`;
+      const what = `lease ${lease.id} expired at cluster time ${lease.expiresAtMs} ms`;
       broken('L11', `${what} ${still}, stamped ${entry.clusterTimeMs} ms`);
     }
     checkTrueTime(entry.appliedAtMs, trueMs);
@@ -50,7 +50,7 @@ export function leaseFrees({
       const aliveMs = nowMs - Math.max(lease.movedAtMs, sinceMs);
       if (aliveMs <= lease.ttlMs / slowestRate + slackMs) continue;
       const what = `lease ${lease.id} of ${lease.ttlMs} ms was last renewed at`;
-      const still = `${at(lease.movedAtMs)} and is not ended yet at ${at(nowMs)}`;
+      const still = `${at(lease.movedAtMs)} and still exists at ${at(nowMs)}`;
       broken('L11', `${what} ${still}, ${aliveMs.toFixed(0)} ms later`);
     }
   };
@@ -83,7 +83,7 @@ function keysOfEnded({
     for (const key of log.keys.keysIn('', undefined)) {
       if (log.keys.current(key)?.record?.lease !== ended) continue;
       const what = `entry ${entry.index} (${at(entry.appliedAtMs)}) ended lease ${ended}`;
-      broken('L11', `${what} and left its key ${key} behind`);
+      broken('L11', `${what} but did not delete its key ${key}`);
     }
   };
 
@@ -92,8 +92,9 @@ function keysOfEnded({
     if (log.leases.endedNow.some(({ lease }) => lease.id === before?.lease)) return;
     const ended = log.leases.endedNow.map(({ lease }) => lease.id).join(' and ');
     const what = `entry ${entry.index} (${at(entry.appliedAtMs)}) ended lease ${ended || 'none'}`;
-    const bound = before?.lease === undefined ? 'on no lease' : `on lease ${before.lease}`;
-    broken('L11', `${what} and took ${key}, which was ${bound}`);
+    const bound =
+      before?.lease === undefined ? 'not attached to a lease' : `attached to lease ${before.lease}`;
+    broken('L11', `${what} and deleted ${key}, which was ${bound}`);
   };
 
   return (entry) => {

@@ -36,7 +36,7 @@ export function leasesKept(context: HistoryContext): StormChecker & EntryReader 
         const told = result.renewals[position];
         if (told === undefined) {
           const which = `renewal ${expected.attempt} of lease ${expected.id}`;
-          context.broken('L7', `entry ${entry.index} did not answer ${which}`);
+          context.broken('L7', `entry ${entry.index} returned no result for ${which}`);
           return;
         }
         checkRenewal(context, entry, expected, told);
@@ -66,10 +66,10 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
   const lease = log.leases.get(id);
   const command = entry.logged?.command;
   if (lease === undefined || command?.type !== 'expire-leases') return;
-  const what = `entry ${entry.index} (${at(entry.appliedAtMs)}) let lease ${id} expire`;
+  const what = `entry ${entry.index} (${at(entry.appliedAtMs)}) expired lease ${id}`;
   const named = command.leases.find(({ lease: other }) => other === id);
   if (named === undefined) {
-    broken('L6', `${what}, which it does not name`);
+    broken('L6', `${what}, which the entry does not list`);
   } else if (named.renewals !== lease.renewals) {
     const seen = `as proposed by a leader that had seen ${named.renewals} renewals`;
     const since = `it was renewed by entry ${lease.movedBy} since (${at(lease.movedAtMs)})`;
@@ -95,18 +95,18 @@ function checkRenewal(
   const where = `entry ${entry.index} (${at(entry.appliedAtMs)})`;
   const what = `renewal ${attempt} of lease ${id}, ${where},`;
   if (told.outcome === 'not-found') {
-    const left = `it has until cluster time ${log.leases.get(id)?.expiresAtMs ?? 0} ms`;
-    broken('L6', `${what} was told that there is no such lease; ${left}`);
+    const left = `it is valid until cluster time ${log.leases.get(id)?.expiresAtMs ?? 0} ms`;
+    broken('L6', `${what} returned not-found; ${left}`);
     return;
   }
   if (!expected.isAlive) {
     const ended = log.leases.ended(id);
     const when = ended === undefined ? 'that was never granted' : endedWhen(ended);
-    broken('L8', `${what} found a lease ${when}: nothing may revive it`);
+    broken('L8', `${what} found a lease ${when}: a renewal must not restore a lease`);
   } else if (told.applied) {
-    broken('L8', `${what} was reported as extending the lease, which it must not`);
+    broken('L8', `${what} was reported as extending the lease, but must not extend it`);
   } else {
-    broken('L7', `${what} is the highest so far, but did not extend the lease`);
+    broken('L7', `${what} is the latest attempt, but did not extend the lease`);
   }
 }
 
@@ -120,9 +120,10 @@ function checkNamed({ log, broken }: HistoryContext, entry: CanonicalEntry, told
     const isLive = unnamed.delete(campaignId) && grant?.campaignId === campaignId;
     if (isLive && ending === grant.isEnding) continue;
     const how = ending ? 'ending' : 'live';
-    broken('L8', `${what} named the grant with token ${token} as ${how}, which it is not`);
+    broken('L8', `${what} wrongly reported the grant with token ${token} as ${how}`);
   }
-  for (const id of unnamed) broken('L7', `${what} did not name ${id}, which leads on it`);
+  for (const id of unnamed)
+    broken('L7', `${what} did not report ${id}, which holds a grant on that lease`);
 }
 
 function endedWhen({

@@ -61,7 +61,7 @@ export class Linearizability implements StormChecker, EntryReader {
     if (left === undefined) return;
     const { revision, appliedAtMs, keys } = left;
     const what = `revision ${revision} (${at(appliedAtMs)}) deleted ${keys.join(', ')}`;
-    this.#context.broken('I14', `${what}: done twice, or though its client was told otherwise`);
+    this.#context.broken('I14', `${what}: applied twice, or reported as not applied`);
   }
 
   #judge<State extends object | string | number, Input, Output, Added>(
@@ -86,8 +86,8 @@ function describeVerdict<State extends object | string | number, Input, Output, 
   const { callMs, returnMs = Number.POSITIVE_INFINITY } = stuck;
   const call = model.describe(stuck.input, stuck.output);
   const when = `called ${at(callMs)}, returned ${at(returnMs)}`;
-  const what = `${call} by ${stuck.process} (operation ${callOf(stuck.id)}; ${when}) has no place`;
+  const what = `${call} by ${stuck.process} (operation ${callOf(stuck.id)}; ${when})`;
   const length = longestPrefixes[0]?.length ?? 0;
   const state = states[0] ?? 'nothing';
-  return `${what} in any order of ${partition}: after the best ${length} before it, ${state}`;
+  return `${what} is not linearizable in ${partition}: after ${length} operations, ${state}`;
 }

@@ -156,9 +156,9 @@ export class ObserversGapless implements StormChecker, EntryReader {
       const due = this.#standingsOf(election)[this.#due?.get(election) ?? 0];
       const shown = places.map((place) => describeStanding(this.#standingsOf(election)[place]));
       const last = shown.length === 0 ? 'nothing' : shown.join(' or ');
-      const what = `observation ${watch} of ${client} of ${election} showed ${last} at last`;
+      const what = `observation ${watch} of ${client} on ${election} last showed ${last}`;
       const when = at(this.#context.probe.trueMs);
-      this.#context.broken('L9', `${what} (${when}); long ago it was ${describeStanding(due)}`);
+      this.#context.broken('L9', `${what} (${when}); expected ${describeStanding(due)}`);
     }
   }
 

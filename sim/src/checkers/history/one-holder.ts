@@ -47,7 +47,10 @@ export function oneHolder(context: HistoryContext): StormChecker & EntryReader {
     }
     const permits = permitsOf(entry, election);
     if (permits > 0 && holders.size >= permits && shared) {
-      broken('L2', `${when} beside ${holders.size} others: there are ${permits} permits`);
+      broken(
+        'L2',
+        `${when} while ${holders.size} others held it; there are only ${permits} permits`,
+      );
     }
     holders.set(token, shared);
   };
@@ -61,7 +64,7 @@ export function oneHolder(context: HistoryContext): StormChecker & EntryReader {
       const did = event.type === 'ended' ? 'ended the grant' : 'marked a grant as ending';
       const what = `entry ${entry.index} ${did} of ${election} with token ${token}`;
       const current = holders.size === 0 ? 'none' : [...holders.keys()].join(', ');
-      broken('L2', `${what} (${at(entry.appliedAtMs)}), current was ${current}`);
+      broken('L2', `${what} (${at(entry.appliedAtMs)}), but the current token was ${current}`);
     }
     if (event.type === 'ended') holders.delete(token);
   };

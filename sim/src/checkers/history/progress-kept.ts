@@ -64,8 +64,10 @@ export class ProgressKept implements StormChecker, EntryReader {
       const last = stepOf(this.#context.log.keys.current(key));
       const { step, after } = JSON.parse(new TextDecoder().decode(value)) as CheckpointSeen;
       if (after === last) continue;
-      const what = `entry ${index} (${at(appliedAtMs)}) put ${key} to step ${step}`;
-      this.#broken(`${what}, which follows ${named(after)}, where ${named(last)} stood`);
+      const what = `entry ${index} (${at(appliedAtMs)}) set ${key} to step ${step}`;
+      this.#broken(
+        `${what}, which follows ${named(after)}, but the last checkpoint was ${named(last)}`,
+      );
     }
   }
 
@@ -81,7 +83,7 @@ export class ProgressKept implements StormChecker, EntryReader {
   #onWritten({ client, election }: Asked, { step }: CheckpointSeen): void {
     if (this.#versionsOf(election).some((version) => stepOf(version) === step)) return;
     const told = `${client} was told at ${at(this.#context.probe.trueMs)}`;
-    this.#broken(`${told} that ${election} has come to step ${step}, which no node has applied`);
+    this.#broken(`${told} that ${election} has reached step ${step}, which no node has applied`);
   }
 
   /** The result must be the checkpoint at the time of the call, or a later one. */
@@ -92,7 +94,7 @@ export class ProgressKept implements StormChecker, EntryReader {
     const newer = versions.filter(({ index }) => index > fromIndex);
     if ([stood, ...newer].some((version) => stepOf(version) === step)) return;
     const told = `${client} resumed ${election} at ${at(this.#context.probe.trueMs)}`;
-    this.#broken(`${told} from ${named(step)}, but before it asked ${named(stepOf(stood))} stood`);
+    this.#broken(`${told} from ${named(step)}, but the checkpoint was ${named(stepOf(stood))}`);
   }
 
   #versionsOf(election: string): readonly KeyVersion[] {

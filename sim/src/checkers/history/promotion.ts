@@ -27,7 +27,9 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
       if (!hasRoomFor(election, waiting)) return;
       const who = `${waiting.campaignId} waits with ${leftMs} ms left`;
       const free =
-        election.grants.size === 0 ? `${election.name} vacant` : `room in ${election.name}`;
+        election.grants.size === 0
+          ? `${election.name} vacant`
+          : `a free permit in ${election.name}`;
       const what = `entry ${entry.index} left ${free} (${at(entry.appliedAtMs)})`;
       broken('C5', `${what} although ${who}: promotion must happen in the same entry`);
     }
@@ -43,10 +45,10 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
       broken('C5', `${what}, ${early}: the lock delay is ${lockDelayMs} ms`);
     }
     const leftMs = timeLeftMs(entry, grant);
-    if (leftMs <= 0) broken('C5', `${what}, whose lease ran out ${-leftMs} ms before`);
+    if (leftMs <= 0) broken('C5', `${what}, whose lease expired ${-leftMs} ms earlier`);
     for (const waiting of election.queue.values()) {
       if (waiting.ordinal > grant.ordinal || timeLeftMs(entry, waiting) <= 0) continue;
-      broken('C5', `${what}, out of turn: ${waiting.campaignId} has waited longer`);
+      broken('C5', `${what}, out of queue order: ${waiting.campaignId} has waited longer`);
     }
   };
 

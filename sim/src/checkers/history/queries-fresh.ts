@@ -94,9 +94,9 @@ export class QueriesFresh implements StormChecker, EntryReader {
     const { client, operation, look, stale, askedAtMs, floorIndex } = asked;
     const which = `the${stale ? ' stale' : ''} query of ${client} (operation ${operation})`;
     const list = shown.length === 0 ? 'nothing' : shown.join('; ');
-    const what = `${which} at ${nameOf(look)} showed ${list}${more ? '; and more' : ''}`;
-    const since = `entry ${floorIndex} on, which was applied when it was asked (${at(askedAtMs)})`;
-    this.#context.broken('I12', `${what}; that was not the state at any time from ${since}`);
+    const what = `${which} for ${nameOf(look)} returned ${list}${more ? '; and more' : ''}`;
+    const since = `entry ${floorIndex}, the last applied when the query began (${at(askedAtMs)})`;
+    this.#context.broken('I12', `${what}; that matches no state since ${since}`);
   }
 }
 

@@ -72,7 +72,7 @@ export class ReadsFresh implements StormChecker {
     call: Extract<Call, { readonly type: 'transact' }>,
     { revision, succeeded, records }: Extract<Answer, { readonly type: 'transacted' }>,
   ): void {
-    const told = `the transaction ${by(asked)} was answered revision ${revision}`;
+    const told = `the transaction ${by(asked)} returned revision ${revision}`;
     this.#checkRevision(asked, told, revision);
     if (!succeeded) return;
     const readAt = call.writes.length === 0 ? revision : revision - 1;
@@ -84,7 +84,7 @@ export class ReadsFresh implements StormChecker {
 
   #checkRevision(asked: AskedRead, told: string, revision: number): void {
     if (revision >= asked.floorRevision) return;
-    const floor = `revision ${asked.floorRevision} was applied when it was asked`;
+    const floor = `revision ${asked.floorRevision} was applied before the request began`;
     this.#broken(`${told}, but ${floor} (${at(asked.askedAtMs)})`);
   }
 
@@ -118,7 +118,7 @@ export class ReadsFresh implements StormChecker {
     { revision, records }: Extract<Answer, { readonly type: 'page' }>,
   ): void {
     const { keys } = this.#context.log;
-    const told = `range [${start}, ${end}) ${by(asked)} showed revision ${revision}`;
+    const told = `range [${start}, ${end}) ${by(asked)} returned revision ${revision}`;
     this.#checkRevision(asked, told, revision);
     let next = 0;
     for (const key of keys.keysIn(start, end)) {
@@ -127,11 +127,11 @@ export class ReadsFresh implements StormChecker {
       if (version?.record === undefined) continue;
       next += 1;
       if (seen !== undefined && isSame(version, seen)) continue;
-      const instead = seen === undefined ? 'nothing more' : describe(seen);
-      this.#broken(`${told} with ${instead} where ${describeVersion(version)} stands`);
+      const instead = seen === undefined ? 'no further record' : describe(seen);
+      this.#broken(`${told} with ${instead} instead of ${describeVersion(version)}`);
     }
     if (records.length <= next) return;
-    this.#broken(`${told} with ${records.length} records, there are ${next}`);
+    this.#broken(`${told} with ${records.length} records, expected ${next}`);
   }
 
   #checkAt(
@@ -144,17 +144,17 @@ export class ReadsFresh implements StormChecker {
     if (seen === undefined ? version?.record === undefined : isSame(version, seen)) return;
     const shown = seen === undefined ? 'nothing' : describe(seen);
     const told = `the transaction ${by(asked)} read ${shown} at ${key}`;
-    this.#broken(`${told}, where at revision ${revision} ${describeVersion(version)} stands`);
+    this.#broken(`${told}, but revision ${revision} has ${describeVersion(version)}`);
   }
 
   #stale(asked: AskedRead, key: ByteString, shown: string, floor: KeyVersion): void {
-    const read = `the read ${by(asked)} of ${key}, asked at ${at(asked.askedAtMs)},`;
-    const newer = `${describeVersion(floor)} was applied at ${at(floor.appliedAtMs)} already`;
-    this.#broken(`${read} showed ${shown}; ${newer}`);
+    const read = `the read ${by(asked)} of ${key}, started at ${at(asked.askedAtMs)},`;
+    const newer = `${describeVersion(floor)} was already applied at ${at(floor.appliedAtMs)}`;
+    this.#broken(`${read} returned ${shown}; ${newer}`);
   }
 
   #unreal(asked: AskedRead, key: ByteString, shown: string): void {
-    this.#broken(`the read ${by(asked)} of ${key} showed ${shown}, which no entry ever made`);
+    this.#broken(`the read ${by(asked)} of ${key} returned ${shown}, which no entry wrote`);
   }
 
   #broken(sentence: string): void {

@@ -14,11 +14,12 @@ export function reclaimsOwn({ log, broken }: HistoryContext): StormChecker & Ent
     const { logged, changes, index } = entry;
     if (logged?.command.type !== 'reclaim') return;
     const { election, token, campaignId } = logged.command;
-    const what = `entry ${index} (${at(entry.appliedAtMs)}) gave ${election} back for ${token}`;
+    const what = `entry ${index} (${at(entry.appliedAtMs)}) reclaimed ${election}, token ${token}`;
     const former = log.elections.get(election)?.grants.get(token);
     const owner = former && log.leases.ever(former.lease)?.owner;
     if (former === undefined || former.isEnding || owner !== logged.stamp?.session) {
-      const why = former === undefined ? 'was not current' : 'was ending, or of somebody else';
+      const why =
+        former === undefined ? 'was not current' : 'was ending or belonged to another client';
       broken('L13', `${what}, which ${why}`);
     }
     const events = changes?.events.filter(({ type }) => type === 'ended' || type === 'granted');
@@ -26,7 +27,10 @@ export function reclaimsOwn({ log, broken }: HistoryContext): StormChecker & Ent
     const isEnded = ended?.type === 'ended' && ended.token === token;
     const isGranted = granted?.type === 'granted' && granted.leader.holder === campaignId;
     if (!isEnded || !isGranted || granted.leader.token <= token || others.length > 0) {
-      broken('L13', `${what}: that must end, and campaign ${campaignId} alone get a greater one`);
+      broken(
+        'L13',
+        `${what}; expected that grant to end and only ${campaignId} to get a higher token`,
+      );
     }
   };
 

@@ -20,7 +20,7 @@ export function resourceGuard({ probe, broken }: HistoryContext): StormChecker {
       const newer = `token ${seen.write.token} of ${seen.write.client} (${at(seen.atMs)})`;
       broken('L3', `${what} from ${client} (${at(probe.trueMs)}) after it had seen ${newer}`);
     } else {
-      broken('L3', `${what} from ${client} (${at(probe.trueMs)}) though it had seen none above`);
+      broken('L3', `${what} from ${client} (${at(probe.trueMs)}) but had seen no higher token`);
     }
   };
 

@@ -16,7 +16,7 @@ export function tokensIncrease({ broken }: HistoryContext): StormChecker & Entry
 
   const onGranted = (entry: CanonicalEntry, token: bigint, campaignId: string): void => {
     if (last !== undefined && token <= last.token) {
-      const before = `entry ${last.index} had given token ${last.token} before`;
+      const before = `entry ${last.index} had already granted token ${last.token}`;
       const now = `entry ${entry.index} granted token ${token} (${at(entry.appliedAtMs)})`;
       broken('L1', `${now}, ${before}`);
     }
@@ -33,7 +33,7 @@ export function tokensIncrease({ broken }: HistoryContext): StormChecker & Entry
     const granted = tokenOf.get(campaignId);
     if (granted === token) return;
     const told = `entry ${entry.index} (${entry.result.type}) told campaign ${campaignId}`;
-    broken('L1', `${told} the token ${token}, it was granted ${granted ?? 'none'}`);
+    broken('L1', `${told} that its token is ${token}, but it was granted ${granted ?? 'none'}`);
   };
 
   return {

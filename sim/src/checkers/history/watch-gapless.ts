@@ -92,7 +92,7 @@ export class WatchGapless implements StormChecker {
     if (isRight) return;
     const what = `watch ${number} of ${watch.client} starts at revision ${fromRevision}`;
     const asked = askedRevision === undefined ? `the next one, ${next}` : askedRevision;
-    this.#context.broken('L9', `${what} (${at(this.#context.probe.trueMs)}); asked was ${asked}`);
+    this.#context.broken('L9', `${what} (${at(this.#context.probe.trueMs)}); requested: ${asked}`);
   }
 
   #onSeen(number: number, seen: SeenChange): void {
@@ -100,7 +100,12 @@ export class WatchGapless implements StormChecker {
     if (watch === undefined) return;
     const { keys } = this.#context.log;
     if (seen.revision > keys.lastRevision) {
-      this.#broken(number, watch, seen, `no node has applied more than ${keys.lastRevision}`);
+      this.#broken(
+        number,
+        watch,
+        seen,
+        `no node has applied a revision above ${keys.lastRevision}`,
+      );
       return;
     }
     if (watch.fromRevision === undefined) {
@@ -109,8 +114,8 @@ export class WatchGapless implements StormChecker {
     }
     const expected = this.#next(watch);
     if (expected === undefined) {
-      const last = `revision ${watch.revision}, of which it has shown ${watch.shown} changes`;
-      this.#broken(number, watch, seen, `nothing in its scope follows after ${last}`);
+      const last = `revision ${watch.revision}, of which it has delivered ${watch.shown} changes`;
+      this.#broken(number, watch, seen, `no change in its range follows ${last}`);
       return;
     }
     if (!this.#isIt(expected.event, expected.revision, seen)) {
@@ -167,10 +172,10 @@ export class WatchGapless implements StormChecker {
       const lacks =
         next === undefined
           ? 'is not established'
-          : `was not shown ${this.#describeChange(next.event, next.revision)}`;
+          : `did not receive ${this.#describeChange(next.event, next.revision)}`;
       const when = at(this.#context.probe.trueMs);
       const what = `watch ${number} of ${watch.client} ${lacks} (${when})`;
-      const due = `the core agreed on revision ${this.#dueRevision} long ago`;
+      const due = `the healthy nodes had converged on revision ${this.#dueRevision}`;
       this.#context.broken('L9', `${what}; ${due}`);
     }
   }
@@ -186,7 +191,7 @@ export class WatchGapless implements StormChecker {
     const shown =
       seen.type === 'put' ? describe(seen.record) : `the delete of ${seen.key} (${seen.reason})`;
     const when = at(this.#context.probe.trueMs);
-    const what = `watch ${number} of ${client} showed ${shown} at revision ${seen.revision}`;
+    const what = `watch ${number} of ${client} delivered ${shown} at revision ${seen.revision}`;
     this.#context.broken('L9', `${what} (${when}); ${why}`);
   }
 }

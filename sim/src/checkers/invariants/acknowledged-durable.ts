@@ -42,7 +42,7 @@ export const acknowledgedDurable: CreateInvariant = (history) => {
       // The log in memory may have moved on to a later leader's since the write.
       if (log.termAt(message.matchIndex) !== durableTerm) return;
       if (wanted.chain !== log.chainAt(message.matchIndex)) {
-        throw broken(message, 'the leader has another entry there');
+        throw broken(message, 'the leader has a different entry at that index');
       }
     },
   };

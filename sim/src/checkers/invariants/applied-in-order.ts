@@ -17,7 +17,7 @@ export function appliedInOrder(): Invariant {
       if (snapshot.index < previous) {
         throw new InvariantBroken(
           'S5',
-          `${node} went back from ${previous} to a snapshot of ${snapshot.index}`,
+          `${node} applied ${previous}, then restored a snapshot at ${snapshot.index}`,
         );
       }
       applied.set(node, snapshot.index);

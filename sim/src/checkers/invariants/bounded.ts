@@ -38,7 +38,7 @@ export function bounded(bounds: Bounds): Invariant {
     const isWanted = cluster.nodes.some(({ id }) => view.progressOf(id)?.isFetching === true);
     const wantedBytesMax = isWanted ? logBytesMax * FETCHED_TAIL : 0;
     const bytesMax = Math.max(bounds.logTailBytesMax, wantedBytesMax);
-    assertWithin(node, 'keeps bytes of its tail', tailBytes, bytesMax);
+    assertWithin(node, 'retains too many log bytes', tailBytes, bytesMax);
     keptForPeers.add(name);
   };
 
@@ -46,20 +46,25 @@ export function bounded(bounds: Bounds): Invariant {
     id: 'S32',
     onStepped: ({ node, after, view }, cluster) => {
       const { nodes } = cluster;
-      assertWithin(node, 'holds back messages', view.heldMessages, HELD_KINDS * nodes.length);
-      assertWithin(node, 'has reads waiting', view.pendingReads, bounds.pendingReadsMax);
+      assertWithin(node, 'defers too many messages', view.heldMessages, HELD_KINDS * nodes.length);
+      assertWithin(node, 'has too many pending reads', view.pendingReads, bounds.pendingReadsMax);
       checkTail(node, view, cluster);
       const { log } = cluster.node(node);
       const later = log.configurationsFrom(view.snapshot?.index ?? 0).length - 1;
-      assertWithin(node, 'keeps former configurations', view.formerConfigurations, later);
+      assertWithin(node, 'retains too many old configurations', view.formerConfigurations, later);
       if (after.role !== 'leader') return;
       for (const peer of nodes) {
         const progress = view.progressOf(peer.id);
         if (progress === undefined) continue;
         const { inflightMessages, inflightBytes } = progress;
-        assertWithin(node, 'has messages in flight', inflightMessages, bounds.inflightMessagesMax);
+        assertWithin(
+          node,
+          'has too many messages in flight',
+          inflightMessages,
+          bounds.inflightMessagesMax,
+        );
         const bytesMax = bounds.inflightBytesMax + bounds.appendBytesMax;
-        assertWithin(node, 'has bytes in flight', inflightBytes, bytesMax);
+        assertWithin(node, 'has too many bytes in flight', inflightBytes, bytesMax);
         assertUnacknowledged(node, peer.id, progress);
       }
     },

@@ -16,7 +16,7 @@ export const committedImmutable: CreateInvariant = ({ committed }) => ({
       } else if (known.chain !== chain) {
         throw new InvariantBroken(
           'S14',
-          `${node} committed ${index}/${term}, committed before was ${index}/${known.term}`,
+          `${node} committed ${index}/${term}, but ${index}/${known.term} was already committed`,
         );
       }
     }

@@ -18,15 +18,18 @@ export function configurationFollowsLog(): Invariant {
       const { node, view, log } = event;
       const { configuration } = cluster.node(node).log;
       if (view.configurationIndex !== configuration.index) {
-        const fact = `takes its members from ${view.configurationIndex}`;
-        throw broken(event, `${fact}, its log names them at ${configuration.index}`);
+        const fact = `uses the configuration at index ${view.configurationIndex}`;
+        throw broken(event, `${fact}, but the latest in its log is at ${configuration.index}`);
       }
       const isCut = log.truncatedFrom !== undefined || log.isReplaced;
       const isNews = isCut || log.appendedFrom <= configuration.index;
       if (!isNews && event.before !== undefined) return;
       if (describe(view.configuration) !== describe(configuration.configuration)) {
         const members = describe(view.configuration);
-        throw broken(event, `knows ${members}, its log ${describe(configuration.configuration)}`);
+        throw broken(
+          event,
+          `uses ${members}, but its log has ${describe(configuration.configuration)}`,
+        );
       }
       if (event.before !== undefined) assertInTurn(event, configuration, cluster);
     },
@@ -52,7 +55,7 @@ function assertInTurn(event: Stepped, added: ConfigurationAt, cluster: ClusterPr
     throw broken(event, `proposes a change before it has committed in its term ${after.term}`);
   }
   if (isJoint(former.configuration) && !isEndOf(former.configuration, added.configuration)) {
-    throw broken(event, `leaves the joint change of ${former.index} for another one`);
+    throw broken(event, `goes from the joint configuration at ${former.index} to an unrelated one`);
   }
 }
 

@@ -27,7 +27,7 @@ export function durableBeforeSent(): Invariant {
       if (hardState.term < term) {
         throw new InvariantBroken(
           'S3',
-          `${message.type} of ${message.from} left in term ${term}, durable is ${hardState.term}`,
+          `${message.from} sent ${message.type} in term ${term}, stored term is ${hardState.term}`,
         );
       }
       const votedFor = votedForIn(message);
@@ -36,13 +36,13 @@ export function durableBeforeSent(): Invariant {
         const durable = hardState.votedFor ?? 'no vote';
         throw new InvariantBroken(
           'S3',
-          `${message.from} voted for ${votedFor} in term ${term}, durable is ${durable}`,
+          `${message.from} voted for ${votedFor} in term ${term}, but its disk has ${durable}`,
         );
       }
       if (message.type === 'heartbeat-response' && message.promiseMs > hardState.promiseMs) {
         throw new InvariantBroken(
           'S3',
-          `${message.from} promised ${message.promiseMs} ms, durable are ${hardState.promiseMs} ms`,
+          `${message.from} promised ${message.promiseMs} ms but stored ${hardState.promiseMs} ms`,
         );
       }
     },

@@ -9,7 +9,7 @@ export function leaderStartsClean(): Invariant {
       if (!becameLeader(event)) return;
       const { node, view } = event;
       if (view.pendingReads > 0) {
-        throw new InvariantBroken('S19', `${node} became leader with reads waiting`);
+        throw new InvariantBroken('S19', `${node} became leader with pending reads`);
       }
       if (view.transferTo !== undefined) {
         throw new InvariantBroken('S19', `${node} became leader with a transfer in progress`);
@@ -19,7 +19,7 @@ export function leaderStartsClean(): Invariant {
         if (progress === undefined || progress.match === 0) continue;
         throw new InvariantBroken(
           'S19',
-          `${node} became leader with match ${progress.match} of ${peer.id}`,
+          `${node} became leader with match index ${progress.match} for ${peer.id}`,
         );
       }
     },

@@ -65,7 +65,7 @@ export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invaria
       const { elapsedMs } = cluster.node(node);
       const untilMs = byLeader.get(node)?.untilMs ?? Number.NEGATIVE_INFINITY;
       if (elapsedMs <= untilMs + ROUNDING_MS) return;
-      throw broken(node, 'serves a read by its lease', elapsedMs - untilMs);
+      throw broken(node, 'serves a lease read', elapsedMs - untilMs);
     },
   };
 }
@@ -123,7 +123,7 @@ function assertCovered(
   const { elapsedMs } = probe;
   const limitMs = untilMs + ROUNDING_MS;
   if (leaseLeftMs !== undefined && leaseLeftMs > 0 && elapsedMs + leaseLeftMs > limitMs) {
-    throw broken(node, 'counts on its lease', elapsedMs + leaseLeftMs - untilMs);
+    throw broken(node, 'relies on its lease', elapsedMs + leaseLeftMs - untilMs);
   }
   // Also ask whether the lease is held, because a buggy leader may ignore its own expiry.
   if (elapsedMs > limitMs && probe.leaseHeld()) {
@@ -133,7 +133,7 @@ function assertCovered(
 
 function broken(node: NodeId, what: string, beyondMs: number): InvariantBroken {
   const beyond = Number.isFinite(beyondMs)
-    ? `${beyondMs} ms beyond the promises that it has`
+    ? `${beyondMs} ms after its followers' promises expire`
     : 'without the promises of a quorum';
   return new InvariantBroken('S24', `${node} ${what} ${beyond}, under worst-case clock drift`);
 }

@@ -27,10 +27,10 @@ export function leaseGivenUp(): Invariant {
       const isCalled = call?.term === after.term && after.commitIndex <= call.lastIndex;
       if (view.transferTo === undefined && !isCalled) return;
       if (!cluster.node(node).leaseHeld()) return;
-      const successor = view.transferTo ?? 'whom it has called to campaign';
+      const successor = view.transferTo ?? 'the node that it sent TimeoutNow to';
       throw new InvariantBroken(
         'S24',
-        `${node} holds its lease, which it hands over to ${successor}`,
+        `${node} holds its lease while transferring leadership to ${successor}`,
       );
     },
   };

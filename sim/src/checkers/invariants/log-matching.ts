@@ -20,7 +20,7 @@ export function logMatching(): Invariant {
         else if (known !== chain) {
           throw new InvariantBroken(
             'S11',
-            `${node} has another log up to index ${index} of term ${term} than was seen before`,
+            `${node} has entry ${index}/${term}, but its log up to there differs from another log`,
           );
         }
       }

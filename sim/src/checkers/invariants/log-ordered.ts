@@ -43,7 +43,7 @@ export function logOrdered(): Invariant {
       if ((previous?.term ?? 0) > after.term) {
         throw new InvariantBroken(
           'S6',
-          `the last entry of ${node} has term ${previous?.term ?? 0}, the node ${after.term}`,
+          `${node} is in term ${after.term}, its last entry has term ${previous?.term ?? 0}`,
         );
       }
     },
@@ -53,13 +53,16 @@ export function logOrdered(): Invariant {
       const last = Math.max(kept, write.start?.base.index ?? 0);
       const [first] = write.entries;
       if (first !== undefined && first.index !== last + 1) {
-        throw new InvariantBroken('S6', `${node} writes ${first.index} where ${last} is the last`);
+        throw new InvariantBroken(
+          'S6',
+          `${node} writes ${first.index} but its last index is ${last}`,
+        );
       }
       const end = last + write.entries.length;
       ends.set(node, end);
       if (end === write.lastIndex) return;
       const claim = `says that its log ends at ${write.lastIndex}`;
-      throw new InvariantBroken('S6', `${node} ${claim}, what it writes ends at ${end}`);
+      throw new InvariantBroken('S6', `${node} ${claim}, but the written entries end at ${end}`);
     },
   };
 }
@@ -78,10 +81,10 @@ function assertFollows(node: string, previous: Before | undefined, entry: Entry)
   if (entry.term < previous.term) {
     throw new InvariantBroken(
       'S6',
-      `terms of ${node} fall from ${previous.term} to ${entry.term} at ${entry.index}`,
+      `terms of ${node} decrease from ${previous.term} to ${entry.term} at ${entry.index}`,
     );
   }
   if (entry.clusterTimeMs < (previous.clusterTimeMs ?? 0)) {
-    throw new InvariantBroken('S6', `cluster time of ${node} falls at ${entry.index}`);
+    throw new InvariantBroken('S6', `cluster time of ${node} decreases at index ${entry.index}`);
   }
 }

@@ -65,9 +65,10 @@ function assertInRange(event: Stepped, peer: NodeId, progress: ProgressView): vo
   if (match < 0 || match >= next || next > event.after.lastIndex + 1) {
     throw broken(event, peer, `is ${match}, next ${next}, last ${event.after.lastIndex}`);
   }
-  if (inflightBytes < 0 || inflightMessages < 0) throw broken(event, peer, 'in flight below 0');
+  if (inflightBytes < 0 || inflightMessages < 0)
+    throw broken(event, peer, 'has a negative in-flight count');
   if (inflightMessages === 0 && inflightBytes !== 0) {
-    throw broken(event, peer, `${inflightBytes} bytes in flight in no message`);
+    throw broken(event, peer, `has ${inflightBytes} bytes but no messages in flight`);
   }
 }
 
@@ -88,5 +89,5 @@ function assertDurable(event: Stepped, cluster: ClusterProbe, peer: Peer): void 
 }
 
 function broken(event: Stepped, peer: NodeId, fact: string): InvariantBroken {
-  return new InvariantBroken('S18', `match of ${peer} at leader ${event.node} ${fact}`);
+  return new InvariantBroken('S18', `match index of ${peer} at leader ${event.node} ${fact}`);
 }

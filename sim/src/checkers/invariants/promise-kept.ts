@@ -86,7 +86,10 @@ export function promiseKept(): Invariant {
       const { askedAt, promises } = voterOf(from);
       const handledAt = askedAt.get(roundKey(to, message));
       if (handledAt === undefined) {
-        throw new InvariantBroken('S25', `${from} answers round ${message.round}, never asked`);
+        throw new InvariantBroken(
+          'S25',
+          `${from} answers round ${message.round}, which was never sent`,
+        );
       }
       const untilMs = Math.max(promises.get(to)?.untilMs ?? 0, handledAt + promiseMs);
       promises.set(to, { term, untilMs });

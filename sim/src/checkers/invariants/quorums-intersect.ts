@@ -22,7 +22,7 @@ export function quorumsIntersect(): Invariant {
         const places = `at ${one.index} and at ${another.index}`;
         throw new InvariantBroken(
           'S21',
-          `${node} and ${other.id} could each decide alone, by the configurations ${places}`,
+          `${node} and ${other.id} have disjoint quorums in the configurations ${places}`,
         );
       }
     },

@@ -82,7 +82,7 @@ function assertConfirmed(
     throw new InvariantBroken(
       'S23',
       `${node} confirmed read ${readId} in term ${after.term}, but only ${voters}, answered a ` +
-        `round that left after it was asked`,
+        `round sent after the read began`,
     );
   }
 }

@@ -22,7 +22,7 @@ const freshness = ({ committed }: History, of: ReadKind): Invariant => ({
     if (outcome.appliedIndex < floorIndex) {
       throw new InvariantBroken(
         'S23',
-        `${node} answered a ${kind} read at ${outcome.appliedIndex}, committed were ${floorIndex}`,
+        `${node} served a ${kind} read at ${outcome.appliedIndex}; commit index ${floorIndex}`,
       );
     }
     if (outcome.readIndex > outcome.appliedIndex) {

@@ -14,7 +14,7 @@ export function snapshotTrue(): Invariant {
   function assertKnown(node: NodeId, what: string, snapshot: Snapshot): void {
     if (known.get(snapshot.index) === textOf(snapshot)) return;
     const place = `${snapshot.index}/${snapshot.term}`;
-    throw broken(node, `${what} a snapshot of ${place} that nobody took`);
+    throw broken(node, `${what} a snapshot at ${place} that no node created`);
   }
 
   return {
@@ -23,12 +23,12 @@ export function snapshotTrue(): Invariant {
       const sentence = untrue(node, snapshot, cluster);
       if (sentence !== undefined) throw broken(node, sentence);
       if (state !== cluster.node(node).log.chainAt(snapshot.index)) {
-        throw broken(node, `has another state in its snapshot than its log makes`);
+        throw broken(node, `has a snapshot that differs from the state produced by its log`);
       }
       const text = textOf(snapshot);
       const earlier = known.get(snapshot.index);
       if (earlier !== undefined && earlier !== text) {
-        throw broken(node, `took another snapshot of ${snapshot.index} than was taken before`);
+        throw broken(node, `took a snapshot at ${snapshot.index} that differs from an earlier one`);
       }
       known.set(snapshot.index, text);
     },
@@ -36,7 +36,7 @@ export function snapshotTrue(): Invariant {
       if (message.type === 'snapshot-offer') assertKnown(message.from, 'offers', message.snapshot);
     },
     onWriteStarted: ({ node, write }) => {
-      if (write.start !== undefined) assertKnown(node, 'begins with', write.start.snapshot);
+      if (write.start !== undefined) assertKnown(node, 'starts its log from', write.start.snapshot);
     },
     onRestored: ({ node, snapshot }) => {
       assertKnown(node, 'is restored from', snapshot);
@@ -47,15 +47,16 @@ export function snapshotTrue(): Invariant {
 function untrue(node: NodeId, snapshot: Snapshot, cluster: ClusterProbe): string | undefined {
   const { index, term, configuration, configurationIndex } = snapshot;
   const { log, view } = cluster.node(node);
-  if (index > (view?.appliedIndex ?? 0)) return `took a snapshot of ${index}, not applied`;
-  if (log.termAt(index) !== term) return `took ${index} for one of term ${term}`;
+  if (index > (view?.appliedIndex ?? 0))
+    return `took a snapshot at ${index} before applying that entry`;
+  if (log.termAt(index) !== term) return `took a snapshot at ${index} with the wrong term ${term}`;
   const [inForce] = log.configurationsFrom(index);
   if (inForce === undefined || inForce.index !== configurationIndex) {
     const real = inForce?.index ?? 0;
-    return `has the members of ${configurationIndex} in its snapshot of ${index}, not of ${real}`;
+    return `has configuration ${configurationIndex} in its snapshot at ${index}; expected ${real}`;
   }
   if (bytesOf(configuration) === bytesOf(inForce.configuration)) return undefined;
-  return `has other members in its snapshot of ${index} than its log`;
+  return `has a configuration in its snapshot at ${index} that differs from its log`;
 }
 
 function textOf(snapshot: Snapshot): string {

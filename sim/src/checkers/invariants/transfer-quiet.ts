@@ -19,10 +19,10 @@ export function transferQuiet(): Invariant {
       const under = handovers.get(node);
       const isStill = under !== undefined && view.transferTo === under.to;
       if (isStill && cause.type === 'propose' && log.appendedFrom <= after.lastIndex) {
-        throw broken(node, under, 'takes a command');
+        throw broken(node, under, 'accepts a command');
       }
       if (isStill && cause.type === 'read' && view.lastReadId !== under.lastReadId) {
-        throw broken(node, under, 'takes a read');
+        throw broken(node, under, 'accepts a read');
       }
       const { transferTo: to, lastReadId } = view;
       if (to === undefined) handovers.delete(node);
@@ -32,5 +32,5 @@ export function transferQuiet(): Invariant {
 }
 
 function broken(node: NodeId, { to }: Handover, what: string): InvariantBroken {
-  return new InvariantBroken('S36', `${node} ${what} while it hands over to ${to}`);
+  return new InvariantBroken('S36', `${node} ${what} while transferring leadership to ${to}`);
 }

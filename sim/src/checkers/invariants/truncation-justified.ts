@@ -26,7 +26,7 @@ export function truncationJustified(): Invariant {
       if (cause.type !== 'message' || cause.message.type !== 'append-request') {
         throw new InvariantBroken(
           'S9',
-          `${node} removed entries, for which ${cause.type} is no reason`,
+          `${node} removed entries on ${cause.type}, which must not truncate the log`,
         );
       }
       if (after.lastIndex < log.truncatedFrom) {
@@ -42,7 +42,7 @@ export function truncationJustified(): Invariant {
       if (write.start !== undefined && from <= write.start.base.index) return;
       throw new InvariantBroken(
         'S9',
-        `${node} truncates its disk from ${from}, memory was from ${justified ?? 'nowhere'}`,
+        `${node} truncates its stored log from ${from}; expected ${justified ?? 'no truncation'}`,
       );
     },
   };

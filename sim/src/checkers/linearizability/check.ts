@@ -98,8 +98,8 @@ function checkHistory(history: History<unknown, unknown>): void {
   const ids = new Set<number>();
   for (const { id, callMs, returnMs, output } of history) {
     const name = `operation ${id}`;
-    if (!Number.isSafeInteger(id) || id < 0) throw new RangeError(`${name}: ids count from 0`);
-    if (ids.has(id)) throw new RangeError(`${name} is there twice`);
+    if (!Number.isSafeInteger(id) || id < 0) throw new RangeError(`${name}: ids start at 0`);
+    if (ids.has(id)) throw new RangeError(`${name} appears twice`);
     ids.add(id);
     if (!Number.isFinite(callMs)) throw new RangeError(`${name} has no valid call time`);
     if ((returnMs === undefined) !== (output === undefined)) {

@@ -85,7 +85,7 @@ function sharedRevision(steps: readonly Step[]): Conflict<KvInput, KvOutput> | u
       const first = firstOf.get(changed);
       if (first === undefined) firstOf.set(changed, step);
       else if (first.part !== step.part) {
-        const state = `revision ${changed} is that of a change of other keys`;
+        const state = `revision ${changed} belongs to a change of other keys`;
         return { operation: step.operation, after: first.operation, state };
       }
     }

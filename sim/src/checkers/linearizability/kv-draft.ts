@@ -37,7 +37,7 @@ export class KvDraft {
 
   put(key: string, record: KvRecord): void {
     const slot = this.#from.slots.get(key);
-    if (slot === undefined) throw new Error(`assertion failed: ${key} is no key of this part`);
+    if (slot === undefined) throw new Error(`assertion failed: ${key} is not in this partition`);
     this.#write(slot, record);
   }
 

@@ -51,12 +51,12 @@ export class MachineRules {
   #revisionsFollow({ index, logged, result, changes }: MachineEntry): void {
     if (changes === undefined) return;
     if (result.type === 'refused') {
-      throw new InvariantBroken('C25', `entry ${index} was refused and changed something`);
+      throw new InvariantBroken('C25', `entry ${index} was refused but changed the state`);
     }
     const isImport = logged?.command.type === 'etcd-advance' && changes.revision > this.#revision;
     if (changes.revision !== this.#revision + 1 && !isImport) {
       const jump = `from revision ${this.#revision} to ${changes.revision}`;
-      throw new InvariantBroken('C25', `entry ${index} led ${jump}`);
+      throw new InvariantBroken('C25', `entry ${index} moved ${jump}`);
     }
     this.#revision = changes.revision;
   }

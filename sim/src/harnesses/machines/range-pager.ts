@@ -59,7 +59,7 @@ export class RangePager {
     const cursor = this.#dice.pick(NO_CURSORS);
     const page = machine.query({ type: 'range-next', cursor });
     if (page.type === 'cursor-expired') return;
-    throw new InvariantBroken('S23', `the cursor ${cursor} was made up and shows something`);
+    throw new InvariantBroken('S23', `the cursor ${cursor} was never issued, but was accepted`);
   }
 
   /** Cursors of machines that are gone are kept: somebody may still ask with them. */
@@ -77,7 +77,7 @@ export class RangePager {
     const rest = whole.slice(records.length);
     const isPart = isSameContent(records, whole.slice(0, records.length));
     if (!isPart || (cursor === undefined) !== (rest.length === 0)) {
-      throw new InvariantBroken('S23', 'a page shows another state than the first one did');
+      throw new InvariantBroken('S23', 'a page shows a different state from the first page');
     }
     this.seen.pages += 1;
     if (cursor === undefined) this.seen.lasts += 1;

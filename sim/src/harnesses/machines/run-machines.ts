@@ -162,7 +162,7 @@ function askForHistory(machine: Coordinator, election: string, limit: number): v
   const part = handOversOf(machine, election, limit);
   const count = limit > 0 ? Math.min(limit, whole.length) : whole.length;
   if (!isSameContent(part, whole.slice(whole.length - count))) {
-    throw new InvariantBroken('C1', `the last ${limit} hand-overs of ${election} are others`);
+    throw new InvariantBroken('C1', `the last ${limit} leader changes of ${election} are wrong`);
   }
   let before = 0n;
   for (const { to } of whole) {
@@ -187,7 +187,10 @@ function askForPart(machine: Coordinator, query: ListQuery): void {
     isSameContent(part.items, whole.items.slice(0, count)) &&
     part.more === count < whole.items.length;
   if (!isPart)
-    throw new InvariantBroken('C1', `a ${query.type} of ${query.limit} is no part of it`);
+    throw new InvariantBroken(
+      'C1',
+      `a ${query.type} of ${query.limit} does not match the full result`,
+    );
 }
 
 function itemsOf(

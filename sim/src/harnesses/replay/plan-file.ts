@@ -66,7 +66,7 @@ function bugField(document: Readonly<Record<string, unknown>>): { readonly bug?:
   const { bug } = textField(document, 'bug');
   if (bug === undefined) return {};
   if (CATALOGUE.some(({ id }) => id === bug)) return { bug };
-  throw new PlanInvalid('bug', `no bug of the catalogue is called ${JSON.stringify(bug)}`);
+  throw new PlanInvalid('bug', `no mutant is called ${JSON.stringify(bug)}`);
 }
 
 function parseJson(text: string): unknown {

@@ -160,7 +160,7 @@ function demandCore({ core, broken }: LivenessPlan, profile: StormProfile): void
   const seen = new Set<number>();
   const note = (node: number, place: string): void => {
     if (node >= machineCount) {
-      throw new PlanInvalid(place, `there are ${machineCount} nodes, from 0 on`);
+      throw new PlanInvalid(place, `there are ${machineCount} nodes, numbered from 0`);
     }
     if (seen.has(node)) throw new PlanInvalid(place, `node ${node} is named twice`);
     seen.add(node);

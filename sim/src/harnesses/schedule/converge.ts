@@ -157,7 +157,7 @@ function expectCalm(world: World, core: readonly RaftNode[], ms: number): void {
   for (const [at, { id, view }] of members.entries()) {
     if (view?.term !== terms[at]) throw new Stalled(`${id} changed its term without a cause`);
     if (view === undefined || view.pendingReads > 0 || view.heldMessages > 0) {
-      throw new Stalled(`${id} has reads or messages waiting for nothing`);
+      throw new Stalled(`${id} still has pending reads or deferred messages`);
     }
   }
 }

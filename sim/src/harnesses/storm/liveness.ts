@@ -57,23 +57,23 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   const members = (): readonly CoreMember[] => votersOf(cluster, core).map(coreMember);
   const before = progressOf(members());
   const leads = (): boolean => leaderOfCore(members(), before) !== undefined;
-  const unled = 'no leader that the whole core follows commits';
+  const unled = 'the healthy nodes have no common leader that commits entries';
   if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
   run.elected((cluster.trueMs - healedMs) / electionMs);
   const settled = (): boolean => run.crew.isIdle;
-  const open = (): string => `calls are still open: ${run.crew.pending().join(', ')}`;
+  const open = (): string => `calls are still pending: ${run.crew.pending().join(', ')}`;
   if (!(await waitFor(run, SETTLE_MS, settled, open))) return;
   const isSettled = (): boolean => hasSettled(cluster, core);
   const unsettled = (): string => `the members are still ${describe(cluster.configuration)}`;
   if (!(await waitFor(run, CONVERGE_MS, isSettled, unsettled))) return;
   const isEqual = (): boolean => isConverged(votersOf(cluster, core));
-  if (!(await waitFor(run, CONVERGE_MS, isEqual, 'the core does not converge'))) return;
+  if (!(await waitFor(run, CONVERGE_MS, isEqual, 'the healthy nodes do not converge'))) return;
   demandEqualStates(run, votersOf(cluster, core));
   if (!(await demandShown(run))) return;
   const changes = run.leaderChanges();
   if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
   if (run.leaderChanges() === changes) return;
-  run.fail('liveness', 'the core changed its leader though nothing was wrong with it');
+  run.fail('liveness', 'the healthy nodes changed their leader without a fault');
 }
 
 /** Lets an unfinished bootstrap complete, which needs every node. */
@@ -84,7 +84,13 @@ async function form(run: LivenessRun): Promise<boolean> {
   cluster.observe({ type: 'rewired', cuts: [] });
   for (const node of cluster.nodes) repair(node);
   const hasFormed = (): boolean => cluster.hasFormed;
-  return waitFor(run, CONVERGE_MS, hasFormed, 'the cluster does not form', 'links were mended');
+  return waitFor(
+    run,
+    CONVERGE_MS,
+    hasFormed,
+    'the cluster does not form',
+    'the network was healed',
+  );
 }
 
 /** Stops operator requests, because a late one could remove a healthy node. */
@@ -93,7 +99,13 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
   run.cluster.crashMidChange(undefined);
   administrators.close();
   const isQuiet = (): boolean => administrators.isQuiet;
-  return waitFor(run, CONVERGE_MS, isQuiet, 'operators still ask', 'the storm was over');
+  return waitFor(
+    run,
+    CONVERGE_MS,
+    isQuiet,
+    'admin requests are still pending',
+    'the storm was over',
+  );
 }
 
 function healCore({ cluster, crew, plan }: LivenessRun, core: readonly StormNode[]): void {
@@ -182,7 +194,7 @@ function demandEqualStates({ fail }: LivenessRun, core: readonly StormNode[]): v
   const [first, ...others] = hashes;
   for (const { id, hash } of others) {
     if (hash === first?.hash) continue;
-    fail('L5', `${id} has another state than ${first?.id ?? ''} after the same log`);
+    fail('L5', `${id} and ${first?.id ?? ''} have different states after the same log`);
   }
 }
 
@@ -206,7 +218,7 @@ async function waitFor(
   limitMs: number,
   isReached: () => boolean,
   complaint: string | (() => string),
-  since = 'the core was healed',
+  since = 'faults stopped on a quorum',
 ): Promise<boolean> {
   const endMs = run.cluster.trueMs + limitMs;
   while (!isReached()) {

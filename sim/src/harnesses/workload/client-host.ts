@@ -103,7 +103,7 @@ export class ClientHost {
 
   cable(address: string): Duplex {
     const cable = this.#cables.get(address);
-    if (cable === undefined) throw new Error(`assertion failed: ${address} is no node's address`);
+    if (cable === undefined) throw new Error(`assertion failed: ${address} is not a node address`);
     return cable;
   }
 

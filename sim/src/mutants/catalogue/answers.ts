@@ -106,7 +106,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P107',
-    title: 'never tells its caller that a delete of a range left something',
+    title: 'never tells its caller that a range delete was partial',
     class: 'b',
     edits: [
       {

@@ -203,7 +203,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P70',
-    title: 'tells an observer of grants only, never of a vacancy',
+    title: 'notifies an observer of grants but not of vacancies',
     class: 'b',
     edits: [
       {
@@ -330,7 +330,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P95',
-    title: 'counts a grace by its latest attempt, though an earlier one may be the last applied',
+    title: 'times a grace period from its latest renewal, which may not have been applied',
     class: 'b',
     edits: [
       {

@@ -149,7 +149,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P96',
-    title: 'begins the grace of a lease that was renewed since its connection closed',
+    title: 'starts the grace period of a lease renewed after its disconnect',
     class: 'b',
     edits: [
       {
@@ -178,7 +178,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P25',
-    title: 'mints a token when a holder renews',
+    title: 'issues a new token when a holder renews',
     class: 'a',
     edits: [
       {

@@ -32,7 +32,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M38',
-    title: 'never draws a new election timeout',
+    title: 'never picks a new random election timeout',
     class: 'a',
     edits: [
       {
@@ -64,7 +64,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P51',
-    title: 'says that its window reaches one revision further back than it does',
+    title: 'reports one more revision of watch history than it retains',
     class: 'a',
     edits: [
       {
@@ -79,7 +79,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P86',
-    title: 'skips what a watch has not read yet when the window moves past it',
+    title: 'skips compacted events that a watch has not received',
     class: 'a',
     edits: [
       {

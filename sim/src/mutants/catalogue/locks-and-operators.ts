@@ -11,7 +11,7 @@ const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
 export const LOCK_BUGS: readonly Mutant[] = [
   {
     id: 'P140',
-    title: 'gives one permit more than there are',
+    title: 'grants one permit more than the limit',
     class: 'a',
     edits: [
       {

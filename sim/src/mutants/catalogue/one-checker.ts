@@ -58,7 +58,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P18',
-    title: 'sends appends without end to a follower that acknowledges none',
+    title: 'sends unlimited appends to a follower that acknowledges none',
     class: 'a',
     edits: [
       {

@@ -63,7 +63,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M04',
-    title: 'keeps its vote over a change of term',
+    title: 'keeps its vote when the term changes',
     class: 'a',
     edits: [
       {
@@ -110,7 +110,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M07',
-    title: 'counts itself once more after each time-out',
+    title: 'counts its own vote again after each timeout',
     seenIn: 'ktoso/akka-raft#50',
     class: 'b',
     edits: [
@@ -170,7 +170,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P01',
-    title: 'forgets its vote over a restart',
+    title: 'forgets its vote after a restart',
     class: 'b',
     edits: [
       {

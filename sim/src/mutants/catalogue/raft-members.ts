@@ -44,7 +44,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M34',
-    title: 'counts what a member held before it lost its disk and came back',
+    title: 'keeps the match index of a member that rejoined with an empty disk',
     seenIn: 'tikv/raft-rs#571',
     class: 'b',
     edits: [
@@ -75,7 +75,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P111',
-    title: 'commits by one half of a joint configuration',
+    title: 'commits with only one quorum of a joint configuration',
     class: 'a',
     edits: [
       {
@@ -89,7 +89,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P112',
-    title: 'elects by one half of a joint configuration',
+    title: 'wins with only one quorum of a joint configuration',
     class: 'b',
     edits: [
       {
@@ -103,7 +103,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P113',
-    title: 'keeps the members that an overwritten entry had named',
+    title: 'keeps the configuration of an overwritten entry',
     class: 'b',
     edits: [
       {
@@ -122,7 +122,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P114',
-    title: 'counts learners where it commits',
+    title: 'counts learners toward the commit quorum',
     class: 'a',
     edits: [
       {

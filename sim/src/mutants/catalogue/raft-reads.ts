@@ -92,7 +92,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P12',
-    title: 'forgets over a restart what it promised a leader',
+    title: 'forgets its lease promise after a restart',
     class: 'b',
     edits: [{ file: LEASE, anchor: 'if (promiseMs === 0) return;', replacement: 'return;' }],
     caughtBy: ['S25', 'S24'],
@@ -166,7 +166,7 @@ export const READ_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P11',
-    title: 'lets a lease run from the receipt of an answer',
+    title: 'starts its leader lease when a reply arrives',
     class: 'a',
     edits: [
       {

@@ -92,7 +92,7 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M18b',
-    title: 'lets its commit index fall',
+    title: 'decreases its commit index',
     seenIn: 'bakwc/PySyncObj#166',
     class: 'a',
     edits: [

@@ -49,7 +49,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P131',
-    title: 'forgets over a restore when its leases end',
+    title: 'loses lease expiry times in a restore',
     class: 'a',
     edits: [
       {

@@ -151,7 +151,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
   },
   {
     id: 'P48',
-    title: 'counts a stall of its loop as time, and expires leases whose renewals lie unread',
+    title: 'expires leases after an event loop stall, before reading their renewals',
     class: 'a',
     edits: [
       {

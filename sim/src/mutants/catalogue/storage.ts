@@ -43,7 +43,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   },
   {
     id: 'M28',
-    title: 'cuts its log at a damaged record and goes on voting',
+    title: 'truncates its log at a corrupt record and keeps voting',
     class: 'b',
     edits: [
       {

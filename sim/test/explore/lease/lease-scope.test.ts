@@ -94,7 +94,7 @@ describe('the lease scope', () => {
     },
     {
       invariant: 'L7',
-      mistake: 'a stranger ends a lease like its owner',
+      mistake: 'another client ends a lease like its owner',
       bounds: { ...broken(OwnerlessMachine), foreignEndsMax: 1 },
     },
     {

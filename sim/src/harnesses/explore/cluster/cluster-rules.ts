@@ -76,7 +76,7 @@ export class ClusterRules {
       // A node that no longer leads this term ignores the acknowledgement.
       if (role !== 'leader' || itsTerm !== term || agreeUpTo(diskLog, log, index)) continue;
       const names = `${this.#ids[position]} acknowledged ${index} to ${this.#ids[leader]}`;
-      return { invariant: 'S7', sentence: `${names}, and has something else on disk up to there` };
+      return { invariant: 'S7', sentence: `${names}, but its stored log differs up to that index` };
     }
     return undefined;
   }
@@ -160,7 +160,7 @@ export class ClusterRules {
       const index = highestOfOneTerm(after.log, log);
       if (agreeUpTo(after.log, log, index)) continue;
       const names = `${this.#ids[position]} and ${this.#ids[other]}`;
-      const sentence = `${names} differ before an entry of one term at ${index}`;
+      const sentence = `${names} have the same term but different earlier entries at ${index}`;
       return { invariant: 'S11', sentence };
     }
     return undefined;
@@ -174,7 +174,7 @@ export class ClusterRules {
     for (const [at, entry] of state.committed.entries()) {
       if (at >= index || isAlike(after.log[at], entry.code)) continue;
       const own = describeCode(at + 1, after.log[at]);
-      const sentence = `${id} committed ${own}, before it was ${describeCode(at + 1, entry.code)}`;
+      const sentence = `${id} committed ${own} in place of ${describeCode(at + 1, entry.code)}`;
       return { invariant: 'S14', sentence };
     }
     if (after.role !== 'leader') return undefined;
@@ -206,7 +206,7 @@ export class ClusterRules {
       const { diskLog, diskTerm } = this.#factsOf(nodes, peer);
       // A peer that has gone on to a later term may have lost them since.
       if (diskTerm > after.term || agreeUpTo(diskLog, after.log, match)) continue;
-      const of = `match of ${this.#ids[peer]} at leader ${this.#ids[position]}`;
+      const of = `match index of ${this.#ids[peer]} at leader ${this.#ids[position]}`;
       const sentence = `${of} is ${match}, which its disk lacks`;
       return { invariant: 'S18', sentence };
     }

@@ -271,7 +271,7 @@ export class ClusterScope implements Scope<ClusterState> {
     visit(() => this.#describe(cause), this.#landed(next, position));
     if (state.slowWrites >= this.#bounds.slowWritesMax) return;
     const slow = { ...next, slowWrites: next.slowWrites + 1 };
-    visit(() => `${this.#describe(cause)}; its write takes long`, slow);
+    visit(() => `${this.#describe(cause)}; its write is delayed`, slow);
   }
 
   #landed(state: ClusterState, position: number, sent: number[] = []): ClusterState {

@@ -35,9 +35,9 @@ export function describeInput(input: Input, id: NodeId): string {
     case 'message':
       return `${id} receives ${describeMessage(input.message)}`;
     case 'land':
-      return `${id}: the write lands`;
+      return `${id}: the write completes`;
     case 'crash':
-      return `${id} crashes${input.landed ? ' after its write landed' : ''} and restarts`;
+      return `${id} crashes${input.landed ? ' after its write completed' : ''} and restarts`;
     case 'campaign':
       return `${id}: the timer fires, and a quorum grants the pre-vote`;
     case 'elect':
@@ -53,9 +53,9 @@ export function describeInput(input: Input, id: NodeId): string {
     case 'propose':
       return `${id}: a client proposes value ${input.value}`;
     case 'change':
-      return `${id} is asked for the voters ${positionsIn(input.voters).join(' ')}`;
+      return `${id} is asked to change the voters to ${positionsIn(input.voters).join(' ')}`;
     case 'compact':
-      return `${id} has a snapshot of what it has applied`;
+      return `${id} takes a snapshot of its applied state`;
     case 'install':
       return `${id} has fetched the snapshot that it lacked`;
   }

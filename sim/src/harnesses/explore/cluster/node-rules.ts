@@ -78,12 +78,12 @@ function undurable({ message, disk }: SentMessage): string | undefined {
   if (message.type === 'pre-vote-request' || message.type === 'pre-vote-response') return undefined;
   const { term, votedFor } = disk.hardState;
   if (term < message.term) {
-    return `${message.type} of ${message.from} left in term ${message.term}, durable is ${term}`;
+    return `${message.from} sent ${message.type} in term ${message.term}, stored term is ${term}`;
   }
   const vote = voteIn(message);
   if (vote === undefined || term > message.term || votedFor === vote) return undefined;
   const durable = votedFor ?? 'no vote';
-  return `${message.from} voted for ${vote} in term ${message.term}, durable is ${durable}`;
+  return `${message.from} voted for ${vote} in term ${message.term}, but its disk has ${durable}`;
 }
 
 /** The candidate that a message votes for, if any. */
@@ -98,7 +98,7 @@ const acknowledgedDurable: Rule = ({ carried }) => {
     const last = lastIndexOf(disk);
     if (message.type !== 'append-accepted' || message.matchIndex <= last) continue;
     const { from, matchIndex } = message;
-    const sentence = `${from} acknowledged ${matchIndex}, durable are ${last}`;
+    const sentence = `${from} acknowledged ${matchIndex}, but its durable log ends at ${last}`;
     return { invariant: 'S7', sentence };
   }
   return undefined;
@@ -160,7 +160,7 @@ const removalJustified: Rule = ({ id, input, before, after, ids }) => {
     return own !== undefined && own !== codeOf(entry, ids);
   });
   if (isConflict || agreeUpTo(before.log, after.log, before.log.length)) return undefined;
-  const sentence = `${id} removed entries that its leader does not contradict`;
+  const sentence = `${id} removed entries that do not conflict with the leader's log`;
   return { invariant: 'S9', sentence };
 };
 
@@ -170,7 +170,7 @@ const installJustified: Rule = ({ id, input, before, after, carried }) => {
   if (input.type !== 'install' || end === undefined) return undefined;
   if (termOf(before.log[end.index - 1] ?? 0) !== end.term) return undefined;
   if (agreeUpTo(before.log, after.log, before.log.length)) return undefined;
-  return { invariant: 'S9', sentence: `${id} lost entries to a snapshot that agrees with them` };
+  return { invariant: 'S9', sentence: `${id} discarded entries that match the installed snapshot` };
 };
 
 /** S20: the active configuration is the last one in the log, or else the snapshot's. */
@@ -179,7 +179,7 @@ const membersOfLog: Rule = ({ id, carried }) => {
   const last = log.entries.findLast(({ kind }) => kind === 'configuration');
   const index = last?.index ?? start?.snapshot.configurationIndex ?? 0;
   if (membership.index === index) return undefined;
-  const sentence = `${id} takes its members from ${membership.index}, its log has ${index}`;
+  const sentence = `${id} uses configuration ${membership.index}, its log has ${index}`;
   return { invariant: 'S20', sentence };
 };
 
@@ -194,8 +194,8 @@ const changeInTurn: Rule = ({ id, before, after }) => {
   const former = before.log.findLastIndex(isConfiguration) + 1;
   const ownTerm = termOf(after.log[after.commitIndex - 1] ?? 0);
   if (former <= after.commitIndex && ownTerm === after.term) return undefined;
-  const facts = `the last one is at ${former}, committed are ${after.commitIndex}`;
-  return { invariant: 'S20', sentence: `${id} changes its members out of turn: ${facts}` };
+  const facts = `the last one is at ${former}, the commit index is ${after.commitIndex}`;
+  return { invariant: 'S20', sentence: `${id} changes membership too early: ${facts}` };
 };
 
 /** S18: a peer's match index never decreases within a term. */
@@ -205,7 +205,7 @@ const matchGrows: Rule = ({ id, before, after }) => {
   for (const [position, match] of after.matches.entries()) {
     const known = before.matches[position];
     if (match === undefined || known === undefined || match >= known) continue;
-    const sentence = `match of node ${position + 1} at leader ${id} fell from ${known} to ${match}`;
+    const sentence = `match index of node ${position + 1} at ${id} fell from ${known} to ${match}`;
     return { invariant: 'S18', sentence };
   }
   return undefined;
@@ -215,7 +215,7 @@ const matchGrows: Rule = ({ id, before, after }) => {
 const startsClean: Rule = ({ id, before, after }) => {
   if (after.role !== 'leader' || before.role === 'leader') return undefined;
   if (after.matches.every((match) => match === undefined || match === 0)) return undefined;
-  return { invariant: 'S19', sentence: `${id} became leader with a match above 0` };
+  return { invariant: 'S19', sentence: `${id} became leader with a match index above 0` };
 };
 
 /** S5: each process applies only committed entries, once and in order. */
@@ -255,7 +255,7 @@ const withheldWhileHeard: Rule = ({ id, input, before, carried, isContactKept })
   if (before.hears === from || !carried.sent.some(({ message }) => isGrant(message))) {
     return undefined;
   }
-  return { invariant: 'B2', sentence: `${id} hears ${before.hears} and grants ${from} its vote` };
+  return { invariant: 'B2', sentence: `${id} votes for ${from} despite leader ${before.hears}` };
 };
 
 function isGrant(message: Message): boolean {

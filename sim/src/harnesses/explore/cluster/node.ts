@@ -97,7 +97,7 @@ export class Driver {
     for (let count = 0; ; count += 1) {
       const ready = core.ready();
       if (ready === undefined) break;
-      if (count > READIES_MAX) throw new Error('the core never runs out of readies');
+      if (count > READIES_MAX) throw new Error('the core returned too many Ready batches');
       if (ready.write !== undefined) {
         if (pending !== undefined) throw new Error('the core has two writes in flight');
         pending = { write: ready.write, held: ready.messagesAfterWrite };

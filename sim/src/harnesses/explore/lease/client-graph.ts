@@ -185,7 +185,7 @@ export class ClientGraph {
 
   /** Builds a real `HeldLease` in this client's state. */
   #lease({ held }: ClientFacts, now: Moment): HeldLease {
-    if (held === undefined) throw new Error('only who holds a lease is asked');
+    if (held === undefined) throw new Error('expected a client that holds a lease');
     const lease = this.#held(now, this.#ttlMs, held.acknowledgedAt);
     while (lease.attempt < held.attempt) lease.nextAttempt();
     return lease;

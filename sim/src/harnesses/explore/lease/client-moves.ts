@@ -71,7 +71,7 @@ function hear({ parts, state, client, node, graph }: Actor, go: Go): void {
     const sent = sentOf(node, request);
     if (sent?.type !== 'answered') return;
     if (tellsOfEnding(sent.reply.result)) parts.sightings.note('ending-told');
-    const label = (): string => `the answer to ${describe(client, request)} is heard`;
+    const label = (): string => `the reply to ${describe(client, request)} arrives`;
     go(label, graph.answerReceived(node, request, state.step));
   };
   answer({ type: 'lease-grant' });
@@ -79,7 +79,7 @@ function hear({ parts, state, client, node, graph }: Actor, go: Go): void {
   for (const at of node.renewals.keys()) answer({ type: 'renew', attempt: at + 1 });
   // A client starts watching once it knows that it is queued.
   if (node.pushed !== 0 && node.campaign?.type === 'done') {
-    const label = (): string => `${clientName(client)} hears of its grant`;
+    const label = (): string => `${clientName(client)} is notified of its grant`;
     go(label, graph.pushReceived(node, state.step));
   }
 }

@@ -82,7 +82,7 @@ function strangers(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState
     for (const what of ['lease', 'campaign'] as const) {
       const appended = append(parts, state, parts.commands.foreignEnd(client, what));
       if (appended === undefined) continue;
-      visit(() => `a stranger ends the ${what} of ${clientName(client)}`, {
+      visit(() => `another client ends the ${what} of ${clientName(client)}`, {
         ...appended.state,
         foreignEnds: state.foreignEnds + 1,
       });

@@ -55,7 +55,7 @@ function watch({ past, before, after, changes }: Step): {
     if (event.type === 'granted') {
       const token = Number(event.leader.token);
       if (token <= lastToken) violation ??= broken('L1', `token ${token} after ${lastToken}`);
-      if (holder !== 0) violation ??= broken('L2', `${token} is granted while ${holder} is`);
+      if (holder !== 0) violation ??= broken('L2', `${token} is granted while ${holder} is held`);
       if (token !== lastToken + 1) {
         violation ??= broken('L9', `epoch ${token} follows ${lastToken}`);
       }
@@ -84,9 +84,9 @@ function guardedWrite({ past, before, command, result }: Step): {
   const leader = before.election?.leader;
   let violation: Violation | undefined;
   if (token < past.writtenToken) {
-    violation = broken('L3', `a write of ${token} came in after one of ${past.writtenToken}`);
+    violation = broken('L3', `a write of ${token} was accepted after one of ${past.writtenToken}`);
   } else if (leader === undefined || leader.ending || Number(leader.token) !== token) {
-    violation = broken('L3', `a write of ${token} came in while it was not in force`);
+    violation = broken('L3', `a write of ${token} was accepted while it was not current`);
   }
   return { token: Math.max(token, past.writtenToken), violation };
 }
@@ -126,13 +126,14 @@ function leaseViolation(step: Step, client: number): Violation | undefined {
   const before = step.before.leases[client];
   const after = step.after.leases[client];
   const name = leaseOf(client);
-  if (past?.ended === true && after !== undefined) return broken('L8', `${name} is back`);
+  if (past?.ended === true && after !== undefined)
+    return broken('L8', `${name} exists again after it ended`);
   const renewal = renewalOf(step, client);
   if (renewal !== undefined && after === undefined) {
-    return broken('L8', `a renewal was answered although ${name} is over`);
+    return broken('L8', `a renewal succeeded although ${name} has ended`);
   }
   if (renewal === undefined && before !== undefined && isDenied(step, client)) {
-    return broken('C10', `${name} lives, but its renewal does not find it`);
+    return broken('C10', `${name} exists, but its renewal returned not-found`);
   }
   if (before !== undefined && after === undefined) return endViolation(step, client, before);
   if (before === undefined || after === undefined) return undefined;
@@ -165,7 +166,7 @@ function endViolation(
     const { renewals } = past.leases[client] ?? { renewals: 0 };
     const decided = command.command.leases.find(({ lease: id }) => id === lease.lease);
     if (decided?.renewals !== renewals) {
-      const sentence = `${lease.lease}, renewed ${renewals} times, ended by an expiry of before`;
+      const sentence = `${lease.lease}, renewed ${renewals} times, was ended by a stale expiry`;
       return broken('L6', sentence);
     }
   }
@@ -210,7 +211,10 @@ function isDenied({ result }: Step, client: number): boolean {
 /** L4 in the terms of the machine: the tokens that clients believe to hold. */
 export function overlap(first: number, second: number, step: number): Violation {
   const names = `${clientName(first)} and ${clientName(second)}`;
-  return broken('L4', `${names} both believe to lead at step ${step} (${step * STEP_MS} ms)`);
+  return broken(
+    'L4',
+    `${names} both consider themselves leader at step ${step} (${step * STEP_MS} ms)`,
+  );
 }
 
 export function broken(invariant: string, sentence: string): Violation {

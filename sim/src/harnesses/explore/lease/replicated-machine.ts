@@ -160,7 +160,10 @@ export class ReplicatedMachine {
     if (node !== undefined) return node;
     const differs = this.#digest(this.#replay(log), log.length, atStep) !== digest;
     const violation =
-      found.violation ?? (differs ? broken('L5', 'one log, two replicas, two states') : undefined);
+      found.violation ??
+      (differs
+        ? broken('L5', 'two replicas have different states after applying the same log')
+        : undefined);
     node = { id: this.#nodes.size, log, atStep, ...found, violation };
     this.#nodes.set(key, node);
     return node;

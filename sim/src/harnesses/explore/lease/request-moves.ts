@@ -86,7 +86,7 @@ function reachResource(
   if (!isTaken) parts.sightings.note('stale-write-refused-by-resource');
   const violation =
     isStale && isTaken
-      ? broken('L3', `the resource took ${token} after ${state.resource}`)
+      ? broken('L3', `the resource accepted ${token} after ${state.resource}`)
       : undefined;
   const resource = isTaken ? Math.max(token, state.resource) : state.resource;
   const next = arrived(parts, { ...state, resource, broken: state.broken ?? violation }, client);

@@ -36,9 +36,11 @@ export type Recovered =
 export function recover(image: DiskImage): Recovered {
   const { damagedIndex, sealedBatch, markedBatch } = image;
   if (sealedBatch < markedBatch) {
-    return damaged(`the log ends with batch ${sealedBatch}, the mark knows ${markedBatch}`);
+    return damaged(
+      `the log ends with batch ${sealedBatch}, but the last recorded batch is ${markedBatch}`,
+    );
   }
-  if (damagedIndex !== undefined) return damaged(`record ${damagedIndex} does not add up`);
+  if (damagedIndex !== undefined) return damaged(`record ${damagedIndex} has a wrong checksum`);
   const { incarnation, cluster, hardState, entries } = image;
   return { type: 'opened', content: { incarnation, cluster, hardState, entries } };
 }

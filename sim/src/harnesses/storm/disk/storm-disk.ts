@@ -312,7 +312,7 @@ export class StormDisk implements DiskProbe {
 
   #complete(): void {
     const pending = this.#pending;
-    if (pending === undefined) throw new Error('a write completes that nobody began');
+    if (pending === undefined) throw new Error('a write completed that was never started');
     this.#pending = undefined;
     const fault = this.#takeFault();
     if (fault !== undefined) {

@@ -72,7 +72,7 @@ export class IncarnationDials implements PeerDials {
   fetchSnapshot(fetch: SnapshotFetchOptions): { cancel(): void } {
     const { agenda, profile, isCalm, onFault } = this.#around;
     const wires = this.#around.wiresTo(fetch.from.address);
-    if (wires === undefined) throw new Error(`${fetch.from.address} is no node's address`);
+    if (wires === undefined) throw new Error(`${fetch.from.address} is not a node address`);
     const { lossPercent, encoded, snapshots } = profile;
     const tell = (outcome: SnapshotFetched['outcome']): void => {
       const { from, position, fromPart } = fetch;

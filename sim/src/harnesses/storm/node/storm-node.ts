@@ -279,7 +279,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
   onFatal(error: Error): void {
     const code = error instanceof NodeFault ? error.code : 'INTERNAL';
     this.#around.observe({ type: 'node-ended', node: this.id, code, message: error.message });
-    this.#demandReason(code, `${this.id} ended with ${code}: ${error.message}`);
+    this.#demandReason(code, `${this.id} exited with ${code}: ${error.message}`);
     this.#doom = DOOMS.get(code) ?? this.#doom;
     this.#end('nothing');
   }

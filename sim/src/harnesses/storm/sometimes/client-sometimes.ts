@@ -84,16 +84,16 @@ export class ClientSometimes implements StormObserver {
         this.#frozen.delete(event.client);
         return;
       case 'watch-closed':
-        if (event.code === 'COMPACTED') this.#tally.count('watch ends because the window moved on');
+        if (event.code === 'COMPACTED') this.#tally.count('watch fails with COMPACTED');
         return;
       case 'node-refused':
-        this.#tally.count('damaged record refused at start');
+        this.#tally.count('corrupt record detected at startup');
         return;
       case 'node-ended':
         this.#onNodeEnded(event.code, event.message);
         return;
       case 'tail-cut':
-        this.#tally.count('torn tail cut at start');
+        this.#tally.count('torn write truncated at startup');
         return;
       case 'fault-injected':
         this.#onFault(event.kind);
@@ -110,7 +110,7 @@ export class ClientSometimes implements StormObserver {
     for (const value of this.#doubted) {
       const there = this.#values.has(value);
       this.#tally.count(
-        there ? 'unknown outcome, effect there' : 'unknown outcome, effect not there',
+        there ? 'unknown outcome, write applied' : 'unknown outcome, write not applied',
       );
     }
   }
@@ -119,7 +119,7 @@ export class ClientSometimes implements StormObserver {
     if (code === 'WRONG_IDENTITY') this.#tally.count('wiped node refused by its peers');
     if (code !== 'STORAGE_FAILED') return;
     const isFull = message.includes('ENOSPC');
-    this.#tally.count(isFull ? 'full disk ends a node' : 'failed write ends a node');
+    this.#tally.count(isFull ? 'node exits on a full disk' : 'node exits after a failed write');
   }
 
   /** A command without a target causes no fault event. */
@@ -129,7 +129,7 @@ export class ClientSometimes implements StormObserver {
       this.#tally.count(command.byMs > 0 ? 'clock jumps forward' : 'clock jumps back');
     }
     if (kind === 'one-way-cut' && isLeaderCutOneWay(this.#cluster)) {
-      this.#tally.count('leader cut off one way');
+      this.#tally.count('leader isolated by a one-way partition');
     }
   }
 
@@ -142,9 +142,9 @@ export class ClientSometimes implements StormObserver {
     this.#pending.delete(operation);
     if (outcome.type !== 'failed') return;
     if (outcome.code === 'FENCED') this.#tally.count('guarded write fenced');
-    if (outcome.code === 'QUOTA_EXCEEDED') this.#tally.count('write refused for want of room');
+    if (outcome.code === 'QUOTA_EXCEEDED') this.#tally.count('write refused by the state quota');
     if (outcome.code === 'UNAVAILABLE' && !isMajorityInTouch(this.#cluster)) {
-      this.#tally.count('no majority, no progress');
+      this.#tally.count('request fails without a quorum');
     }
     if (outcome.class === 'indeterminate' && value !== undefined) this.#doubted.push(value);
   }
@@ -156,7 +156,9 @@ export class ClientSometimes implements StormObserver {
       if (!other.isHeld() || !won.isHeld()) continue;
       const isMeant = this.#forced.has(other.token);
       this.#tally.count(
-        isMeant ? 'two overlap because an operator did not wait' : 'two clients believe to lead',
+        isMeant
+          ? 'two holders overlap after an operator used --now'
+          : 'two clients both consider themselves leader',
       );
     }
     this.#won.set(won.token, won);
@@ -169,10 +171,10 @@ export class ClientSometimes implements StormObserver {
     for (const event of changes?.events ?? []) this.#onChange(event);
     if (result.type === 'lease-renew') {
       const isLate = result.renewals.some(({ outcome }) => outcome === 'not-found');
-      if (isLate) this.#tally.count('renewal too late');
+      if (isLate) this.#tally.count('renewal arrives after the lease ended');
       const saved = result.renewals.filter((one) => one.outcome === 'renewed' && one.applied);
       for (const { lease } of saved) {
-        if (this.#graces.delete(lease)) this.#tally.count('lease renewed within its grace');
+        if (this.#graces.delete(lease)) this.#tally.count('lease renewed within its grace period');
       }
     }
     if (payload.length > 0) this.#onRequest(event);
@@ -188,7 +190,7 @@ export class ClientSometimes implements StormObserver {
         if (event.leader.shared) this.#shared.add(event.leader.token);
         return;
       case 'ending':
-        this.#tally.count('grant ended by a stranger');
+        this.#tally.count('grant revoked by another client');
         return;
       case 'ended': {
         this.#current.delete(event.election);
@@ -207,7 +209,7 @@ export class ClientSometimes implements StormObserver {
     const logged = commandCodec.decode(payload);
     const { stamp, command } = logged;
     if (command.type === 'shorten-leases') {
-      this.#tally.count('grace begins with the end of a connection');
+      this.#tally.count('lease grace period starts after a disconnect');
       for (const { lease } of command.leases) this.#graces.add(lease);
     }
     if ('now' in command && command.now && command.expectToken !== undefined) {
@@ -215,7 +217,7 @@ export class ClientSometimes implements StormObserver {
     }
     if (stamp === undefined || !isOnceOnly(logged) || wasRejected(result)) return;
     const name = `${stamp.session}/${stamp.sequence}`;
-    if (this.#ran.has(name)) this.#tally.count('retry answered from the kept reply');
+    if (this.#ran.has(name)) this.#tally.count('retry answered from the reply cache');
     this.#ran.add(name);
   }
 }

@@ -79,7 +79,7 @@ export class CoreSometimes implements StormObserver {
       }
     }
     if (log.removed >= 3 && before !== undefined) {
-      this.#tally.count('follower truncates three or more');
+      this.#tally.count('follower truncates three or more entries');
     }
     this.#onCommit(event);
     if (before === undefined || before.role === after.role) return;
@@ -94,10 +94,10 @@ export class CoreSometimes implements StormObserver {
     const fromLeader = message.type === 'append-request' || message.type === 'heartbeat';
     if (message.term < before.term) this.#tally.count('message of an older term discarded');
     if (before.role === 'candidate' && fromLeader && message.term === before.term) {
-      this.#tally.count('candidate meets a leader of its own term');
+      this.#tally.count('candidate hears from a leader of the same term');
     }
     if (before.role === 'leader' && message.term >= before.term + 2) {
-      this.#tally.count('leader meets a term two above its own');
+      this.#tally.count('leader sees a term at least two higher');
     }
     if (message.type === 'vote-request') this.#onVoteRequest(event, message);
   }
@@ -111,7 +111,7 @@ export class CoreSometimes implements StormObserver {
           ? request.lastIndex < after.lastIndex
           : request.lastTerm < lastTerm;
       // A vote may be withheld from whoever is up to date, too.
-      if (isBehind) this.#tally.count('vote refused for the log');
+      if (isBehind) this.#tally.count('vote refused because the candidate log is behind');
     } else if (after.votedFor !== request.from) this.#shared.add(after.term);
   }
 
@@ -170,6 +170,6 @@ export class CoreSometimes implements StormObserver {
       return;
     }
     if (outcome.type === 'served') this.#tally.count('read waits for a quorum round');
-    if (outcome.type === 'aborted') this.#tally.count('read ends with its leader');
+    if (outcome.type === 'aborted') this.#tally.count('pending read aborted by loss of leadership');
   }
 }

@@ -6,8 +6,8 @@ import type { Sometimes, SometimesTally } from './sometimes.js';
 const GRANTING: Readonly<Partial<Record<string, Sometimes>>> = {
   'election-resume': 'grant follows a pause',
   'end-lock-delays': 'grant follows a lock delay',
-  'election-transfer': 'leadership handed to a candidate by name',
-  reclaim: 'leadership taken back',
+  'election-transfer': 'leadership transferred to a named candidate',
+  reclaim: 'leadership reclaimed by its previous holder',
 };
 
 /** Counts shared-lock events and operator commands. */
@@ -45,7 +45,7 @@ export class ElectionSometimes implements StormObserver {
   #onAnswered(operation: number, answer: Answer): void {
     if (answer.type !== 'progress' || answer.last === undefined) return;
     const isOwn = this.#steps.get(answer.last.step) === this.#resuming.get(operation);
-    if (!isOwn) this.#tally.count('work taken over at a checkpoint');
+    if (!isOwn) this.#tally.count('new leader resumes from a checkpoint');
   }
 
   #onApplied({ changes, payload }: MachineApplied): void {
@@ -58,7 +58,7 @@ export class ElectionSometimes implements StormObserver {
       if (!shared) continue;
       const sharing = this.#sharing.get(election) ?? new Set();
       this.#sharing.set(election, sharing.add(token));
-      if (sharing.size > 1) this.#tally.count('several share a lock');
+      if (sharing.size > 1) this.#tally.count('several clients share a lock');
     }
     if (!isGranting || payload.length === 0) return;
     const name = GRANTING[commandCodec.decode(payload).command.type];

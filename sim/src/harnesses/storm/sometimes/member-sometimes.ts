@@ -19,7 +19,7 @@ export class MemberSometimes implements StormObserver {
     this.#cluster = cluster;
     this.#tally = tally;
     const { members } = cluster.configuration;
-    if (members.length === 1) tally.count('cluster of one');
+    if (members.length === 1) tally.count('single-node cluster');
     if (members.length % 2 === 0) tally.count('cluster of even size');
   }
 
@@ -36,7 +36,7 @@ export class MemberSometimes implements StormObserver {
         return;
       case 'emptied':
         this.#configurations.delete(event.node);
-        this.#tally.count('node comes back with an empty disk');
+        this.#tally.count('node rejoins with an empty disk');
         return;
       case 'administered':
         this.#onAdministered(event);
@@ -56,7 +56,7 @@ export class MemberSometimes implements StormObserver {
     if (configurationIndex !== known) {
       this.#configurations.set(node, configurationIndex);
       const isCut = before !== undefined && log.truncatedFrom !== undefined && !log.isReplaced;
-      if (isCut && configurationIndex < known) this.#tally.count('change of members rolled back');
+      if (isCut && configurationIndex < known) this.#tally.count('membership change rolled back');
       if (before?.role === 'leader' && configurationIndex > known) this.#onChange(event);
     }
     const hasLeft = before?.role === 'leader' && after.role !== 'leader';
@@ -86,25 +86,27 @@ export class MemberSometimes implements StormObserver {
 
   #onCrashed({ node }: Crashed): void {
     if (this.#changing.get(node) === true) {
-      this.#tally.count('leader dies during a change of members');
+      this.#tally.count('leader crashes during a membership change');
     }
     this.#changing.delete(node);
   }
 
   #onEnded({ node, code }: NodeEnded): void {
-    if (code === 'REMOVED') this.#tally.count('removed node ends');
-    if (code === 'SNAPSHOT_UNUSABLE') this.#tally.count('damaged snapshot refused at a restore');
+    if (code === 'REMOVED') this.#tally.count('removed node exits');
+    if (code === 'SNAPSHOT_UNUSABLE')
+      this.#tally.count('corrupt snapshot detected during a restore');
     if (code !== 'STOPPED') return;
     const { view } = this.#cluster.node(node);
     if (view?.role !== 'leader' && view?.leaderId !== undefined) {
-      this.#tally.count('leader told to stop hands over');
+      this.#tally.count('leader transfers leadership on shutdown');
     }
   }
 
   #onAdministered({ request, outcome }: Administered): void {
-    if (request === 'check of states' && outcome === 'done') this.#tally.count('states compared');
+    if (request === 'check of states' && outcome === 'done')
+      this.#tally.count('replica states compared');
     if (!request.startsWith('transfer')) return;
-    if (outcome === 'done') this.#tally.count('transfer done');
-    if (outcome === 'TRANSFER_FAILED') this.#tally.count('transfer failed');
+    if (outcome === 'done') this.#tally.count('leadership transfer completed');
+    if (outcome === 'TRANSFER_FAILED') this.#tally.count('leadership transfer failed');
   }
 }

@@ -55,7 +55,7 @@ export class SnapshotSometimes implements StormObserver {
   #onFetched({ node, from, fromPart, outcome }: SnapshotFetched): void {
     if (outcome === 'begun') this.#fetching.set(node, from);
     else this.#fetching.delete(node);
-    if (outcome === 'begun' && fromPart > 0) this.#tally.count('snapshot resumed after a part');
+    if (outcome === 'begun' && fromPart > 0) this.#tally.count('snapshot download resumed');
     if (outcome === 'complete') this.#tally.count('snapshot sent');
   }
 
@@ -71,7 +71,9 @@ export class SnapshotSometimes implements StormObserver {
   #onStepped({ cause, log }: Stepped): void {
     if (cause.type !== 'install') return;
     this.#tally.count(
-      log.isReplaced ? 'snapshot installed' : 'snapshot came in vain, the log has it',
+      log.isReplaced
+        ? 'snapshot installed'
+        : 'snapshot ignored because the log already has its entries',
     );
   }
 

@@ -145,7 +145,7 @@ export class Console implements Administrators {
       draws,
       dial: (options) => {
         const cable = cables.get(options.address);
-        if (cable === undefined) throw new Error(`${options.address} is no node's address`);
+        if (cable === undefined) throw new Error(`${options.address} is not a node address`);
         return cable.dial(options, reader);
       },
     };
