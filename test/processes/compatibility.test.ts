@@ -213,6 +213,17 @@ test('every released export and class member still exists', async () => {
   expect(before.filter((name) => !now.has(name))).toEqual([]);
 });
 
+test("the simulator's JSON report keeps its released keys", async () => {
+  const keysOf = async (version: Checkout) => {
+    const output = await version.simulate('storm', '--seed', '1', '--seeds', '1', '--json');
+    const report = JSON.parse(output.trim().split('\n').at(-1));
+    return [report, report.faultsByKind, report.sometimes].flatMap(Object.keys);
+  };
+  const before = await keysOf(released);
+  expect(before).toContain('split vote');
+  expect(await keysOf(current)).toEqual(expect.arrayContaining(before));
+});
+
 test.each([
   ['raftd', '--force-new-cluster'],
   ['raftctl', 'snapshot restore --data-dir'],

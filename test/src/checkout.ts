@@ -36,6 +36,10 @@ export class Checkout {
     return execute(this.#root, process.execPath, this.bin(name), ...args);
   }
 
+  simulate(...args: readonly string[]): Promise<string> {
+    return execute(this.#root, process.execPath, 'sim/dist/cli/main.js', ...args);
+  }
+
   /** Imports a module as this checkout's scripts/ would. */
   load<Module>(specifier: string): Promise<Module> {
     const path = createRequire(join(this.#root, 'scripts/package.json')).resolve(specifier);

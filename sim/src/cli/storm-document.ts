@@ -1,4 +1,5 @@
 import { showSeed } from './arguments.js';
+import { withReleasedKeys } from './released-keys.js';
 import type { StormRequest } from './storm-request.js';
 import type { StormTotals } from './storm-totals.js';
 
@@ -50,7 +51,7 @@ export function stormDocument(
       sentence: failure.sentence,
     })),
     faultsByKind: totals.faultsByKind,
-    sometimes: totals.sometimes,
+    sometimes: withReleasedKeys(totals.sometimes),
     complaints,
   };
 }
