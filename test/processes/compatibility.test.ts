@@ -1,6 +1,6 @@
 // Compares this checkout with the first release, which is built from the git history.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -163,7 +163,10 @@ test.each([
   const ask = (...args: string[]) => raftctl(versions[user], cluster, ...args);
   expect(await ask('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
   expect((await ask('status')).match(/\b(leader|follower)\b/g)).toHaveLength(3);
-  await ask('snapshot', 'save', join(cluster.directory, 'backup'));
+  const [backup, plain] = ['backup', 'plain'].map((name) => join(cluster.directory, name));
+  await ask('snapshot', 'save', backup);
+  writeFileSync(plain, '');
+  expect(statSync(backup).mode).toBe(statSync(plain).mode);
   for (const command of [
     ['get', 'cursor'],
     ['range', '--prefix', 'cursor'],

@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { startCluster } from '@raftd/scripts';
@@ -104,6 +104,7 @@ test('raftctl exits with code 7 when it is denied, and the nodes log who was', a
   ]) {
     const { code, stderr } = await raftctl(args, environment);
     expect(code, `${args}: ${stderr}`).toBe(7);
+    if (args[0] === 'snapshot') expect(stderr).toContain('user cli lacks the admin permission');
   }
   await raftctl(['election', 'pause', 'paused', ...cluster.certificates.flags('admin')], wrong);
   expect((await admin.election('paused').history()).handOvers).toMatchObject([{ user: 'admin' }]);
@@ -152,6 +153,8 @@ test('users and roles survive a snapshot, a restart and a restore', async () => 
 
   const file = join(cluster.directory, 'backup');
   await raftctl(['snapshot', 'save', file, ...cluster.certificates.flags('admin')]);
+  const data = ['log', 'snapshots'].map((name) => join(cluster.dataDirectory('n1'), name));
+  for (const path of [file, ...data]) expect((await stat(path)).mode & 0o077, path).toBe(0);
   await admin.close();
   await cluster.killAll();
   for (const id of cluster.ids) {

@@ -57,6 +57,6 @@ test("import copies a prefix, skips leased keys and ends above etcd's revision",
   await etcd.stop();
   expect(await importing()).toMatchObject({
     code: 5,
-    stderr: expect.stringContaining('cannot read from etcd'),
+    stderr: expect.stringMatching(/cannot read from etcd(?!.*Resolution note)/),
   });
 });

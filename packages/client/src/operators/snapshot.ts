@@ -89,6 +89,7 @@ async function begin(core: OperatorContext, options: AskOptions): Promise<FirstP
     try {
       return await beginOnce(core, options);
     } catch (error) {
+      if (error instanceof RaftdError && error.code === 'PERMISSION_DENIED') throw denied(error);
       const isOver = core.ports.clock.monotonicMs() >= deadlineMs;
       if (!(error instanceof RaftdError) || !error.retryable || isOver) throw error;
       await pause(core.ports.timers, backOffMs(failures, core.ports.random), [options.signal]);
@@ -120,6 +121,12 @@ async function askPart(
   const body = await ask(core, connection, { type: 'backup', id, part }, options);
   if (body.type !== 'backup-part') throw mismatch('backup-part', body.type);
   return body;
+}
+
+/** The read before a backup needs only `monitor`, so its error names the wrong permission. */
+function denied({ code, details }: RaftdError): RaftdError {
+  const message = `user ${details['user']} lacks the admin permission`;
+  return new RaftdError(code, message, { details: { ...details, lacking: 'admin' } });
 }
 
 function gone({ address }: Connection, cause: unknown): RaftdError {

@@ -95,7 +95,7 @@ export class Source {
           const needsUser = details === etcdError('noUser').message;
           const reason = needsUser
             ? 'it needs a login; use --from-user and --from-password-file'
-            : details;
+            : details.replace(/\.? *Resolution note: *$/, '');
           const message = `cannot read from etcd at ${addresses.join(', ')}: ${reason}`;
           throw new RaftdError(isTransient ? 'UNAVAILABLE' : 'INVALID_ARGUMENT', message, {
             cause,

@@ -2,21 +2,21 @@ import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 
 import { dirname, resolve } from 'node:path';
 import { StorageError } from '../storage-error.js';
 
-/** Durably creates `path` and any missing parents. */
+/** Durably creates `path`, which only its owner can read, and any missing parents. */
 export function makeDirectory(path: string): void {
   const missing: string[] = [];
   for (let above = resolve(path); !existsSync(above); above = dirname(above)) missing.push(above);
   if (missing.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
   // Create them one by one: a recursive mkdir loops forever if the system returns ENOENT.
   for (const name of missing.reverse()) {
-    makeOne(name);
+    makeOne(name, name === resolve(path) ? 0o700 : 0o777);
     syncDirectory(dirname(name));
   }
 }
 
-function makeOne(path: string): void {
+function makeOne(path: string, mode: number): void {
   try {
-    mkdirSync(path);
+    mkdirSync(path, mode);
   } catch (cause) {
     // Another process created it. `existsSync` is false for a dangling symbolic link.
     if (existsSync(path)) return;

@@ -21,10 +21,11 @@ export async function writeBackup(
   name: string,
   header: SnapshotHeader,
   parts: AsyncIterable<SnapshotPart>,
+  mode = 0o666,
 ): Promise<SavedFile> {
   const { file, isTaken } = await placeOf(name);
   const unfinished = `${file}.${process.pid}.unfinished`;
-  const handle = await open(unfinished, 'wx').catch((error: unknown) => {
+  const handle = await open(unfinished, 'wx', mode).catch((error: unknown) => {
     throw writeFailure(file, error);
   });
   try {

@@ -42,6 +42,16 @@ async function saveFrom(client: Client, file: string): Promise<Saved> {
   }
 }
 
+/** Whether a backup contains the hashes of passwords and tokens. */
+async function hasUsers(client: Client): Promise<boolean> {
+  try {
+    return (await client.auth.status()).users.length > 0;
+  } catch (error) {
+    // Only a node that does not know the query is certain to have no users.
+    return !(error instanceof RaftdError && error.code === 'UNKNOWN_REQUEST');
+  }
+}
+
 async function saveOnce(client: Client, file: string): Promise<Saved> {
   const parts = client.snapshot()[Symbol.asyncIterator]();
   const first = await parts.next();
@@ -57,7 +67,8 @@ async function saveOnce(client: Client, file: string): Promise<Saved> {
     takenAt: new Date().toISOString(),
   };
   try {
-    return { header, saved: await writeBackup(file, header, counted(first.value)) };
+    const mode = (await hasUsers(client)) ? 0o600 : 0o666;
+    return { header, saved: await writeBackup(file, header, counted(first.value), mode) };
   } finally {
     progress.done();
     await parts.return?.();
