@@ -52,7 +52,7 @@ const HELP = `npm run bench -- [options]
   --baseline FILE   also measure this bin/raftd.js of another checkout
   --workloads LIST  ${Object.keys(WORKLOADS).join(', ')}
   --seconds N       measured time of one round; warm-ups scale with it (default 1)
-  --rounds N        rounds of each workload (default 3)
+  --rounds N        rounds of each workload (default 5)
   --failover N      times that each leader is killed (default 5)
   --elections N     elections held through a failover (default 100000)
   --puts N          growth: writes to one cluster (default 5000000)
@@ -70,7 +70,7 @@ const { values: flags, tokens } = parseArgs({
     baseline: { type: 'string' },
     workloads: { type: 'string', default: Object.keys(WORKLOADS).join() },
     seconds: { type: 'string', default: '1' },
-    rounds: { type: 'string', default: '3' },
+    rounds: { type: 'string', default: '5' },
     failover: { type: 'string', default: '5' },
     elections: { type: 'string', default: '100000' },
     puts: { type: 'string', default: '5000000' },
