@@ -5,13 +5,20 @@ import type { ClientOperation } from '../workload/operation.js';
 import { RandomStream } from '../../kernel/random.js';
 import { calmProfile } from './calm-profile.js';
 
-export type DirectedStorm = 'resent-lease-grant' | 'short-event-window' | 'isolated-relay';
+export type DirectedStorm =
+  | 'resent-lease-grant'
+  | 'short-event-window'
+  | 'isolated-relay'
+  | 'grant-between-renewals'
+  | 'stop-during-write';
 
 /** Situations of servers and clients that random storms almost never reach. */
 export const DIRECTED_STORMS: Readonly<Record<DirectedStorm, (seed: number) => StormPlan>> = {
   'resent-lease-grant': resentLeaseGrant,
   'short-event-window': shortEventWindow,
   'isolated-relay': isolatedRelay,
+  'grant-between-renewals': grantBetweenRenewals,
+  'stop-during-write': stopDuringWrite,
 };
 
 type Step = readonly [atMs: number, command: StormCommand];
@@ -73,13 +80,40 @@ function isolatedRelay(seed: number): StormPlan {
   ]);
 }
 
+/**
+ * A queued client is granted long after its last renewal, and is disconnected before the next one.
+ * It must count its TTL from that renewal, and stop before its rival is elected.
+ */
+function grantBetweenRenewals(seed: number): StormPlan {
+  const random = new RandomStream(seed, 'directed');
+  const holdMs = Math.round(random.between(1_000, 4_000));
+  return planOf(seed, { stormMs: 18_000 }, [
+    [2_000, operate(1, { ...LEAD, holdMs, workEveryMs: holdMs })],
+    [2_500, operate(0, LEAD)],
+    [2_000 + holdMs + random.between(0, 300), { type: 'cut-client', client: 0, node: 'all' }],
+    [7_000, operate(1, LEAD)],
+  ]);
+}
+
+/** The only node stops while it writes a put, and stays down until the call has timed out. */
+function stopDuringWrite(seed: number): StormPlan {
+  const random = new RandomStream(seed, 'directed');
+  return planOf(seed, { stormMs: 20_000, nodeCount: 1, nodeSkews: [0], writeMs: [20, 25] }, [
+    [2_000, operate(0, { type: 'put', key: 0 })],
+    [3_000, operate(0, { type: 'put', key: 1 })],
+    [3_000 + random.between(0, 30), { type: 'stop', node: 0 }],
+    [18_000, { type: 'restart', node: 0 }],
+  ]);
+}
+
 function operate(client: number, operation: ClientOperation): StormCommand {
   return { type: 'operate', client, operation };
 }
 
-function planOf(seed: number, profile: Partial<StormProfile>, steps: readonly Step[]): StormPlan {
+function planOf(seed: number, change: Partial<StormProfile>, steps: readonly Step[]): StormPlan {
   const commands = steps.map(([atMs, command]) => ({ atMs, command }));
   commands.sort((a, b) => a.atMs - b.atMs);
-  const liveness = { core: [0, 1, 2], broken: [] };
-  return { version: 1, seed, profile: calmProfile(profile), commands, liveness };
+  const profile = calmProfile(change);
+  const core = Array.from({ length: profile.nodeCount }, (_, node) => node);
+  return { version: 1, seed, profile, commands, liveness: { core, broken: [] } };
 }

@@ -90,7 +90,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['L4'],
     by: ['storm'],
-    faults: ['delay', 'client-cut', 'freeze-client'],
+    directed: { storm: 'grant-between-renewals' },
   },
   {
     id: 'P61',

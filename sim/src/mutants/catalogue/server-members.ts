@@ -145,7 +145,6 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['I14'],
     by: ['storm'],
-    faults: ['graceful-stop', 'partition', 'one-way-cut'],
-    needs: 'graceful-stop',
+    directed: { storm: 'stop-during-write' },
   },
 ];
