@@ -18,7 +18,10 @@ export const GRACE_FROM_LEVEL = 3;
 export const TRIM_FROM_LEVEL = 4;
 export const AUTH_FROM_LEVEL = 5;
 
-/** The size of all users and roles, which fit in one reply. `apply` depends on it. */
+/**
+ * The maximum total size of users and roles, so that they fit in one reply. `apply` depends on this
+ * limit, so changing it requires a new feature level.
+ */
 export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 
@@ -29,7 +32,8 @@ export const HTTP_LEASE_PREFIX = 'http:';
 export const GRACE_MIN_MS = 200;
 
 /**
- * The first log command replicates these, so changing a default does not affect existing clusters.
+ * The first log entry of a cluster stores its settings, so changing a default does not affect
+ * existing clusters.
  */
 export const DEFAULT_SETTINGS: Settings = {
   keysPerEntryMax: 10_000,
@@ -46,7 +50,7 @@ export const DEFAULT_SETTINGS: Settings = {
   sessionWindow: 1024,
   sessionReplyBytesMax: 1024 * 1024,
   withdrawalsPerLeaseMax: 10_000,
-  // Above the largest value, so that any single record can be read in a transaction.
+  // Larger than the maximum value size, so that a transaction can read any single record.
   txnReplyBytesMax: 1536 * 1024,
 };
 
@@ -62,14 +66,17 @@ export const DEFAULT_ELECTION: ElectionSettings = { permits: 0, lockDelayMs: 0, 
 /** `apply` depends on this, so changing it requires a new feature level. */
 export const PREFIXES_PER_ELECTION_MAX = 100;
 
-/** Higher priorities are reserved for transfer targets. */
+/**
+ * The highest priority that a candidate may request. `election-transfer` gives its target a higher
+ * one.
+ */
 export const PRIORITY_MAX = 1_000_000;
 
 /** An election with no holder, candidate, pause or settings is removed after this time. */
 export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
 
 /**
- * Vacant elections are removed after this shorter time once their number exceeds half of
+ * Vacant elections are removed after this shorter time once the number of elections exceeds half of
  * `electionsMax`, so that many short-lived locks do not exhaust the limit. Removal deletes the
  * history; tokens are never reused.
  */

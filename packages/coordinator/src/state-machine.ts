@@ -89,8 +89,9 @@ export interface Applied {
   /** The replica must compute its state checksum at this index. */
   readonly checksState?: boolean;
   /**
-   * Changes to leases with a grace period, in order. The leader tracks which connection last
-   * renewed each, and proposes `connectionsLost` when it closes.
+   * The leases with a disconnect grace period that this entry created, renewed or ended, in order.
+   * The leader tracks which connection last renewed each lease, and starts the grace period when
+   * that connection closes.
    */
   readonly carried?: readonly Carried[] | undefined;
   /** Set for administrative commands. */
@@ -179,9 +180,9 @@ export class Coordinator {
   }
 
   /**
-   * The encoded commands that the leader should propose now. They are returned until applied.
-   * Before `initialized`, propose nothing else. An idle cluster gets an empty payload about once a
-   * minute, which advances time.
+   * The encoded commands that the leader should propose now. Each call returns a command again
+   * until it is applied. The leader must propose nothing else until `initialized` is true. In an
+   * idle cluster, an empty payload that advances cluster time is returned about once a minute.
    */
   due(
     clusterTimeMs: number,
@@ -236,7 +237,10 @@ export class Coordinator {
     return new StateSnapshot(this.#state, this.#snapshotCodec);
   }
 
-  /** Starts a restore. `finish` replaces the state and drops pinned range cursors. */
+  /**
+   * Starts a snapshot restore. `finish` replaces the state and drops the old revisions kept for
+   * paginated reads.
+   */
   beginRestore(): StateRestore {
     return new StateRestore(this.#snapshotCodec, this.#featureLevelMax, (state) => {
       this.#state = state;
@@ -269,14 +273,14 @@ export class Coordinator {
   }
 
   /**
-   * While leases exist, the leader logs its time every 250 ms so that a successor can resume from
-   * it.
+   * Whether the leader must append its cluster time to the log every 250 ms, so that the next
+   * leader can continue from that time. True while leases exist.
    */
   needsTime(): boolean {
     return this.#state.leases.size > 0;
   }
 
-  /** For monitoring. Callers must not modify it, or keep it across a restore. */
+  /** The current state, for monitoring. Callers must not modify it or keep it across a restore. */
   get state(): Readonly<State> {
     return this.#state;
   }
@@ -307,7 +311,10 @@ export class Coordinator {
     return this.#state.settings !== undefined;
   }
 
-  /** Equal on all replicas at equal `appliedIndex`. Reads the whole state: for checkers. */
+  /**
+   * A hash of the state that is equal on all replicas at the same `appliedIndex`. It reads the
+   * whole state, so use it only in tests and the simulator.
+   */
   stateHash(): string {
     return stateHash(this.#state, this.#snapshotCodec);
   }

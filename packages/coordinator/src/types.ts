@@ -1,7 +1,10 @@
 /** A string with one character (0–255) per byte. It sorts in byte order and works as a map key. */
 export type ByteString = string & { readonly brand: 'ByteString' };
 
-/** Counts changes to keys and elections, from 1. Renewals and time entries do not raise it. */
+/**
+ * Counts changes to keys and elections, from 1. Lease renewals and entries that only advance
+ * cluster time do not increase it.
+ */
 export type Revision = number & { readonly brand: 'Revision' };
 
 /** Chosen at random by the client, never reused. */
@@ -11,7 +14,8 @@ export type LeaseId = string & { readonly brand: 'LeaseId' };
 export type CampaignId = string & { readonly brand: 'CampaignId' };
 
 /**
- * A random, client-chosen id that scopes request deduplication. Grants belong to leases instead.
+ * A random id, chosen by the client, within which requests are deduplicated. A session's expiry
+ * does not end any lease or grant.
  */
 export type SessionId = string & { readonly brand: 'SessionId' };
 
@@ -21,7 +25,7 @@ export type FencingToken = bigint & { readonly brand: 'FencingToken' };
 export interface KeyRecord {
   readonly key: ByteString;
   readonly value: Uint8Array;
-  /** The length of `value`. It is set where reading `value` makes a copy. */
+  /** The length of `value`. Set on records whose `value` getter copies the bytes. */
   readonly valueBytes?: number;
   readonly createRevision: Revision;
   readonly modRevision: Revision;
@@ -39,7 +43,10 @@ export interface HolderRecord {
   readonly grantedAtMs: number;
   /** Unix time of the grant in milliseconds, for display only. */
   readonly grantedAtWallMs: number;
-  /** Another session ended the grant. Guards reject it, but the successor is still waiting. */
+  /**
+   * Whether another session is revoking the grant. If so, writes with its token fail, but no
+   * successor is promoted yet.
+   */
   readonly ending: boolean;
 }
 
@@ -60,7 +67,7 @@ export interface ElectionSettings {
    * in-flight writes drain from resources that do not check tokens.
    */
   readonly lockDelayMs: number;
-  /** Key prefixes that can be written only with a guard for this election. They never overlap. */
+  /** Key prefixes under which writes require this election's fencing token. They never overlap. */
   readonly prefixes: readonly ByteString[];
 }
 
@@ -86,17 +93,20 @@ export interface Settings {
   readonly fencesMax: number;
   readonly sessionsMax: number;
   readonly sessionTtlMs: number;
-  /** A sequence number must be less than this far ahead of the lowest unanswered one. */
+  /** A session's sequence numbers must be less than its lowest unanswered one plus this value. */
   readonly sessionWindow: number;
   /** Reply cache size per session. Above it, only the outcome of a command is kept. */
   readonly sessionReplyBytesMax: number;
   readonly withdrawalsPerLeaseMax: number;
   /**
-   * The total size of a transaction's `get` results. It is well below the frame limit, so that the
-   * reply to an applied transaction can be delivered.
+   * The maximum total size of a transaction's `get` results. It is well below the frame limit, so
+   * that the reply to an applied transaction can be delivered.
    */
   readonly txnReplyBytesMax: number;
-  /** Optional, because members below feature level 3 cannot read it. Default: `DEFAULT_HISTORY`. */
+  /**
+   * Limits on the election history. Optional, because members below feature level 3 cannot read
+   * this field. Default: `DEFAULT_HISTORY`.
+   */
   readonly history?: HistoryLimits | undefined;
 }
 
@@ -106,11 +116,11 @@ export type NumericSetting = Exclude<keyof Settings, 'history'>;
 /** The oldest history records are dropped when either limit is exceeded. */
 export interface HistoryLimits {
   readonly perElectionMax: number;
-  /** The total for all elections. */
+  /** The maximum total size of the history of all elections. */
   readonly bytesMax: number;
 }
 
-/** Why leadership changed. */
+/** Why an election's holder changed. */
 export type HandOverCause =
   /** A candidate took a free slot. */
   | 'campaigned'

@@ -310,7 +310,7 @@ describe('invalid snapshots are rejected:', () => {
     const damaged = withHead((part) =>
       part.type === 'head' ? { ...part, featureLevel: 99 } : part,
     );
-    expectRefused(damaged, /needs feature level 99, but this node supports up to \d+: upgrade it/);
+    expectRefused(damaged, /level 99, but this node supports up to \d+: upgrade this node/);
   });
 
   test('sessions without settings', () => {

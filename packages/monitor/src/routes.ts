@@ -26,7 +26,10 @@ export interface Access {
 
 type Handler = (response: ServerResponse, caller: Caller, query: URLSearchParams) => Promise<void>;
 
-/** Requests in progress are counted per route, so that searches cannot block scrapes. */
+/**
+ * The limit on concurrent requests. It is per route, so that dashboard searches cannot block
+ * `/metrics`.
+ */
 const CONCURRENT_MAX = 32;
 const PREFIXES_MAX = 100;
 
@@ -111,7 +114,7 @@ function handlersOf(sources: Sources): Readonly<Record<string, Handler>> {
     '/metrics': async (response, caller, query) => {
       const prefixes = query.has('election') ? query.getAll('election') : [''];
       if (prefixes.length > PREFIXES_MAX) {
-        throw new HttpError(400, `election can be given at most ${PREFIXES_MAX} times`);
+        throw new HttpError(400, `at most ${PREFIXES_MAX} election parameters are allowed`);
       }
       send(response, 200, await scrape(sources, caller, prefixes), 'text/plain; version=0.0.4');
     },

@@ -30,7 +30,7 @@ interface Range {
 
 /**
  * Returns up to `limit` rows from an ordered map, and the key of the next row. `toRow` returns
- * undefined to skip a record. The map may change between slices.
+ * undefined to skip a record. The map may change whenever the scan yields to the event loop.
  */
 export async function scan<Key extends string, Value, Row>(
   map: { entries(from?: Key): Iterator<[Key, Value], unknown> },

@@ -31,7 +31,7 @@ export function hasOwnTermCommit(state: RaftState): boolean {
   return termAt(state.log, state.commitIndex) === state.hardState.term;
 }
 
-/** The last index that `takeCommitted` would return. */
+/** The highest index that is both committed and durable on this node. */
 function committedEnd(state: RaftState): LogIndex {
   return minIndex(state.commitIndex, state.persistence.durableIndex);
 }

@@ -15,14 +15,14 @@ export interface RaftLimits {
   /** Bytes of entries in one append, unless a single entry is larger (default 256 KiB). */
   readonly appendBytesMax: number;
   /**
-   * Uncommitted bytes above which the leader returns OVERLOADED. Urgent proposals may exceed this
-   * by a quarter and `logBytesMax` by an eighth. No-ops are exempt.
+   * Uncommitted bytes above which the leader returns OVERLOADED. Proposals marked `urgent` may
+   * exceed this limit by 25% and `logBytesMax` by 12.5%. No-op entries are exempt.
    */
   readonly uncommittedBytesMax: number;
   /**
-   * Bytes of in-memory log after the last snapshot. Above this the leader returns OVERLOADED; an
-   * eighth higher, followers stop accepting entries. No-ops are exempt because a new leader needs
-   * one to commit. `limitLog` changes the limit at run time.
+   * Bytes of in-memory log after the last snapshot. Above this limit the leader returns OVERLOADED.
+   * At 12.5% above it, followers stop accepting entries. No-ops are exempt because a new leader
+   * needs one to commit. `limitLog` changes the limit at run time.
    */
   readonly logBytesMax: number;
   /** Bytes of log kept before the snapshot index, for lagging followers. */
@@ -52,11 +52,14 @@ export interface RaftOptions {
   readonly heartbeatMs: number;
   /**
    * Base election timeout. Default 300; each timer is drawn from [base, 2 · base). Also sets how
-   * long votes are withheld after leader contact, the CheckQuorum period and the lease promise. Use
-   * the same value on all nodes.
+   * long votes are withheld after leader contact, the CheckQuorum period and how long voters
+   * promise not to vote for others when lease reads are on. Use the same value on all nodes.
    */
   readonly electionTimeoutMs: number;
-  /** Serve reads from the leader lease. Followers keep lease promises regardless of this option. */
+  /**
+   * Serve reads from the leader lease. Even with this option off, a follower keeps its promise to
+   * the leader not to vote for other nodes.
+   */
   readonly leaseReads: boolean;
   /** Maximum drift rate of a monotonic clock, as a fraction below 0.1. Default 0.01. */
   readonly clockRateBound: number;

@@ -36,7 +36,7 @@ export function electionTimeout(state: RaftState): void {
     if (!isAnsweredByQuorum(state, role)) state.failedCandidacies += 1;
   }
   if (promise !== undefined && nowMs < promise.untilMs) {
-    // Voting for itself would break this node's lease promise to the leader.
+    // This node promised the leader not to vote for others until then, so it must not campaign.
     role.electionDeadlineMs =
       promise.untilMs + state.options.random() * state.options.electionTimeoutMs;
     return;
@@ -152,8 +152,8 @@ export function onOwnVoteDurable(state: RaftState, role: CandidateState): void {
 }
 
 /**
- * Becomes leader with a quorum, but only after its own vote is durable, even if it is not a voter.
- * Becomes a follower once a quorum is impossible.
+ * Makes the candidate leader once it has a quorum and its own vote is durable. The vote must be
+ * durable even if the candidate is not a voter. Makes it a follower once a quorum is impossible.
  */
 function settleElection(state: RaftState, role: CandidateState): void {
   const { membership, options } = state;

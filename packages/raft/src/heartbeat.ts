@@ -59,7 +59,10 @@ export function sendScheduledHeartbeats(state: RaftState, role: LeaderState): vo
   startRound(state, role);
 }
 
-/** Updates a follower's match and commit indexes and replies with its lease promise. */
+/**
+ * Updates a follower's match and commit indexes. The reply says how long the follower promises not
+ * to vote for other nodes.
+ */
 export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: Heartbeat): void {
   noteGoal(state, leader, message.commitIndex);
   // Ignore a match index beyond the end of the log: it cannot refer to this log.

@@ -18,7 +18,7 @@ export function checkInvariants(state: Readonly<RaftState>): void {
   checkRole(state);
 }
 
-/** Checks appliedIndex ≤ handedIndex ≤ commitIndex ≤ last index. */
+/** Checks appliedIndex ≤ last index returned for applying ≤ commitIndex ≤ last log index. */
 function checkOrder(state: Readonly<RaftState>): void {
   const { log, appliedIndex, handedIndex, commitIndex } = state;
   assert(appliedIndex >= 0, 'applied index is negative');

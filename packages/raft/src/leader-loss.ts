@@ -7,7 +7,8 @@ const STAGGER = 0.2;
 
 /**
  * Forgets a leader whose process is gone, and shortens the election timer. This is what an early
- * timeout would do, so a wrong report cannot affect safety. A lease promise stays in force.
+ * timeout would do, so a wrong report cannot affect safety. A promise not to vote for other nodes
+ * stays in force.
  */
 export function onPeerDown(state: RaftState, peer: NodeId): void {
   const { role, options } = state;
@@ -25,7 +26,10 @@ export function isFastElection({ nowMs, fastElectionUntilMs }: RaftState): boole
   return fastElectionUntilMs !== undefined && nowMs < fastElectionUntilMs;
 }
 
-/** When to repeat a pre-vote. Voters that had not noticed the loss yet rejected the last one. */
+/**
+ * When to repeat a pre-vote after the leader was reported down. The retry is early because voters
+ * reject pre-votes until they too notice that the leader is down.
+ */
 export function fastRetryMs(state: RaftState): number {
   return state.nowMs + otherVoters(state).length * STAGGER * state.options.heartbeatMs;
 }

@@ -40,8 +40,9 @@ export function makePromise(state: RaftState, leader: NodeId, promiseMs: number)
 }
 
 /**
- * After a restart, assumes that a promise was made just before the crash (R-062). This includes a
- * single voter, because a removed leader may not know of its removal yet.
+ * After a restart, assumes that this node promised not to vote for others just before the crash
+ * (R-062). This applies even to the only voter, because a removed leader may still rely on its
+ * lease.
  */
 export function restorePromise(state: RaftState): void {
   const { promiseMs } = state.hardState;
@@ -49,15 +50,18 @@ export function restorePromise(state: RaftState): void {
   state.promise = { untilMs: state.nowMs + promiseMs, to: undefined };
 }
 
-/** Whether a lease promise prevents voting for `candidate`. */
+/**
+ * Whether this node has promised another node, for its leader lease, not to vote for `candidate`.
+ */
 export function isPromisedAway(state: RaftState, candidate: NodeId): boolean {
   const { promise } = state;
   return promise !== undefined && state.nowMs < promise.untilMs && promise.to !== candidate;
 }
 
 /**
- * Records a peer's promise. The lease starts when the round that a quorum acknowledged was sent,
- * not when the responses arrived.
+ * Records a peer's promise not to vote for others, and extends the leader lease. The lease counts
+ * from when the heartbeats that a quorum acknowledged were sent, not from when the responses
+ * arrived.
  */
 export function extendLease(
   state: RaftState,
@@ -87,8 +91,8 @@ export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number)
 }
 
 /**
- * A transfer target bypasses lease promises, however late TimeoutNow arrives. It can win until a
- * later entry is committed (R-051).
+ * Whether a leadership transfer target could become leader despite the lease. Voters accept its
+ * request however late TimeoutNow arrives, so it can win until a later entry is committed (R-051).
  */
 function mayBeSucceeded(state: RaftState, { transfer, handedOverIndex }: LeaderState): boolean {
   if (transfer !== undefined) return true;

@@ -14,7 +14,7 @@ import {
  */
 export const ENTRY_OVERHEAD_BYTES = 192;
 
-/** The base of a log that has never been compacted. */
+/** The position before the first entry of a log that has never been compacted. */
 export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };
 
 /**

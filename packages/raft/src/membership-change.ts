@@ -13,7 +13,7 @@ export type ChangeProposed =
   | Proposed
   /** The leader has not committed an entry of its term yet (§4.1). */
   | { readonly type: 'rejected'; readonly code: 'NOT_READY' }
-  /** The previous change is uncommitted or still joint. */
+  /** The previous change is uncommitted or still in joint consensus. */
   | { readonly type: 'rejected'; readonly code: 'CHANGE_PENDING' };
 
 /**

@@ -28,7 +28,7 @@ export interface VoteRequest extends Envelope {
   readonly type: 'vote-request';
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** The leader requested this election, so lease promises do not apply. */
+  /** The leader requested this election, so voters ignore their promise not to vote for others. */
   readonly transfer: boolean;
 }
 
@@ -37,7 +37,7 @@ export interface VoteResponse extends Envelope {
   readonly granted: boolean;
 }
 
-/** AppendEntries with entries or as a probe, §3.5. Travels on the bulk connection. */
+/** AppendEntries (§3.5). It is sent on a separate connection from heartbeats and votes. */
 export interface AppendRequest extends Envelope {
   readonly type: 'append-request';
   readonly prevIndex: LogIndex;
@@ -65,8 +65,8 @@ export interface AppendRejected extends Envelope {
 }
 
 /**
- * Resets election timers, carries the commit index, confirms reads and renews the leader lease.
- * Sent on the control connection.
+ * Resets election timers, carries the commit index, confirms reads and renews the leader lease. It
+ * is sent on a separate connection from appends.
  */
 export interface Heartbeat extends Envelope {
   readonly type: 'heartbeat';
@@ -86,7 +86,10 @@ export interface Heartbeat extends Envelope {
 export interface HeartbeatResponse extends Envelope {
   readonly type: 'heartbeat-response';
   readonly round: number;
-  /** The accepted promise duration. It is persisted before the response is sent. */
+  /**
+   * How long the sender promises not to vote for other nodes, or 0. The duration is persisted
+   * before the response is sent.
+   */
   readonly promiseMs: number;
 }
 

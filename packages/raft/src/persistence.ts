@@ -33,8 +33,8 @@ export function recordVote(state: RaftState, candidate: NodeId): void {
 }
 
 /**
- * Records the longest lease promise ever made. After a restart the node withholds its vote that
- * long.
+ * Persists the longest time for which this node has ever promised not to vote for others. After a
+ * restart, the node refuses to vote for that long.
  */
 export function recordPromise(state: RaftState, promiseMs: number): void {
   if (promiseMs <= state.hardState.promiseMs) return;
@@ -143,7 +143,7 @@ function changedHardState(state: RaftState): HardState | undefined {
   return state.hardState === state.persistence.submittedHardState ? undefined : state.hardState;
 }
 
-/** Returns the messages that must wait for the batch from `takeWrite`. */
+/** Returns the messages that may be sent only after the newly started write is durable. */
 export function takeMessagesAfterWrite(state: RaftState): readonly Message[] {
   const messages = state.persistence.afterNextWrite;
   state.persistence.afterNextWrite = [];

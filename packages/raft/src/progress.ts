@@ -39,7 +39,9 @@ export interface Progress {
   toldCommit: LogIndex;
   /** The highest heartbeat round that the peer has acknowledged. */
   ackedRound: number;
-  /** Send time of the latest round that the peer acknowledged with a lease promise. */
+  /**
+   * Send time of the latest heartbeat that the peer answered with a promise not to vote for others.
+   */
   promisedFromMs: number | undefined;
 }
 

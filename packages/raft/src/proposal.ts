@@ -32,7 +32,10 @@ export interface Proposal {
 }
 
 export interface ProposeOptions {
-  /** Lets renewals and releases exceed the size limits slightly. Default false. */
+  /**
+   * Lets the entry exceed the size limits slightly, for commands such as lease renewals that must
+   * work under load. Default false.
+   */
   readonly urgent?: boolean;
 }
 

@@ -68,8 +68,8 @@ import type {
 import { isUpToDate } from './up-to-date.js';
 
 /**
- * A Raft node without IO. Inputs carry the local monotonic time in milliseconds. After an input,
- * the driver calls `ready()` until it returns undefined.
+ * A Raft node without IO. The caller (the "driver") passes the local monotonic time in milliseconds
+ * with each input, then calls `ready()` until it returns undefined.
  */
 export class Raft {
   #state: RaftState;
@@ -204,7 +204,7 @@ export class Raft {
     installSnapshot(this.#state, snapshot);
   }
 
-  /** Sets the maximum log size after the last snapshot. The driver scales it with the state. */
+  /** Sets the maximum log size after the last snapshot. The caller raises it as the state grows. */
   limitLog(bytes: number): void {
     this.#state.logBytesMax = bytes;
   }
@@ -335,7 +335,10 @@ export class Raft {
   }
 }
 
-/** Sends one heartbeat round for all queued reads and one batch for all queued entries. */
+/**
+ * Sends one round of heartbeats to confirm all waiting reads, then any new entries and commit
+ * index.
+ */
 function sendQueued(state: RaftState, role: LeaderState): void {
   if (role.reads.roundDue) startRound(state, role);
   sendAppends(state, role);

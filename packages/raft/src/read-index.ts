@@ -14,7 +14,10 @@ export type ReadRequested =
       readonly code: 'NOT_LEADER' | 'NOT_READY' | 'OVERLOADED';
     };
 
-/** How many round send times to keep. Responses to older rounds do not renew the lease. */
+/**
+ * How many heartbeat rounds have their send time kept. Responses to older rounds do not renew the
+ * leader lease.
+ */
 const SENT_ROUNDS_MAX = 1024;
 
 /** Registers a read. Only a heartbeat round that starts later can confirm it (§6.4). */

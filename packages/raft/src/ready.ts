@@ -6,13 +6,13 @@ import type { Entry, HardState, LogIndex, LogStart, NodeId, Snapshot, Term } fro
  * (group commit).
  */
 export interface LogWrite {
-  /** Present when term, vote or lease promise changed since the last write. */
+  /** Present if the term, the vote or `promiseMs` changed since the last write. */
   readonly hardState: HardState | undefined;
   /** Entries at and above this index are removed before `entries` are added. */
   readonly truncateFrom: LogIndex | undefined;
   /**
-   * Present if the log start changed. Apply it after the truncation. Entries up to its base may be
-   * deleted now or later.
+   * Present if the log was compacted or replaced by a snapshot. Apply it after the truncation.
+   * Entries up to `start.base` may be deleted now or later.
    */
   readonly start: LogStart | undefined;
   /** Entries to append to the log that remains after `truncateFrom` and `start` are applied. */
@@ -34,7 +34,7 @@ export interface SnapshotFetch {
   readonly snapshot: Snapshot;
 }
 
-/** The work that the driver must carry out. */
+/** The writes, messages and entries that the caller of `Raft.ready()` must process. */
 export interface Ready {
   /**
    * Write this as one synced batch, then call `persisted(lastTerm, lastIndex)`. Undefined if a
@@ -54,7 +54,7 @@ export interface Ready {
   readonly committed: readonly Entry[];
   /** Reads confirmed by a quorum round; serve each once its index is applied. */
   readonly confirmedReads: readonly ConfirmedRead[];
-  /** Reads that can no longer be confirmed here: the leader stepped down. */
+  /** Reads that can no longer be confirmed, because the leader stepped down or began a transfer. */
   readonly abortedReads: readonly number[];
   /**
    * Fetch this snapshot unless a fetch is in progress, then call `installSnapshot`. Repeated for as

@@ -98,7 +98,8 @@ export function onAppendRequest(
   const taken = isFull ? countKnown(state, message.entries) : message.entries.length;
   if (!isFull) adoptEntries(state, leader, message.prevIndex, message.entries);
   const matched = (message.prevIndex + taken) as LogIndex;
-  // Every ack triggers more appends, so a follower with a full log acknowledges only new entries.
+  // Every acknowledgement triggers more appends, so a follower whose log is at its size limit
+  // replies only if its match index advanced.
   if (!isFull || matched > leader.matchedIndex) leader.ackDue = true;
   leader.matchedIndex = maxIndex(leader.matchedIndex, matched);
   followCommit(state, leader, message.commitIndex);

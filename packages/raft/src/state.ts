@@ -45,11 +45,17 @@ export interface RaftState {
   /** The last index that the driver has applied. */
   appliedIndex: LogIndex;
   role: RoleState;
-  /** This node's lease promise: it votes only for that leader until the deadline (§6.4.1). */
+  /**
+   * This node's promise to vote for no node but the leader until a deadline. Leader leases rely on
+   * it (§6.4.1).
+   */
   promise: VoterPromise | undefined;
   /** Consecutive elections that no quorum answered. Each doubles the next timeout. */
   failedCandidacies: number;
-  /** Set when the leader is reported down, until there is a new one. See leader-loss.ts. */
+  /**
+   * Until this time, pre-votes are retried early. Set when the leader is reported down, and cleared
+   * once there is a new leader.
+   */
   fastElectionUntilMs: number | undefined;
   readonly persistence: Persistence;
   outbox: Outbox;
@@ -110,7 +116,10 @@ export interface LeaderState {
   leaseEndMs: number | undefined;
   /** The leadership transfer in progress (§3.10). */
   transfer: Transfer | undefined;
-  /** The last index when TimeoutNow was sent. The target can win until a later entry commits. */
+  /**
+   * The last log index when TimeoutNow was sent. The transfer target can win an election until a
+   * later entry commits.
+   */
   handedOverIndex: LogIndex | undefined;
 }
 

@@ -41,7 +41,10 @@ export function fireTimers(state: RaftState): void {
   }
 }
 
-/** CheckQuorum discounts a short local delay, because responses may be waiting unread. */
+/**
+ * Runs CheckQuorum, then sends heartbeats. If the timer fired slightly late, that delay does not
+ * count against the peers, because their responses may be waiting unread.
+ */
 function beat(state: RaftState, role: LeaderState): void {
   const { heartbeatDeadlineMs } = role;
   const isExcused = !isStalled(state, heartbeatDeadlineMs);

@@ -72,8 +72,8 @@ function sendTimeoutNow(state: RaftState, role: LeaderState, target: Progress): 
 }
 
 /**
- * Campaigns only if this voter's log ends where the leader's did. This filters out late and
- * duplicate messages (R-052).
+ * Starts an election only if this voter's log ends where the leader's did, which filters out late
+ * and duplicate TimeoutNow messages (R-052).
  */
 export function onTimeoutNow(state: RaftState, message: TimeoutNow): void {
   const { log, membership, options } = state;

@@ -34,8 +34,9 @@ export interface HardState {
   readonly term: Term;
   readonly votedFor: NodeId | undefined;
   /**
-   * The longest lease promise that this node ever made, or 0. After a restart the node withholds
-   * its vote this long, because it has forgotten its active promise (§6.4.1).
+   * The longest time for which this node has ever promised a leader not to vote for others, or 0.
+   * After a restart the node refuses to vote for this long, because it does not know when its last
+   * promise ends (§6.4.1).
    */
   readonly promiseMs: number;
 }

@@ -31,7 +31,8 @@ export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: 
     const sinceMs = state.nowMs - (leader.goalMs ?? state.nowMs);
     leader.goalIndex = maxIndex(leader.goalIndex, commitIndex);
     leader.goalMs = state.nowMs;
-    // The previous goal is old, so the node counts as stale until it has applied the new one.
+    // The previous `goalIndex` was set too long ago, so the node counts as stale until it has
+    // applied the new one.
     if (sinceMs >= 2 * state.options.electionTimeoutMs) leader.goalMs = undefined;
   }
 }

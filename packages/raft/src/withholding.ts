@@ -5,8 +5,9 @@ import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
 /**
- * Whether to ignore `candidate` and its term, because of recent leader contact or a lease promise
- * (§4.2.3, §6.4.1). The leader itself is exempt: if it campaigns, it has stepped down (R-007).
+ * Whether to ignore `candidate` and its term, because this node recently heard from the leader or
+ * promised not to vote for others (§4.2.3, §6.4.1). A request from that leader is not ignored: if
+ * it campaigns, it has stepped down (R-007).
  */
 export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   const { role } = state;
@@ -15,7 +16,9 @@ export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   return isPromisedAway(state, candidate);
 }
 
-/** Like `isVoteWithheld`, but leadership transfers are exempt (§4.2.3). */
+/**
+ * Whether to ignore a vote request. One sent for a leadership transfer is never ignored (§4.2.3).
+ */
 export function isRequestWithheld(state: RaftState, { from, transfer }: VoteRequest): boolean {
   return !transfer && isVoteWithheld(state, from);
 }

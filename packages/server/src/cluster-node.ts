@@ -226,7 +226,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.wake();
   }
 
-  /** Cluster time as applied here; undefined while this node has not caught up. */
+  /** The cluster time of the last applied entry, or undefined while this node is not up to date. */
   clusterTimeMs(): number | undefined {
     return this.#isUpToDate() ? this.#ports.machine.clusterTimeMs : undefined;
   }
@@ -333,9 +333,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   /**
-   * Resolves pending reads and commands that were never proposed. They wait during a leadership
-   * transfer, then are redirected or proposed here. This also covers leadership won and lost within
-   * one iteration, which triggers no callback.
+   * Handles pending reads and the commands that were queued but not proposed. They wait during a
+   * leadership transfer. Afterwards, a follower redirects them and a leader proposes the commands.
+   * This also covers a node that won and lost leadership within one loop iteration, which triggers
+   * no callback.
    */
   #settleUndone(): void {
     if (this.#replica.role !== 'leader') {
@@ -359,7 +360,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.restored(snapshot);
   }
 
-  /** Delays the exit, so that TimeoutNow and the reply to the removal can still be sent. */
+  /**
+   * Exits after this node was removed from the cluster. The exit is delayed so that TimeoutNow and
+   * the reply to the removal request can still be sent.
+   */
   #onRemoved(fault: NodeFault): void {
     this.#ports.timers.after(this.#options.electionTimeoutMs, () => this.#fail(fault));
   }
@@ -407,7 +411,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   /**
-   * Whether stale reads are allowed. During a restore, other nodes are known to have newer data.
+   * Whether this node may serve stale reads: it has caught up since it started, and is not
+   * restoring a snapshot.
    */
   hasState(): boolean {
     return this.#caughtUp && !this.#replica.isRestoring;

@@ -25,9 +25,12 @@ export interface ServerOptions {
   readonly identity: ClusterIdentity | undefined;
   /** The state loaded from storage. The initial configuration comes from `identity`. */
   readonly loaded: Omit<LoadedState, 'configuration'>;
-  /** `lease`: this node, when leader, serves reads by its leader lease. Default `quorum`. */
+  /**
+   * How a leader confirms linearizable reads: with a heartbeat round (`quorum`, the default) or
+   * with its leader lease (`lease`).
+   */
   readonly reads: 'quorum' | 'lease';
-  /** Default 50; must be well below `electionTimeoutMs` (a fifth or less). */
+  /** The heartbeat interval. Default 50. Use at most a fifth of `electionTimeoutMs`. */
   readonly heartbeatMs: number;
   /** Base election timeout. Each timer is drawn from [base, 2·base). Default 300. */
   readonly electionTimeoutMs: number;
@@ -46,7 +49,7 @@ export interface ServerOptions {
 export interface ServerLimits {
   /** State size above which growth fails with QUOTA_EXCEEDED. Default: no limit. */
   readonly stateQuotaBytes?: number;
-  /** Client connections at once. More fail with TOO_MANY_CONNECTIONS. */
+  /** The maximum number of open client connections. More fail with TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
   /** Connections per user. Default: no separate limit. */
   readonly connectionsPerUserMax?: number;
@@ -54,15 +57,15 @@ export interface ServerLimits {
    * Connections relayed to another node, each using a second socket. Default: no separate limit.
    */
   readonly relaysMax?: number;
-  /** Requests of one connection that wait for their reply. More fail with TOO_MANY_REQUESTS. */
+  /** The maximum number of unanswered requests per connection. More fail with TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
   /** Commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldCommandsMax: number;
   /** Total size of commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldBytesMax: number;
-  /** Watches of one connection. More fail with TOO_MANY_WATCHES. */
+  /** The maximum number of watches per connection. More fail with TOO_MANY_WATCHES. */
   readonly watchesPerConnectionMax: number;
-  /** Watches of the node. More fail with TOO_MANY_WATCHES. */
+  /** The maximum number of watches on this node. More fail with TOO_MANY_WATCHES. */
   readonly watchesMax: number;
   /**
    * Distinct watched ranges, each of which is checked on every change. All prefixes of the same
@@ -84,18 +87,24 @@ export interface ServerLimits {
   readonly answersBufferedBytesMax: number;
   /** Unsent bytes of a connection above which it is closed with SLOW_CONSUMER. */
   readonly connectionBufferedBytesMax: number;
-  /** Unsent bytes of all connections. Those with the most are closed first with SLOW_CONSUMER. */
+  /**
+   * The limit on unsent bytes across all connections. Above it, the connections with the most
+   * unsent bytes are closed with SLOW_CONSUMER.
+   */
   readonly bufferedBytesMax: number;
   /**
-   * Reply bytes built per loop iteration, once for new queries and once for deferred ones. The rest
-   * wait for later iterations.
+   * The limit on reply bytes built per loop iteration. It applies separately to new queries and to
+   * deferred replies. The remaining replies wait for later iterations.
    */
   readonly answerBytesPerTurn: number;
   /** Total size of pending queries. More fail with OVERLOADED. */
   readonly queryBytesMax: number;
   /** Output is split into frames of about this size. At most half of the receiver's frame limit. */
   readonly frameBytesTarget: number;
-  /** Size of one reply. LIMIT_EXCEEDED for a query, REPLY_DROPPED for an applied command. */
+  /**
+   * The maximum size of one reply. A larger reply is replaced by LIMIT_EXCEEDED for a query, or by
+   * REPLY_DROPPED for an applied command.
+   */
   readonly replyBytesMax: number;
   /**
    * A snapshot is taken when the log has grown by the size of the state, clamped to these bounds.
@@ -107,7 +116,7 @@ export interface ServerLimits {
   readonly earlySnapshotLogBytes?: number | undefined;
   /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;
-  /** The interval between automatic state checks. */
+  /** The interval at which members automatically compare checksums of their state. */
   readonly stateCheckEveryMs: number;
   /** Election timeouts allowed for confirming a read before it fails with UNAVAILABLE. */
   readonly readTimeoutElections: number;

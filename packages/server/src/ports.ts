@@ -56,7 +56,9 @@ export interface Ports {
   readonly storage: Storage;
   readonly peers: PeerTransport;
   readonly machine: StateMachine;
-  /** Users and roles including the changes that a restarted node has not applied again yet. */
+  /**
+   * The latest users and roles in the stored log, which a restarted node may not have replayed yet.
+   */
   readonly storedAuth?: Pick<StateMachine, 'auth'>;
   readonly log: Logger;
   readonly checksum: Checksum;
@@ -90,7 +92,7 @@ export interface Storage {
 export interface PeerTransport {
   /** Never blocks or throws. Drops the message if the queue is full or the peer is disconnected. */
   send(message: Message): void;
-  /** Sends a report to every connected peer. */
+  /** Sends this node's free disk space and latest state checksum to every connected peer. */
   report(report: PeerReport): void;
   /** Updates the peers to dial and rechecks existing inbound connections. */
   setPeers(members: readonly PeerAddress[]): void;
@@ -107,7 +109,7 @@ export type DialClient = (
   handlers: ClientDialHandlers,
 ) => Upstream;
 
-/** A relay's connection to its target. */
+/** The connection over which this node forwards a client's requests to another member. */
 export interface Upstream {
   send(requests: readonly ClientRequest[]): void;
   bufferedBytes(): number;
@@ -127,22 +129,26 @@ export interface StateMachine {
     readonly changes: Changes | undefined;
     /** Set if the node must compute its state checksum at this index. */
     readonly checksState?: boolean;
-    /** Changes to leases with a grace period. */
+    /** The leases with a disconnect grace period that the entry created, renewed or ended. */
     readonly carried?: readonly Carried[] | undefined;
     /** What to write to the audit log. Set for administrative commands. */
     readonly audited?: Audited | undefined;
   };
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult;
-  /** Permissions are checked only if the state machine implements this and the next member. */
+  /**
+   * Returns an error if the user may not run the query. A state machine must implement both
+   * `queryRefusal` and `auth` for permissions to be checked.
+   */
   queryRefusal?(query: Query, principal: Principal | undefined): Refusal | undefined;
   readonly auth?: AuthTable | undefined;
   /** The changes of the current revision, if the state includes them. */
   readonly lastChanges?: Changes | undefined;
   /**
-   * Commands that the leader should propose, returned until applied. An empty one advances time.
+   * Commands that the leader should propose now. Each call returns a command again until it is
+   * applied. An empty payload only advances cluster time.
    */
   due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
-  /** The state quota applies only to a machine that has both of these estimates. */
+  /** The state quota is enforced only if both `memoryUse` and `growthOf` are implemented. */
   memoryUse?(): MemoryUse;
   growthOf?(stamp: Stamp, command: ClientCommand): Growth;
   /** The command that raises the feature level to what every member supports, if any. */
@@ -151,9 +157,15 @@ export interface StateMachine {
   unavailable(command: ClientCommand): Refusal | undefined;
   /** The command that starts the grace periods of leases whose connections closed. */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array;
-  /** Whether the leader must log its time regularly, so that a successor can resume from it. */
+  /**
+   * Whether the leader must regularly append its cluster time to the log, so that the next leader
+   * can continue from that time.
+   */
   needsTime(): boolean;
-  /** The state check command, or undefined if some member does not support it. */
+  /**
+   * The command that makes each member compute a checksum of its state, or undefined if some member
+   * does not support it.
+   */
   checkState(): Uint8Array | undefined;
   /** Takes a snapshot in constant time. It can be read while entries are applied. */
   snapshot(): StateSnapshot;

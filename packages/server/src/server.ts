@@ -188,7 +188,10 @@ export class Server {
     }
   }
 
-  /** A client names a member, never an address: a relay reaches nothing outside the cluster. */
+  /**
+   * Forwards the connection to another member. The client gives a member id, never an address, so
+   * it cannot reach hosts outside the cluster.
+   */
   #relay(
     connection: Connection,
     node: ClusterNode,

@@ -28,7 +28,10 @@ export class AuthTable {
     this.bytes = authBytes(record);
   }
 
-  /** Undefined for an anonymous sender, or if its user, password or API token has been removed. */
+  /**
+   * The sender's permissions. Undefined if the sender is anonymous, or if its user, password or API
+   * token has been removed.
+   */
   rightsOf(principal: Principal | undefined): Rights | undefined {
     const user = principal && this.users.get(principal.user);
     if (principal === undefined || user === undefined) return undefined;

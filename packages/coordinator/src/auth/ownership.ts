@@ -4,7 +4,10 @@ import type { Lease, State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
 import type { Rights } from './rights.js';
 
-/** An unknown lease passes, so that the command reports LEASE_NOT_FOUND. */
+/**
+ * Checks that the user owns the lease. An unknown lease passes this check, so that the command
+ * fails with LEASE_NOT_FOUND.
+ */
 export function checkLease(
   rights: Rights,
   state: State,
@@ -14,12 +17,18 @@ export function checkLease(
   return lease === undefined || owns(rights, lease) ? undefined : rights.denied('lease', lease.id);
 }
 
-/** A user who may no longer campaign cannot keep a grant by renewing its lease. */
+/**
+ * Renewing requires permission for every election that the lease is used in, so that a user who
+ * loses that permission cannot remain the holder.
+ */
 export function mayRenew(rights: Rights, lease: Lease): boolean {
   return owns(rights, lease) && mayCampaign(rights, lease);
 }
 
-/** Tokens are easy to guess, so a guard must name the user's own grant. Operators may use any. */
+/**
+ * Fencing tokens are easy to guess, so a user may present only the token of its own grant. A user
+ * with the `operate` permission may present any token.
+ */
 export function checkGuard(rights: Rights, state: State, guard: Guard): Refusal | undefined {
   const { election, token } = guard;
   if (rights.has('operate', election)) return undefined;
@@ -29,7 +38,10 @@ export function checkGuard(rights: Rights, state: State, guard: Guard): Refusal 
   return rights.check('campaign', election) ?? foreign;
 }
 
-/** A lease created without a user belongs to any user with the rights to its keys and campaigns. */
+/**
+ * An administrator owns every lease. A lease created anonymously belongs to any user who may write
+ * all its keys and campaign in all its elections.
+ */
 function owns(rights: Rights, lease: Lease): boolean {
   if (rights.isAdmin) return true;
   if (lease.user !== undefined) return lease.user === rights.user;

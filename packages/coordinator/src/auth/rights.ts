@@ -1,7 +1,10 @@
 import type { Refusal } from '../commands/results.js';
 import type { Access, Lacking, Permission } from './records.js';
 
-/** Denials are cached in sessions, so they quote only this much of a key. */
+/**
+ * A PERMISSION_DENIED error includes at most this many bytes of the key, because the error is
+ * stored in the session's reply cache.
+ */
 const QUOTED_KEY_BYTES = 128;
 
 /** The combined permissions of one user's roles. Each check returns the refusal, if any. */

@@ -49,7 +49,7 @@ const COMMANDS: Rules<ClientCommand> = {
     rights.prefixes('write').length + rights.prefixes('campaign').length > 0
       ? undefined
       : rights.denied('campaign', ''),
-  // Each lease is checked on its own, so that one refusal does not end the others in the batch.
+  // The renewal code checks each lease, so that one denied lease does not fail the whole batch.
   'lease-renew': anyUser,
   'lease-revoke': (rights, { lease }, state) => checkLease(rights, state, lease),
   campaign: (rights, { election, lease }, state) =>
@@ -63,7 +63,8 @@ const COMMANDS: Rules<ClientCommand> = {
     checkGuard(rights, state, command) ??
     checkLease(rights, state, command.lease),
   'fence-advance': (rights, command, state) => {
-    // Check first, because FENCED would reveal the token of the election that owns the resource.
+    // Require `observe` on the election that owns the resource, because a FENCED error would reveal
+    // that election's token.
     const { election } = state.fences.get(command.resource) ?? command;
     const hidden = rights.has('observe', election) ? undefined : rights.denied('observe', '');
     return checkGuard(rights, state, command) ?? hidden;
@@ -73,7 +74,7 @@ const COMMANDS: Rules<ClientCommand> = {
   'election-pause': operate,
   'election-resume': operate,
   'election-configure': (rights, command, state) => {
-    // The users of a semaphore may set its size once.
+    // The `campaign` permission is enough to set a semaphore's `permits`, but not to change them.
     const { election, permits, lockDelayMs } = command;
     const current = state.elections.get(election)?.settings.permits ?? 0;
     const isFirstSize = lockDelayMs === undefined && (current === 0 || current === permits);
@@ -152,7 +153,7 @@ export function maySee(rights: Rights, result: CommandResult): boolean {
   );
 }
 
-/** The parts of `prefix` in which the user may list elections, in order. */
+/** The sorted name prefixes, at or under `prefix`, whose elections the user may list. */
 export function listedPrefixes(rights: Rights | undefined, prefix: string): readonly string[] {
   if (rights === undefined || rights.has('observe', prefix)) return [prefix];
   return rights.prefixes('observe').filter((granted) => granted.startsWith(prefix));

@@ -20,11 +20,17 @@ export interface Stamp {
   readonly openedAtMs: number;
   /** Numbers the session's commands from 1. They may arrive in any order. */
   readonly sequence: number;
-  /** The lowest sequence that the client still waits for. Earlier replies can be dropped. */
+  /**
+   * The lowest sequence number whose reply the client still waits for. Cached replies with lower
+   * numbers can be dropped.
+   */
   readonly mark: number;
 }
 
-/** A fencing condition: the write succeeds only if this grant is current and not being ended. */
+/**
+ * A fencing condition on a write: `token` must belong to a current holder of the election whose
+ * grant is not being revoked.
+ */
 export interface Guard {
   readonly election: string;
   readonly token: FencingToken;
@@ -82,10 +88,13 @@ export interface Renewal {
   readonly attempt: number;
 }
 
-/** Identifies the last renewal that a connection delivered for a lease with a grace period. */
+/** A lease with a disconnect grace period, and the last renewal received on its connection. */
 export interface CarriedLease {
   readonly lease: LeaseId;
-  /** The lease's renewal count at that point, or 0 for its grant. A later renewal supersedes it. */
+  /**
+   * The lease's renewal count after that renewal, or 0 if the lease was never renewed. The grace
+   * period does not start if the count has changed since.
+   */
   readonly renewals: number;
 }
 
@@ -110,7 +119,10 @@ export type ClientCommand =
     }
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
-  /** Revokes an HTTP candidate's lease as its owner would. Such a candidate has no session. */
+  /**
+   * Immediately revokes the lease of a candidate that uses the HTTP API. Such a candidate has no
+   * session with which to prove that it owns the lease.
+   */
   | { readonly type: 'lease-release'; readonly lease: LeaseId }
   | EtcdCommand
   | {
@@ -165,18 +177,24 @@ export type ClientCommand =
       readonly now: boolean;
       readonly reason: string;
     }
-  /** Ends all grants and blocks new ones until `election-resume`. Creates a missing election. */
+  /**
+   * Ends all grants and blocks new ones until `election-resume`. Creates the election if it does
+   * not exist.
+   */
   | { readonly type: 'election-pause'; readonly election: string; readonly reason: string }
   | { readonly type: 'election-resume'; readonly election: string; readonly reason: string }
   | {
-      /** Undefined settings are left unchanged. Creates a missing election. */
+      /** Undefined settings are left unchanged. Creates the election if it does not exist. */
       readonly type: 'election-configure';
       readonly election: string;
       readonly permits: number | undefined;
       readonly lockDelayMs: number | undefined;
     }
   | {
-      /** Binds a key prefix, or unbinds it if `bound` is false. Creates a missing election. */
+      /**
+       * Makes writes under a key prefix require this election's fencing token, or removes that
+       * requirement if `bound` is false. Creates the election if it does not exist.
+       */
       readonly type: 'election-bind';
       readonly election: string;
       readonly prefix: ByteString;
@@ -211,14 +229,20 @@ export type SystemCommand =
       readonly sessions: readonly { readonly session: SessionId; readonly touchedAtMs: number }[];
     }
   | {
-      /** Removes `ending` grants whose deadline has passed and promotes their successors. */
+      /**
+       * Removes revoked grants whose holders' time to stop has passed, and promotes their
+       * successors.
+       */
       readonly type: 'end-grants';
       readonly grants: readonly { readonly election: string; readonly token: FencingToken }[];
     }
   /** Promotes the next candidates in elections whose lock delay has passed. */
   | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
   | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
-  /** Frees memory: removes these elections if still vacant, and the oldest history records. */
+  /**
+   * Frees memory by removing those of `elections` that are still vacant, and the oldest `handOvers`
+   * records of the election history.
+   */
   | { readonly type: 'trim'; readonly elections: readonly string[]; readonly handOvers: number }
   | { readonly type: 'set-wall-offset'; readonly wallOffsetMs: number }
   | { readonly type: 'raise-feature-level'; readonly level: number }
@@ -273,7 +297,10 @@ export type Query =
       readonly after?: string | undefined;
     }
   | {
-      /** Returns a campaign's state. Clients use it after reconnecting. */
+      /**
+       * Returns whether a campaign is queued or granted. Clients send this query after
+       * reconnecting.
+       */
       readonly type: 'campaign-show';
       readonly election: string;
       readonly campaignId: CampaignId;

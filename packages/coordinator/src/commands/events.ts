@@ -8,7 +8,7 @@ import type {
   Revision,
 } from '../types.js';
 
-/** Why a key or a grant ended. */
+/** Why a key was deleted, a grant ended or a candidate left the queue. */
 export type EndReason = 'user' | 'lease-expired' | 'lease-revoked';
 
 export type ChangeEvent =
@@ -38,7 +38,9 @@ export type ChangeEvent =
       readonly reason: EndReason;
     }
   | { readonly type: 'granted'; readonly leader: LeaderRecord }
-  /** Guards refuse this grant from now on; its successor still waits. */
+  /**
+   * The grant is being revoked: writes with its token now fail, but no successor is promoted yet.
+   */
   | { readonly type: 'ending'; readonly leader: LeaderRecord }
   /** A grant ended. Any immediate successor has a `granted` event at the same revision. */
   | {

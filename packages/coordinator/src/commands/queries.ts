@@ -19,8 +19,8 @@ import type { ElectionRecord, LeaseRecord, QueryResult } from './results.js';
 const PAGE_ITEMS_MAX = 10_000;
 
 /**
- * A page ends with the record that reaches this size, so it fits a frame even with the largest
- * value.
+ * A page ends once its records total this many bytes, so that it fits in one network frame even if
+ * the last record has the largest allowed value.
  */
 const PAGE_BYTES_MAX = 1024 * 1024;
 
@@ -77,7 +77,7 @@ export function answerQuery(
   }
 }
 
-/** Reads one page and pins the revision if more pages follow. */
+/** Reads one page of a range. If more pages follow, retains this revision of the keys for them. */
 function page(state: State, cursors: Cursors, keys: KeyTable, from: Position): QueryResult {
   const { revision, end } = from;
   const limit = itemLimit(from.limit);

@@ -6,8 +6,8 @@ export function refused(refusal: Refusal): CommandResult {
 }
 
 /**
- * `reason` is cached in the session and so is part of the state checksum. Rewording it for a client
- * command requires a new feature level.
+ * `reason` is stored in the session's reply cache, so it is replicated state. Rewording the reason
+ * for a client command requires a new feature level.
  */
 export function invalidArgument(field: string, reason: string): Refusal {
   return { code: 'INVALID_ARGUMENT', field, reason };

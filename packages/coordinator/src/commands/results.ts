@@ -14,7 +14,7 @@ import type {
   Revision,
 } from '../types.js';
 
-/** Why a command changed nothing. `code` keys the error table of `protocol`. */
+/** Why a command was rejected. Each `code` has an entry in the error table of `@raftd/protocol`. */
 export type Refusal =
   | {
       readonly code: 'FENCED';
@@ -22,12 +22,12 @@ export type Refusal =
       /** The token of the oldest current grant, if any. */
       readonly current: FencingToken | undefined;
     }
-  /** The keys are bound to this election, so writes need a guard for it. */
+  /** Writes to these keys must include a fencing token of this election. */
   | { readonly code: 'GUARD_REQUIRED'; readonly election: string }
   /** The operation needs an exclusive grant, but this one is shared. */
   | { readonly code: 'NOT_EXCLUSIVE'; readonly election: string }
   | { readonly code: 'LEASE_NOT_FOUND'; readonly lease: LeaseId }
-  /** The id was used before, by another request: lease ids are never reused. */
+  /** Another request has already created a lease with this id. */
   | { readonly code: 'LEASE_EXISTS'; readonly lease: LeaseId }
   /** Another session revoked the lease, so nothing can be attached to it. */
   | { readonly code: 'LEASE_ENDING'; readonly lease: LeaseId }
@@ -57,7 +57,7 @@ export type Refusal =
   | { readonly code: 'REPLY_DROPPED'; readonly sequence: number }
   /** The request is too large. Retrying does not help. */
   | { readonly code: 'LIMIT_EXCEEDED'; readonly field: string; readonly limit: number }
-  /** The cluster is currently at the limit set by the setting `what`. */
+  /** The cluster has reached a limit. `what` is the name of the setting that defines the limit. */
   | { readonly code: 'CAPACITY_REACHED'; readonly what: string; readonly limit: number }
   | { readonly code: 'INVALID_ARGUMENT'; readonly field: string; readonly reason: string }
   | { readonly code: 'FEATURE_UNAVAILABLE'; readonly required: number; readonly level: number };
@@ -70,7 +70,10 @@ export type OperationResult =
   | { readonly type: 'delete-range'; readonly deleted: number; readonly more: boolean }
   | { readonly type: 'get'; readonly record: KeyRecord | undefined };
 
-/** Every renewal lists the lease's grants. A grant that is missing or ending is lost. */
+/**
+ * One of a lease's grants, as listed in each renewal reply. The client has lost any grant that is
+ * not listed or has `ending` set.
+ */
 export interface LiveGrant {
   readonly election: string;
   readonly campaignId: CampaignId;
@@ -119,8 +122,8 @@ export type CommandResult =
   | {
       readonly type: 'lease-revoke';
       /**
-       * With `ending`, guards already reject the lease's grants, and successors wait up to
-       * `waitMs`.
+       * `ending` means that writes with the tokens of the lease's grants already fail, but
+       * successors wait up to `waitMs` for the holder to stop.
        */
       readonly outcome: 'revoked' | 'ending';
       readonly waitMs: number;
@@ -133,7 +136,10 @@ export type CommandResult =
   | {
       readonly type: 'withdraw';
       readonly revision: Revision;
-      /** With `not-found` the id is still recorded, so that a delayed campaign is rejected. */
+      /**
+       * Even with `not-found`, the lease records the campaign id, so that a delayed campaign
+       * request with that id is rejected.
+       */
       readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
       readonly waitMs: number;
     }
@@ -186,7 +192,7 @@ export interface ElectionHistory {
   /** Whether older records exist. */
   readonly more: boolean;
   readonly pause: Pause | undefined;
-  /** The number of guarded writes rejected with `FENCED`. */
+  /** The number of writes rejected with `FENCED` because of a stale fencing token. */
   readonly refusedWrites: number;
 }
 
@@ -231,7 +237,7 @@ export type QueryResult =
       readonly more: boolean;
     }
   | EtcdQueryResult
-  /** The server sends this as an error. */
+  /** The query was rejected. The server converts this result to an error reply. */
   | { readonly type: 'refused'; readonly refusal: Refusal }
   | { readonly type: 'campaign-show'; readonly revision: Revision; readonly state: CampaignState }
   | {
@@ -239,5 +245,8 @@ export type QueryResult =
       readonly revision: Revision;
       readonly history: ElectionHistory | undefined;
     }
-  /** The revision is no longer pinned (restart, timeout or too many cursors). Restart the range. */
+  /**
+   * The node no longer has the cursor's revision, because of a restart, a timeout or too many
+   * cursors. The client must read the range again from the start.
+   */
   | { readonly type: 'cursor-expired' };

@@ -12,9 +12,8 @@ import { touchElection } from './grants.js';
 type Bind = Extract<ClientCommand, { type: 'election-bind' }>;
 
 /**
- * Binds a key prefix to an election, or unbinds it. Writes under a bound prefix need a guard for
- * that election, so a worker that omits its token is rejected like one with a stale token.
- * Idempotent.
+ * Binds a key prefix to an election, or unbinds it. Writes under a bound prefix must include the
+ * election's fencing token, so a client cannot avoid fencing by omitting the token. Idempotent.
  */
 export function onBind(
   state: State,
@@ -55,7 +54,10 @@ function overlapRefusal(state: State, election: string, prefix: ByteString): Ref
   return invalidArgument('prefix', `overlaps one that is bound to ${owner}`);
 }
 
-/** Rejects a write to bound keys that has no guard for their election. */
+/**
+ * Rejects a write under a prefix that is bound to an election, unless the write includes a fencing
+ * token for that election.
+ */
 export function guardMissing(
   state: State,
   guards: readonly Guard[],

@@ -9,8 +9,9 @@ import { electionNamed } from './elections.js';
 import { touchElection } from './grants.js';
 
 /**
- * Raising `permits` promotes candidates in the same entry (K-022). Lowering it evicts no holder;
- * candidates wait until enough have left.
+ * Changes an election's settings. Raising `permits`, the limit on shared holders, promotes
+ * candidates in the same entry (K-022). Lowering it evicts no holder: candidates wait until enough
+ * holders have left.
  */
 export function onConfigure(
   state: State,

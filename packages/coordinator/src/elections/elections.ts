@@ -181,7 +181,10 @@ export function onWithdraw(
   return withdrawn(state, entry, 'removed', 0);
 }
 
-/** The lease owner resigns immediately. For other sessions, the holder gets time to stop. */
+/**
+ * Ends the grant immediately if the lease's own session withdraws it. If another session does, the
+ * holder has until the lease's expiry time to stop.
+ */
 function withdrawGrant(
   state: State,
   entry: Entry,
@@ -199,7 +202,10 @@ function withdrawGrant(
   return withdrawn(state, entry, 'resigned', 0);
 }
 
-/** A lease at its limit rejects all new campaigns, so it need not record the id. */
+/**
+ * Records a withdrawn campaign id on the lease. A lease that has reached `withdrawalsPerLeaseMax`
+ * rejects all new campaigns, so it does not need the id.
+ */
 function rememberWithdrawal(
   state: State,
   settings: Settings,
@@ -219,7 +225,7 @@ function withdrawn(
   return { type: 'withdraw', revision: revisionAfter(state, entry), outcome, waitMs };
 }
 
-/** Removes `ending` grants whose deadline has passed. Safe to repeat. */
+/** Removes revoked grants whose holders' time to stop has passed. Idempotent. */
 export function onEndGrants(
   state: State,
   entry: Entry,
@@ -235,7 +241,10 @@ export function onEndGrants(
   }
 }
 
-/** Only marks the elections. `settleElections` checks the delay against the entry's time. */
+/**
+ * Marks the elections so that `settleElections` clears their lock delays, if elapsed, and promotes
+ * their next candidates.
+ */
 export function onEndLockDelays(
   state: State,
   entry: Entry,

@@ -6,7 +6,10 @@ import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
 import { grantInForce, oldestGrant } from './grants.js';
 
-/** Rejects a write unless every guard's grant is current and not ending (K-080). */
+/**
+ * Rejects a write unless each of its fencing tokens belongs to a current grant that is not being
+ * revoked (K-080).
+ */
 export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | undefined {
   for (const { election, token } of guards) {
     if (grantInForce(state, election, token) === undefined) return fencedBy(state, election);

@@ -8,7 +8,7 @@ import type { CampaignId, FencingToken, LeaderRecord, LeaseId } from '../types.j
 import { noteEnd, noteHandOvers } from './history.js';
 import { TOKEN_LIMIT } from './tokens.js';
 
-/** Returns undefined if the election is vacant or shared. */
+/** The election's exclusive holder, or undefined if it has no holder or only shared holders. */
 export function leaderRecordOf(election: Election): LeaderRecord | undefined {
   const leader = oldestGrant(election)?.leader;
   return leader?.shared === true ? undefined : leader;
@@ -18,7 +18,7 @@ export function oldestGrant(election: Election | undefined): Grant | undefined {
   return election?.grants.values().next().value;
 }
 
-/** Returns the token's grant if it is current and not ending. */
+/** Returns the grant with this token, unless that grant has ended or is being revoked. */
 export function grantInForce(
   state: State,
   election: string,
@@ -28,16 +28,16 @@ export function grantInForce(
   return grant?.leader.election === election && !grant.leader.ending ? grant : undefined;
 }
 
-/** Marks an election for `settleElections` at the end of the entry. */
+/** Marks an election as changed, so that `settleElections` fills its free slots in this entry. */
 export function touchElection(entry: Entry, election: Election): void {
   entry.touched ??= new Set();
   entry.touched.add(election);
 }
 
 /**
- * Promotes candidates in the same entry that freed a slot, so clients need not race for it. All
- * grants are issued here. It runs last, so candidates whose leases end in this entry are already
- * gone.
+ * Promotes candidates in the same entry that freed a slot, so clients need not race for the slot.
+ * All grants are issued here. Call this function after the entry's other changes, so that
+ * candidates whose leases end in the entry are already removed.
  */
 export function settleElections(state: State, entry: Entry): void {
   if (entry.touched === undefined) return;
@@ -52,7 +52,10 @@ export function settleElections(state: State, entry: Entry): void {
 
 export interface Ending {
   readonly reason: EndReason;
-  /** The holder released it and has stopped working, so no lock delay applies. */
+  /**
+   * Whether the holder released the grant itself. If so, the holder has stopped working, and the
+   * successor does not wait for the lock delay.
+   */
   readonly released: boolean;
 }
 
@@ -80,8 +83,9 @@ export function endGrant(
 }
 
 /**
- * Makes guards reject the grant. The successor waits until the holder resigns or the lease's
- * current expiry passes, ignoring later renewals. A disconnected holder has stopped by then.
+ * Starts revoking a grant, so that writes with its token fail. The successor waits until the holder
+ * resigns or the lease's current expiry time passes, ignoring later renewals. A disconnected holder
+ * has stopped by then.
  */
 export function markEnding(
   state: State,
@@ -136,7 +140,10 @@ function promote(state: State, entry: Entry, election: Election): readonly Grant
   return granted;
 }
 
-/** A grant that is being ended still counts, because its holder may still be working. */
+/**
+ * Whether the election has a free slot for the candidate. A grant that is being revoked still
+ * occupies a slot, because its holder may still be working.
+ */
 export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shared'>): boolean {
   const { grants, settings } = election;
   const oldest = oldestGrant(election);
@@ -193,7 +200,10 @@ function mintLeader(
   };
 }
 
-/** Clears an elapsed lock delay. `due` proposes an entry so that this runs on time. */
+/**
+ * Clears the lock delay if it has elapsed. The leader proposes an `end-lock-delays` entry at that
+ * time, so this runs even in an idle cluster.
+ */
 function endLockDelay(state: State, entry: Entry, election: Election): void {
   const { delayedSinceMs: sinceMs, settings } = election;
   if (sinceMs === undefined || entry.timeMs < sinceMs + settings.lockDelayMs) return;
@@ -206,7 +216,10 @@ function noteVacancy(state: State, entry: Entry, election: Election): void {
   setDeadline(state, election);
 }
 
-/** Elections that are not in use are eventually removed. */
+/**
+ * Whether the election has holders, candidates, a pause or settings. An election with none of these
+ * is eventually removed.
+ */
 export function isInUse({ grants, queue, pause, settings }: Election): boolean {
   const { permits, lockDelayMs, prefixes } = settings;
   const isConfigured = permits > 0 || lockDelayMs > 0 || prefixes.length > 0;

@@ -109,7 +109,7 @@ export function forgetHistory(state: State, election: Election): void {
   for (const past of election.handOvers) dropHandOver(state, past);
 }
 
-/** Counts fenced writes per election, for operators. */
+/** Counts, per election, the writes rejected because of a stale fencing token. */
 export function noteRefusedWrite(
   state: State,
   command: ClientCommand,

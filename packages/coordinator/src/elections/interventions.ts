@@ -91,14 +91,20 @@ function onTransfer(
   return endByOperator(state, entry, election, { grants, now: command.now });
 }
 
-/** A campaign id is unique. A name may match several campaigns, including a dead process's. */
+/**
+ * Finds queued candidates by campaign id or by name. Several candidates can have the same name, for
+ * example when a crashed process is still queued.
+ */
 function candidatesNamed(election: Election, to: string): readonly Candidate[] {
   const waiting = Array.from(election.queue.values());
   const exact = waiting.find(({ campaignId }) => campaignId === to);
   return exact === undefined ? waiting.filter(({ candidate }) => candidate === to) : [exact];
 }
 
-/** Ends all grants and blocks new ones. Repeating it only reports the remaining wait. */
+/**
+ * Ends all grants and blocks new ones. If the election is already paused, only reports how long its
+ * holders still have to stop.
+ */
 function onPause(
   state: State,
   entry: Entry,
@@ -119,7 +125,10 @@ function onPause(
   return endByOperator(state, entry, election, { grants, now: false });
 }
 
-/** Promotes the next candidate now, or once any ending grant has ended. */
+/**
+ * Resumes a paused election. The next candidate is promoted now, or once the previous holder's
+ * grant has been removed.
+ */
 function onResume(
   state: State,
   entry: Entry,
@@ -136,8 +145,9 @@ function onResume(
 }
 
 /**
- * A holder may keep working until its lease's current expiry. The successor waits for that or for a
- * resignation, unless `now` accepts an overlap.
+ * Ends grants for an operator command. A holder may keep working until its lease's current expiry
+ * time, so the successor waits until then or until the holder resigns. With `now`, the grants end
+ * immediately and both may run at the same time.
  */
 function endByOperator(
   state: State,

@@ -10,9 +10,10 @@ import { fencedBy } from './fences.js';
 import { endGrant, grantInForce, settleElections } from './grants.js';
 
 /**
- * Lets a holder that stopped because its renewals went unanswered keep its place. Ends its grant
- * and issues a new one, with a new campaign id and lease, ahead of the queue. Only the owning
- * session may do this, because only it knows that the work has stopped.
+ * Lets a holder regain an election after it stopped work because its renewals went unanswered.
+ * Replaces the holder's grant with one that has a new campaign id and lease, ahead of the queue.
+ * Only the session that owns the old lease may do this, because no other knows that the work has
+ * stopped.
  */
 export function onReclaim(
   state: State,
@@ -25,7 +26,8 @@ export function onReclaim(
   const refusal = levelRefusal(state, command) ?? emptyName({ election: name, campaignId });
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
-  // An overdue lease would be skipped, and the grant would go to the next candidate.
+  // Reject a lease that is past its expiry time: promotion would skip it and pick another
+  // candidate.
   if (lease === undefined || lease.expiresAtMs <= entry.timeMs) {
     return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
   }

@@ -1,6 +1,6 @@
 import type { FencingToken } from '../types.js';
 
-/** Tokens stay exact as JSON numbers, SQL BIGINT and Lua doubles. */
+/** Tokens stay below 2^53, so that they are exact as JSON numbers, SQL BIGINT and Lua doubles. */
 export const TOKEN_LIMIT: bigint = 1n << 53n;
 
 /** The highest starting value for tokens. It leaves about a trillion tokens to issue. */
@@ -10,11 +10,12 @@ export const TOKEN_BASE_LIMIT: bigint = TOKEN_LIMIT - (1n << 40n);
 const TOKEN_EPOCH_MS = 1_735_689_600_000;
 
 /**
- * No cluster grants this many tokens per millisecond, so a later base exceeds all earlier tokens.
+ * The first token of a new cluster grows by this much per millisecond of wall time. No cluster
+ * issues tokens that fast, so a new cluster starts above all tokens of earlier clusters.
  */
 const TOKENS_PER_MS = 4096n;
 
-/** The latest wall time, in 2094, that gives a valid token base. */
+/** The latest wall time, in 2094, at which a new cluster's first token is below the limit. */
 export const LAST_BEGINNING_MS: number =
   TOKEN_EPOCH_MS + Number((TOKEN_BASE_LIMIT - 1n) / TOKENS_PER_MS);
 

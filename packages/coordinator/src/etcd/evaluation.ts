@@ -24,7 +24,10 @@ export const ETCD_REASONS = {
   missing: 'does not exist',
 } as const;
 
-/** The keys that one request may compare, filter or sort. Changing it needs a feature level. */
+/**
+ * The maximum number of keys that one request may compare, filter or sort. Changing this limit
+ * requires a new feature level.
+ */
 const SCANNED_KEYS_MAX = 100_000;
 const SCAN_TOO_LARGE: Refusal = {
   code: 'LIMIT_EXCEEDED',
@@ -37,14 +40,17 @@ const SCAN_TOO_LARGE: Refusal = {
  */
 const BYTES_PER_SCANNED_KEY = 128;
 
-/** The events that one request may undo to read past revisions. */
+/** A past revision is read by undoing later events. One request may undo at most this many. */
 const UNDONE_EVENTS_MAX = 500_000;
 
 const NO_VALUE = new Uint8Array();
 
 type Step = EtcdRange | EtcdPut | EtcdDelete;
 
-/** Commands must not depend on one node's history, and their results cannot be paged. */
+/**
+ * Whether the transaction runs as a logged command or as a query. Only a query may read past
+ * revisions, because each node retains a different history.
+ */
 type Mode =
   | { readonly type: 'command' }
   | { readonly type: 'query'; readonly history: ChangeHistory | undefined };
@@ -58,7 +64,10 @@ export class Evaluation {
   readonly #branches: boolean[] = [];
   readonly #outputs: EtcdOutput[] = [];
   readonly #attaching = new Map<LeaseId | undefined, number>();
-  /** A copy-on-write clone with the writes so far. A single operation needs none. */
+  /**
+   * A copy-on-write clone of the keys that includes the transaction's writes so far. Undefined for
+   * a query or a single operation.
+   */
   #draft: KeyTable | undefined;
   #scanned = 0;
   #undone = 0;

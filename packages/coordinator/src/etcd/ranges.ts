@@ -12,7 +12,7 @@ export function* recordsIn(keys: KeyTable, { start, end }: KeyRange): Generator<
   }
 }
 
-/** Adds up the sizes of the tree's leaves, without visiting each key. */
+/** Counts the keys in a range from the sizes of the B-tree's leaves, without visiting each key. */
 export function countIn(keys: KeyTable, { start, end }: KeyRange): number {
   const last = end ?? keys.maxKey();
   if (last === undefined || last < start) return 0;
@@ -43,7 +43,10 @@ export function scan(keys: KeyTable, range: EtcdRange): readonly KeyRecord[] {
     .slice(range.skip);
 }
 
-/** Unlike in a native transaction, every value comparison fails for a missing key. */
+/**
+ * Evaluates an etcd comparison. Unlike in raftd's own transactions, every value comparison fails
+ * for a missing key.
+ */
 export function passes(keys: KeyTable, compare: EtcdCompare): boolean {
   const test = (record?: KeyRecord): boolean => {
     const { target, operand, operator } = compare;
@@ -57,7 +60,10 @@ export function passes(keys: KeyTable, compare: EtcdCompare): boolean {
   return records.length === 0 ? test() : records.every(test);
 }
 
-/** A copy of `keys` in which the range is as it was at its revision, if the history has that. */
+/**
+ * Returns a copy of `keys` with the range rolled back to the requested revision, or undefined if
+ * `history` does not go back that far.
+ */
 export function pastKeys(
   keys: KeyTable,
   { start, end, revision }: EtcdRange,

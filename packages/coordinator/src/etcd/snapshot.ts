@@ -2,13 +2,16 @@ import type { ChangeEvent } from '../commands/events.js';
 import { leaderBytes, recordBytes } from '../state/sizes.js';
 import type { EtcdState } from './types.js';
 
-/** Keeps the snapshot record within one frame. Changing it needs a feature level. */
+/**
+ * The size limit for the last revision's changes in a snapshot, so that they fit in one network
+ * frame. Changing this limit requires a new feature level.
+ */
 const LAST_CHANGES_BYTES_MAX = 1024 * 1024;
 
 /** An upper bound on the characters of the names and ids in one event. */
 const NAMES_BYTES = 800;
 
-/** The state as snapshots store it: without the last changes if they are too large. */
+/** The etcd API state to store in a snapshot. Omits `lastChanges` if they are too large. */
 export function storedEtcdState(etcd: EtcdState): EtcdState {
   const bytes = etcd.lastChanges?.events.reduce((sum, event) => sum + eventBytes(event), 0) ?? 0;
   return bytes <= LAST_CHANGES_BYTES_MAX ? etcd : { ...etcd, lastChanges: undefined };

@@ -7,14 +7,20 @@ export interface KeyRange {
   readonly end: ByteString | undefined;
 }
 
-/** Every key in the range must pass. An empty range counts as one missing key. */
+/**
+ * A comparison that succeeds if it is true for every key in the range. A range without keys is
+ * compared as one missing key.
+ */
 export type EtcdCompare = KeyRange & { readonly operator: '=' | '!=' | '<' | '>' } & (
     | { readonly target: 'value'; readonly operand: Uint8Array }
     | { readonly target: 'lease'; readonly operand: LeaseId | undefined }
     | { readonly target: 'version' | 'createRevision' | 'modRevision'; readonly operand: number }
   );
 
-/** Filters, sorts, skips and limits, in that order. Each number is ignored if it is 0. */
+/**
+ * A range read. Keys are filtered, sorted, skipped and limited, in that order. A numeric field that
+ * is 0 is ignored.
+ */
 export interface EtcdRange extends KeyRange {
   readonly type: 'range';
   readonly revision: number;
@@ -68,7 +74,10 @@ export interface EtcdOutput {
   readonly truncated: 'limit' | 'size' | undefined;
 }
 
-/** Both lists are in execution order, so the result's depth does not depend on the nesting. */
+/**
+ * The result of a transaction. `branches` and `outputs` are flat lists in execution order, even if
+ * transactions are nested.
+ */
 export interface EtcdResult {
   readonly type: 'etcd-result';
   readonly revision: Revision;
@@ -78,7 +87,9 @@ export interface EtcdResult {
 }
 
 export type EtcdCommand =
-  /** Starts keeping `EtcdState`, and raises revision 0 to 1, where etcd's revisions start. */
+  /**
+   * Creates the replicated `EtcdState`. Raises revision 0 to 1, because etcd revisions start at 1.
+   */
   | { readonly type: 'etcd-enable' }
   | { readonly type: 'etcd-txn'; readonly txn: EtcdTxn }
   /** Rejects later etcd reads and watches below this revision. Native watches are unaffected. */
@@ -111,11 +122,17 @@ export type EtcdQueryResult =
       readonly more: boolean;
     };
 
-/** Exists once the etcd API has been used. It is immutable, so that snapshots can share it. */
+/**
+ * Replicated state for the etcd API, created on first use. It is immutable, so that snapshots can
+ * share it.
+ */
 export interface EtcdState {
   /** The revision of the last compaction, or -1. */
   readonly compacted: number;
-  /** Kept in snapshots, because etcd clients watch from the revision that they have just read. */
+  /**
+   * The changes of the current revision. Snapshots include them, because etcd clients watch from
+   * the revision that they have just read.
+   */
   readonly lastChanges: Changes | undefined;
 }
 

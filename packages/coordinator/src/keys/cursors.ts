@@ -1,10 +1,13 @@
 import type { KeyTable } from '../state/state.js';
 import type { ByteString, Revision } from '../types.js';
 
-/** Maximum number of pinned revisions. The least recently used is dropped first. */
+/**
+ * The maximum number of old revisions kept for paginated reads. The least recently used is dropped
+ * first.
+ */
 const CURSOR_REVISIONS_MAX = 64;
 
-/** A pinned revision is dropped after this much cluster time without use. */
+/** A revision kept for paginated reads is dropped after this much cluster time without use. */
 const CURSOR_IDLE_MS = 60_000;
 
 /** Where the next page starts. */
@@ -21,9 +24,9 @@ interface Pin {
 }
 
 /**
- * Pins old revisions for paginated range reads. This state is local, not replicated. A cursor
- * encodes its full position, so it can be retried, and after a restart it either returns the same
- * keys or expires.
+ * Retains ("pins") old revisions of the keys for paginated range reads. This state is local, not
+ * replicated. A cursor encodes its full position, so it can be retried, and after a restart it
+ * either returns the same keys or expires.
  */
 export class Cursors {
   /** Ordered by last use. Each pin is a constant-time, copy-on-write clone. */
@@ -43,7 +46,10 @@ export class Cursors {
     return pinned.keys;
   }
 
-  /** Called for every entry, so that pins expire even without queries. */
+  /**
+   * Drops unused revisions. Called for every applied entry, so that they expire even without
+   * queries.
+   */
   dropIdle(nowMs: number): void {
     for (const [revision, pin] of this.#pins) {
       if (nowMs - pin.usedAtMs < CURSOR_IDLE_MS) return;

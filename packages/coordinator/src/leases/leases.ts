@@ -104,8 +104,8 @@ export function onLeaseRenew(
 }
 
 /**
- * Returns true if the lease was extended. An overdue lease can be renewed until an entry expires
- * it.
+ * Returns true if the lease was extended. A lease past its expiry time can still be renewed until
+ * an `expire-leases` entry removes it.
  */
 function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal): boolean {
   const lease = renewable(state, entry, renewal.lease);
@@ -120,7 +120,7 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
     noteCarried(entry, lease.id, session === lease.owner ? lease.renewals : undefined);
   }
   if (hadTimeLeft) return true;
-  // Its candidates were skipped while the lease was overdue and may be eligible now.
+  // Promotion skipped this lease's candidates while it was past its expiry time, so try them again.
   for (const { election } of campaignsOf(state, lease)) touchElection(entry, election);
   return true;
 }
@@ -154,8 +154,9 @@ function renewalResult(
 }
 
 /**
- * The owner has stopped its work, so its revoke takes effect immediately. Another session's revoke
- * marks the grants as ending, and successors wait until the lease would have expired.
+ * Revokes a lease. If the session that created the lease sends the command, it has stopped its
+ * work, so the lease ends immediately. If another session does, the tokens of the lease's grants
+ * stop working, and successors wait until the lease would have expired.
  */
 export function onLeaseRevoke(
   state: State,
@@ -176,7 +177,10 @@ export function onLeaseRevoke(
   return { type: 'lease-revoke', outcome: 'ending', waitMs };
 }
 
-/** Rejects native leases, because only their own session knows that the holder has stopped. */
+/**
+ * Immediately ends the lease of an HTTP API candidate. Other leases are rejected, because only the
+ * session that created them knows that the holder has stopped.
+ */
 export function onLeaseRelease(
   state: State,
   entry: Entry,

@@ -40,7 +40,10 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   return { type: 'answer', result: kept };
 }
 
-/** Caches a reply. Refusals bypass the size limit, because a dropped reply implies success. */
+/**
+ * Caches a reply for retries. Errors are cached even above the size limit, because a retry that
+ * gets REPLY_DROPPED assumes that the command succeeded.
+ */
 export function keepReply(
   state: State,
   session: Session,
@@ -70,8 +73,8 @@ export function touchByRenewal(state: State, entry: Entry, settings: Settings, s
 }
 
 /**
- * Closes a session, even an unknown one, and keeps a tombstone until no late duplicate can reopen
- * it (K-050). Idempotent.
+ * Closes a session, even an unknown one. The closed session stays in the state until a delayed
+ * request could no longer reopen it (K-050). Idempotent.
  */
 export function onSessionClose(
   state: State,
@@ -84,7 +87,7 @@ export function onSessionClose(
   let session = state.sessions.get(stamp.session);
   if (session === undefined) {
     const refusal = openingRefusal(state, entry, settings, stamp);
-    // The session is too old to be reopened, so it needs no tombstone.
+    // The session is too old to be reopened, so there is no need to record it as closed.
     if (refusal?.code === 'SESSION_EXPIRED') return { type: 'done' };
     if (refusal !== undefined) return refused(refusal);
     session = openSession(state, entry, stamp);
@@ -114,8 +117,8 @@ export function onExpireSessions(
 }
 
 /**
- * An open session expires one TTL after its last command. A tombstone expires once `openingRefusal`
- * would reject the session anyway.
+ * When the session is removed. An open session expires one TTL after its last command. A closed
+ * session is kept until one TTL after its creation, when it is too old to be reopened.
  */
 export function endsAtMs(session: Session, settings: Settings): number {
   return (session.closed ? session.openedAtMs : session.touchedAtMs) + settings.sessionTtlMs;

@@ -50,7 +50,7 @@ export class StateRestore {
     expectValid(
       featureLevel <= this.#featureLevelMax,
       `the snapshot needs feature level ${featureLevel}, but this node supports up to ` +
-        `${this.#featureLevelMax}: upgrade it`,
+        `${this.#featureLevelMax}: upgrade this node`,
     );
     this.#index = appliedIndex;
     this.#builder = new StateBuilder(head);

@@ -19,9 +19,9 @@ import type {
 } from '../types.js';
 
 /**
- * Increment this for format changes that no feature level gates, so that older releases reject the
- * snapshot. Raise `FEATURE_LEVEL` too, because members that support the same level compare snapshot
- * checksums.
+ * The snapshot format version. Increment it for a change that does not depend on the cluster's
+ * feature level, so that older releases reject the snapshot. Raise `FEATURE_LEVEL` too, because
+ * members that support the same level compare snapshot checksums.
  */
 export const SNAPSHOT_FORMAT = 1;
 
@@ -54,9 +54,9 @@ export type SnapshotPart = SnapshotHead | SnapshotRecords;
  * stored as separate records after their parent, which holds the count.
  */
 export type SnapshotRecord =
-  /** Precedes all others. Omitted if there are no users or roles. */
+  /** Users and roles. This record comes first, and is omitted if there are none. */
   | { readonly type: 'auth'; readonly auth: AuthRecord }
-  /** Precedes the sessions, if the etcd API has been used. */
+  /** The etcd API state, if that API has been used. This record comes before the sessions. */
   | { readonly type: 'etcd'; readonly etcd: EtcdState }
   | { readonly type: 'session'; readonly session: SessionFields; readonly replies: number }
   | {

@@ -37,7 +37,10 @@ interface Names {
   has(name: string): boolean;
 }
 
-/** Disables the duplicate check, because an election has many history records. */
+/**
+ * An empty set that disables the duplicate name check for history records, which share the name of
+ * their election.
+ */
 const NO_NAMES: Names = new Set<string>();
 
 /**

@@ -11,13 +11,13 @@ export interface Entry {
   /** The revision shared by all of the entry's changes. */
   readonly revision: Revision;
   readonly events: ChangeEvent[];
-  /** Elections that `settleElections` must process before the entry ends. */
+  /** Elections that this entry changed, and whose free slots must be filled before it ends. */
   touched: Set<Election> | undefined;
   /** Ended grants that are not yet recorded in the history. */
   ended: Map<Election, EndedGrant[]> | undefined;
   /** The operator action in this entry, if any. */
   intervention: Intervention | undefined;
-  /** Changes to leases with a grace period; see `Applied`. */
+  /** The leases with a disconnect grace period that this entry created, renewed or ended. */
   carried: Carried[] | undefined;
   /** The user who sent the command, if known. */
   user: string | undefined;

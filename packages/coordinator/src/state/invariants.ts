@@ -123,7 +123,7 @@ function checkSessions(state: State): void {
   for (const session of state.sessions.values()) {
     let keptBytes = 0;
     for (const [sequence, kept] of session.replies) {
-      assert(sequence >= session.mark, 'cached reply is below the watermark');
+      assert(sequence >= session.mark, 'an acknowledged reply is still cached');
       if (kept !== REPLY_NOT_KEPT) keptBytes += replyBytes(kept);
     }
     assert(session.bytes === keptBytes, 'tracked session size is wrong');

@@ -20,13 +20,16 @@ const CANDIDACY_FACTOR = 6;
 const HISTORY_FACTOR = 3;
 const REPLY_FACTOR = 2;
 
-/** Growth within one step of this size is free, so counters can be updated even at the quota. */
+/**
+ * Value sizes are rounded down to a multiple of this when estimating growth, so that a small value
+ * such as a counter can be updated even when the quota is full.
+ */
 const VALUE_STEP_BYTES = 64;
 
 /** Estimated bytes of memory. */
 export interface MemoryUse {
   readonly total: number;
-  /** Leases and candidacies. */
+  /** The memory used by leases, election holders and queued candidates. */
   readonly leadership: number;
   readonly sessions: number;
   readonly history: number;
@@ -35,7 +38,8 @@ export interface MemoryUse {
 /** The memory that a command would add, and its quota category. */
 export interface Growth {
   /**
-   * `data` covers keys, new elections and new fences. Other kinds may exceed the quota slightly.
+   * `data` covers keys, new elections and new fencing token records for external resources. The
+   * other kinds may exceed the quota slightly.
    */
   readonly kind: 'data' | 'leadership' | 'sessions';
   readonly bytes: number;
@@ -53,7 +57,9 @@ export function memoryUse(state: State): MemoryUse {
   return { total: data + leadership + sessions + history, leadership, sessions, history };
 }
 
-/** Assumes that the command succeeds. The retry of an applied command adds nothing. */
+/**
+ * Estimates the memory that a command adds if it succeeds. A retry of an applied command adds none.
+ */
 export function growthOf(state: State, stamp: Stamp, command: ClientCommand): Growth {
   const session = state.sessions.get(stamp.session);
   const growth = commandGrowth(state, command);
@@ -62,7 +68,10 @@ export function growthOf(state: State, stamp: Stamp, command: ClientCommand): Gr
   return { kind, bytes: bytes + (session === undefined ? SESSION_BYTES : 0) };
 }
 
-/** Commands that free memory or move leadership are exempt, even if they open a session. */
+/**
+ * Commands that free memory or change an election's holder are exempt from the quota, even if they
+ * open a session.
+ */
 function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' {
   switch (command.type) {
     case 'put':

@@ -9,7 +9,10 @@ import type { ElectionSettings, HandOver, KeyRecord, LeaderRecord, PastLeader } 
 /** Approximate size of a record, excluding its strings and byte arrays. */
 export const OVERHEAD_BYTES = 64;
 
-/** The size charged to a session for a cached reply. `apply` depends on it. */
+/**
+ * The size of a reply in a session's reply cache. `apply` depends on the result, so changing the
+ * formula requires a new feature level.
+ */
 export function replyBytes(result: CommandResult): number {
   if (result.type === 'txn') {
     return result.results.reduce((sum, part) => sum + operationBytes(part), OVERHEAD_BYTES);
@@ -39,7 +42,7 @@ export function campaignBytes({ candidate, metadata }: CampaignContent): number 
   return 2 * OVERHEAD_BYTES + candidate.length + metadata.byteLength;
 }
 
-/** The size of a stored operator reason. */
+/** The size of the reason text that an operator gave for an eviction, transfer or pause. */
 export function reasonBytes(said: { readonly reason: string } | undefined): number {
   return said === undefined ? 0 : OVERHEAD_BYTES + said.reason.length;
 }
@@ -48,7 +51,7 @@ export function prefixBytes({ prefixes }: ElectionSettings): number {
   return prefixes.reduce((sum, prefix) => sum + prefix.length, 0);
 }
 
-/** Excludes `OVERHEAD_BYTES` for the record itself. */
+/** The size of an election history record, excluding its own `OVERHEAD_BYTES`. */
 export function handOverBytes({ election, from, to, reason }: HandOver): number {
   return election.length + reason.length + pastLeaderBytes(from) + pastLeaderBytes(to);
 }

@@ -24,17 +24,25 @@ import { Table, type TableRecord } from './table.js';
 export interface LeaseFields {
   readonly id: LeaseId;
   readonly ttlMs: number;
-  /** The session that created the lease. Only it can release a grant without a wait. */
+  /**
+   * The session that created the lease. If another session ends one of the lease's grants, the
+   * successor must wait for the holder to stop.
+   */
   readonly owner: SessionId;
   /** The user who created the lease, unless the client was anonymous. */
   readonly user?: string | undefined;
   /** Cluster time of the grant or last renewal, plus the TTL. Only a grace period shortens it. */
   readonly expiresAtMs: number;
-  /** The number of applied renewals. An expiry applies only if it is unchanged (K-001, K-012). */
+  /**
+   * The number of applied renewals. A proposed expiry is ignored if this number has changed since
+   * the proposal (K-001, K-012).
+   */
   readonly renewals: number;
   /** The highest renewal attempt applied. */
   readonly attempt: number;
-  /** Revoked by another session. Renewals and new keys or campaigns are not accepted. */
+  /**
+   * Whether another session revoked the lease. If so, it accepts no renewals, keys or campaigns.
+   */
   readonly ending: boolean;
   /** How long the lease survives after the connection that last renewed it closes. */
   readonly graceMs?: number | undefined;
@@ -44,11 +52,11 @@ export interface LeaseFields {
 export interface Lease extends LeaseFields, Timed, TableRecord {
   /** The attached keys, derived from the key records. */
   readonly keys: Set<ByteString>;
-  /** Live candidacies, granted or queued, with their elections. */
+  /** The election name of each of the lease's queued or granted campaigns. */
   readonly campaigns: ReadonlyMap<CampaignId, string>;
   /** All campaign ids used or withdrawn on this lease. They cannot be reused. */
   readonly campaignIds: ReadonlySet<CampaignId>;
-  /** The result of `liveGrants`, kept from a renewal until a grant changes. Not replicated. */
+  /** The lease's grants, cached for renewal replies until one of them changes. Not replicated. */
   cachedGrants: readonly LiveGrant[] | undefined;
 }
 
@@ -63,10 +71,16 @@ export interface Candidate {
   readonly priority: number;
 }
 
-/** Immutable apart from its heap fields. An update replaces the object. */
+/**
+ * A candidate's hold on an election. Only the `Timed` fields are modified in place; any other
+ * update replaces the object.
+ */
 export interface Grant extends Timed {
   readonly leader: LeaderRecord;
-  /** Set, together with `leader.ending`, once another session has ended the grant. */
+  /**
+   * When and why the grant will be removed. Set together with `leader.ending` when another session
+   * revokes the grant.
+   */
   readonly ending: GrantEnd | undefined;
 }
 
@@ -84,7 +98,7 @@ export interface PastHandOver extends TableRecord {
   readonly handOver: HandOver;
 }
 
-/** Every candidate and holder has a live lease. */
+/** An election or lock with its holders and queue. Every candidate and holder has a lease. */
 export interface Election extends Timed, TableRecord {
   readonly name: string;
   /** One exclusive grant or any number of shared ones, oldest first. */
@@ -96,7 +110,10 @@ export interface Election extends Timed, TableRecord {
   readonly delayedSinceMs: number | undefined;
   /** The cluster time since which the election has had no holder, queue, pause or settings. */
   readonly vacantSinceMs: number | undefined;
-  /** While paused, no candidate is promoted and all remaining grants are ending. */
+  /**
+   * Set while the election is paused. No candidate is promoted, and any remaining grants are being
+   * revoked.
+   */
   readonly pause: Pause | undefined;
   readonly refusedWrites: number;
   /** This election's history, oldest first. Derived from `State.handOvers`. */
@@ -119,13 +136,16 @@ export interface SessionFields {
   readonly user?: string | undefined;
   readonly openedAtMs: number;
   readonly touchedAtMs: number;
-  /** The lowest sequence that the client still waits for. Earlier replies are dropped. */
+  /**
+   * The lowest sequence number whose reply the client still waits for. Cached replies with lower
+   * numbers are dropped.
+   */
   readonly mark: number;
   /** Whether the session is closed. It is kept until no late duplicate could open it again. */
   readonly closed: boolean;
 }
 
-/** All cached sequences are in [mark, mark + window). */
+/** A client session. Its cached replies have sequence numbers in [mark, mark + sessionWindow). */
 export interface Session extends SessionFields, Timed, TableRecord {
   /** Cached replies by sequence. Their total size is the session's `bytes`. */
   readonly replies: ReadonlyMap<number, CommandResult | typeof REPLY_NOT_KEPT>;
@@ -156,7 +176,7 @@ export interface State extends Counters {
   readonly elections: Table<string, Election>;
   /** Derived index of elections, sorted by name. */
   readonly electionNames: OrderedMap<string, Election>;
-  /** Derived index of all grants by token, for checking guards. */
+  /** Derived index of all grants by token, for checking the fencing tokens of writes. */
   readonly grants: Map<FencingToken, Grant>;
   /** Derived index from a key prefix to the election whose token is required to write under it. */
   readonly boundPrefixes: OrderedMap<ByteString, string>;
@@ -169,7 +189,7 @@ export interface State extends Counters {
   readonly deadlines: DeadlineIndex;
 }
 
-/** Derived from the rest of the state, and used only by `due`. */
+/** Deadlines from which the leader proposes expiries. Derived from the rest of the state. */
 export interface DeadlineIndex {
   readonly leases: Deadlines<Lease>;
   readonly sessions: Deadlines<Session>;

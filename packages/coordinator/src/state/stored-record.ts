@@ -7,8 +7,9 @@ const COMPACT_BYTES_MIN = 65;
 const COMPACT_BYTES_MAX = 512;
 
 /**
- * Keeps its value as a one-byte string. An ArrayBuffer costs about 350 bytes more, and the garbage
- * collector has to track each one. `value` is an own property, so spreading the record copies it.
+ * A key record that stores its value as a Latin-1 string. An ArrayBuffer costs about 350 bytes
+ * more, and the garbage collector has to track each one. `value` is an own property, so spreading
+ * the record copies it.
  */
 class CompactRecord implements KeyRecord {
   static readonly #VALUE: PropertyDescriptor = {

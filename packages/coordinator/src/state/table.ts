@@ -2,9 +2,9 @@
 export interface TableRecord {
   /** The approximate size of the record's variable-length data. */
   bytes: number;
-  /** The view counter when the record was inserted or last copied. */
+  /** How many views the table had opened when the record was inserted or last copied. */
   savedAt: number;
-  /** The view counter when the record was deleted, or 0 if it is live. */
+  /** How many views the table had opened when the record was deleted, or 0 if it is not deleted. */
   goneAt: number;
   /** Links in insertion order. */
   previous: this | undefined;
@@ -45,7 +45,7 @@ export class Table<K extends string, R extends TableRecord> {
     return this.#records.size;
   }
 
-  /** The sum over all records. */
+  /** The sum of `bytes` over all records. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -165,8 +165,8 @@ export class TableView<R extends TableRecord> {
   }
 
   /**
-   * The table may change between steps, but each yielded record must be read before the next entry
-   * is applied. Releases the view at the end.
+   * Iterates the view's records, then releases the view. The table may change during iteration, but
+   * each yielded record must be read before the next log entry is applied.
    */
   *values(): Generator<R, void> {
     const { first, last, takenAt } = this.#state;

@@ -13,8 +13,9 @@ const WALL_OFFSET_TOLERANCE_MS = 1000;
 const FEATURE_LEVEL_AT_START = 1;
 
 /**
- * Clients open sessions with a node's applied cluster time. An idle cluster logs its time ten times
- * per session TTL, so that new sessions are not rejected as expired.
+ * Whether an idle leader should append an entry that only advances cluster time. It does so ten
+ * times per session TTL, because clients date new sessions with the last applied cluster time, and
+ * a session with an old date is rejected as expired.
  */
 export function isTimeStale(state: State, clusterTimeMs: number): boolean {
   const { settings } = state;
@@ -22,7 +23,10 @@ export function isTimeStale(state: State, clusterTimeMs: number): boolean {
   return clusterTimeMs - state.clusterTimeMs >= settings.sessionTtlMs / 10;
 }
 
-/** The commands that the leader should propose now. They are returned until applied (K-006). */
+/**
+ * The commands that the leader should propose now. Each call returns a command again until it is
+ * applied (K-006).
+ */
 export function dueCommands(
   state: State,
   clusterTimeMs: number,
@@ -50,7 +54,8 @@ export function dueCommands(
   if (delayed.length > 0) {
     commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
   }
-  // Heap deadlines assume the normal retention. Look ahead if the shorter one applies.
+  // The stored deadlines assume that vacant elections are kept for `ELECTION_VACANT_MS`. If they
+  // are currently kept for less, search that much further ahead.
   const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
   const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
   const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);

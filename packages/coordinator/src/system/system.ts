@@ -14,7 +14,7 @@ export function onInitialize(
   command: Extract<SystemCommand, { type: 'initialize' }>,
 ): CommandResult {
   const { tokenBase, settings, featureLevel } = command;
-  // Two leaders in a row may both have proposed it.
+  // Two consecutive leaders may both have proposed `initialize`.
   if (state.settings !== undefined) {
     return refused(invalidArgument('initialize', 'this cluster is already initialized'));
   }
@@ -39,11 +39,11 @@ export function onRaiseFeatureLevel(
   return { type: 'done' };
 }
 
-/** Stops a node that could not apply the entries that follow. */
+/** Throws if this node does not support the level, because it could not apply later entries. */
 function assertFeatureLevel(level: number, featureLevelMax: number): void {
   assert(
     Number.isSafeInteger(level) && level >= 1 && level <= featureLevelMax,
     `the log needs feature level ${level}, but this node supports up to ` +
-      `${featureLevelMax}: upgrade it`,
+      `${featureLevelMax}: upgrade this node`,
   );
 }

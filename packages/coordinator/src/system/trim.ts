@@ -15,11 +15,14 @@ import type { State } from '../state/state.js';
 
 type Trim = Extract<SystemCommand, { type: 'trim' }>;
 
-/** Trimming starts at this share of the quota. */
+/** The leader starts deleting vacant elections and history at this fraction of the state quota. */
 const TRIM_FROM_SHARE = 3 / 4;
 /** The share of the quota that history may use once trimming has started. */
 const HISTORY_SHARE = 1 / 8;
-/** Below this share, vacant elections are kept, so that a restarted worker can campaign again. */
+/**
+ * Vacant elections are kept while all elections use less than this fraction of the quota, so that a
+ * restarted client can campaign again without having to create its election.
+ */
 const ELECTIONS_SHARE = 1 / 8;
 
 export function trimCommand(

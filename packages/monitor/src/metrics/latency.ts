@@ -25,7 +25,10 @@ export class Latency {
     if (this.#count - this.#flushed === SAMPLES) this.flush();
   }
 
-  /** Updates the histogram. A batch costs much less than one call during each write. */
+  /**
+   * Adds the buffered samples to the histogram. Batching is much cheaper than updating the
+   * histogram during each write.
+   */
   flush(): void {
     for (; this.#flushed < this.#count; this.#flushed += 1) {
       this.#histogram.observe((this.#recentMs[this.#flushed % SAMPLES] ?? 0) / 1_000);

@@ -18,7 +18,7 @@ const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 3
 
 /** A coordinator that records metrics and refused writes. Its results and state are unchanged. */
 export class ObservedCoordinator extends Coordinator {
-  /** Refused writes, grouped by token and election, oldest first. */
+  /** Writes rejected for a stale fencing token, grouped by token and election, oldest first. */
   readonly refused: Map<string, RefusedWrite> = new Map();
   /** Entries up to this index are replayed at start-up, and are not counted again. */
   replayedIndex = 0;
@@ -30,11 +30,17 @@ export class ObservedCoordinator extends Coordinator {
   readonly #failover: Histogram;
   /** The last renewal time of each lease that the current entry may expire. */
   readonly #expiring = new Map<Lease['id'], number>();
-  /** A grace period changes the expiry time, from which the renewal time is otherwise derived. */
+  /**
+   * The last renewal time of each lease in its disconnect grace period. For other leases, that time
+   * is the expiry time minus the TTL.
+   */
   readonly #shortened = new WeakMap<Lease, { renewals: number; renewedMs: number }>();
   /** For each election that awaits a successor, the expired holder's last renewal time. */
   readonly #failingOver = new WeakMap<object, number>();
-  /** A retried request gets the same refusal object from the session's reply cache. */
+  /**
+   * Rejections that are already counted. A retried request gets the same object from the session's
+   * reply cache.
+   */
   readonly #seenRefusals = new WeakSet<Refusal>();
 
   constructor(options: CoordinatorOptions, metrics: Instruments) {

@@ -6,7 +6,7 @@ import type { Instruments } from './instruments.js';
 const CHANGES_KEPT = 200;
 const ELECTION_BUCKETS = [0.01, 0.05, 0.1, 0.2, 0.35, 0.5, 0.75, 1, 2, 5, 10, 30, 60];
 
-/** Reads also send heartbeats, so only one per peer is timed in this interval. */
+/** At most one heartbeat per peer is timed in this interval, because reads can trigger many. */
 const PROBE_EVERY_MS = 100;
 
 interface Probe {
@@ -33,7 +33,7 @@ export class RaftObserver {
   constructor(metrics: Instruments) {
     this.#changes = metrics.counter(
       'leader_changes_total',
-      'Raft leaders that this node has seen after its first.',
+      'Raft leader changes that this node has seen since it started.',
     );
     this.#duration = metrics.histogram(
       'raft_election_duration_seconds',
@@ -71,7 +71,7 @@ export class RaftObserver {
     this.#roundTrip.observe({ peer: message.from }, (performance.now() - probe.sentMs) / 1_000);
   }
 
-  /** Removes the series of former members. */
+  /** Removes the round-trip time metrics of nodes that are no longer members. */
   keepPeers(peers: readonly { readonly id: NodeId }[]): void {
     for (const peer of this.#probes.keys()) {
       if (peers.some(({ id }) => id === peer)) continue;

@@ -5,7 +5,10 @@ import type { Instruments } from './instruments.js';
 export function countRefusals(log: Logger, metrics: Instruments): Logger {
   const counters = new Map([
     ['login_refused', metrics.counter('logins_refused_total', 'Logins that this node refused.')],
-    ['request_denied', metrics.counter('requests_denied_total', 'Requests without permission.')],
+    [
+      'request_denied',
+      metrics.counter('requests_denied_total', 'Requests denied for lack of permission.'),
+    ],
   ]);
   return {
     debug: (details, message) => log.debug(details, message),

@@ -9,11 +9,15 @@ import { electionRow } from '../views/elections.js';
 import { Instruments } from './instruments.js';
 import { failureTolerance } from './raft-observer.js';
 
-/** With the longest names, the series of this many elections take about 650 kB. */
+/**
+ * The maximum number of elections with their own metrics. With the longest names, those metrics
+ * take about 650 kB.
+ */
 const ELECTIONS_MAX = 100;
 
 /**
- * All metrics in the Prometheus text format. Elections with one of `prefixes` get their own series.
+ * All metrics in the Prometheus text format. Elections whose name starts with one of `prefixes` get
+ * their own time series.
  */
 export async function scrape(
   sources: Sources,
@@ -127,7 +131,7 @@ async function addElections(
     isTruncated ||= next !== undefined;
   }
   await nextSlice();
-  metrics.value('election_series_truncated', '1 if some elections have no series.', isTruncated);
+  metrics.value('election_series_truncated', '1 if per-election metrics are capped.', isTruncated);
   const by = ['election'];
   const holders = metrics.gauge('election_holders', 'Current holders.', by);
   const queue = metrics.gauge('election_queue_length', 'Waiting candidates.', by);

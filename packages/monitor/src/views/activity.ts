@@ -47,7 +47,10 @@ export async function listActivity(
 
 type History = Iterator<HandOver | undefined, undefined>;
 
-/** Follows the sequential ids, because records can be deleted between steps. */
+/**
+ * Yields the history of all elections, newest first. Records are looked up by their sequential ids,
+ * because they can be deleted during iteration.
+ */
 function* clusterHistory({ handOvers, handOversNoted }: State): History {
   const [oldest] = handOvers.values();
   const oldestId = Number(oldest?.id ?? Number.POSITIVE_INFINITY);

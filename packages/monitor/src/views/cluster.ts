@@ -9,7 +9,7 @@ const REUSE_MS = 500;
 
 type Dial = Caller['dial'];
 
-/** Collects the status of all members. Viewers share one round of requests. */
+/** Collects the status of all members. Concurrent HTTP requests share one set of status queries. */
 export class ClusterViews {
   readonly #sources: Sources;
   #view: Promise<ClusterView> | undefined;

@@ -4,7 +4,9 @@ import { scan } from '../scan.js';
 import { mayObserve } from '../viewer.js';
 import { type ListQuery, PAGE_ROWS } from './list-query.js';
 
-/** Elections whose name or oldest holder contains the search text, in any case. */
+/**
+ * Lists the elections whose name or oldest holder's name contains the search text, ignoring case.
+ */
 export function listElections(query: ListQuery): Promise<Page<ElectionRow>> {
   const { state, viewer, from } = query;
   const search = query.search.toLowerCase();

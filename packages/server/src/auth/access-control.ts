@@ -36,7 +36,7 @@ export class AccessControl {
     this.#refusals = new RefusalLog(ports.log, ports.timers);
   }
 
-  /** Replies to a request that is not allowed, and returns false. */
+  /** Returns true if the request is allowed. Otherwise replies with an error and returns false. */
   admit(connection: Connection, request: ClientRequest): boolean {
     const error = this.#refusal(connection, request);
     if (error !== undefined) {
@@ -64,7 +64,10 @@ export class AccessControl {
     return { type: 'refused', refusal };
   }
 
-  /** Called for each entry, before the next one is applied. `from` is its sender's connection. */
+  /**
+   * Writes an applied entry to the audit log if necessary, and rechecks watch permissions. Call it
+   * before applying the next entry. `from` is the connection that sent the command.
+   */
   applied(
     index: number,
     result: CommandResult,
@@ -138,7 +141,7 @@ export class AccessControl {
     return refusal && refusalBody(refusal);
   }
 
-  /** At level `warn`, so that quieter logs keep the audit trail. */
+  /** Writes an audit record at level `warn`, so that it is kept when `info` logging is off. */
   #audit(act: Audited): void {
     this.#ports.log.warn(
       { event: 'audit', ...act, user: act['user'] ?? null },

@@ -12,7 +12,10 @@ import type { Ports } from '../ports.js';
 import { Passwords } from './passwords.js';
 import { RefusalLog } from './refusal-log.js';
 
-/** Refusals are delayed, because a follower may not have applied a newly created user yet. */
+/**
+ * A failed login is retried or rejected after this delay, because a follower may not have applied a
+ * newly created user yet.
+ */
 const REFUSAL_DELAY_MS = 250;
 
 export interface Login {

@@ -16,7 +16,7 @@ export interface PasswordAttempt {
 export type PasswordResult = { readonly key: string } | 'wrong' | 'throttled';
 type Done = (result: PasswordResult) => void;
 
-/** Verifies passwords one at a time, because the log's writes share the thread pool. */
+/** Verifies passwords one at a time, because hashing shares a thread pool with Raft log writes. */
 export class Passwords {
   readonly #hashes: Hashes;
   readonly #clock: Clock;
@@ -24,7 +24,10 @@ export class Passwords {
   readonly #hashing = new RateLimit(20, 1_000);
   /** Each user's last correct password. HTTP clients send it with every request. */
   readonly #verified = new Map<string, { readonly fingerprint: string; readonly key: string }>();
-  /** Pending checks by fingerprint, so that equal logins share one hash. The first is running. */
+  /**
+   * Pending checks, keyed by a fast hash of the credentials so that identical logins share one
+   * check. The first is running.
+   */
   readonly #queue = new Map<string, { attempt: PasswordAttempt; waiting: Done[] }>();
 
   constructor(hashes: Hashes, clock: Clock) {
@@ -38,7 +41,7 @@ export class Passwords {
     if (user.length > USER_CHARS_MAX) return done('wrong');
     const nowMs = this.#clock.monotonicMs();
     const guesser = `${address} ${user}`;
-    // This comes before the cache, which would otherwise confirm guesses without a limit.
+    // Apply the rate limit before the cache lookup, which would otherwise allow unlimited guesses.
     if (!this.#guesses.allows(guesser, nowMs)) return done('throttled');
     const fingerprint = this.#hashes.fingerprint(JSON.stringify([user, secret, password]));
     const verified = this.#verified.get(user);

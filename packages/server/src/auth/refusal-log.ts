@@ -13,7 +13,10 @@ export interface Refused {
   readonly reason: string;
 }
 
-/** Logs each refusal at once, and its repetitions as a count, so that they cannot fill the disk. */
+/**
+ * Logs refused logins and denied requests. Repetitions are logged as a periodic count, so that they
+ * cannot fill the disk.
+ */
 export class RefusalLog {
   readonly #log: Logger;
   readonly #timers: Timers;

@@ -5,7 +5,7 @@ type Rule<R> = (rights: Rights, request: R) => Refusal | undefined;
 const anyUser = (): undefined => undefined;
 const admin: Rule<unknown> = (rights) => rights.check('admin');
 
-/** What each request needs on arrival, besides a valid user. */
+/** The permission check that each request type must pass on arrival, after authentication. */
 const RULES: { readonly [R in ClientRequest as R['type']]: Rule<R> } = {
   // The state machine checks a command when it is applied, and a query when it is answered.
   command: anyUser,

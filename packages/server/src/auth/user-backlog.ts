@@ -15,7 +15,7 @@ export class UserBacklog {
   /** In log order. */
   readonly #proposed: { index: number; bytes: number; backlog: Backlog }[] = [];
 
-  /** `headroom` multiplies the limits. */
+  /** Returns OVERLOADED if the user's pending commands reach a limit multiplied by `headroom`. */
   refusal(user: string, headroom: number): ErrorBody | undefined {
     const backlog = this.#users.get(user);
     if (backlog === undefined) return undefined;

@@ -44,7 +44,7 @@ export class BootstrapPhase {
   #stopped = false;
   readonly #startedAtMs: number;
   #loggedSplit = false;
-  /** Listed peers whose last hello named a different cluster. */
+  /** Peers from `--peers` whose last handshake named a different cluster. */
   readonly #foreign = new Set<NodeId>();
 
   constructor(options: ServerOptions, ports: Ports, handlers: BootstrapHandlers) {
@@ -114,8 +114,8 @@ export class BootstrapPhase {
   }
 
   /**
-   * Handles a peer's rejection. Members dial only each other, so this is how a new node learns that
-   * the cluster formed without it or has removed it.
+   * Handles a peer's rejection of this node's handshake. Members never connect to a non-member, so
+   * this is how a new node learns that the cluster formed without it or has removed it.
    */
   onRefused(error: ErrorBody): void {
     if (this.#stopped) return;
@@ -129,10 +129,10 @@ export class BootstrapPhase {
   }
 
   /**
-   * Handles a peer that replaced this cluster with `--force-new-cluster`. A node started after that
-   * exits, because two clusters would elect different holders. A node that was already running only
-   * logs an error: the peer was just partitioned, and a working quorum should not stop for that
-   * mistake.
+   * Handles a rejection by a peer that replaced this cluster using `--force-new-cluster`. If this
+   * node started after the replacement, it exits, because two clusters could grant the same lock
+   * twice. If it was already running, it only logs an error: the peer was only partitioned, and a
+   * working quorum should keep running.
    */
   #onRefusedAsMember({ code, message, details }: ErrorBody, { clusterId }: ClusterIdentity): void {
     if (code !== 'WRONG_CLUSTER' || details['superseded'] !== clusterId) return;
@@ -141,7 +141,7 @@ export class BootstrapPhase {
     this.#loggedSplit = true;
     this.#ports.log.error(
       { event: 'split_cluster' },
-      `two clusters are running: ${message}; or stop that node and discard its data`,
+      `two clusters are running: ${message}, or stop the new cluster and delete its data`,
     );
   }
 
@@ -153,7 +153,8 @@ export class BootstrapPhase {
   }
 
   /**
-   * Rejects a cluster formed with different `--peers`, as this node would not dial all its members.
+   * Stores the identity of an existing cluster. Exits if that cluster was formed with a different
+   * `--peers` list, because this node would not connect to all its members.
    */
   #adopt(identity: ClusterIdentity): void {
     const formed = identity.members.map((member) => member.id);

@@ -46,7 +46,7 @@ export class MemberRequests {
   readonly #parts: MemberRequestsParts;
   /** Requests that are waiting for the current change to commit. */
   #waiting: Waiting[] = [];
-  /** The term in which this leader last tried a transfer before its own removal. */
+  /** The term in which this node last tried to transfer leadership before removing itself. */
   #transferTriedIn: Term | undefined;
 
   constructor(parts: MemberRequestsParts) {
@@ -85,7 +85,10 @@ export class MemberRequests {
     else connection.replyError(requestId, NOT_NOW);
   }
 
-  /** Replies to completed changes and promotes learners. The leader calls it in every iteration. */
+  /**
+   * Replies to the requests whose change has committed, and promotes learners that have caught up.
+   * The leader calls this in every loop iteration.
+   */
   observe(): void {
     if (!this.#isSettled()) return;
     const waiting = this.#waiting;
@@ -139,7 +142,7 @@ export class MemberRequests {
     });
   }
 
-  /** Whether the configuration is committed and not joint. */
+  /** Whether the latest configuration is committed and is not a joint consensus configuration. */
   #isSettled(): boolean {
     const { membership, settledMembership } = this.#parts.replica;
     return membership === settledMembership && membership.halves.length === 1;
@@ -148,7 +151,7 @@ export class MemberRequests {
 
 const TOO_OLD = errorBody(
   'FEATURE_UNAVAILABLE',
-  'a member does not support membership changes; upgrade it first',
+  'a member does not support membership changes; upgrade all members first',
 );
 
 const CHANGE_PENDING = errorBody(

@@ -51,7 +51,7 @@ export class Members {
   /** The log positions of the latest and the committed configuration. */
   #configuredAt: LogPosition;
   #settledAt: LogPosition;
-  /** Addresses from members' hellos, which may be newer than those in the log. */
+  /** Addresses from members' handshakes, which may be newer than those in the log. */
   readonly #announced = new Map<NodeId, string>();
   /**
    * Whether this node was ever a member with its current data directory. A joining node must not
@@ -92,7 +92,7 @@ export class Members {
   }
 
   /**
-   * A member's peer address. Falls back to its hello if the log has none yet. Undefined for a
+   * A member's peer address, from the log or else from the member's handshake. Undefined for a
    * member that left before this node joined.
    */
   addressOf(id: NodeId): string | undefined {
@@ -107,7 +107,10 @@ export class Members {
     return address === undefined ? [] : [{ id, address }];
   }
 
-  /** Includes members whose removal is uncommitted, because one of them may still be the leader. */
+  /**
+   * The current members, plus those whose removal is uncommitted, because one of those may still be
+   * the leader.
+   */
   get #concerned(): readonly ConfigurationMember[] {
     const { members } = this.#inForce.configuration;
     const leaving = this.#settled.configuration.members.filter(
@@ -120,7 +123,10 @@ export class Members {
     return this.#configuredAt;
   }
 
-  /** Called in every loop iteration. */
+  /**
+   * Updates the transport's peers after a configuration or role change, and detects this node's
+   * removal. Called in every loop iteration.
+   */
   observe(known: KnownMembership): void {
     const { membership, settledMembership } = known;
     if (membership !== this.#inForce || settledMembership !== this.#settled) {
@@ -144,7 +150,7 @@ export class Members {
     const { clusterId } = this.#identity;
     if (cluster !== undefined && cluster.clusterId !== clusterId) {
       const message =
-        `${from.id} belongs to cluster ${cluster.clusterId}, this is ${clusterId}: ` +
+        `${from.id} belongs to cluster ${cluster.clusterId}, not to ${clusterId}: ` +
         'correct --peers, or, if one cluster replaced the other, start the old nodes with ' +
         'raftd --rejoin';
       return errorBody('WRONG_CLUSTER', message, { clusterId });
@@ -195,7 +201,7 @@ export class Members {
     if (isNewer || (isSame && !isIn(this.#inForce, this.#self))) this.#leave(index);
   }
 
-  /** A member counts until its removal is committed. */
+  /** Whether the node is a member. It remains one until its removal is committed. */
   #includes(member: Member): boolean {
     return isIn(this.#inForce, member) || isIn(this.#settled, member);
   }
@@ -232,7 +238,10 @@ export class Members {
   }
 }
 
-/** Retryable, because the replacement may still be undone. */
+/**
+ * The error for a peer that an uncommitted configuration replaces. It is retryable, because that
+ * configuration may be overwritten.
+ */
 const REPLACED = errorBody(
   'UNAVAILABLE',
   'this member is being replaced by a node with a new data directory',

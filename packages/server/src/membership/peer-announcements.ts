@@ -3,7 +3,10 @@ import type { NodeId } from '@raftd/raft';
 
 type Announced = Pick<PeerHello, 'featureLevel' | 'clientAddress' | 'stateQuotaBytes'>;
 
-/** What each member announced in its last hello. It is kept while the member is down. */
+/**
+ * The feature level, client address and state quota from each member's last handshake. They are
+ * kept while the member is down.
+ */
 export class PeerAnnouncements {
   #members: readonly NodeId[];
   readonly #announced = new Map<NodeId, Announced>();
@@ -25,7 +28,7 @@ export class PeerAnnouncements {
     return this.#announced.get(id);
   }
 
-  /** The members that have not sent a hello since this process started. */
+  /** The members that have not sent a handshake since this process started. */
   unheard(): readonly NodeId[] {
     return this.#members.filter((id) => !this.#announced.has(id));
   }
@@ -36,7 +39,7 @@ export class PeerAnnouncements {
     return levels.size === 1 && !levels.has(undefined);
   }
 
-  /** The lowest feature level of all members; undefined while one has not been heard. */
+  /** The lowest feature level of all members, or undefined until each has sent a handshake. */
   supportedByAll(): number | undefined {
     let lowest = Number.POSITIVE_INFINITY;
     for (const id of this.#members) {

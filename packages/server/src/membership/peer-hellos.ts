@@ -8,7 +8,7 @@ export interface HelloRules {
   readonly members: readonly NodeId[];
 }
 
-/** Rejects a hello with the wrong cluster name or recipient, or with this node's own id. */
+/** Rejects a handshake with the wrong cluster name or recipient, or from this node's own id. */
 export function refuseHello(hello: PeerHello, rules: HelloRules): ErrorBody | undefined {
   if (hello.clusterName !== rules.clusterName) {
     const message = `this is cluster "${rules.clusterName}", not "${hello.clusterName}"`;

@@ -55,7 +55,7 @@ export class PeerReports {
     return this.#shortOfSpace;
   }
 
-  /** Called on every tick. */
+  /** Checks each voter's free disk space, and reports this node's to its peers once a second. */
   observe(nowMs: number, voters: readonly NodeId[], logCapBytes: number): void {
     for (const [id, { atMs }] of this.#heard) {
       if (nowMs - atMs > REPORT_COUNTS_MS) this.#heard.delete(id);

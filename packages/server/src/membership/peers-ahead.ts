@@ -1,7 +1,7 @@
 import type { MemberAddress } from '@raftd/protocol';
 import { isLater, type LogIndex, type LogPosition, type NodeId } from '@raftd/raft';
 
-/** Bounds memory. No real cluster has this many unknown members. */
+/** The maximum number of tracked peers. It bounds memory use and exceeds any real cluster size. */
 const PEERS_MAX = 64;
 
 interface Peer extends MemberAddress {
@@ -23,7 +23,10 @@ export class PeersAhead {
     return this.#peers.get(id)?.address;
   }
 
-  /** If two processes claim one id, the newer configuration wins. On a tie the first is kept. */
+  /**
+   * Records a peer's address. If two processes use the same id, keeps the one with the newer
+   * configuration, or the first on a tie.
+   */
   meet(id: NodeId, address: string, configuredAt: LogPosition): void {
     const known = this.#peers.get(id);
     if (known === undefined && this.#peers.size >= PEERS_MAX) return;

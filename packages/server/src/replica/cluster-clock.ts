@@ -12,7 +12,9 @@ export class ClusterClock {
   #timeMs = 0;
   #readAtMs = 0;
 
-  /** Call this on becoming leader, before proposing anything. */
+  /**
+   * Sets the cluster time to `stampMs`. Call this on becoming leader, before proposing anything.
+   */
   start(stampMs: number, nowMs: number): void {
     this.#timeMs = stampMs;
     this.#readAtMs = nowMs;

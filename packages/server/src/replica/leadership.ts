@@ -24,13 +24,13 @@ export type Phase =
 export interface LeadershipListener {
   /** The leader's no-op is applied and the cluster is initialized, so commands may be proposed. */
   onServing(): void;
-  /** The outcome of pending proposals is now unknown. */
+  /** This node stopped being the leader, so the outcome of its pending proposals is unknown. */
   onLeadershipStopped(): void;
 }
 
 /**
  * Tracks leadership, runs the cluster clock and proposes system commands: initialization, expiries,
- * feature level changes and time entries.
+ * feature level changes and entries that only advance cluster time.
  */
 export class Leadership {
   readonly #machine: StateMachine;
@@ -49,7 +49,7 @@ export class Leadership {
   #dueIndex = 0;
   #stampedAtMs = 0;
   readonly #stateCheckEveryMs: number;
-  /** The time of the last state check, or of the election. */
+  /** When this leader last proposed a state checksum comparison, or else when it was elected. */
   #checkedAtMs = 0;
 
   constructor(
@@ -83,7 +83,9 @@ export class Leadership {
     this.#stampedAtMs = nowMs;
   }
 
-  /** Proposes a state check. Returns an error if that is not possible. */
+  /**
+   * Proposes that all members compare state checksums. Returns an error if that is not possible.
+   */
   proposeCheck(replica: Replica): ErrorBody | undefined {
     const payload = this.#machine.checkState();
     if (payload === undefined) return CHECKS_UNKNOWN;
@@ -99,7 +101,10 @@ export class Leadership {
     return this.#propose(replica, this.#machine.connectionsLost(leases), nowMs);
   }
 
-  /** Called after every loop iteration and on every tick. */
+  /**
+   * Handles role changes and, on the leader, proposes system commands. Called after every loop
+   * iteration and on every tick.
+   */
   observe(replica: Replica, listener: LeadershipListener, nowMs: number): void {
     const leads = replica.role === 'leader';
     if (this.#phase.type !== 'none' && !(leads && this.#phase.term === replica.term)) {
@@ -194,7 +199,7 @@ export class Leadership {
 
 const CHECKS_UNKNOWN = errorBody(
   'FEATURE_UNAVAILABLE',
-  'a member does not support state checks; upgrade it first',
+  'a member does not support state checks; upgrade all members first',
 );
 
 const NOT_NOW = errorBody('UNAVAILABLE', 'the leader cannot accept proposals right now; try again');

@@ -11,7 +11,7 @@ const BATCH_MAX = 1000;
 export class LeaseConnections {
   readonly #connections = new Map<LeaseId, Connection>();
   readonly #leases = new Map<Connection, Map<LeaseId, number>>();
-  /** Leases whose connection closed and whose `shorten-leases` is not proposed yet. */
+  /** Leases whose connection closed, and whose grace period the leader has yet to start. */
   readonly #lost = new Map<LeaseId, number>();
 
   /**
@@ -27,7 +27,7 @@ export class LeaseConnections {
     }
   }
 
-  /** Returns true if the connection had leases to shorten. */
+  /** Handles a closed connection. Returns true if any lease's grace period must now start. */
   closed(connection: Connection): boolean {
     const leases = this.#leases.get(connection);
     if (leases === undefined) return false;
@@ -39,7 +39,10 @@ export class LeaseConnections {
     return true;
   }
 
-  /** The next batch of leases to shorten. It is returned until passed to `markProposed`. */
+  /**
+   * The next batch of leases whose grace period must start. Each call returns the same leases until
+   * they are passed to `markProposed`.
+   */
   lost(): readonly CarriedLease[] {
     const leases: CarriedLease[] = [];
     for (const [lease, renewals] of this.#lost) {
@@ -49,7 +52,7 @@ export class LeaseConnections {
     return leases;
   }
 
-  /** Marks the leases as proposed. */
+  /** Records that the entry that starts these leases' grace periods has been proposed. */
   markProposed(leases: readonly CarriedLease[]): void {
     for (const { lease } of leases) this.#lost.delete(lease);
   }

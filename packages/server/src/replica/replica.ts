@@ -30,7 +30,7 @@ import { ApplyQueue } from './apply-queue.js';
 import type { ClusterClock } from './cluster-clock.js';
 import { rollbackFault } from './rollback.js';
 
-/** An empty `Ready`, used to continue applying a backlog. */
+/** An empty `Ready`, used to keep applying queued entries when Raft has no new work. */
 const NOTHING_NEW: Ready = {
   write: undefined,
   messages: [],
@@ -44,7 +44,7 @@ const NOTHING_NEW: Ready = {
 
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
-  /** Called after all input is processed and before `Ready` is taken. Register reads here. */
+  /** Called after all input is processed and before `Ready` is taken. Request read indexes here. */
   beforePump(): void;
   /** Throws if the node must stop. */
   apply(entries: readonly Entry[]): void;
@@ -328,7 +328,7 @@ export class Replica implements ReadSource {
   #append(ready: Ready): void {
     const { write, messagesAfterWrite } = ready;
     if (write === undefined) return;
-    if (this.#writing !== undefined) throw new Error('replica: a second write in flight');
+    if (this.#writing !== undefined) throw new Error('a log write is already in flight');
     const sinceMs = this.#ports.clock.monotonicMs();
     this.#writing = { sinceMs, write, messagesAfterWrite };
     this.#ports.storage.append(write, this.#onWritten);
@@ -410,7 +410,10 @@ export class Replica implements ReadSource {
     return this.#raft.nextDeadlineMs() ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Reschedules the timer only for an earlier deadline. Firing early just costs one iteration. */
+  /**
+   * Sets the timer for Raft's next deadline, unless it is already set to fire sooner. Firing early
+   * only causes an extra loop iteration.
+   */
   #armTimer(nowMs: number): void {
     const deadlineMs = this.#deadlineMs();
     if (deadlineMs >= this.#timerAtMs) return;

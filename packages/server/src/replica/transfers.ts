@@ -74,7 +74,9 @@ export class Transfers {
     else done(undefined);
   }
 
-  /** Called after every loop iteration and on every tick. */
+  /**
+   * Reports the result of finished transfers. Called after every loop iteration and on every tick.
+   */
   observe(): void {
     if (this.#waiting.size === 0) return;
     const { term, leader, isTransferring } = this.#replica;
@@ -91,7 +93,10 @@ export class Transfers {
     for (const waiting of this.#waiting) this.#settle(waiting, undefined);
   }
 
-  /** Uses a timer instead of the clock, so that the wait ends even if the clock is frozen. */
+  /**
+   * Waits for the transfer's result. Uses a timer instead of comparing clock readings, so that the
+   * wait ends even if the clock does not advance.
+   */
   #await(done: Waiting['done']): void {
     const giveUp = (): void => this.#settle(waiting, undefined);
     const cancelTimer = this.#timers.after(this.#timeoutMs, giveUp);

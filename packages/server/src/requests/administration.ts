@@ -29,7 +29,9 @@ export interface AdministrationParts {
   readonly isServing: () => boolean;
   /** Whether this node has caught up since it started and is not restoring a snapshot. */
   readonly hasState: () => boolean;
-  /** Proposes a state check. Returns an error if that is not possible. */
+  /**
+   * Proposes that all members compare state checksums. Returns an error if that is not possible.
+   */
   readonly proposeCheck: () => ErrorBody | undefined;
   readonly otherLeader: () => LeaderHint | undefined;
 }
@@ -37,7 +39,10 @@ export interface AdministrationParts {
 /** Election timeouts to wait for a transfer, allowing for a new election if the target fails. */
 const TRANSFER_ELECTIONS = 3;
 
-/** Caps that wait, because process managers often kill a process after ten seconds. */
+/**
+ * The longest wait for a leadership transfer. Shutdown waits for one, and process managers often
+ * kill a process after ten seconds.
+ */
 const TRANSFER_MAX_MS = 5_000;
 
 /** Routes membership, leadership transfer, backup and state check requests. */
@@ -102,13 +107,16 @@ export class Administration {
     this.#transfers.handOver(done);
   }
 
-  /** Called after every loop iteration and on every tick. */
+  /**
+   * Advances leadership transfers and membership changes. Called after every loop iteration and on
+   * every tick.
+   */
   observe(): void {
     this.#transfers.observe();
     if (this.#parts.isServing() && !this.#parts.replica.isTransferring) this.#members.observe();
   }
 
-  /** Called on every tick. */
+  /** Releases idle backups. Called on every tick. */
   sweep(nowMs: number): void {
     this.#backups.sweep(nowMs);
   }

@@ -43,7 +43,7 @@ export function isUrgent(command: ClientCommand): boolean {
 }
 
 export function needsDiskSpace(command: ClientCommand): boolean {
-  // etcd clients delete keys with this command too.
+  // An etcd transaction without a put is allowed on a full disk, so that clients can delete keys.
   if (command.type === 'etcd-txn' && !hasPut(command.txn)) return false;
   return POLICIES[command.type].needsSpace;
 }

@@ -25,14 +25,14 @@ interface ConnectionListener {
 /** A client connection, with its pending requests, watches and queued replies. */
 export class Connection implements WatchOwner {
   readonly watches: Map<number, Watch> = new Map();
-  /** True once the hello was accepted; requests before it close the connection. */
+  /** True once the client's handshake is accepted. A request before that closes the connection. */
   welcomed = false;
   /** For a relayed connection, this is the address of the original client. */
   remote: Remote | undefined;
   principal: Principal | undefined;
-  /** The token that the welcome message returns after a password login. */
+  /** The token that the handshake reply gives to a client that logged in with a password. */
   issuedToken: string | undefined;
-  /** Requests without a reply yet. */
+  /** The number of requests that have no reply yet. */
   pending = 0;
   #open = true;
   #replies: Reply[] = [];
@@ -71,18 +71,26 @@ export class Connection implements WatchOwner {
     this.#client.setPaused?.(isPaused);
   }
 
-  /** Buffered bytes plus deferred results. */
+  /**
+   * The bytes that this client has yet to receive: those in the send buffer, plus large command
+   * results that are queued until the buffer has room.
+   */
   get owedBytes(): number {
     return this.bufferedBytes() + this.#heldBytes;
   }
 
-  /** Adjusts the size of deferred results. `bytes` may be negative. */
+  /**
+   * Adds `bytes`, which may be negative, to the size of the command results queued for this client.
+   */
   hold(bytes: number): void {
     this.#heldBytes += bytes;
     if (bytes > 0) this.#listener.onUnread(bytes);
   }
 
-  /** Called when the client has not read for a long time. */
+  /**
+   * Closes the connection if its unsent data exceeds the limit. Called when the client has not read
+   * for a long time.
+   */
   closeIfTooMuchIsHeld(): void {
     const bytes = this.owedBytes;
     if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
@@ -173,7 +181,8 @@ export class Connections implements ConnectionListener {
   readonly #limits: ServerLimits;
   #dirty: Connection[] = [];
   /**
-   * An upper bound on all buffered bytes, because the transport does not report when they drain.
+   * An estimate of the unsent bytes of all connections. It can be too high, because the transport
+   * does not report when a send buffer drains.
    */
   #unreadBytes = 0;
   /** Schedules a flush when the first reply is queued. */
@@ -222,7 +231,10 @@ export class Connections implements ConnectionListener {
     for (const connection of dirty) connection.flush();
   }
 
-  /** Flushes first, because a stopping node runs no further loop iteration. */
+  /**
+   * Closes all connections. Sends queued replies first, because a stopping node runs no further
+   * loop iteration.
+   */
   closeAll(error: ErrorBody): void {
     this.flush();
     for (const connection of this.#all) connection.close(error);

@@ -11,7 +11,9 @@ import type { Connection } from './connections.js';
 import { OUTCOME_UNKNOWN } from './error-bodies.js';
 import type { ReplyQueue } from './reply-queue.js';
 
-/** A request that is waiting for an entry. Retries are added to the same list. */
+/**
+ * A request that waits for its log entry to be applied. `next` links the attempts of one command.
+ */
 interface Waiter {
   readonly connection: Connection;
   readonly requestId: number;
@@ -79,7 +81,7 @@ export class Proposals {
     requestId: number,
     nowMs: number,
   ): void {
-    if (this.#byIndex.get(index)) throw new Error(`proposals: index ${index} is taken`);
+    if (this.#byIndex.get(index)) throw new Error(`index ${index} already has a proposal`);
     const pending: Pending = {
       index,
       term,
@@ -96,7 +98,8 @@ export class Proposals {
   }
 
   /**
-   * Called for every applied entry. Returns the connection that sent it, if it was pending here.
+   * Replies to the proposal at this index, if any. Returns the client's connection if the applied
+   * entry is that proposal.
    */
   applied(index: LogIndex, term: Term, result: CommandResult): Connection | undefined {
     const pending = this.#byIndex.get(index);

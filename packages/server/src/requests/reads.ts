@@ -72,7 +72,9 @@ export class Reads {
     this.#waiting = [];
   }
 
-  /** The round is confirmed and its index applied. */
+  /**
+   * Answers the reads with this id, once a quorum has confirmed them and their index is applied.
+   */
   confirmed(readId: number): void {
     const round = this.#rounds.get(readId);
     if (round === undefined) return;
@@ -88,7 +90,7 @@ export class Reads {
     this.#waiting = [...round.reads, ...this.#waiting];
   }
 
-  /** The leader stepped down before the round was confirmed. */
+  /** Rejects the reads with this id, which a quorum did not confirm. */
   aborted(readId: number, error: ErrorBody): void {
     const round = this.#rounds.get(readId);
     if (round === undefined) return;

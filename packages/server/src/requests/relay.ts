@@ -23,9 +23,9 @@ export interface RelayOptions {
 }
 
 /**
- * Forwards one client connection to one member, over a connection of its own. A client takes any
- * reply as proof that the leader still saw it as connected, and counts its lease's grace period
- * from when it sent the request. A relay therefore never answers a valid request itself, never
+ * Forwards one client connection to another member over a dedicated connection. A client treats any
+ * reply as proof that the leader saw it as connected, and uses that to compute when its lease could
+ * expire after a disconnect. A relay therefore never answers a valid request itself, never
  * reconnects, and closes each side when the other closes.
  */
 export class Relay {
@@ -37,7 +37,7 @@ export class Relay {
     this.#options = options;
     const { target, clusterId, dial, token, connection } = options;
     const credentials = token === undefined ? undefined : { token };
-    // This hello has no target, so relays cannot form a chain or a loop.
+    // This handshake names no relay target, so relays cannot form a chain or a loop.
     this.#upstream = dial(
       target,
       { type: 'client-hello', clusterId, credentials, forwarded: connection.remote },
@@ -73,7 +73,10 @@ export class Relay {
     this.#applyBackpressure();
   }
 
-  /** Always UNAVAILABLE: an error of the second hop says nothing about the client's endpoint. */
+  /**
+   * Closes the client's connection. The code is always UNAVAILABLE, because the client would
+   * attribute the target member's own error to this node.
+   */
   #fail(reason: string): void {
     const { connection, target } = this.#options;
     const message = `cannot relay to ${target.id}: ${reason}`;

@@ -26,7 +26,10 @@ interface Result {
   readonly bytes: number;
 }
 
-/** Smaller results are sent immediately, because even a full pipeline of them is cheap. */
+/**
+ * Command results below this size are never deferred, because even the maximum number of pending
+ * requests then uses little memory.
+ */
 const LARGE_RESULT_BYTES = 1024;
 
 /** A client over its buffer limit is disconnected after this many ticks without reading. */
@@ -49,7 +52,7 @@ export class ReplyQueue {
   readonly #next = new Set<Connection>();
   /** Connections with a full send buffer, retried on the next tick. */
   readonly #slow = new Set<Connection>();
-  /** How many ticks each has been blocked. */
+  /** For each connection, the number of ticks for which its send buffer has been full. */
   readonly #slowTicks = new Map<Connection, number>();
 
   constructor(source: Pick<AccessControl, 'query'>, limits: ServerLimits) {
@@ -76,7 +79,10 @@ export class ReplyQueue {
     connection.reply(requestId, body);
   }
 
-  /** Builds a reply from the current state. Returns undefined if the query must `wait`. */
+  /**
+   * Builds a query's reply from the current state. Returns undefined if the reply must be deferred,
+   * because this iteration's byte limit is reached or the client's send buffer is full.
+   */
   build({ connection, query }: PendingQuery): ReplyBody | undefined {
     if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
     const body = this.#answer(connection, query);
@@ -124,7 +130,7 @@ export class ReplyQueue {
     return false;
   }
 
-  /** Called on every tick. */
+  /** Retries the connections whose send buffer was full. Called on every tick. */
   retrySlow(): void {
     for (const connection of this.#slow) {
       this.#next.add(connection);

@@ -67,7 +67,7 @@ const CATCHING_UP: ErrorBody = errorBody(
 );
 
 const FULL = {
-  uncommittedBytesMax: 'too much is waiting to be committed; slow down',
+  uncommittedBytesMax: 'too many writes are waiting to be committed; try again later',
   logBytesMax: 'the log is full until a snapshot is written; try again later',
 } as const;
 

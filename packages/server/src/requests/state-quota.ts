@@ -15,8 +15,9 @@ import type { Connection } from './connections.js';
 const RESERVE_SHARE = 1 / 8;
 
 /**
- * Leases may exceed the quota because a campaign needs one. Each connection may have only this many
- * such leases without a campaign, so that a client that leaks leases cannot block other candidates.
+ * Leases may exceed the quota because a campaign needs one. Above the quota, each connection may
+ * have only this many leases without a campaign, so that a client that leaks leases cannot block
+ * other candidates.
  */
 const IDLE_LEASES_MAX = 64;
 
@@ -33,7 +34,10 @@ export class StateQuota {
   /** The growth of entries that are proposed but not applied, by log index. */
   readonly #pending = new Map<number, number>();
   #pendingBytes = 0;
-  /** Leases granted from the reserve that have no campaign, with their log indexes. */
+  /**
+   * For each connection, the leases granted above the quota that have no campaign, with the log
+   * index of each grant.
+   */
   readonly #idleLeases = new WeakMap<Connection, Map<LeaseId, number>>();
   #hasWarned = false;
 
@@ -43,7 +47,7 @@ export class StateQuota {
     this.#announcements = announcements;
   }
 
-  /** Undefined if no voter has announced a quota. */
+  /** The lowest quota of any voter, or undefined if no voter has announced one. */
   get bytes(): number | undefined {
     return this.#smallest?.bytes;
   }
@@ -52,7 +56,7 @@ export class StateQuota {
     return this.#machine.memoryUse?.().total;
   }
 
-  /** Called on every tick. */
+  /** Finds the lowest quota of any voter, and warns if it is nearly full. Called on every tick. */
   observe(voters: readonly NodeId[]): void {
     this.#smallest = undefined;
     for (const id of voters) {
@@ -98,7 +102,10 @@ export class StateQuota {
     }
   }
 
-  /** The entries up to `appliedIndex` now count in the state itself. */
+  /**
+   * Stops counting the entries up to `appliedIndex` as pending, because the state's size now
+   * includes them.
+   */
   settle(appliedIndex: number): void {
     for (const [index, bytes] of this.#pending) {
       if (index > appliedIndex) return;
@@ -107,7 +114,11 @@ export class StateQuota {
     }
   }
 
-  /** The second condition keeps elections working on stored data far above the quota. */
+  /**
+   * Whether a lease, campaign or session fits in the extra space allowed above the quota. The
+   * command is also accepted if its own category uses less than that space, so that elections keep
+   * working when stored keys far exceed the quota.
+   */
   #fitsReserve(use: MemoryUse, { kind, bytes }: Growth, limit: number): boolean {
     const room = limit * RESERVE_SHARE - this.#pendingBytes - bytes;
     return kind !== 'data' && (use.total - limit <= room || use[kind] <= room);

@@ -6,5 +6,5 @@ import type { StateSnapshot } from './snapshot-ports.js';
 export function freezeState(machine: StateMachine, snapshot: Snapshot): StateSnapshot {
   const state = machine.snapshot();
   if (state.index === snapshot.index) return state;
-  throw new Error(`snapshot: the state is at ${state.index}, the log at ${snapshot.index}`);
+  throw new Error(`the snapshot needs index ${snapshot.index}, but the state is at ${state.index}`);
 }

@@ -45,8 +45,9 @@ export class SnapshotFetcher {
   }
 
   /**
-   * Called for every offer. A download from the same node continues even if it now has a newer
-   * snapshot, because the leader keeps the entries that follow (see `newBase` in raft).
+   * Starts a download when the leader offers a snapshot. A running download from that node
+   * continues even if the offer is for a newer snapshot, because the leader keeps the log entries
+   * after the older one.
    */
   fetch(fetch: SnapshotFetch): void {
     if (this.#fetching?.fetch.from === fetch.from) return;

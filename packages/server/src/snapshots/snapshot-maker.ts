@@ -20,10 +20,16 @@ export interface CompactedLog {
 /** The leader rejects commands once the log reaches this multiple of the snapshot threshold. */
 const LOG_CAP_FACTOR = 2;
 
-/** At this multiple, a leader that cannot write snapshots transfers leadership. */
+/**
+ * A leader that cannot write snapshots transfers leadership once its log reaches this multiple of
+ * the snapshot threshold.
+ */
 const TRANSFER_FACTOR = 1.5;
 
-/** An early snapshot is taken only if the log is this many times the size of the state. */
+/**
+ * Below the normal threshold, a snapshot is taken only if the log is this many times the size of
+ * the state.
+ */
 const EARLY_FACTOR = 8;
 
 /** The delay after a failed snapshot. */
@@ -76,7 +82,7 @@ export class SnapshotMaker {
     return LOG_CAP_FACTOR * this.thresholdBytes;
   }
 
-  /** Called on every tick. */
+  /** Updates the log size limit and starts a snapshot if one is due. Called on every tick. */
   observe(nowMs: number): void {
     this.#replica.limitLog(this.logCapBytes);
     if (this.#making !== undefined || nowMs < this.#retryAtMs) return;

@@ -32,7 +32,10 @@ export function serveSnapshot(
   });
 }
 
-/** The loop ends by itself on a closed stream, which never calls `next`. */
+/**
+ * Sends the parts from `part` on. Sending stops if the stream closes, because a closed stream does
+ * not call the `send` callback.
+ */
 function sendFrom(
   part: number,
   reader: SnapshotReader,

@@ -37,7 +37,7 @@ export class Snapshots {
     return this.#maker.logCapBytes;
   }
 
-  /** Called on every tick. */
+  /** Starts a snapshot if one is due. Called on every tick. */
   observe(nowMs: number): void {
     this.#maker.observe(nowMs);
   }

@@ -12,7 +12,10 @@ const CUT_AFTER = 1_024;
 export class EventWindow {
   readonly #eventsMax: number;
   readonly #bytesMax: number;
-  /** A single put is kept as its record, which saves four objects for the most common change. */
+  /**
+   * One item per revision. A revision with a single put, the most common change, is stored as only
+   * its key record to save memory.
+   */
   #changes: (Changes | KeyRecord | undefined)[] = [];
   /** For each record in `#changes`, the one that it replaced. */
   #previous: (KeyRecord | undefined)[] = [];
@@ -42,7 +45,7 @@ export class EventWindow {
     return this.#firstPosition;
   }
 
-  /** The position that the next changes will have. */
+  /** The position at which the next revision will be stored. */
   get endPosition(): number {
     return this.#firstPosition + this.#changes.length - this.#head;
   }
@@ -92,7 +95,7 @@ export class EventWindow {
     return this.#from(this.positionOf(revision + 1));
   }
 
-  /** Position of the first changes at or above `revision`; the end if there are none. */
+  /** The position of the first stored revision at or above `revision`, or `endPosition` if none. */
   positionOf(revision: number): number {
     let low = this.#head;
     let high = this.#changes.length;

@@ -142,8 +142,9 @@ export class WatchIndex<W extends Targeted> {
 }
 
 /**
- * Identifies the extra lookup that this target adds to every change. Targets that share a lookup
- * get the same key. Returns undefined for exact names, which add none.
+ * Returns a key for the lookup that every event needs in order to find watches of this target.
+ * Prefixes of the same length share one lookup, and so do equal ranges. Returns undefined for an
+ * exact name, which needs no extra lookup.
  */
 export function searchOf(target: WatchTarget): string | undefined {
   if (target.type === 'elections') return `elections by ${target.prefix.length}`;

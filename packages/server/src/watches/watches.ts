@@ -53,7 +53,8 @@ export interface Watch {
 }
 
 /**
- * Changes that one watch may replay per iteration, so that a long resume does not starve others.
+ * The number of revisions that one watch may replay per loop iteration, so that a long replay does
+ * not delay other watches.
  */
 const CATCH_UP_CHANGES = 1_000;
 
@@ -73,7 +74,10 @@ const LIVE_FRAMES_PER_TURN = 2;
 const PROGRESS_MS = 10_000;
 const PROGRESS_PART = 4;
 
-/** Each notification is a frame. Sending 100,000 at once would take an election timeout. */
+/**
+ * The limit on progress notifications per tick. Each is a separate frame, and sending 100,000 at
+ * once would block the node for an election timeout.
+ */
 const PROGRESS_PER_TICK = 1_000;
 
 /**
@@ -86,12 +90,12 @@ export class Watches {
   readonly #index = new WatchIndex<Watch>();
   readonly #catchingUp = new Set<Watch>();
   readonly #readers = new SlowReaders();
-  /** The replay budget used in this iteration. */
+  /** The revisions and bytes replayed so far in this loop iteration. */
   #caughtUp = { changes: 0, bytes: 0 };
   readonly #touched: Watch[] = [];
   #unsent: Watch[] = [];
   readonly #all = new Set<Watch>();
-  /** The number of watches per `searchOf` key. */
+  /** The number of watches per distinct range or prefix length, to enforce `watchedRangesMax`. */
   readonly #searches = new Map<string, number>();
   /** The last revision applied here. */
   #revision = 0;
@@ -122,7 +126,8 @@ export class Watches {
     if (refusal !== undefined) return refusal;
     const fromRevision = from ?? this.#revision + 1;
     if (fromRevision < this.#window.lowestRevision) return this.#compacted();
-    // After a failover every holder resumes a watch, and most elections have nothing to replay.
+    // Skip the replay if the election has no events since `fromRevision`. This is the common case
+    // after a failover, when every election holder resumes its watch.
     const isUnchanged =
       'election' in target && !this.#window.hasEventsOf(target.election, fromRevision);
     const isBehind = fromRevision <= this.#revision && !isUnchanged;
@@ -295,7 +300,7 @@ export class Watches {
     const batchBytes = Math.min(bytesMax, shareAmong(this.#catchingUp.size));
     while (position < stop && watch.outboxBytes < batchBytes) {
       const changes = this.#window.at(position);
-      if (changes === undefined) throw new Error(`window: no changes at position ${position}`);
+      if (changes === undefined) throw new Error(`no buffered events at position ${position}`);
       position += 1;
       const events: ChangeEvent[] = [];
       for (const event of changes.events) {
