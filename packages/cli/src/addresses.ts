@@ -7,10 +7,10 @@ export interface HostPort {
   readonly port: number;
 }
 
-/** Ids are restricted because they appear in file names, logs and tables. */
+/** Node ids allow few characters because they appear in file names, logs and tables. */
 export const NODE_ID_PATTERN: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 
-/** The advice for an invalid id. */
+/** The advice in the error message for an invalid node id. */
 export const NODE_ID_RULE =
   'use 1 to 63 letters, digits, dots, dashes and underscores, a letter or digit first';
 
@@ -58,12 +58,15 @@ export function parseHostPort(text: string): HostPort | undefined {
   return endpoint?.path === '' ? { host: endpoint.host, port: endpoint.port } : undefined;
 }
 
-/** Commas or white space separate the items. */
+/** Splits a list whose items are separated by commas or white space. */
 function splitList(text: string): readonly string[] {
   return text.replace(/\s*=\s*/g, '=').match(/[^\s,]+/g) ?? [];
 }
 
-/** Converts a list for the client library. Drops ids, so that a `--peers` list works too. */
+/**
+ * Converts an endpoint list to the client library's format. Drops `ID=` prefixes, so that a
+ * `--peers` list works too.
+ */
 export function normalizeEndpoints(text: string, source: string): string {
   const endpoints = splitList(text).map((item) => {
     const endpoint = parseEndpoint(item.replace(/^[\w.-]+=/, ''));

@@ -2,7 +2,10 @@ import type { LoadedCertificates } from '@raftd/transport';
 
 export const CERTIFICATE_WARN_MS: number = 30 * 24 * 3_600_000;
 
-/** The Unix time at which a certificate, an intermediate CA or its last trusted issuer expires. */
+/**
+ * When the certificate stops being valid, in Unix ms: the earliest expiry in its chain, or the
+ * expiry of the longest-lived trusted CA that issued it, if that comes first.
+ */
 export function certificateExpiryMs({
   chain,
   authorities,

@@ -21,10 +21,10 @@ export interface ExitCodes {
   readonly ok: number;
   /** A bug in the program. */
   readonly internal: number;
-  /** Usage or configuration. */
+  /** The command line or the configuration is invalid. */
   readonly usage: number;
   readonly notFound: number;
-  /** The request was refused, for example by a guard or a comparison. */
+  /** The request was refused, for example for an outdated fencing token or a failed comparison. */
   readonly refused: number;
   /** The request had no effect because the cluster is unavailable. */
   readonly unavailable: number;
@@ -37,9 +37,9 @@ export interface ExitCodes {
   readonly damaged: number;
   /** `raftd`: disk full, write failed, directory unwritable. */
   readonly diskFailed: number;
-  /** `raftd`: wrong cluster or identity. */
+  /** `raftd`: the data belongs to another node or cluster, or the cluster refused this node. */
   readonly wrongIdentity: number;
-  /** `elect`, `lock`: the grant was lost and the command was stopped. */
+  /** `elect`, `lock`: the leadership or lock was lost, and the command was stopped. */
   readonly grantLost: number;
   readonly waitLimitPassed: number;
   readonly unreachable: number;

@@ -5,9 +5,9 @@ import type { FaultCode } from '@raftd/server';
 import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
- * Small files in the data directory that record the state of a recovery. Each `NAME.json` has one
- * line of JSON and one with its CRC-32. A file names the data directory id (incarnation) or cluster
- * that it applies to, so that an outdated one has no effect.
+ * Marker files: small files in the data directory that record the state of a recovery. Each
+ * `NAME.json` has one line of JSON and one with its CRC-32. `unfit` and `begun` name the data
+ * directory id (incarnation) or cluster that they apply to, so outdated ones have no effect.
  */
 export interface Markers {
   /** The data with this directory id is invalid and must not be served. */
@@ -18,7 +18,7 @@ export interface Markers {
   };
   /** Clusters that this node created in a recovery, oldest first. */
   readonly begun: { readonly beginnings: readonly Recovery[] };
-  /** An empty node joins these endpoints instead of forming a cluster. */
+  /** A node without data joins the cluster at these endpoints instead of forming a new one. */
   readonly join: { readonly endpoints: string };
 }
 
@@ -35,7 +35,7 @@ export interface Recovery {
   readonly supersedes?: string | undefined;
 }
 
-/** Several records are kept, because a recovery can be interrupted and repeated. */
+/** The number of recoveries to remember, because one can be interrupted and repeated. */
 const RECOVERIES_KEPT = 8;
 
 /** The recovery that created this cluster on this node, if any. */
@@ -59,7 +59,10 @@ export function addRecovery(directory: string, recovery: Recovery): void {
   writeMarker(directory, 'begun', { beginnings });
 }
 
-/** Ignores a damaged marker, because a recovery must work on a damaged directory. */
+/**
+ * The recoveries recorded in `begun.json`. Returns none if that file is damaged, because a recovery
+ * must work on a damaged directory.
+ */
 export function knownRecoveries(directory: string): readonly Recovery[] {
   try {
     return readMarker(directory, 'begun')?.beginnings ?? [];
@@ -93,7 +96,7 @@ export function clearMarkers(directory: string): void {
   for (const name of ['unfit', 'begun'] as const) rmSync(pathOf(directory, name), { force: true });
 }
 
-/** Writes the marker atomically and durably. */
+/** Writes the marker file `NAME.json` in the data directory, atomically and durably. */
 export function writeMarker<T extends keyof Markers>(
   directory: string,
   name: T,

@@ -35,7 +35,10 @@ export function resetForNewCluster(
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
-/** An upper bound for the tokens issued since a recovery. Tokens grow slower than `tokenBaseAt`. */
+/**
+ * An upper bound for the fencing tokens issued since a recovery. It relies on tokens growing more
+ * slowly than `tokenBaseAt`, which derives a starting token from the clock.
+ */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
   return BigInt(tokenBase) + (tokenBaseAt(now) - tokenBaseAt(Math.min(atMs, now)));
@@ -87,7 +90,7 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
       configurationIndex: NO_INDEX,
     },
     parts: partsOf(machine, options.onPart),
-    // The record must exist before the directory switches to the new cluster.
+    // Record the recovery before the directory switches to the new cluster's data.
     onWhole: () => addRecovery(directory, recovery),
   });
   if (retired !== undefined) options.onRetired?.(retired);

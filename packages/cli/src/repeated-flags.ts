@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { UsageError } from './usage-error.js';
 
-/** Dropping one value of these would weaken a safety check. */
+/** Flags that set a safety condition. Ignoring one of their values would weaken the check. */
 const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
 
 /**
@@ -13,7 +13,7 @@ export function watchRepeatedFlags(command: Command, onRepeated: (name: string) 
     const name = option.name();
     const values = new Set<string | null | undefined>();
     command.on(`option:${name}`, (value?: string | null) => {
-      // With `--reason $EMPTY --expect-token=7`, the condition would become the reason.
+      // In `--reason $EMPTY --expect-token=7`, the second flag would become the reason's text.
       if (CONDITIONS.some((condition) => value?.split('=')[0] === `--${condition}`)) {
         throw new UsageError('INVALID_VALUE', `--${name} needs a value before ${value}`);
       }

@@ -12,7 +12,7 @@ export const STORAGE_EXITS: Readonly<Record<StorageErrorCode, number>> = {
   DISK_FAILED: EXIT.diskFailed,
 };
 
-/** Checks the name, because importing the class would load LevelDB in every raftctl command. */
+/** Compares `error.name`, because importing the class would load LevelDB in every command. */
 export function isStorageError(error: unknown): error is StorageError {
   return error instanceof Error && error.name === 'StorageError';
 }

@@ -1,7 +1,6 @@
 import { createHash, randomBytes, randomInt } from 'node:crypto';
 import type { Clock, Timers } from '@raftd/server';
 
-// The real clock of a node.
 
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
@@ -21,7 +20,7 @@ export const systemTimers: Timers = {
 
 const DRAWS = 2 ** 47;
 
-/** A number in [0, 1) from the system's generator, so nodes never share a sequence. */
+/** A cryptographically random number in [0, 1), so nodes never share a sequence. */
 export function systemRandom(): number {
   return randomInt(DRAWS) / DRAWS;
 }

@@ -1,4 +1,4 @@
-/** Tokens fit in a double, so that any resource can compare them exactly. */
+/** The largest fencing token. It fits in a double, so any system can compare tokens exactly. */
 export const TOKEN_MAX: bigint = BigInt(Number.MAX_SAFE_INTEGER);
 
 /** Parses a decimal number up to `TOKEN_MAX`. Returns undefined if it is invalid. */

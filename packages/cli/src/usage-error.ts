@@ -15,7 +15,7 @@ export type UsageErrorCode =
   | 'NO_DATA'
   | 'CLUSTER_ALIVE';
 
-/** Exit code 2. The message names the field and says what to write instead. */
+/** An invalid command line or configuration (exit code 2). The message says what to correct. */
 export class UsageError extends Error {
   readonly code: UsageErrorCode;
 

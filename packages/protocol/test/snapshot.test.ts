@@ -123,7 +123,7 @@ test('a snapshot of another format is refused by its number, whatever else it ho
     error: { code: 'UNSUPPORTED_VERSION', details: { theirs: 2, ours: 1 } },
   });
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
-  expect(() => machine.beginRestore().add(foreign)).toThrow(/format is 2, this node reads 1/);
+  expect(() => machine.beginRestore().add(foreign)).toThrow(/format is 2, but .* format 1/);
 });
 
 test('every setting is in the first part', () => {

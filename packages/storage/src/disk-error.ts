@@ -23,7 +23,8 @@ export function diskError(cause: unknown, doing: string): StorageError {
   if (code === 'LEVEL_LOCKED') {
     return new StorageError(
       'DATA_LOCKED',
-      `${doing}: it is locked. Another process uses this data directory: stop it, or choose another directory`,
+      `${doing}: it is locked. Another process uses this data directory: stop that process, ` +
+        'or choose another directory',
       { cause },
     );
   }

@@ -38,11 +38,11 @@ export class LevelStore implements LogStore {
   readonly #parts: LevelStoreParts;
   readonly #log: StoredLog;
   readonly #purge: Purge;
-  /** State after the last write that was started. */
+  /** The summary of the store (hard state, last entry, checksums) as of the last write started. */
   #seal: Seal;
   #isWriting = false;
   #isClosed = false;
-  /** Set by `close` while a write is in flight. */
+  /** Finishes closing the store after the write in flight, if `close` was called during it. */
   #whenIdle: (() => void) | undefined = undefined;
   #failure: StorageError | undefined = undefined;
 
@@ -125,7 +125,10 @@ export class LevelStore implements LogStore {
     );
   }
 
-  /** First waits for any background deletion of compacted entries. If that failed, so does this. */
+  /**
+   * Writes and syncs a batch, after any background deletion of compacted entries has finished. If
+   * that deletion failed, the write fails too.
+   */
   #writeBatch(operations: Operation[]): Promise<void> {
     const { database } = this.#parts;
     const purged = this.#purge.pause();
@@ -189,7 +192,10 @@ export class LevelStore implements LogStore {
   }
 }
 
-/** A new term or vote must also be synced to the `MarkFile` before dependent messages are sent. */
+/**
+ * Whether the term or vote changed. Such a change must also be synced to the file `mark` before
+ * messages that depend on it are sent.
+ */
 function changesVote(before: HardState, after: HardState): boolean {
   return before.term !== after.term || before.votedFor !== after.votedFor;
 }

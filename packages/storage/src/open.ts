@@ -117,7 +117,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
 
 async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
   const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
-  // A `MarkFile` proves that a log existed, so LevelDB must not create an empty one.
+  // If the file `mark` exists, so did a log, and LevelDB must not create an empty one.
   const create = !existsSync(place.mark);
   const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
   try {
@@ -160,7 +160,7 @@ async function openLocked(
   };
 }
 
-/** Updates a `MarkFile` that is behind the last durable batch. */
+/** Updates the file `mark` when it records an older write than the log's last durable one. */
 function catchUp(mark: MarkFile, seal: Seal): void {
   try {
     mark.write(encodeSeal(seal));

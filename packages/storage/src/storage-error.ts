@@ -17,7 +17,7 @@ export type StorageErrorCode =
   | 'DISK_FULL'
   | 'DISK_FAILED';
 
-/** An operating error of the store. The message says what happened and what to do. */
+/** A disk or data failure, as opposed to a bug. The message says what happened and what to do. */
 export class StorageError extends Error {
   readonly code: StorageErrorCode;
 

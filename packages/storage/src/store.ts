@@ -35,8 +35,8 @@ export interface LoadedStore {
   /** Undefined if there is no snapshot. */
   readonly start: LogStart | undefined;
   /**
-   * Contiguous from the entry after `start.base`, or from 1; terms never decrease. A payload may be
-   * a view of a larger buffer.
+   * The entries after the last compacted one (`start.base`), or from index 1, without gaps. Terms
+   * never decrease. A payload may be a view of a larger buffer.
    */
   readonly entries: readonly Entry[];
 }

@@ -10,8 +10,8 @@ export function hostOf(address: string): string {
 }
 
 /**
- * Why a request may come from another site's page, or undefined if it does not. Such a page can
- * also point its own DNS name at this server, so without TLS the host name must be known.
+ * Returns why a request is refused as coming from another site's page, or undefined. Such a page
+ * can also point its own DNS name at this server, so without TLS the host name must be known.
  */
 export function browserRefusal(
   { headers, socket, method }: IncomingMessage,
@@ -22,7 +22,7 @@ export function browserRefusal(
   if (!('encrypted' in socket) && name !== 'localhost' && isIP(name) === 0 && !isKnownHost(name)) {
     return `the host name ${name} is not allowed; use an IP address, or add it to --http-hosts`;
   }
-  // Browsers set this themselves, and it stays valid behind a proxy that changes Host.
+  // Pages cannot forge Sec-Fetch-Site, and it stays valid behind a proxy that changes Host.
   if (site === 'same-origin') return undefined;
   const isLink = method === 'GET' && headers['sec-fetch-mode'] === 'navigate';
   const isOwnOrigin = origin === undefined || origin.split('//')[1] === host.toLowerCase();

@@ -201,7 +201,7 @@ class Dialled implements ClientDial {
     this.#keepAlive?.stop();
     const error = this.#goodbye ?? endError(end, this.#options.address);
     const isMismatch = ['NOT_TLS', 'TLS_REQUIRED'].includes(String(error.details['reason']));
-    // The next dial switches between TLS and plain text, so it can succeed.
+    // With optional TLS, the next attempt switches between TLS and plain text, so it can succeed.
     const isTemporary = isMismatch && this.#options.tls?.isOptional === true;
     this.#options.handlers.onClose(isTemporary ? { ...error, code: 'UNAVAILABLE' } : error);
   }

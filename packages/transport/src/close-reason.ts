@@ -1,6 +1,6 @@
 import type { ErrorBody, ErrorCode } from '@raftd/protocol';
 
-/** Close codes of RFC 6455 §7.4.1; the goodbye frame before it carries the whole error. */
+/** WebSocket close codes (RFC 6455 §7.4.1). The full error is sent before, in a goodbye frame. */
 const CLOSE_CODES: Readonly<Partial<Record<ErrorCode, number>>> = {
   MALFORMED_FRAME: 1002,
   UNSUPPORTED_VERSION: 1002,

@@ -1,6 +1,6 @@
 import type { Message, Timers } from './ports.js';
 
-/** The longest that a commit index update is held back. It delays watch events on a follower. */
+/** The longest that a commit index update is held back. Watch events on a follower wait for it. */
 const HOLD_MS = 5;
 
 /**

@@ -21,7 +21,8 @@ export interface Presented {
   /** `Bearer TOKEN`, `Basic …` or a bare token. */
   readonly authorization?: string | undefined;
   /**
-   * The caller must have verified it. The listener closes HTTP/2 connections with an invalid one.
+   * The client's TLS certificate, which must already be verified. The listener closes HTTP/2
+   * connections that present an invalid one.
    */
   readonly certificate?: PeerCertificate | undefined;
 }
@@ -30,17 +31,17 @@ export interface Presented {
 export interface Caller {
   /** Undefined if anonymous, which is possible only while authentication is off. */
   readonly user: string | undefined;
-  /** Equal for callers that may share a connection. It is not secret. */
+  /** Identifies the login, without any secret. Callers with the same key may share a connection. */
   readonly key: string;
   /** The caller's API token. After a password login, a token that is derived from the password. */
   readonly token: string | undefined;
   /** Whether the caller has the `monitor` permission. Checks the current roles on each call. */
   mayMonitor(): boolean;
-  /** Whether the caller may read this from the local state. False until the node has caught up. */
+  /** Whether the caller's roles allow this query on this node. False until it has caught up. */
   may(query: Query): boolean;
   /**
-   * Opens a native connection as this caller, to the member that advertises `address`, or to this
-   * node if none does. Handlers are never called synchronously.
+   * Opens a raftd protocol connection as this caller, to the member that advertises `address`, or
+   * to this node if none does. Handlers are never called synchronously.
    */
   readonly dial: (options: {
     readonly address: string;

@@ -1,7 +1,7 @@
 import { createHash, createHmac, randomBytes, scrypt } from 'node:crypto';
 import type { Hashes } from '@raftd/protocol';
 
-/** 16 MiB for each hash. Stored passwords depend on these values. */
+/** The scrypt parameters, which use 16 MiB per hash. Changing them invalidates stored passwords. */
 const SCRYPT = { N: 2 ** 14, r: 8, p: 5 };
 const KEY_BYTES = 32;
 

@@ -30,7 +30,7 @@ export interface InboundPeerOptions {
   readonly log: InboundLog;
   readonly handlers: PeerHandlers;
   readonly onHandshakeDone: () => void;
-  /** The peer was admitted, so any older connection on the same lane must be closed. */
+  /** The peer was accepted, so its older connection for the same traffic must be closed. */
   readonly onAdmitted: (hello: PeerHello) => void;
   readonly onClosed: () => void;
 }

@@ -86,7 +86,7 @@ export class InboundSocket {
     return this.#frames.isEnding;
   }
 
-  /** Reading resumes when every reason for a pause has been lifted. */
+  /** Stops reading until `resume` has been called for every reason passed to `pause`. */
   pause(reason: PauseReason = 'inbox'): void {
     this.#pauses[reason] = true;
     this.#frames.pause();
@@ -103,7 +103,7 @@ export class InboundSocket {
 
   send(bytes: Uint8Array): void {
     this.#frames.send(bytes);
-    // Flush a large batch now, because batched bytes count towards the slow client limit.
+    // Flush a large batch now, because unsent bytes can get a client disconnected as too slow.
     const { stream } = this.#options;
     if (stream.writableLength >= BATCH_BYTES_MAX) stream.uncork();
   }

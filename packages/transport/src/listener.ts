@@ -107,7 +107,7 @@ class NodeListener implements Listener {
   readonly #inboundLog: InboundLog;
   readonly #scheduler: ClientScheduler;
   readonly #connections = new Set<Inbound>();
-  /** Keyed by lane and peer. A new connection replaces the old one. */
+  /** Peer connections by kind of traffic and peer id. A new one replaces the old one. */
   readonly #lanes = new Map<string, InboundPeer>();
   #closing = false;
 
@@ -134,7 +134,8 @@ class NodeListener implements Listener {
     });
     // Sockets that never upgrade also count, until the header timeout closes them.
     this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
-    // The HTTP server listens and counts sockets, but reads only those that are passed back to it.
+    // The HTTP server accepts and counts all sockets. The multiplexer detects each one's protocol
+    // and hands only HTTP/1 sockets back to the server's own connection handler.
     const [http1] = this.#http.listeners('connection') as [(socket: Socket) => void];
     this.#multiplexer = new PortMultiplexer({
       tls: options.tls,

@@ -19,8 +19,9 @@ export interface PeerLinkOptions extends PeerContext {
 }
 
 /**
- * The delays of the first redials after the control connection closes. If one is refused, the peer
- * is reported down. There are several because an exiting process closes its sockets one by one.
+ * The delays of the first attempts to reconnect after the connection for heartbeats and votes
+ * closes. If one is refused, the peer is reported down. There are several because an exiting
+ * process closes its sockets one by one.
  */
 const PROBE_DELAYS_MS: readonly number[] = [1, 10, 25];
 
@@ -45,7 +46,7 @@ export class PeerLink {
   #misses = 0;
   #dialled: string;
   #isReached = false;
-  /** Redials since a connection was last open. */
+  /** Quick reconnect attempts since the connection was last open. Infinity once they are over. */
   #redials = Number.POSITIVE_INFINITY;
 
   constructor(options: PeerLinkOptions) {

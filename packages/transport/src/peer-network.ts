@@ -121,7 +121,7 @@ class LanedNetwork implements PeerNetwork {
     return dialClient({ address, hello, handlers, limits, settings, timers, tls, node: to.id });
   }
 
-  /** The address that the control link uses. A peer may have moved from the one in the log. */
+  /** The address at which this node last dialed the peer, which may differ from that in the log. */
   #currentAddress({ id, address }: MemberAddress): string {
     const peer = this.#peers.get(id);
     return peer?.address === address ? peer.control.address : address;

@@ -23,7 +23,8 @@ const TLS_HANDSHAKE = 0x16;
 const HTTP2_PREFACE = 'PRI';
 
 /**
- * Limits TLS handshakes. Each blocks the event loop for milliseconds and could delay heartbeats.
+ * TLS handshakes started per event loop iteration. Each blocks the loop for milliseconds and could
+ * delay heartbeats.
  */
 const HANDSHAKES_PER_TURN = 2;
 

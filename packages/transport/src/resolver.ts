@@ -1,7 +1,7 @@
 import dns, { type LookupAddress } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 
-/** How long a dial waits for a new answer before it uses the previous one. */
+/** How long a connection attempt waits for a new DNS answer before it uses the previous one. */
 const REFRESH_WAIT_MS = 200;
 
 type Waiter = (error: NodeJS.ErrnoException | null) => void;
@@ -14,7 +14,7 @@ interface Name {
   dials: number;
 }
 
-// Shared by the whole thread, like the thread pool that runs the lookups.
+// The DNS state of each host name. All connections share it, as they share the lookup threads.
 const names = new Map<string, Name>();
 
 /**
@@ -58,7 +58,7 @@ export function pendingLookup(address: string): string | undefined {
   return `the DNS lookup of ${host} has not returned yet`;
 }
 
-/** Successive dials start at different records of the preferred address family. */
+/** Orders the addresses so that successive attempts start at different ones of the first family. */
 function rotated(addresses: readonly LookupAddress[], turn: number): LookupAddress[] {
   const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);
   const first = preferred[turn % preferred.length];

@@ -21,9 +21,10 @@ export interface TransportSettings {
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
   /**
-   * Ping interval for outbound peer connections. By default the control lane detects a half-open
-   * peer in 2 to 2.5 s, and both lanes reconnect. The bulk lane allows more misses because pings
-   * queue behind appends. The accepting side closes after `peerSilenceMissesMax` silent intervals.
+   * Ping interval for outbound peer connections. By default the control connection (heartbeats and
+   * votes) detects a half-open peer in 2 to 2.5 s, and both connections reconnect. The bulk
+   * connection (appends) allows more misses because pings queue behind appends. The accepting side
+   * closes after `peerSilenceMissesMax` silent intervals.
    */
   readonly peerPingMs: number;
   readonly controlMissesMax: number;
@@ -47,7 +48,7 @@ export interface TransportSettings {
   readonly clientTurnMs: number;
   /** How long the other side may take to answer a close. */
   readonly closeTimeoutMs: number;
-  /** Log lines per window about rejected or closed inbound peer connections. */
+  /** The limit on log lines about rejected or closed inbound connections per time window. */
   readonly doorLinesMax: number;
   readonly doorLinesWindowMs: number;
 }

@@ -10,7 +10,7 @@ import {
 import { dialPeer, type PeerDial } from './peer-dial.js';
 import type { PeerContext } from './ports.js';
 
-/** Tolerate senders with a larger window, up to this multiple of the local one. */
+/** A sender may have up to this multiple of the local `snapshotWindowBytes` unacknowledged. */
 const WINDOWS_MAX = 16;
 
 /** One attempt to get a snapshot from a peer, on a connection of its own. */

@@ -37,8 +37,8 @@ function jsonNode(node: CheckedNode): object {
 
 function assertEqualStates({ agree, nodes }: ClusterCheck): void {
   if (!agree) {
-    const fact = 'the states differ: reads depend on which node is the leader';
-    throw new ExitError(EXIT.damaged, `${fact}; start those in the minority with --rejoin`);
+    const fact = "the nodes' states differ, so reads depend on which node is the leader";
+    throw new ExitError(EXIT.damaged, `${fact}; start the minority nodes with --rejoin`);
   }
   const silent = nodes.filter(({ checksum }) => checksum === undefined);
   if (silent.length === 0) return;

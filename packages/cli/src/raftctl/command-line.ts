@@ -6,8 +6,8 @@ import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 
 /**
- * Node.js replaces invalid UTF-8 in arguments with U+FFFD, so two different keys could become one.
- * A real U+FFFD is accepted only if /proc confirms it.
+ * Rejects arguments that are not valid UTF-8. Node.js replaces invalid bytes with U+FFFD, so two
+ * different keys could become one. U+FFFD is accepted only if /proc shows that the user passed it.
  */
 export function assertUtf8Arguments(args: readonly string[]): void {
   for (const [index, text] of args.entries()) {
@@ -26,7 +26,7 @@ function rawArguments(): readonly string[] {
   }
 }
 
-/** Rewrites two forms that commander cannot express. */
+/** Rewrites two forms that commander cannot parse: a leading `--version`, and `--prefix -VALUE`. */
 export function normalizeArguments(
   args: readonly string[],
   commands: readonly Command[],

@@ -19,9 +19,9 @@ interface ConfigureOptions {
 export function addConfigureCommand(election: Command, globals: () => GlobalOptions): void {
   election
     .command('set <NAME>')
-    .description('set how many may hold an election at once, or the delay after a holder fails')
-    .option('--permits <N>', 'maximum number of shared grants, or `any`', permitsOf)
-    .option('--lock-delay <DURATION>', 'delay the next grant after a holder fails', lockDelayMs)
+    .description("set an election's limit on holders, or its delay after a holder fails")
+    .option('--permits <N>', 'maximum number of shared holders, or `any`', permitsOf)
+    .option('--lock-delay <DURATION>', 'delay the successor after a holder fails', lockDelayMs)
     .action((name: string, options: ConfigureOptions) => configure(name, options, globals()));
   election
     .command('bind <NAME> <PREFIX>')
@@ -63,7 +63,10 @@ function bind(name: string, prefix: string, globals: GlobalOptions): Promise<voi
   });
 }
 
-/** Fails if the prefix is not bound, so that a typing error is noticed. */
+/**
+ * Stops requiring the election's fencing token under `prefix`. Fails if it was not required there,
+ * so that a mistyped prefix is noticed.
+ */
 function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
@@ -77,7 +80,7 @@ function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<v
   });
 }
 
-/** Shown if the election was removed between the change and the query. */
+/** The settings to print if the election was removed between changing and reading them. */
 const UNSET: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 async function show(election: Election, output: Output): Promise<void> {

@@ -6,7 +6,7 @@ export interface ConnectionOptions {
   readonly endpoints: string;
   /** False if `endpoints` is the default. */
   readonly endpointsGiven: boolean;
-  /** Applies to each call, but not to streams or queue waits. */
+  /** The time limit for connecting and for each request, but not for watches or lock waits. */
   readonly timeoutMs: number;
   /**
    * Whether to print the reason for a slow connection attempt. Default: if stderr is a terminal.
@@ -42,7 +42,10 @@ export async function connectTo(
   }
 }
 
-/** Prints why connecting takes long. Uses a second client, so the first is not cut short. */
+/**
+ * Prints why connecting is slow. It finds the cause with a second client that has a short timeout,
+ * so that the real connection attempt can continue.
+ */
 async function explainWait(endpoints: string, signal: AbortSignal): Promise<void> {
   try {
     await (await connect(endpoints, { timeoutMs: PROBE_MS, signal })).close();

@@ -44,8 +44,8 @@ export function addElectionCommands(program: Command, globals: () => GlobalOptio
     .action((name: string, options: CampaignOptions) => campaign(name, options, globals()));
   election
     .command('resign <NAME>')
-    .description('end the current grant')
-    .option('--holder <ID>', 'only if this is its holder, as shown by `election show`')
+    .description('make the current holder resign')
+    .option('--holder <ID>', 'only this holder, with the id shown by `election show`')
     .action((name: string, options: { holder?: string }) => resign(name, options, globals()));
   addConfigureCommand(election, globals);
   addInterventionCommands(election, globals);
@@ -122,7 +122,7 @@ function campaign(name: string, options: CampaignOptions, globals: GlobalOptions
       await report(output, name, granted);
       await aborted(leadership.signal);
     } finally {
-      // No work is running, so the grant can be released immediately.
+      // This command runs no job that must stop first, so it can resign immediately.
       await leadership.resign();
     }
     if (!signal.aborted) {
@@ -153,10 +153,10 @@ function resign(
     const named = options.holder ?? record?.holders[0]?.holder;
     const leader = record?.holders.find(({ holder }) => holder === named);
     if (leader === undefined) {
-      throw new ExitError(EXIT.notFound, `election '${name}' has no matching grant`);
+      throw new ExitError(EXIT.notFound, `election '${name}' has no matching holder`);
     }
     const { outcome, waitMs } = await client.election(name).withdraw(leader.lease, leader.holder);
-    const wait = `refused from now on; the successor waits at most ${waitMs} ms`;
+    const wait = `the current token is now refused; the successor waits at most ${waitMs} ms`;
     await output.value(
       { election: name, holder: leader.holder, outcome, waitMs },
       outcome === 'ending' ? wait : outcome,

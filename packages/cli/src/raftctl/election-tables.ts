@@ -25,7 +25,7 @@ function heldBy({ candidate, ending }: HolderRecord): string {
   return ending ? `${candidate} (ending)` : candidate;
 }
 
-/** The queue, with the names that `election transfer --to` accepts. */
+/** The table of waiting candidates, with the names that `election transfer --to` accepts. */
 export function queueTable({ queue }: ElectionRecord): Table {
   const rows: Cell[][] = queue.slice(0, SHOWN_WAITING).map((waiting) => {
     return [waiting.position, waiting.candidate, waiting.campaignId];

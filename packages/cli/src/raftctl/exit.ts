@@ -46,7 +46,7 @@ export function exitCodeOf(error: unknown): number {
   }
 }
 
-/** The user interrupted a call: its outcome is not known here. */
+/** A signal interrupted a request before its reply, so the request's outcome is unknown. */
 export class Interrupted extends Error {
   override readonly name: string = 'Interrupted';
   readonly signal: NodeJS.Signals;

@@ -1,6 +1,6 @@
 import { RaftdError } from '@raftd/client';
 
-/** The flag for each library option. */
+/** The raftctl flag that corresponds to each option of the client library. */
 const FLAGS: Readonly<Record<string, string>> = {
   candidate: '--id',
   fromRevision: '--from',

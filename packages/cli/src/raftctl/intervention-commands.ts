@@ -29,8 +29,8 @@ const NOW = ['--now', 'do not wait for the holder to stop; two holders may overl
 export function addInterventionCommands(election: Command, globals: () => GlobalOptions): void {
   election
     .command('evict <NAME>')
-    .description('end the grant with the given token; exit code 4 if it is not current')
-    .requiredOption('--expect-token <TOKEN>', 'token of the grant to end', tokenArgument)
+    .description("end a holder's leadership; exit code 4 if the token is not current")
+    .requiredOption('--expect-token <TOKEN>', 'fencing token of the holder', tokenArgument)
     .option(...REASON, '')
     .option(...NOW, false)
     .action((name: string, options: EvictOptions) => evict(name, options, globals()));
@@ -38,13 +38,13 @@ export function addInterventionCommands(election: Command, globals: () => Global
     .command('transfer <NAME>')
     .description('transfer leadership to a candidate; exit code 3 if it is not waiting')
     .requiredOption('--to <CANDIDATE>', 'candidate name, or holder id if the name is not unique')
-    .option('--expect-token <TOKEN>', 'only if this grant is current', tokenArgument)
+    .option('--expect-token <TOKEN>', 'only if this fencing token is current', tokenArgument)
     .option(...REASON, '')
     .option(...NOW, false)
     .action((name: string, options: TransferOptions) => transfer(name, options, globals()));
   election
     .command('pause <NAME>')
-    .description('end the current grant and issue no more until `election resume`')
+    .description('end the current leadership and elect no leader until `election resume`')
     .option(...REASON, '')
     .action((name: string, options: ReasonOption) => pause(name, options, globals()));
   election

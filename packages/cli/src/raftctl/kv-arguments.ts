@@ -4,7 +4,7 @@ import { EXIT } from '../exit-codes.js';
 import { parseToken, TOKEN_MAX } from '../token.js';
 import { ExitError } from './exit.js';
 
-/** `--guard`, which collects all of its values. */
+/** The `--guard` option. It can be repeated, and every value is kept. */
 export function guardOption(): Option {
   const description = 'write only while this fencing token is current; repeat to require several';
   return new Option('--guard <ELECTION:TOKEN>', description).argParser<readonly WriteGuard[]>(
@@ -12,14 +12,14 @@ export function guardOption(): Option {
   );
 }
 
-/** `ELECTION:TOKEN`; the token follows the last colon. */
+/** Parses `ELECTION:TOKEN`. The token follows the last colon, so the name may contain colons. */
 export function parseGuard(text: string): WriteGuard {
   const colon = text.lastIndexOf(':');
   if (colon < 1) throw new ExitError(EXIT.usage, `--guard must be ELECTION:TOKEN, not '${text}'`);
   return { election: text.slice(0, colon), token: tokenArgument(text.slice(colon + 1)) };
 }
 
-/** A decimal token as printed by `election show` and given to children as RAFTD_TOKEN. */
+/** Parses a decimal fencing token, as printed by `election show` and passed in RAFTD_TOKEN. */
 export function tokenArgument(text: string): bigint {
   const token = parseToken(text);
   if (token !== undefined && token > 0n) return token;
@@ -51,7 +51,7 @@ export function keyOrPrefix(
   throw new ExitError(EXIT.usage, '--prefix needs a value, as in --prefix app/');
 }
 
-/** `-` is standard input. */
+/** Returns the argument as bytes, or the content of standard input if the argument is `-`. */
 export async function readValue(text: string): Promise<Buffer> {
   return text === '-' ? Buffer.concat(await process.stdin.toArray()) : Buffer.from(text);
 }

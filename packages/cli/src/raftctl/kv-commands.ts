@@ -110,7 +110,7 @@ function remove(
   });
 }
 
-/** Repeats the call, because each one deletes a limited number of keys. */
+/** Deletes all keys with the prefix. Each request deletes a limited number, so it loops. */
 async function removeAll(client: Client, prefix: string, options: WriteGuarded): Promise<number> {
   let deleted = 0;
   for (;;) {

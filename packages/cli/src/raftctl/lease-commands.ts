@@ -24,7 +24,7 @@ export function addLeaseCommands(program: Command, globals: () => GlobalOptions)
     .action((id: string) => renew(id, globals()));
   lease
     .command('revoke <ID>')
-    .description('revoke a lease, delete its keys and end its grants')
+    .description('revoke a lease, delete its keys and end its leaderships and locks')
     .action((id: string) => revoke(id, globals()));
   lease
     .command('list')
@@ -52,14 +52,14 @@ function renew(id: string, globals: GlobalOptions): Promise<void> {
       { lease: id, ttlMs, ending },
       `${id} (${ttlMs} ms${ending ? ', ending' : ''})`,
     );
-    if (ending) throw new ExitError(EXIT.refused, `lease ${id} is ending and cannot be renewed`);
+    if (ending) throw new ExitError(EXIT.refused, `lease ${id} was revoked; it cannot be renewed`);
   });
 }
 
 function revoke(id: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { outcome, waitMs } = await client.revokeLease(id);
-    const wait = `its grants are refused from now on; successors wait at most ${waitMs} ms`;
+    const wait = `the lease's tokens are now refused; successors wait at most ${waitMs} ms`;
     await output.value({ lease: id, outcome, waitMs }, outcome === 'ending' ? wait : 'revoked');
   });
 }

@@ -13,13 +13,13 @@ export function ttlMs(text: string): number {
   return durationWithin(text, leaseTtlMinMs, leaseTtlMaxMs);
 }
 
-/** `--grace`, for commands that stay connected while they hold a lease. */
+/** The `--grace` option, for commands that stay connected while they hold a lease. */
 export function graceOption(): Option {
-  const description = 'fail over this long after a disconnect; must be less than --ttl';
+  const description = 'time from a lost connection to failover; must be less than --ttl';
   return new Option('--grace <DURATION>', description).argParser(graceMs);
 }
 
-/** The client library checks that it is less than the TTL. */
+/** Parses `--grace`. The client library checks that the value is less than the lease's TTL. */
 export function graceMs(text: string): number {
   return durationWithin(text, GRACE_MIN_MS, leaseTtlMaxMs);
 }

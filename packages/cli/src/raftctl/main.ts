@@ -1,8 +1,9 @@
 import { codeOfSignal, onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 import { readVersion } from '../version.js';
 
-// Install signal handlers first. They exit unless a command has added its own listener to clean up.
-// The default action is not enough: PID 1 has none, and SIGQUIT would dump core.
+// Install signal handlers before loading the commands. SIGUSR1 and SIGUSR2 are ignored. SIGQUIT
+// exits without a core dump, and in PID 1, which has no default signal actions, so does every stop
+// signal. A command that adds its own listener for a signal handles the exit itself.
 onSignals(USER_SIGNALS, () => undefined);
 onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
   if (process.listenerCount(signal) === 1) process.exit(codeOfSignal(signal));

@@ -81,7 +81,7 @@ function printStartCommand({ id, address }: NewMember, { endpoints }: GlobalOpti
   process.stderr.write(`start the new node with: ${command}\n`);
 }
 
-/** Applies the rule of `raftd --id`. */
+/** Validates a node id in the same way as `raftd --id`. */
 function nodeId(id: string): string {
   if (NODE_ID_PATTERN.test(id)) return id;
   throw new ExitError(EXIT.usage, `'${id}' is not a node id: ${NODE_ID_RULE}`);

@@ -15,12 +15,12 @@ export function durationMs(text: string): number {
   return durationWithin(text, 1, DURATION_MAX_MS);
 }
 
-/** A duration, or 0 for no wait. */
+/** Parses `--wait`: a duration, or 0 for no wait. */
 export function waitMs(text: string): number {
   return durationWithin(text, 0, DURATION_MAX_MS);
 }
 
-/** The cluster checks the upper limit. */
+/** Parses `--priority`. The cluster checks its upper limit. */
 export function priority(text: string): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;

@@ -16,7 +16,7 @@ export interface Output {
     rows: readonly (readonly Cell[])[],
   ): Promise<void>;
   tables(json: unknown, tables: readonly Table[]): Promise<void>;
-  /** Prints several lines. They are escaped only on a terminal. */
+  /** Prints JSON or several lines of text. Escapes control characters only on a terminal. */
   text(json: unknown, text: string): Promise<void>;
   /** Prints a stored value. A file or pipe gets the exact bytes, without a newline. */
   bytes(json: unknown, bytes: Uint8Array): Promise<void>;
@@ -24,7 +24,9 @@ export interface Output {
   list(headings: readonly string[]): LongList;
 }
 
-/** All results go through this, so that control characters cannot reach a terminal. */
+/**
+ * Creates the `Output` that prints all results, so that no control character reaches a terminal.
+ */
 export function outputTo(sink: Sink, format: OutputFormat): Output {
   const json = (document: unknown): Promise<void> => sink.write(`${JSON.stringify(document)}\n`);
   const list = (headings: readonly string[]): LongList => new LongList(sink, format, headings);

@@ -89,7 +89,7 @@ function globalsOf(command: Command, stdout: StandardOutput): GlobalOptions {
   const options = command.opts<{ endpoints: string; output: OutputFormat; timeout: number }>();
   const source = command.getOptionValueSource('endpoints');
   return {
-    // Checked on use, so that offline commands work with any RAFTD_ENDPOINTS.
+    // Validated only when read, so that offline commands work with an invalid RAFTD_ENDPOINTS.
     get endpoints(): string {
       return normalizeEndpoints(
         options.endpoints,

@@ -30,7 +30,7 @@ export class Progress {
   }
 }
 
-/** Stops at 99% if the estimate was too low. */
+/** Draws the progress bar. It stays at 99% if `totalBytes` was estimated too low. */
 function bar(bytes: number, totalBytes: number | undefined): string {
   if (totalBytes === undefined || totalBytes === 0) return '';
   const share = Math.min(bytes / totalBytes, 0.99);

@@ -65,7 +65,7 @@ interface PrintOptions extends ReadOptions {
   readonly readerLeft: AbortSignal;
 }
 
-/** Prints the pages of one revision, writing each before requesting the next. */
+/** Prints the keys as of one revision, writing each page before requesting the next. */
 async function print(
   client: Client,
   keys: KeyRange,

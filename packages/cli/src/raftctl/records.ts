@@ -44,7 +44,7 @@ export interface JsonHolder {
   /** A decimal string, as for all tokens in JSON. */
   readonly token: string;
   readonly grantedAt: string;
-  /** The token is already refused, and the successor is waiting for the holder to stop. */
+  /** The holder's token is already refused, and its successor is waiting for it to stop. */
   readonly ending: boolean;
 }
 

@@ -23,7 +23,7 @@ export interface StreamSession extends Session {
   readonly signal: AbortSignal;
 }
 
-/** Connects, runs one command and closes, whatever happens; an interrupt ends it at once. */
+/** Connects, runs one command and always closes the client. A stop signal ends it at once. */
 export function withSession(
   options: GlobalOptions,
   use: (session: Session) => Promise<void>,

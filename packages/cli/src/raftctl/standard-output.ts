@@ -9,7 +9,9 @@ import type { Sink } from './output.js';
 
 const STDOUT = 1;
 
-/** Standard output that reports every incomplete write, unless the reader closed the pipe. */
+/**
+ * Writes to stdout and reports every failed or partial write, unless the reader closed the pipe.
+ */
 export class StandardOutput implements Sink {
   readonly isTTY: boolean = isatty(STDOUT);
   readonly #readerLeft = new AbortController();

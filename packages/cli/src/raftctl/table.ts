@@ -7,10 +7,10 @@ export interface Table {
   readonly rows: readonly (readonly Cell[])[];
 }
 
-/** A wider cell does not widen its column. */
+/** The maximum column width. A cell that is wider overflows instead of widening its column. */
 const WIDTH_MAX = 80;
 
-/** Columns as wide as their widest cell, two spaces apart; numbers to the right. */
+/** Formats a table. Each column fits its widest cell, and numbers are right-aligned. */
 export function table(
   headings: readonly string[],
   rows: readonly (readonly Cell[])[],

@@ -73,7 +73,10 @@ export interface TxnDocument {
   readonly guards: readonly WriteGuard[];
 }
 
-/** Rejects unknown and repeated keys, because either could hide a guard or a comparison. */
+/**
+ * Reads a JSON transaction. Rejects unknown and repeated keys, because either could silently drop a
+ * fencing token check or a comparison.
+ */
 export async function readTxn(file: string): Promise<TxnDocument> {
   const { value, repeated } = parseText(await readText(file));
   const parsed = document.safeParse(value);

@@ -1,4 +1,4 @@
-/** Matched against `COMMAND error: …`. Most of these are etcdctl's syntax. */
+/** Patterns for `COMMAND error: …`, each with a hint. Most recognize etcdctl's syntax. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [/unknown option '(-w|--write-out)/, 'use -o json or -o table'],
   [/unknown option '--keys-only/, "use raftctl range -o json | jq -r '.records[].key'"],

@@ -46,7 +46,7 @@ export function checkConfig({ settings, warnings }: LoadedSettings): string {
   if (own && host && !(isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host))) {
     all.push(`the certificate does not name ${host}, which this node advertises to clients`);
   }
-  if (startsSingleNodeCluster(settings)) all.push('this starts a new single node cluster');
+  if (startsSingleNodeCluster(settings)) all.push('raftd would start a new single node cluster');
   return [
     ...Object.entries(effective).map(([name, value]) => `${name}: ${value}`),
     ...all.map((warning) => `warning: ${warning}`),

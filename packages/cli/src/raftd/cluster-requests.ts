@@ -6,7 +6,7 @@ import type { TlsSettings } from './tls-settings.js';
 
 const PAUSE_MS = 1_000;
 
-/** With TLS, the node identifies itself by its certificate, whatever the endpoints' scheme. */
+/** Connects as a client. With TLS it uses the node's certificate, even for `ws://` endpoints. */
 function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
   if (tls === undefined) return connect(endpoints, options);
   const { ca, cert, key, optional } = tls;
@@ -59,7 +59,10 @@ export async function requestOnce<T>(
   }
 }
 
-/** Whether the error is temporary. `alive` means that the node being replaced was seen recently. */
+/**
+ * Whether the error is temporary. `details.alive` means that the cluster recently heard from the
+ * node that this one would replace.
+ */
 function isTransient({ retryable, code, details }: RaftdError): boolean {
   return retryable || code === 'QUORUM_AT_RISK' || details['alive'] === true;
 }

@@ -38,7 +38,10 @@ export function readConfigFile(path: string, source: string): ConfigFile {
   return { path, values, repeated };
 }
 
-/** A comma-separated setting may also be a list, or a map from id to address. */
+/**
+ * Converts a config value to the text that its flag takes, or undefined if the type is wrong. A
+ * comma-separated setting may also be a list, or a map from id to address.
+ */
 function textOf(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
   if (['etcd-api', 'monitoring'].includes(key) && typeof value === 'boolean') return String(value);

@@ -20,7 +20,7 @@ export interface EnteredCluster {
   readonly identity: ClusterIdentity | undefined;
   /** The peers to use until the log provides a configuration. */
   readonly members: readonly MemberAddress[];
-  /** The members of the cluster that this node has just joined, if it has. */
+  /** The cluster's members if this node joined during this start, otherwise empty. */
   readonly joined: readonly MemberAddress[];
 }
 
@@ -90,7 +90,7 @@ async function join(
   return { identity, joined: list.members };
 }
 
-/** A cluster created by a recovery starts with this node only, regardless of `--peers`. */
+/** The initial members: `--peers`, or only this node if a recovery created the cluster. */
 function membersOf(
   { id, peers, dataDirectory }: RaftdSettings,
   identity: ClusterIdentity | undefined,

@@ -7,7 +7,7 @@ import { STORAGE_EXITS } from '../storage-exits.js';
 import { ListenFailure } from './listen-failure.js';
 import { UsageError } from '../usage-error.js';
 
-/** How a process ends: the documented code, and one line that names the error. */
+/** Why the process exits: the exit code, and the error name and message to print. */
 export interface ExitReason {
   readonly exitCode: number;
   readonly name: string;

@@ -19,7 +19,7 @@ export interface Repair {
   readonly rejoin: boolean;
   /** Starts a one-node cluster from this node's state. */
   readonly forceNewCluster: boolean;
-  /** With `forceNewCluster`: grants get tokens above this one. */
+  /** With `forceNewCluster`: new fencing tokens start above this one. */
   readonly fenceAbove: bigint | undefined;
 }
 

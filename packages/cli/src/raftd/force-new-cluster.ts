@@ -14,8 +14,8 @@ import { closeStorage, openStorage } from './storage.js';
 
 /**
  * Starts a one-node cluster from the snapshot and the whole log. Entries not known to be committed
- * are included, because the lost majority may have acknowledged them. A marker keeps this from
- * running twice.
+ * are included, because the lost majority may have acknowledged them. The recovery is recorded in
+ * `begun.json`, so a restart with the same flag does not repeat it.
  */
 export async function forceNewCluster(settings: RaftdSettings, log: Logger): Promise<void> {
   const { id, dataDirectory, repair } = settings;
@@ -64,7 +64,7 @@ function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log:
   return true;
 }
 
-/** Refuses if the old cluster, or one recovered by another survivor, has a leader. */
+/** Throws if the old cluster, or one that another surviving node recovered, has a leader. */
 async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise<void> {
   const { cluster } = loaded;
   const endpoints = [otherNodes(settings), ...loggedAddresses(settings, loaded)].filter(Boolean);

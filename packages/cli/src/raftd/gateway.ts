@@ -22,7 +22,10 @@ import type { StoredAuth } from './stored-auth.js';
 const LOAD_WAIT_MS = 3_000;
 const LOAD_POLL_MS = 50;
 
-/** Lets the HTTP and gRPC APIs act as their callers, so that roles are enforced in one place. */
+/**
+ * Lets the HTTP and gRPC APIs send requests to the server as the calling user, so that only the
+ * server has to enforce permissions.
+ */
 export function createGateway(
   server: Server,
   machine: Coordinator,
@@ -58,7 +61,7 @@ export function createGateway(
     isAuthEnabled,
     identify: async ({ address, authorization, certificate }) => {
       const auth = stored.auth ?? (await loaded(stored));
-      // A node certificate is not a user.
+      // Only a user's certificate logs a caller in here. A node's certificate counts as none.
       const remote = { address, user: remoteOf(address, certificate, isMember).user };
       let login = await logIn(
         remote,
@@ -72,7 +75,10 @@ export function createGateway(
   };
 }
 
-/** While authentication is off, a header that names no token or user may be meant for a proxy. */
+/**
+ * Parses an Authorization header. While authentication is off, ignores one that has neither an API
+ * token nor a known user, because it may be meant for a proxy.
+ */
 function credentialsOf(authorization: string, auth: AuthTable): Credentials | undefined {
   const credentials = parseAuthorization(authorization);
   const { token = '', user = '' } = credentials;

@@ -3,10 +3,10 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 const MIB = 1024 * 1024;
 
-/** V8 prints an error for an unknown flag, so later versions keep their defaults. */
+/** The newest V8 version that is tuned. A later one might lack a flag and print an error. */
 const V8_VERSION_MAX = 13;
 
-/** V8's own rule lets the heap grow to four times its live size between full collections. */
+/** The minimum heap growth between full collections. V8's default allows up to 300%. */
 const HEAP_GROWING_PERCENT = 30;
 
 /** A node uses more memory than this only with a large state or many events kept for watches. */
@@ -14,7 +14,7 @@ const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
 const ADJUST_EVERY_MS = 2_000;
 
-/** The stored data counts as growing if it gains this much between two adjustments. */
+/** The stored data counts as growing if it gains this much within `ADJUST_EVERY_MS`. */
 const GROWTH_BYTES_MIN = MIB;
 
 let isGrowing = (): boolean => false;
@@ -36,8 +36,8 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
   const loaded = await load();
   setDefault('semi-space-growth-factor', 2);
-  // One decoder builds both long-lived and short-lived objects. With pretenuring, V8 would allocate
-  // them all in the old generation.
+  // The same decoder code allocates both long-lived and short-lived objects. Turn pretenuring off,
+  // or V8 would allocate them all in the old generation.
   setDefault('allocation-site-pretenuring', false);
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const roomMax = Math.min(EXTRA_ROOM_BYTES_MAX, memoryBytes / 32);
@@ -61,7 +61,7 @@ function growingPercent(roomMax: number): number {
   return Math.max(HEAP_GROWING_PERCENT, Math.round((100 * room) / heap));
 }
 
-/** V8 reads these flags at each collection, so they can change while it runs. */
+/** Sets a V8 flag unless the user passed it. V8 rereads these flags at each garbage collection. */
 function setDefault(flag: string, value: number | false): void {
   const isGiven = process.execArgv.some((arg) => arg.replaceAll('_', '-').includes(flag));
   if (isGiven || parseInt(process.versions.v8, 10) > V8_VERSION_MAX) return;

@@ -3,8 +3,8 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * Expands a leading `~`, which no shell does in a config or unit file. An existing path under a
- * directory literally named `~` wins, because a node may already keep its data there.
+ * Expands a leading `~`, because no shell does that for a config or systemd unit file. A path that
+ * exists under a directory literally named `~` is kept, because it may hold a node's data.
  */
 export function expandHome(path: string): string {
   return /^~(\/|$)/.test(path) && !existsSync(path) ? join(homedir(), path.slice(1)) : path;

@@ -1,6 +1,6 @@
 import type { ListenError } from '@raftd/transport';
 
-/** The address could not be bound; `code` says why, the message names it and what to do. */
+/** The listen address could not be bound. The message gives the address and a remedy. */
 export class ListenFailure extends Error {
   readonly code: ListenError['code'];
 

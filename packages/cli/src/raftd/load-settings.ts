@@ -13,7 +13,7 @@ export interface LoadedSettings {
   readonly warnings: readonly string[];
 }
 
-/** Input that has no effect. */
+/** An unknown environment variable, or a setting's value that a repeated one overrides. */
 interface Ignored {
   readonly message: string;
   /** Whether ignoring this input may make the node start a new single-node cluster by mistake. */
@@ -21,8 +21,9 @@ interface Ignored {
 }
 
 /**
- * Combines flags, environment and config file. Ignored input causes a warning. It is an error if it
- * may be why this node would start its own cluster, which would grant the same locks again.
+ * Combines flags, environment and config file. An unknown variable or a repeated setting causes a
+ * warning. It is an error if it may be why this node would start a separate single-node cluster,
+ * which would grant the same locks as the intended cluster.
  * @throws {UsageError}
  */
 export function loadSettings(flags: Flags, environment: Environment): LoadedSettings {

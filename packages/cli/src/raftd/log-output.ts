@@ -4,7 +4,7 @@ import type { RaftdSettings } from './settings.js';
 
 const STDERR = 2;
 
-/** The buffer limit. Further lines are dropped and counted. */
+/** The limit on buffered log output. Further lines are dropped and counted. */
 const WAITING_BYTES_MAX = 1024 * 1024;
 
 const RETRY_MS = 100;
@@ -95,7 +95,7 @@ export function makeLogger(
   return log;
 }
 
-/** Audit lines are warnings, but only the level `silent` drops them. */
+/** Keeps audit lines, which are warnings, at the log levels `error` and `fatal` too. */
 function keepAuditLines(log: Logger): void {
   const audit = log.child({}, { level: 'warn' });
   log.warn = (details: { readonly event?: string }, message?: string): void => {
@@ -106,8 +106,8 @@ function keepAuditLines(log: Logger): void {
 
 /**
  * Returns a non-blocking descriptor for stderr. Pipes and terminals are reopened, because another
- * process can make a shared descriptor blocking. If that fails, as for a systemd socket, accessing
- * `process.stderr` sets the mode of the shared one.
+ * process can make a shared descriptor blocking. If reopening fails, as for a systemd socket, it
+ * accesses `process.stderr`, so that Node.js makes the shared descriptor non-blocking.
  */
 export function openStderr(): number {
   const kind = fstatSync(STDERR);

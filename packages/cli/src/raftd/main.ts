@@ -2,7 +2,7 @@ import { readVersion } from '../version.js';
 import { withHeapTuning } from './heap-tuning.js';
 import { handleSignals } from './signal-handlers.js';
 
-// Signal handlers come first: loading the server takes a while.
+// Install the signal handlers first, because loading the server's modules takes a while.
 const signals = handleSignals();
 const version = readVersion(new URL('../../package.json', import.meta.url));
 void withHeapTuning(() => import('./run.js')).then(({ runRaftd }) => runRaftd(version, signals));

@@ -13,7 +13,10 @@ import {
 import { UsageError } from '../usage-error.js';
 import type { TlsSettings } from './tls-settings.js';
 
-/** Polling also sees replaced symbolic links, which is how Kubernetes updates a Secret. */
+/**
+ * How often to reread the certificate files. Polling also sees replaced symbolic links, which is
+ * how Kubernetes updates a Secret.
+ */
 const POLL_MS = 1_000;
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
 
@@ -49,7 +52,7 @@ export class NodeCertificates {
     setInterval(() => this.reload(log, false), POLL_MS).unref();
   }
 
-  /** A requested reload logs its outcome even if nothing has changed. */
+  /** Rereads the files. With `isRequested` (SIGHUP), logs the outcome even if nothing changed. */
   reload(log: Logger, isRequested: boolean): void {
     try {
       const pems = readPems(this.#files);
@@ -76,7 +79,10 @@ export class NodeCertificates {
   }
 }
 
-/** An early diagnosis only. OpenSSL verifies the chain on each connection. */
+/**
+ * Why peers would not trust this certificate, if there is a reason. It only gives an early error
+ * message: OpenSSL verifies the chain on each connection.
+ */
 function trustProblem(own: X509Certificate, loaded: LoadedCertificates): string | undefined {
   const { chain, authorities } = loaded;
   const now = Date.now();

@@ -38,7 +38,7 @@ import { closeStorage } from './storage.js';
 import { StoredAuth } from './stored-auth.js';
 import { clusterHash, systemClock, systemRandom, systemTimers } from '../system.js';
 
-/** At boot, the listen address or its DNS name may appear after raftd has started. */
+/** How long to retry listening. At boot, the address or its DNS name may appear after raftd. */
 const LISTEN_RETRY_FOR_MS = 30_000;
 const LISTEN_RETRY_EVERY_MS = 250;
 
@@ -95,7 +95,7 @@ async function assemble(
   const state = { machine, storedAuth };
   const isMember = (id: string): boolean =>
     [...server.status().members, ...settings.peers, ...joined].some((one) => one.id === id);
-  // The three components refer to each other. None sends anything before it is started.
+  // The server, peer network and listener refer to each other. None sends before it is started.
   const server = makeServer(settings, context, entered, state, {
     send: (message) => network.send(message),
     report: (report) => network.report(report),
@@ -231,7 +231,7 @@ function markInvalidData(settings: RaftdSettings, incarnation: string, error: Er
   writeMarker(settings.dataDirectory, 'unfit', { incarnation, code, message });
 }
 
-/** An I/O error may be temporary, so it does not count. */
+/** Whether the fault shows that the stored data is invalid. An I/O error may be only temporary. */
 function isDataFault({ code, cause }: NodeFault): boolean {
   if (code !== 'SNAPSHOT_UNUSABLE') return code === 'STATE_DIVERGED' || code === 'DATA_ROLLED_BACK';
   return !(cause instanceof StorageError) || cause.code === 'DATA_DAMAGED';

@@ -29,7 +29,8 @@ export interface NodeLimits {
 }
 
 export function readResources(): Resources {
-  // Subtracts the young generation from `heap_size_limit`, because it cannot hold long-lived state.
+  // Prefer --max-old-space-size to `heap_size_limit`. The latter includes the young generation,
+  // which cannot hold long-lived state.
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
   const oldSpace = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
   const report = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } };
@@ -46,7 +47,7 @@ function memoryLimit(): number {
   return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
 
-/** LevelDB holds up to two write buffers in memory. Small ones cause frequent compactions. */
+/** The size of a LevelDB write buffer. Up to two are in memory; small ones compact more often. */
 export function writeBufferBytes(): number {
   return least(16 * MIB, memoryLimit() / 128);
 }
@@ -67,7 +68,8 @@ export function limitsFor(
   return {
     server: {
       ...defaults,
-      // A node holds two states while it installs a snapshot, and the collector needs free space.
+      // Installing a snapshot keeps the old and the new state in memory, and garbage collection
+      // needs free space too.
       stateQuotaBytes: settings.stateQuotaBytes ?? Math.floor((budget - IDLE_HEAP_BYTES) / 4),
       snapshotLogBytesMin: least(snapshotLogBytes, logBudget),
       snapshotLogBytesMax: least(LARGEST_LOG * snapshotLogBytes, logBudget),

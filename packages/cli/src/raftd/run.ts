@@ -10,7 +10,7 @@ import { loadSettings, startsSingleNodeCluster } from './load-settings.js';
 import type { RaftdSettings } from './settings.js';
 import type { SignalHandlers } from './signal-handlers.js';
 
-/** Below the 10 s after which container runtimes send SIGKILL. */
+/** The time limit for a graceful stop. Container runtimes send SIGKILL after 10 s. */
 const STOP_MAX_MS = 8_000;
 
 const output = new LogOutput(openStderr());
@@ -70,7 +70,7 @@ function readyLine({ id, listen, advertise, dataDirectory }: RaftdSettings): str
   return `raftd ${id} ready on ${address}, data in ${directory}\n`;
 }
 
-/** A second signal, or a stop that hangs, exits at once with code 1. */
+/** Returns a handler that stops the node. A second signal or a timeout exits with code 1. */
 function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] {
   let stopping = false;
   return (signal) => {

@@ -29,7 +29,7 @@ export type RawSettings = Readonly<Partial<Record<Key, string>>>;
 
 export interface SourcedValue {
   readonly value: string;
-  /** How the user wrote it: `--heartbeat`, `RAFTD_HEARTBEAT`, `heartbeat in FILE`. */
+  /** Where the value came from: `--heartbeat`, `RAFTD_HEARTBEAT` or `heartbeat in FILE`. */
   readonly source: string;
 }
 
@@ -37,7 +37,10 @@ export type SourcedSettings = ReadonlyMap<Key, SourcedValue>;
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Empty variables count as unset, except these, whose defaults would start a new cluster. */
+/**
+ * An empty environment variable counts as unset, except for these settings, whose defaults would
+ * start a new cluster.
+ */
 const NEVER_EMPTY: readonly Key[] = ['peers', 'data-dir'];
 
 export function variableOf(name: string): string {

@@ -26,9 +26,7 @@ export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal' |
 /** One node's settings, checked and complete. */
 export interface RaftdSettings {
   readonly id: NodeId;
-  /**
-   * All nodes in `--peers`, including this one, with their peer addresses. With `join`, only this.
-   */
+  /** All nodes in `--peers`, including this one. With `join`, the list has only this node. */
   readonly peers: readonly MemberAddress[];
   /** Nodes of the cluster that this one joins. */
   readonly join: string | undefined;
@@ -58,7 +56,7 @@ export interface RaftdSettings {
 const DEFAULT_ADDRESS = '127.0.0.1:7400';
 const DEFAULT_ID = 'n1';
 
-/** Timers run for multiples of these settings, and Node.js fires at once above 2^31 ms. */
+/** The limit for timing settings. Timers use multiples of them, and overflow above 2^31 ms. */
 const TIMING_MAX_MS = 3_600_000;
 
 const duration = z
@@ -78,7 +76,10 @@ const size = z
   })
   .transform((text) => parseSizeBytes(text) ?? 0);
 
-/** Writes are refused at twice this log size, so the largest transaction must fit. */
+/**
+ * The minimum for `--snapshot-log`. Writes are refused when the log reaches twice that size, and
+ * the largest transaction must still fit.
+ */
 const SNAPSHOT_LOG_MIN = 1024 * 1024;
 
 const hostPort = z
@@ -221,7 +222,7 @@ function checkJoin(peers: string | undefined, address: string | undefined): void
   throw new UsageError('ADDRESS_MISSING', message);
 }
 
-/** A wildcard address would send clients to their own machines. */
+/** Refuses to advertise a wildcard address, because clients would connect to their own machines. */
 function checkReachable(address: string | undefined): void {
   if (address === undefined || !isWildcard(address)) return;
   const message =

@@ -11,8 +11,9 @@ export interface SignalHandlers {
 }
 
 /**
- * Until the node listens, a stop exits at once: every step of start-up is crash-safe. SIGPIPE,
- * SIGWINCH, SIGTSTP and SIGCONT keep Node's defaults (ignore, ignore, suspend, resume).
+ * Installs raftd's signal handlers. Until the node listens, a stop signal exits at once, because
+ * every step of start-up is crash-safe. SIGPIPE, SIGWINCH, SIGTSTP and SIGCONT keep the Node.js
+ * defaults (ignore, ignore, suspend, resume).
  */
 export function handleSignals(): SignalHandlers {
   const handlers: SignalHandlers = {

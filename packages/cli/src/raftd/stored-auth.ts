@@ -5,8 +5,8 @@ import type { Server } from '@raftd/server';
 import type { EnteredCluster } from './enter-cluster.js';
 
 /**
- * The newest users and roles that a node has. After a restart, the state machine lacks the changes
- * in the log until a leader confirms them, which never happens without a quorum.
+ * The newest users and roles that a node has, including changes in its log that are not applied
+ * yet. After a restart, those are applied only once a leader commits them, which needs a quorum.
  */
 export class StoredAuth {
   readonly #server: Pick<Server, 'hasState'>;

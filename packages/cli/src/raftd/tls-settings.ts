@@ -6,7 +6,7 @@ export interface TlsSettings {
   readonly cert: string;
   readonly key: string;
   readonly ca: string;
-  /** Plain text is accepted too, and used for peers that have no TLS yet. */
+  /** Whether unencrypted connections are accepted too, and used for peers without TLS. */
   readonly optional: boolean;
   /** The flag, variable or config key that named each file. */
   readonly sources: Readonly<Record<'cert' | 'key' | 'ca', string>>;

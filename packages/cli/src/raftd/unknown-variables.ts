@@ -3,7 +3,7 @@ import { editDistance } from './suggestion.js';
 
 const SETTINGS: readonly string[] = [...KEYS, 'config'];
 
-/** Used by raftctl and the client library. */
+/** Variables that raftctl and the client library use, and that raftd must not report as unknown. */
 const CLIENT_VARIABLE =
   /^RAFTD_(ENDPOINTS|TOKEN|ELECTION|HOLDER|USER|TLS_SERVER_NAME|(API_TOKEN|PASSWORD)(_FILE)?)$/;
 

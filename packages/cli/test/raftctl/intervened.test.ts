@@ -8,7 +8,7 @@ const atOnce = { waitMs: 0, overlapMs: 0 };
 const later = { waitMs: 700, overlapMs: 0 };
 
 test.each([
-  [{ holders, paused: false }, atOnce, 'ended; b is next'],
+  [{ holders, paused: false }, atOnce, 'the leadership ended; b is next'],
   [{ holders: [], paused: false }, atOnce, 'there was no leader; b is next'],
   [
     { holders: [], paused: true },
@@ -18,22 +18,22 @@ test.each([
   [
     { holders, paused: false },
     later,
-    'refused from now on; the successor waits at most 700 ms; b is next',
+    'the current token is now refused; the successor waits at most 700 ms; b is next',
   ],
 ])('a transfer in %j that left %j is told as %j', (found, ended, words) => {
   expect(describeTransfer(found, 'b', ended)).toBe(words);
 });
 
 test('who ends a grant of a paused election is promised no successor', () => {
-  const words = 'refused from now on; its holder may act for at most 700 ms';
+  const words = 'the current token is now refused; its holder may keep working for at most 700 ms';
   expect(describeEnd({ holders, paused: true }, later)).toBe(words);
 });
 
 test('who pauses what is paused hears since when, and which reason is kept', () => {
-  expect(describePause(undefined, atOnce)).toBe('paused; no leader until it is resumed');
+  expect(describePause(undefined, atOnce)).toBe('paused; no leader until the election is resumed');
   const before = { reason: 'one', sinceMs: 0, sinceWallMs: 0 };
   expect(describePause(before, atOnce)).toBe(
     "paused already, since 1970-01-01T00:00:00.000Z with the reason 'one'; " +
-      'no leader until it is resumed',
+      'no leader until the election is resumed',
   );
 });

@@ -24,7 +24,7 @@ export function encodeCommand(logged: LoggedCommand): Uint8Array {
 
 const prefixes = new WeakMap<Principal, Uint8Array>();
 
-/** Adds the sender to a validated client payload, without encoding the command again. */
+/** Adds the authenticated user to a validated command, without encoding the command again. */
 export function withPrincipal(payload: Uint8Array, principal: Principal): Uint8Array {
   let prefix = prefixes.get(principal);
   if (prefix === undefined) {
@@ -55,7 +55,7 @@ export function encodeClientCommand(stamp: Stamp, command: ClientCommand): Uint8
   return encodeCommand({ stamp, command });
 }
 
-/** Decodes a client or system command. */
+/** Decodes a log entry's command, whether a client sent it or the leader proposed it itself. */
 export function decodeCommand(
   payload: Uint8Array,
   limits: WireLimits = UNLIMITED,
@@ -68,7 +68,7 @@ export function decodeCommand(
   });
 }
 
-/** Decodes a command from a client, rejecting system commands. Throws `DecodeFault`. */
+/** Decodes a client's command. Throws `DecodeFault` if invalid, or if only a leader may send it. */
 export function readClientPayload(payload: Uint8Array, limits: WireLimits): LoggedCommand {
   const fields = unpackCommand(payload, limits);
   if (isSystem(fields)) {
@@ -81,7 +81,7 @@ function isSystem(fields: readonly unknown[]): boolean {
   return typeof fields[0] === 'number' && fields[0] >= SYSTEM_COMMAND_FIRST;
 }
 
-/** The deepest nesting is an operation inside a transaction. */
+/** The limit on nested arrays in a command. An operation in a transaction is the deepest case. */
 const COMMAND_DEPTH_MAX = 4;
 
 function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknown[] {
@@ -97,8 +97,8 @@ function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknow
 const validated = new WeakMap<Uint8Array, LoggedCommand>();
 
 /**
- * Caches a validated payload, so that this node need not decode it again to apply it. Pass only
- * decoder output, so that other replicas get the same result.
+ * Caches a decoded command, so that this node need not decode it again to apply it. `logged` must
+ * be the decoder's output for `payload`, so that all replicas apply the same command.
  */
 export function rememberValidated(payload: Uint8Array, logged: LoggedCommand): void {
   validated.set(payload, logged);

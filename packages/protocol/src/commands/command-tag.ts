@@ -5,13 +5,16 @@ const SHORT_STRING = 0xa0;
 const STRING_8 = 0xd9;
 const STRING_16 = 0xda;
 
-/** Reads only the tag of a log payload, which is cheap enough for a scan of the whole log. */
+/**
+ * Whether a log entry changes users, roles or the authentication setting. It reads only the type
+ * tag, which is cheap enough for a scan of the whole log.
+ */
 export function isAuthChange(payload: Uint8Array): boolean {
   const command = payload[1] === SENT_BY ? afterName(payload, afterName(payload, 2)) : 0;
   return payload[command + 1] === CLIENT_COMMAND['auth-change'];
 }
 
-/** Skips a string or nil. */
+/** Returns the offset after the MessagePack string or nil that starts at `at`. */
 function afterName(payload: Uint8Array, at: number): number {
   const header = payload[at] ?? 0;
   const next = payload[at + 1] ?? 0;

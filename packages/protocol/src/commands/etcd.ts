@@ -39,7 +39,10 @@ const SORTS = ['key', 'version', 'createRevision', 'modRevision', 'value'] as co
 const RETURNS = ['records', 'keys', 'count'] as const;
 const TRUNCATIONS = ['limit', 'size'] as const;
 
-/** A transaction is embedded as bytes, so that frames and commands keep their own depth limits. */
+/**
+ * Encodes an etcd transaction as a separate byte string, so that its nesting does not count towards
+ * the depth limits of frames and commands.
+ */
 export function packEtcdTxn(txn: EtcdTxn): Uint8Array {
   return retain(pack(packOperation(txn)));
 }

@@ -113,7 +113,7 @@ function readKeyQuery(fields: readonly unknown[], limits: WireLimits): Query {
   }
 }
 
-/** A cursor contains three numbers, the next key and the range end. */
+/** The longest range cursor: three numbers, the next key and the end of the range. */
 function cursorCharsMax({ keyBytesMax }: WireLimits): number {
   return 2 * keyBytesMax + 64;
 }

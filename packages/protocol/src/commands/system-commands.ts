@@ -92,7 +92,7 @@ export function packSystemCommand(command: SystemCommand): readonly unknown[] {
   return [SYSTEM_COMMAND[command.type], ...CODECS.pack(command)];
 }
 
-/** System commands come only from the log, so no size limits apply. */
+/** Decodes a command that only the leader proposes. It comes from the log, so no limits apply. */
 export function readSystemCommand(fields: readonly unknown[]): SystemCommand {
   return CODECS.read(fields, 1, UNLIMITED);
 }
@@ -152,7 +152,7 @@ const SETTING_NAMES = Object.keys(SETTINGS_ORDER) as readonly NumericSetting[];
 export function packSettings(settings: Settings): readonly unknown[] {
   const numbers = SETTING_NAMES.map((setting) => settings[setting]);
   const { history } = settings;
-  // Omit unset history limits, so that members below feature level 3 can decode the settings.
+  // Omit unset history limits, so that older nodes (below feature level 3) can decode the settings.
   return history === undefined ? numbers : [...numbers, [history.perElectionMax, history.bytesMax]];
 }
 

@@ -71,7 +71,7 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   CURSOR_EXPIRED: rejected('The range cursor has expired. Restart the range.'),
   MALFORMED_FRAME: invalid('The frame is not valid. The connection is closed.'),
   FRAME_TOO_LARGE: invalid('The frame exceeds the size limit. The connection is closed.'),
-  UNKNOWN_REQUEST: invalid('The node does not support this request. Upgrade it.'),
+  UNKNOWN_REQUEST: invalid('The node does not support this request. Upgrade the node.'),
   UNSUPPORTED_VERSION: invalid('The two sides have no protocol version in common.'),
   WRONG_CLUSTER: invalid(
     'The node belongs to another cluster. Check the addresses, or create a new client.',
@@ -88,7 +88,7 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   MEMBER_UNKNOWN: refused('The cluster has no such member. Check the member list.'),
   NOT_CAUGHT_UP: rejected('The learner cannot be promoted yet. Wait for it to catch up.'),
   QUORUM_AT_RISK: refused(
-    'Too few live voters would remain. Start the others or force the change.',
+    'Too few live voters would remain. Start the stopped voters or force the change.',
   ),
   REMOVED: invalid(
     'The node was removed from the cluster. Start it with --rejoin to add it again.',
@@ -138,9 +138,9 @@ export const SINCE_VERSION_4: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /**
- * Replaces an error code that this protocol version lacks with an older one of the same class,
- * because the receiver would treat an unknown code as malformed. After OVERLOADED the client
- * retries, so it still learns the outcome of an earlier attempt.
+ * Replaces an error code that this protocol version lacks with an older one, because the receiver
+ * would treat an unknown code as malformed. OVERLOADED replaces the codes for rejected requests: it
+ * makes the client retry, so the client still learns the outcome of an earlier attempt.
  */
 export function codeFor(version: ProtocolVersion, code: ErrorCode): ErrorCode {
   if (version < 4 && SINCE_VERSION_4.has(code)) return 'UNSUPPORTED_VERSION';

@@ -184,7 +184,7 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
     }
     case 'FEATURE_UNAVAILABLE': {
       const { code, required, level } = refusal;
-      const message = `needs feature level ${required}, the cluster is at ${level}`;
+      const message = `the request needs feature level ${required}, but the cluster has ${level}`;
       return errorBody(code, message, { required, level });
     }
     default:
@@ -194,7 +194,7 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
 
 const LEASE_MESSAGES = {
   LEASE_NOT_FOUND: 'does not exist or has ended',
-  LEASE_EXISTS: 'was granted to another request',
+  LEASE_EXISTS: 'already exists, created by another request',
   LEASE_ENDING: 'was revoked by another session',
 } as const;
 

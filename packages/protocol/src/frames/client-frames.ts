@@ -19,7 +19,7 @@ export interface DecodedRequests extends ReadRequests {
 
 export type DecodedClientFrame = ClientHello | DecodedRequests;
 
-/** Requests that are not validated yet. Pass all or some of the rows to `decodeRequests`. */
+/** Requests that are not validated yet. Pass all or some of them to `decodeRequests`. */
 export interface PackedRequests {
   readonly type: 'packed-requests';
   readonly rows: readonly unknown[];
@@ -72,7 +72,7 @@ export function decodeClientFrame(
   return decodeRequests(frame.rows, limits);
 }
 
-/** Like `decodeClientFrame`, but leaves the requests to be validated in slices. */
+/** Like `decodeClientFrame`, but does not validate requests, so the caller can do it in batches. */
 export function openClientFrame(
   bytes: Uint8Array,
   limits: WireLimits,
@@ -110,7 +110,7 @@ export function openClientFrame(
   });
 }
 
-/** Validates some or all rows of a `PackedRequests` frame. */
+/** Validates some or all of the requests in a `PackedRequests` frame. */
 export function decodeRequests(
   rows: readonly unknown[],
   limits: WireLimits,

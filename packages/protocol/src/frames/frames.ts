@@ -39,7 +39,7 @@ export interface LeaderHint {
 
 export interface ClientHello {
   readonly type: 'client-hello';
-  /** The cluster that the client expects. A node of any other replies WRONG_CLUSTER. */
+  /** The cluster that the client expects. A node of another cluster replies WRONG_CLUSTER. */
   readonly clusterId: string | undefined;
   /**
    * The member that the client wants to reach. Any other node relays the connection to it. Nodes
@@ -62,9 +62,9 @@ export interface Welcome {
   readonly leader: LeaderHint | undefined;
   readonly members: readonly MemberAddress[];
   /**
-   * The applied cluster time, used as `openedAtMs` for new sessions. Undefined while the node is
-   * catching up, because an old time would give an expired session. The client then retries or uses
-   * another node.
+   * The cluster time (the replicated clock in log entries) that this node has applied. Clients use
+   * it as `openedAtMs` of new sessions. Undefined while the node is catching up, because a session
+   * with an old time would count as expired. The client then retries or uses another node.
    */
   readonly clusterTimeMs: number | undefined;
   readonly featureLevel: number;
@@ -86,7 +86,7 @@ export type WatchTarget =
   | { readonly type: 'election'; readonly election: string }
   /** All current and future elections whose names have this prefix. */
   | { readonly type: 'elections'; readonly prefix: string }
-  /** Events of one campaign only, so that a grant does not wake every waiting client. */
+  /** Events of one candidate only, so that electing a leader does not wake all waiting clients. */
   | { readonly type: 'campaign'; readonly election: string; readonly campaignId: string };
 
 /** Filters and extra fields for a key watch. */
@@ -128,7 +128,7 @@ export type ClientRequest =
   | { readonly type: 'unwatch'; readonly requestId: number; readonly watchId: number }
   | { readonly type: 'status'; readonly requestId: number }
   | { readonly type: 'member-list'; readonly requestId: number }
-  /** Answered by `members` once the change is committed. */
+  /** Changes the membership. The `members` reply is sent once the change is committed. */
   | { readonly type: 'member-change'; readonly requestId: number; readonly change: MemberChange }
   /** Transfers leadership to `to`, or by default to the most up-to-date voter. */
   | { readonly type: 'transfer'; readonly requestId: number; readonly to: NodeId | undefined }
@@ -216,7 +216,7 @@ export type ReplyBody =
   | { readonly type: 'status'; readonly status: NodeStatus }
   | {
       readonly type: 'members';
-      /** The identity that a joining node stores. */
+      /** The cluster's id and initial members, which a joining node stores. */
       readonly cluster: ClusterIdentity;
       readonly configuration: Configuration;
       readonly configurationIndex: LogIndex;
@@ -257,7 +257,7 @@ export interface EventsFrame {
   readonly changes: readonly (Changes & { readonly more: boolean })[];
 }
 
-/** Unless the error is COMPACTED, the client can resume after the last revision delivered. */
+/** Ends a watch. Unless the error is COMPACTED, it can resume after the last revision delivered. */
 export interface WatchEndedFrame {
   readonly type: 'watch-ended';
   readonly watchId: number;

@@ -21,13 +21,13 @@ export interface PeerHello {
   readonly lane: PeerLane;
   readonly featureLevel: number;
   /**
-   * The log position of the sender's configuration, to compare whose is newer. Index 0 in protocol
-   * version 1.
+   * The log position of the sender's membership configuration, which shows which side has the newer
+   * one. Index 0 in protocol version 1.
    */
   readonly configuredAt: LogPosition;
   /**
-   * The sender's address, for a node that must reply before its log lists the sender. Empty in
-   * protocol version 1.
+   * The sender's address, so that the recipient can reply before its own log lists the sender as a
+   * member. Empty in protocol version 1.
    */
   readonly address: string;
   /** The address that the sender advertises to clients. Since protocol version 3. */
@@ -41,7 +41,7 @@ export interface PeerMessagesFrame {
   readonly messages: readonly Message[];
 }
 
-/** A periodic report that each node sends to its peers on the control lane. */
+/** A node's free disk space and state checksum, which it sends to its peers periodically. */
 export interface PeerReport {
   readonly type: 'peer-report';
   /** Free space on the data directory's disk. */

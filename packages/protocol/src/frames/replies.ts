@@ -49,7 +49,10 @@ export function packReply(reply: Reply, version: ProtocolVersion): readonly unkn
   }
 }
 
-/** Clients before version 4 cannot decode denials, or the users in an election's history. */
+/**
+ * Adapts a reply for clients before protocol version 4, which cannot decode authentication and
+ * permission errors, or the users in an election's history.
+ */
 function withoutUsers(body: ReplyBody): ReplyBody {
   if (!('result' in body)) return body;
   const { result } = body;

@@ -95,8 +95,8 @@ export function readAuth([enabled, users, roles]: readonly unknown[]): AuthRecor
 }
 
 /**
- * Encodes a record's user as its last field. An unknown user is omitted, so that members below
- * feature level 5 can decode the record.
+ * Encodes a record's user as its last field. Without a user the field is omitted, so that older
+ * nodes (below feature level 5) can decode the record.
  */
 export function packUser(user: string | undefined): readonly unknown[] {
   return user === undefined ? [] : [user];
@@ -106,7 +106,7 @@ export function readUser(fields: readonly unknown[], at: number): { readonly use
   return fields.length > at ? { user: name(fields[at], 'user', ANY) } : {};
 }
 
-/** Like `row`, but allows a user after the `length` fields. */
+/** Checks that `value` is an array of `length` fields, optionally followed by a user name. */
 export function rowWithUser(value: unknown, field: string, length: number): readonly unknown[] {
   return row(value, field, Array.isArray(value) && value.length > length ? length + 1 : length);
 }

@@ -35,13 +35,13 @@ interface CampaignOptions {
   readonly priority: number;
 }
 
-// Omits default values, so that members below feature level 3 can decode the campaign.
+// Omits default values, so that older nodes (below feature level 3) can decode the campaign.
 
 export function packCampaignOptions({ shared, priority }: CampaignOptions): readonly unknown[] {
   return shared || priority > 0 ? [shared, priority] : [];
 }
 
-/** Reads the optional fields at position `at` and checks the row's length. */
+/** Reads the optional `shared` and `priority` at position `at`, and checks the array's length. */
 export function readCampaignOptions(
   fields: readonly unknown[],
   field: string,

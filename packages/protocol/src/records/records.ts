@@ -59,7 +59,7 @@ export function readKeyRecord(value: unknown, keep: typeof retain = retain): Key
   };
 }
 
-/** `shared` is omitted if false, so that members below feature level 3 can decode the record. */
+/** Omits `shared` if false, so that older nodes (below feature level 3) can decode the record. */
 export function packLeader(leader: LeaderRecord): readonly unknown[] {
   return [
     leader.election,
@@ -97,7 +97,10 @@ export function packLiveGrant(grant: LiveGrant): readonly unknown[] {
   return [grant.election, grant.campaignId, packToken(grant.token), grant.ending];
 }
 
-/** A template that is copied for each grant, so that V8 does not allocate them as long-lived. */
+/**
+ * A template that is copied for each decoded grant. With an object literal, V8 would allocate the
+ * grants in the old generation, which delays freeing them.
+ */
 const LIVE_GRANT = { election: '', campaignId: '', token: 0n, ending: false };
 
 export function readLiveGrant(value: unknown): LiveGrant {

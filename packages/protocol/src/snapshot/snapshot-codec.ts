@@ -17,10 +17,12 @@ import { pack, retain, unpack } from '../wire/pack.js';
 import { SNAPSHOT_PART } from '../wire/tags.js';
 import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
 
-/** The only supported snapshot format. It fails to compile if the coordinator's format changes. */
+/** The only supported snapshot format. It must equal the state machine's format to compile. */
 const FORMAT: SnapshotHead['format'] = 1;
 
-/** The deepest nesting is a record in a cached transaction result. */
+/**
+ * The limit on nested arrays. A key's record in a cached transaction result is the deepest case.
+ */
 const PART_DEPTH_MAX = 8;
 
 /** The encoding is deterministic, because replicas compare the bytes. */
@@ -30,7 +32,10 @@ export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
   return retain(pack([tag, part.appliedIndex, part.part, part.records.map(packSnapshotRecord)]));
 }
 
-/** The result refers to `bytes`. No limits apply, as replicas must read each other's snapshots. */
+/**
+ * Decodes a snapshot part. The result shares memory with `bytes`. No field limits apply, because
+ * replicas must be able to read each other's snapshots.
+ */
 export function decodeSnapshotPart(bytes: Uint8Array): Decoded<SnapshotPart> {
   return decoding(() => {
     // Each value takes at least one byte, so the input length bounds their number.
@@ -69,7 +74,7 @@ function packHead(head: SnapshotHead): readonly unknown[] {
     head.elections,
     head.fences,
     head.keys,
-    // Omitted if there is no history, so that members below feature level 3 can read the header.
+    // Omitted without election history, so that older nodes (below feature level 3) can decode it.
     ...(head.handOvers === 0 ? [] : [head.handOvers]),
   ];
 }
@@ -101,6 +106,6 @@ function readHead(fields: readonly unknown[]): SnapshotHead {
 function readFormat(value: unknown): SnapshotHead['format'] {
   const theirs = natural(value, 'format');
   if (theirs === FORMAT) return FORMAT;
-  const message = `is ${theirs}, this node reads ${FORMAT}: upgrade it`;
+  const message = `is ${theirs}, but this version reads snapshot format ${FORMAT}: upgrade raftd`;
   throw new DecodeFault('UNSUPPORTED_VERSION', 'format', message, { theirs, ours: FORMAT });
 }

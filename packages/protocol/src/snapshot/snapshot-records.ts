@@ -99,7 +99,7 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   }
 }
 
-/** Values share the snapshot part's buffer. Copying a million would add a second to startup. */
+/** Keeps a key's value in the snapshot's buffer. A million copies would add a second to startup. */
 const withoutCopy = (value: Uint8Array): Uint8Array => value;
 
 export function readSnapshotRecord(value: unknown): SnapshotRecord {
@@ -196,7 +196,10 @@ function packEnding({ ending }: { readonly ending: Ending }): readonly unknown[]
   return [endsAtMs, REASONS.indexOf(reason), ...extra];
 }
 
-/** Omits fields with default values, so that members below feature level 3 can read the record. */
+/**
+ * Encodes the election fields that feature level 3 added. Omits those with default values, so that
+ * older nodes can read the record.
+ */
 function packSinceLevel3(record: RecordOf<'election'>): readonly unknown[] {
   const { pause, refusedWrites, settings, delayedSinceMs, sharing } = record;
   const watched = [packPause(pause), refusedWrites];

@@ -42,7 +42,7 @@ export function exceeded(field: string, limit: number, actual: number): DecodeFa
   return new DecodeFault('LIMIT_EXCEEDED', field, message, { limit, actual });
 }
 
-/** A kind of request that this version does not know. */
+/** The error for a type of request, command or query that this version does not know. */
 export function unknownKind(field: string, tag: unknown): DecodeFault {
   const shown = typeof tag === 'number' ? tag : typeof tag;
   return new DecodeFault('UNKNOWN_REQUEST', field, `has the unknown tag ${shown}`, {

@@ -3,10 +3,10 @@ import { taggedRow } from './fields.js';
 import { unpack } from './pack.js';
 import type { ProtocolVersion } from './versions.js';
 
-/** The deepest nesting is a record in a transaction result in a reply. */
+/** The limit on nested arrays. A key's record in a transaction's reply is the deepest case. */
 const FRAME_DEPTH_MAX = 12;
 
-/** Checks a frame's size and shape and returns its fields. Throws `DecodeFault`. */
+/** Checks a frame's size and structure, and returns its fields. Throws `DecodeFault`. */
 export function unpackFrame(
   bytes: Uint8Array,
   bytesMax: number,

@@ -6,7 +6,7 @@ export interface WireLimits {
   readonly txnOperationsMax: number;
   readonly txnBytesMax: number;
   readonly nameCharsMax: number;
-  /** The length of the reason in an operator command. */
+  /** The maximum length of the reason for an eviction, transfer, pause or resume. */
   readonly reasonCharsMax: number;
   readonly metadataBytesMax: number;
   readonly rangeLimitMax: number;
@@ -24,14 +24,14 @@ export const DEFAULT_WIRE_LIMITS: WireLimits = {
   reasonCharsMax: 1024,
   metadataBytesMax: 4 * 1024,
   rangeLimitMax: 10_000,
-  // Each renewal's reply lists the lease's grants, and all replies must fit in one frame.
+  // A renewal's result lists the lease's leaderships and locks, and all must fit in one frame.
   renewalsMax: 1_000,
   requestsPerFrameMax: 1_000,
 };
 
 /**
- * Used for log entries, which every replica must decode regardless of its own limits, and for
- * server replies, which the frame size already bounds.
+ * Limits that allow any size. Used for log entries, which every replica must decode regardless of
+ * its own limits, and for server replies, which the frame size already bounds.
  */
 export const UNLIMITED: WireLimits = {
   frameBytesMax: Number.MAX_SAFE_INTEGER,

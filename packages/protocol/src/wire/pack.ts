@@ -19,7 +19,7 @@ export function pack(value: readonly unknown[]): Uint8Array {
   return packr.pack(value);
 }
 
-/** Checks the shape, then decodes. Byte fields are views of `bytes`. Throws `DecodeFault`. */
+/** Validates and decodes MessagePack. Byte fields are views of `bytes`. Throws `DecodeFault`. */
 export function unpack(bytes: Uint8Array, field: string, bounds: ShapeBounds): unknown {
   let texts = undefined as Map<number, string> | undefined;
   const fault = shapeFault(bytes, bounds, (index, text) => {
@@ -71,8 +71,9 @@ let slab = new ArrayBuffer(0);
 let slabUsed = 0;
 
 /**
- * Copies bytes so that they do not keep their frame alive. Small copies share a slab, which is
- * cheaper than an ArrayBuffer each. Adjacent log entries are freed together, so slabs do not leak.
+ * Copies bytes so that they do not keep their frame in memory. Small copies share a buffer (slab),
+ * which is cheaper than an ArrayBuffer each. A slab is freed along with its log entries, because
+ * adjacent entries are compacted together.
  */
 export function retain(view: Uint8Array): Uint8Array {
   const length = view.length;

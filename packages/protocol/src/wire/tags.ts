@@ -91,7 +91,7 @@ export const REPLY: Tags<ReplyBody> = {
   'state-checks': 10,
 };
 
-/** Client commands use tags below 64, and system commands the rest. */
+/** Client commands use tags below 64. Commands that only the leader proposes start at 64. */
 export const CLIENT_COMMAND: Tags<ClientCommand> = {
   put: 1,
   delete: 2,

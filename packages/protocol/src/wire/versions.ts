@@ -7,7 +7,7 @@ export type ProtocolVersion = 1 | 2 | 3 | 4;
 
 export const PROTOCOL_VERSION: ProtocolVersion = 4;
 
-/** Newest first. */
+/** The WebSocket subprotocol of each supported version, newest first. */
 export const SUBPROTOCOLS: readonly string[] = ['raftd.v4', 'raftd.v3', 'raftd.v2', 'raftd.v1'];
 
 /** The newest supported subprotocol among those offered, if any. */

@@ -17,7 +17,7 @@ export class Ballast {
   readonly #path: string;
   readonly #bytes: number;
   #isWhole: boolean;
-  /** Reused, because an idle node rarely collects garbage. */
+  /** One buffer for all writes, because an idle node rarely collects garbage. */
   readonly #buffer = Buffer.allocUnsafeSlow(STEP_BYTES);
   #step: Promise<void> | undefined = undefined;
 
@@ -46,7 +46,7 @@ export class Ballast {
     await this.#step;
   }
 
-  /** Whether free space is below the size of the ballast. */
+  /** Whether the reserved space should be freed, because less than that amount is left on disk. */
   isNeeded(): boolean {
     try {
       return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;

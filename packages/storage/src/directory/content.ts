@@ -9,8 +9,8 @@ import { makeDirectory, syncDirectory } from './directory.js';
 /**
  * The parts of a data directory, in the order in which they are moved to an archive (`retired-N`).
  * They move one by one because the directory may be a mount point. After an interrupted move, the
- * log has no `MarkFile` and fails to open. The log moves last, so an archive without one is
- * incomplete and is continued.
+ * file `mark` is gone, so the log fails to open. The log moves last, so an archive without a log is
+ * incomplete, and the next attempt completes it.
  */
 const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 
@@ -138,7 +138,8 @@ async function assertUnused(directory: string): Promise<void> {
     await whileLocked(directory, () => undefined);
   } catch (cause) {
     const error = diskError(cause, `locking data directory ${directory}`);
-    // LevelDB's other errors, such as a full disk, occur once the lock is held.
+    // Other LevelDB errors, such as a full disk, occur after the lock is taken, so they show that
+    // no other process uses the directory.
     const hadLock = (cause as NodeJS.ErrnoException).syscall !== 'mkdtemp';
     if (error.code === 'DATA_LOCKED' || !hadLock) throw error;
   }

@@ -54,7 +54,10 @@ export class Checkpoint {
     syncDirectory(this.#log);
   }
 
-  /** A fallback for when `take` is impossible. It cannot detect read errors that occur later. */
+  /**
+   * Checks that the write-ahead logs can be read, for file systems on which no checkpoint can be
+   * taken. It cannot detect a read error that occurs later, when LevelDB opens them.
+   */
   assertReadable(): void {
     for (const name of dataFiles(this.#log)) {
       if (name.endsWith('.log')) readFileSync(join(this.#log, name));
@@ -63,7 +66,8 @@ export class Checkpoint {
 
   /**
    * Throws if LevelDB could not read a write-ahead log, which it reports only in its `LOG` file.
-   * The `MarkFile` does not always show the loss: after a power failure it can be behind the log.
+   * The file `mark`, which records the last write, may not show the loss: after a power failure it
+   * can be behind the log.
    */
   assertRecovered(): void {
     if (this.#lastLogNumber === 0) return;
@@ -74,11 +78,12 @@ export class Checkpoint {
     throw new Error(`LevelDB did not report reading write-ahead log ${this.#lastLogNumber}`);
   }
 
-  /** Puts the files back. Can be repeated if it is interrupted. */
+  /** Restores LevelDB's files from the checkpoint, if any. Can be repeated if it is interrupted. */
   restore(): void {
     rmSync(this.#partial, { recursive: true, force: true });
     if (!this.#exists()) return;
-    // If the `MarkFile` changed, a raftd release that ignores checkpoints has since written data.
+    // If the file `mark` has changed, a raftd release that ignores checkpoints has written newer
+    // data, which must be kept.
     if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
       const names = dataFiles(this.#complete);
       for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));

@@ -41,7 +41,7 @@ const SYNCED = { sync: true } as const;
 
 /** Methods of the LevelDB binding that the types of `level` omit. */
 interface Binding {
-  /** From the implementer's interface of abstract-level. The database must be open. */
+  /** abstract-level's internal batch method, which skips validation. The database must be open. */
   _batch(operations: Operation[], options: typeof SYNCED): Promise<void>;
   compactRange(from: Uint8Array, to: Uint8Array): Promise<void>;
 }
@@ -49,7 +49,7 @@ interface Binding {
 /** The databases that this process has open, or is opening. */
 const opened = new Set<Level<Uint8Array, Uint8Array>>();
 
-/** File locks do not exclude the process that holds them. */
+/** Whether this process has the database open. File locks exclude only other processes. */
 export function isOpenInThisProcess(path: string): boolean {
   return [...opened].some(({ location }) => resolve(location) === resolve(path));
 }

@@ -45,8 +45,8 @@ function readManifest(path: string): Buffer | undefined {
 }
 
 /**
- * The manifest lists a table and its size only after the table is synced. LevelDB ignores unlisted
- * tables and rejects truncated ones.
+ * Whether LevelDB's manifest lists a table of this number and size, which it does only once the
+ * table is synced. Others need no check: LevelDB ignores unlisted ones and rejects truncated ones.
  */
 function isListed(manifest: Buffer, number: number, size: number): boolean {
   const place = [...varint(number), ...varint(size)];

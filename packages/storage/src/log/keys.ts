@@ -12,7 +12,7 @@ export const IDENTITY_KEY: Uint8Array = Uint8Array.of(3);
 export const SEAL_KEY: Uint8Array = Uint8Array.of(4);
 export const START_KEY: Uint8Array = Uint8Array.of(5);
 
-/** All keys of the log. */
+/** The range of LevelDB keys that hold log entries. */
 export const LOG_RANGE: { readonly gte: Uint8Array; readonly lt: Uint8Array } = {
   gte: Uint8Array.of(LOG_PREFIX),
   lt: Uint8Array.of(LOG_PREFIX + 1),

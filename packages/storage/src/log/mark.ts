@@ -20,7 +20,7 @@ const FILE_BYTES = 2 * SLOT_BYTES;
 export interface MarkContent {
   /** The latest valid summary of the store. */
   readonly seal: Seal;
-  /** The slot that holds `seal`. */
+  /** Which of the file's two slots holds `seal`. */
   readonly slot: 0 | 1;
   /** Whether both slots are valid. */
   readonly bothValid: boolean;
@@ -40,7 +40,7 @@ export class MarkFile {
     this.#slot = slot;
   }
 
-  /** Creates the file atomically and durably. Must precede the first batch. */
+  /** Creates the file atomically and durably. Must precede the first write to LevelDB. */
   static create(path: string, seal: Seal): void {
     const bytes = Buffer.alloc(FILE_BYTES);
     bytes.set(encodeSeal(seal), 0);

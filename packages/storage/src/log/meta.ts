@@ -9,14 +9,14 @@ export const FORMAT_VERSION = 2;
 /** The previous format. It is still supported, and upgraded when opened. */
 export const FORMER_FORMAT_VERSION = 1;
 
-/** Identifies the node that owns the data directory. Written by the first batch. */
+/** Identifies the node that owns the data directory. Written when the directory is created. */
 export interface Meta {
   readonly format: number;
   readonly nodeId: NodeId;
   readonly incarnation: string;
 }
 
-/** Encodes a CRC-32 followed by JSON. These records are rarely written, so readability wins. */
+/** Encodes a CRC-32 followed by JSON, which is easy to inspect and fast enough for rare writes. */
 export function encodeDocument(document: object): Buffer {
   const text = Buffer.from(JSON.stringify(document), 'utf8');
   const bytes = Buffer.allocUnsafe(4 + text.length);

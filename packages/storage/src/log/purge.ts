@@ -2,17 +2,18 @@ import type { Database, Operation } from '../leveldb/database.js';
 import { LOG_RANGE, logKey } from './keys.js';
 
 /**
- * Records deleted with each write. This exceeds what a write adds, so no backlog builds under load.
+ * How many compacted LevelDB records each log write deletes. This exceeds what a write adds, so no
+ * backlog builds under load.
  */
 const RUNS_WITH_A_WRITE = 8;
-/** Records deleted per idle batch. Kept small because a new write waits for the batch. */
+/** How many records one background batch deletes. Few, because a new log write waits for it. */
 const RUNS_AT_ONCE = 64;
 
 /**
- * Deletes compacted runs (LevelDB records of consecutive entries) a few at a time. Correctness does
- * not depend on it: startup skips leftover runs and resumes deleting them.
- * Its unsynced batches never run during a log write. If one failed, LevelDB would continue, and a
- * later, acknowledged batch could be unreadable.
+ * Deletes compacted runs (LevelDB records of consecutive entries) a few at a time. Startup skips
+ * leftover runs and resumes deleting them. The background batches are not synced, and never overlap
+ * a log write: LevelDB continues after a failed batch, which could make a later, acknowledged write
+ * unreadable.
  */
 export class Purge {
   readonly #database: Pick<Database, 'write' | 'compact'>;
@@ -55,7 +56,7 @@ export class Purge {
     });
   }
 
-  /** Returns the batch in flight: a write must wait for it. */
+  /** Stops background deletion. Returns the batch in flight, which a log write must wait for. */
   pause(): Promise<void> | undefined {
     clearImmediate(this.#next);
     this.#isRunning = false;

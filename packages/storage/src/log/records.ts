@@ -91,8 +91,8 @@ function readSealed<T>(
  */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;
-  // If one of the file's two slots is invalid, a write to it had begun, so one more batch was
-  // durable.
+  // If one of the file's two slots is invalid, a write to it was interrupted. That write followed a
+  // synced batch, so the log must have one batch more than the valid slot records.
   const leastSequence = content.bothValid ? mark.sequence : mark.sequence + 1;
   if (seal.sequence < leastSequence) {
     throw damaged(

@@ -67,8 +67,8 @@ export class RunEncoder {
 }
 
 /**
- * Yields the entries of one LevelDB record up to the first invalid one. The caller must check that
- * the whole record was read.
+ * Yields the entries of one LevelDB record, stopping before the first invalid one. The caller must
+ * check that the whole record was read.
  */
 export function* recordsOf(run: Run): Generator<EntryRecord, void, undefined> {
   let index = run.firstIndex;

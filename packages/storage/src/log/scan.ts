@@ -62,7 +62,7 @@ function dropThrough(base: LogPosition, origin: LogPlace, entries: Entry[]): voi
   }
 }
 
-/** Appends the entries of one `Run` to `entries`, and returns the last one's checksum and term. */
+/** Appends one LevelDB record's entries to `entries`. Returns the last one's checksum and term. */
 function readRun(entries: Entry[], run: Run): LogPoint {
   let { chain, term }: LogPoint = run.before;
   let next = run.firstIndex;

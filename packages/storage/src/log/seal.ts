@@ -9,7 +9,7 @@ import { readWide, writeWide } from './wide-integer.js';
  * checksum of all entries, so the loss of any earlier batch that still matters is detected.
  */
 export interface Seal {
-  /** Number of the batch, from 1; 0 is the state before the first. */
+  /** Counts the batches written to LevelDB. It is 0 before the first. */
   readonly sequence: number;
   readonly hardState: HardState;
   /** The entry before the first log record in use. Earlier records are awaiting deletion. */
@@ -20,7 +20,7 @@ export interface Seal {
   readonly chain: number;
   /** CRC-32 of the stored cluster identity, or 0 if there is none. */
   readonly identity: number;
-  /** CRC-32 of the log start record, or 0 if there is no snapshot. */
+  /** CRC-32 of the record that describes the current snapshot, or 0 if there is no snapshot. */
   readonly start: number;
 }
 
@@ -65,7 +65,7 @@ export function encodeSeal(seal: Seal): Buffer {
   return bytes;
 }
 
-/** Decodes the seal at the start of `bytes`. Returns undefined if it is invalid. */
+/** Decodes the store summary at the start of `bytes`. Returns undefined if it is invalid. */
 export function decodeSeal(bytes: Uint8Array): Seal | undefined {
   const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   switch (source[LAYOUT_AT]) {
@@ -90,7 +90,7 @@ export function decodeSeal(bytes: Uint8Array): Seal | undefined {
   }
 }
 
-/** Verifies the seal's checksum and returns its vote field, or undefined on a mismatch. */
+/** Verifies an encoded summary's checksum and returns its vote, or undefined on a mismatch. */
 function voteOf(source: Buffer, lengthAt: number): string | undefined {
   const end = lengthAt + 1 + (source[lengthAt] ?? 0);
   if (end > source.length) return undefined;

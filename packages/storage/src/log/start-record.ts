@@ -11,7 +11,7 @@ import type {
 import type { SnapshotFile } from '../snapshots/snapshot-file.js';
 import { decodeDocument, encodeDocument, isRecord } from './meta.js';
 
-/** The start of a compacted log and its snapshot file. */
+/** The log start record: where the compacted log begins, and the snapshot file that precedes it. */
 export interface StartRecord {
   readonly start: LogStart;
   readonly file: SnapshotFile;

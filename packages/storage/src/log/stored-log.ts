@@ -75,7 +75,8 @@ export class StoredLog {
   }
 
   /**
-   * Applies a new log start to a log that ends at `kept`. New entries follow the returned `end`.
+   * Compacts the log to the snapshot in `record`, if given. `kept` is the end of the log after
+   * truncation. New entries follow the returned `end`.
    */
   #begin(
     record: StartRecord | undefined,
@@ -93,7 +94,8 @@ export class StoredLog {
     const start = recordChecksum(value);
     const { origin, passed } = this.#runs.begin(base.index, kept);
     if (base.index <= kept.index) return { origin, start, end: kept, passed };
-    // The snapshot replaces the whole log, so restart the running checksum from the start record.
+    // The snapshot replaces the whole log, so the running checksum restarts from the checksum of
+    // the record that describes the snapshot.
     const restarted: LogPlace = { ...base, chain: start };
     return { origin: restarted, start, end: restarted, passed };
   }

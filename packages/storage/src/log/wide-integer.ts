@@ -3,14 +3,14 @@ import { assert } from '../assert.js';
 // Indexes, terms and sequences go up to 2^53 - 1; bitwise operators would cut them to 32 bits.
 const HIGH_UNIT = 2 ** 32;
 
-/** Eight bytes, big-endian: the byte order is the numeric order (R-076). */
+/** Writes a 64-bit big-endian integer, so that LevelDB keys sort in numeric order (R-076). */
 export function writeWide(target: Buffer, value: number, at: number): void {
   assert(Number.isSafeInteger(value) && value >= 0, `${value} is not a safe unsigned integer`);
   target.writeUInt32BE(Math.floor(value / HIGH_UNIT), at);
   target.writeUInt32BE(value % HIGH_UNIT, at + 4);
 }
 
-/** Corrupt input may be rounded. The record's checksum catches that. */
+/** Reads a 64-bit integer. A corrupt value above 2^53 is rounded; checksums detect the damage. */
 export function readWide(source: Buffer, at: number): number {
   return source.readUInt32BE(at) * HIGH_UNIT + source.readUInt32BE(at + 4);
 }

@@ -1,7 +1,7 @@
 import type { HardState, LogStart, LogWrite } from '@raftd/raft';
 import { assert } from '../assert.js';
 
-/** The log before a write, and the hard state it is written under. */
+/** The stored hard state and the bounds of the log, before a write. */
 export interface LogBefore {
   readonly hardState: HardState;
   readonly start: LogStart | undefined;

@@ -14,7 +14,7 @@ import type { SnapshotReader, SnapshotStore, SnapshotWriter } from './snapshot-s
 import { SnapshotFileWriter } from './snapshot-writer.js';
 import { UnfinishedFile } from './unfinished-file.js';
 
-/** Names of unfinished files: this node's own, and `receiving-INDEX-TERM`. */
+/** Unfinished snapshot files are named `making` (local) or `receiving-INDEX-TERM` (downloaded). */
 const OWN = 'making';
 const RECEIVED = 'receiving';
 

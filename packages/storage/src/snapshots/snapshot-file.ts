@@ -15,10 +15,10 @@ import { PART_BYTES_MAX } from './snapshot-store.js';
 const MAGIC = 'raftsnp';
 export const SNAPSHOT_FORMAT = 1;
 const PART_AT = 8;
-/** Where the first part starts. */
+/** The file offset of the first part, just after the header. */
 export const PARTS_AT = 8;
 
-/** A finished snapshot file, as described by the log start record. */
+/** The position, size and checksum of a finished snapshot file, as stored with the log. */
 export interface SnapshotFile extends LogPosition {
   readonly parts: number;
   /** Length of the file. */

@@ -33,9 +33,9 @@ export interface SnapshotStore {
 export interface SnapshotWriter {
   /** The number of parts written so far. */
   readonly parts: number;
-  /** CRC-32 of each part, seeded with that of the parts before it; 0 before the first. */
+  /** The running CRC-32 of all parts written so far, or 0 before the first. */
   readonly checksum: number;
-  /** The bytes must not change before `done`. */
+  /** Appends a part. Its bytes must not change before `done` is called. */
   write(part: Uint8Array, done: (error: StorageError | undefined) => void): void;
   /** Makes the snapshot durable, so that a log write may refer to it. */
   finish(done: (error: StorageError | undefined) => void): void;
@@ -58,5 +58,5 @@ export interface SnapshotReader {
   close(): void;
 }
 
-/** Parts must fit in a wire frame. A larger one indicates a bug or corruption. */
+/** The size limit of a snapshot part, which must fit in one frame. More means a bug or damage. */
 export const PART_BYTES_MAX: number = 4 * 1024 * 1024;

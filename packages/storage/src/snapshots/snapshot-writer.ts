@@ -42,7 +42,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
     return this.#checksum;
   }
 
-  /** Must be called first. Later calls are queued, so they need not wait for it. */
+  /** Opens the file. Call it first. Later calls are queued, so they need not wait for it. */
   open(begin: () => Promise<UnfinishedFile>): Promise<StorageError | undefined> {
     return this.#attempt(async () => {
       this.#file = await begin();
@@ -92,8 +92,8 @@ export class SnapshotFileWriter implements SnapshotWriter {
   }
 
   /**
-   * The first error is permanent and deletes the file. After a failed sync its contents on disk are
-   * unknown, even if reads succeed (R-073).
+   * Queues a file operation. After the first error, the file is deleted and every call fails,
+   * because a failed sync leaves its contents on disk unknown, even if reads succeed (R-073).
    */
   #attempt(operation: () => Promise<void>): Promise<StorageError | undefined> {
     return this.#place.queue.take(async () => {

@@ -29,8 +29,8 @@ export class TlsDialer {
   }
 
   /**
-   * Undefined means plain text. With `node`, the certificate must name that id instead of the
-   * host, because a node's addresses may change.
+   * The TLS options for `address`, or undefined to connect without TLS. With `node`, the
+   * certificate must name that id instead of the host, because a node's addresses may change.
    */
   optionsFor(address: string, node: string | undefined): ConnectionOptions | undefined {
     if (this.#plain.has(address)) return undefined;
@@ -54,7 +54,10 @@ export class TlsDialer {
   }
 }
 
-/** Node.js would also accept a user's certificate whose common name equals the host. */
+/**
+ * Checks a server's host name. Node.js alone would also accept a user's certificate whose common
+ * name equals the host.
+ */
 function checkHost(host: string, certificate: PeerCertificate): Error | undefined {
   if (isServerCertificate(certificate)) return checkServerIdentity(host, certificate);
   return wrongName(`It has no subject alternative name for ${host}`);

@@ -13,7 +13,10 @@ export interface ProbeOptions {
   readonly timeoutMs: number;
 }
 
-/** Requests `/status` directly. The client would hide a wrong address by using a relay. */
+/**
+ * Requests `/status` over HTTP at `address`. The client library would hide a wrong address, because
+ * it can reach the node through another node.
+ */
 export async function probe(address: string, options: ProbeOptions): Promise<Probe> {
   const { dialer, auth, timeoutMs } = options;
   const tls = dialer?.optionsFor(address, undefined);

@@ -20,8 +20,8 @@ export interface AcquireOptions {
 }
 
 /**
- * Waits for a grant. `stop` cancels only the wait, so that a held lease is still renewed while the
- * command shuts down.
+ * Waits for the leadership or lock. `stop` cancels only the wait: once acquired, the lease is still
+ * renewed while the command shuts down.
  */
 export async function acquire(
   client: Client,
@@ -53,7 +53,7 @@ export async function acquireAgain(
   const { wait } = options;
   const untilMs = performance.now() + (wait ?? Number.POSITIVE_INFINITY);
   for (;;) {
-    // Keep at least 1 ms, because 0 means "try once".
+    // Wait at least 1 ms, because a wait of 0 means "try once".
     const leftMs = wait && Math.max(1, Math.round(untilMs - performance.now()));
     try {
       return await acquire(client, name, { ...options, wait: leftMs }, stop);

@@ -13,16 +13,16 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
     .option('--timezone <ZONE>', 'IANA time zone of EXPR', 'UTC')
     .addOption(
-      choiceOption('--missed <POLICY>', 'which overdue ticks to run', MISSED).default('latest'),
+      choiceOption('--missed <POLICY>', 'which missed runs to start', MISSED).default('latest'),
     )
     .option(
       '--late <DURATION>',
-      'how late a tick may start if overdue ticks are skipped (default: 30s)',
+      'with --missed skip, how late a run may still start (default: 30s)',
       durationMs,
     )
     .option(
       '--retries <N>',
-      'repeats of a failed tick before giving up on it, or Infinity',
+      'how many times to retry a failed run, or Infinity',
       retries,
       0,
     )

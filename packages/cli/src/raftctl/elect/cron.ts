@@ -40,13 +40,14 @@ export function cron(task: CronTask, globals: GlobalOptions): Promise<number> {
 }
 
 async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): Promise<number> {
-  // Checked now, because the first tick may be weeks away.
+  // Check that the program can run now, because its first scheduled run may be weeks away.
   const [program = ''] = task.command;
   const reason = whyNotRunnable(program);
   if (reason !== undefined) throw new ExitError(EXIT.usage, `cannot run '${program}': ${reason}`);
   using watchdog = new Watchdog();
   await watchdog.start();
-  // A running command keeps its grant while it shuts down, so the schedule ends only after it.
+  // After a stop signal, end the schedule only once the command has exited, so that this process
+  // stays the leader while the command shuts down.
   const end = new AbortController();
   let isRunning = false;
   const endIfStopped = (): void => {

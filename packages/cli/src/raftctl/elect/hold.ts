@@ -68,8 +68,9 @@ function assertSeparated(command: readonly string[]): void {
 const OUT_OF_REACH: ReadonlySet<string> = new Set(['UNAVAILABLE', 'OUTCOME_UNKNOWN', 'LEASE_LOST']);
 
 /**
- * Runs and restarts the command, and returns the exit code. Each run has its own grant, so that
- * late writes of an earlier run are refused and other candidates can lead between runs.
+ * Runs and restarts the command, and returns the exit code. Each run acquires `name` again with a
+ * new fencing token, so that late writes of an earlier run are refused and other candidates can
+ * lead between runs.
  */
 async function untilLastRun(
   client: Client,

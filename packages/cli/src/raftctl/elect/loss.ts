@@ -2,11 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Client, Leadership } from '@raftd/client';
 
-/** The lookup only improves a message, so it must not delay the exit for long. */
+/** The time limit for reading the election history, which only adds detail to a message. */
 const LOOKUP_TIMEOUT_MS = 1_000;
 const POLL_MS = 50;
 
-/** Describes why a grant was lost, using the election history for a revocation. */
+/**
+ * Describes why the leadership or lock was lost. If it was revoked, the history gives the cause.
+ */
 export async function describeLoss(
   client: Client,
   leadership: Leadership,
@@ -26,7 +28,10 @@ async function causeOf(client: Client, leadership: Leadership, stop: AbortSignal
   }
 }
 
-/** Polls, because the history entry appears only after the background release. */
+/**
+ * Finds why the leadership ended. Polls the election history, because the entry appears only after
+ * the client has released the leadership in the background.
+ */
 async function causeInHistory(
   client: Client,
   { election, token }: Leadership,

@@ -23,7 +23,10 @@ export function startsAgain(policy: RestartPolicy, { code, lost }: CommandEnd): 
 const DELAY_MIN_MS = 1_000;
 const DELAY_MAX_MS = 60_000;
 
-/** Exponential restart delay. A long run resets it, and a lost grant causes no delay. */
+/**
+ * A restart delay that doubles each time. A long run resets it. There is no delay if the command
+ * was stopped because the leadership or lock was lost.
+ */
 export class RestartDelay {
   #nextMs = DELAY_MIN_MS;
 

@@ -6,17 +6,17 @@ import { EXIT } from '../../exit-codes.js';
 import { codeOfSignal, onSignals, USER_SIGNALS } from '../../signals.js';
 import { ExitError } from '../exit.js';
 
-/** The time from an interrupt to SIGKILL. It is shorter if the lease would expire first. */
+/** The time from a stop signal until the command gets SIGKILL, unless the lease expires first. */
 const STOP_GRACE_MS = 10_000;
-/** How late a healthy watchdog may be before raftctl ends the command itself. */
+/** How long after SIGKILL is due raftctl waits for the watchdog before it kills CMD itself. */
 const WATCHDOG_SLACK_MS = 50;
 /**
- * How often the watchdog is sent the current deadline per grace period. Polling is needed because
- * ping replies extend the deadline without an event.
+ * How many times per `--grace` period the watchdog process is sent the deadline for stopping CMD. A
+ * timer is needed because ping replies extend the deadline without an event.
  */
 const UPDATES_PER_GRACE = 8;
 
-/** After a lost grant, `term` sends SIGTERM first and `kill` sends SIGKILL immediately. */
+/** How to stop CMD when the leadership is lost: SIGTERM first (`term`), or SIGKILL (`kill`). */
 export type LostPolicy = 'term' | 'kill';
 
 export interface RunOptions {
@@ -31,13 +31,13 @@ export interface RunOptions {
 export interface CommandEnd {
   /** The exit code, or 128 plus the signal number. */
   readonly code: number;
-  /** Whether the grant had been lost when the command ended. */
+  /** Whether the leadership or lock had been lost when the command ended. */
   readonly lost: boolean;
 }
 
 /**
- * Runs the command once. Resolves when all of its processes have exited; only then may the grant be
- * released. Throws an `ExitError` if the command cannot be started.
+ * Runs the command once. Resolves when all of its processes have exited; only then may the
+ * leadership or lock be released. Throws an `ExitError` if the command cannot be started.
  */
 export async function runWhileHeld(
   leadership: Leadership,
@@ -53,7 +53,7 @@ export async function runWhileHeld(
   };
   const killAfterMs = policy === 'kill' ? 0 : leadership.stopBudgetMs / 2;
   const deadline = (): ChildDeadline => deadlineOf(leadership, killAfterMs);
-  // Restarts a watchdog that was killed during the wait.
+  // Restart the watchdog process if it was killed while raftctl waited for the leadership.
   await watchdog.start();
   const stopForwarding = forwardSignals(watchdog);
   const ended = watchdog.run({ command, args, environment }, deadline());
@@ -91,7 +91,10 @@ export async function runWhileHeld(
   return { code: end.code ?? codeOfSignal(end.signal ?? 'SIGKILL'), lost };
 }
 
-/** Ignores Ctrl-Z: CMD would keep running without renewals until the watchdog killed it. */
+/**
+ * Forwards SIGUSR1, SIGUSR2 and SIGWINCH to CMD. Ignores Ctrl-Z, because a suspended raftctl would
+ * stop renewing the lease and the watchdog would then kill CMD.
+ */
 function forwardSignals(watchdog: Watchdog): () => void {
   return onSignals([...USER_SIGNALS, 'SIGWINCH', 'SIGTSTP'], (signal) => {
     if (signal !== 'SIGTSTP') watchdog.forward(signal);
@@ -99,7 +102,10 @@ function forwardSignals(watchdog: Watchdog): () => void {
   });
 }
 
-/** Reads the clocks first, so that a pause in between can only make the deadline earlier. */
+/**
+ * When the watchdog must stop CMD. The clocks are read before the lease's remaining time, so that a
+ * process pause in between can only make the deadline earlier.
+ */
 function deadlineOf(leadership: Leadership, killAfterMs: number): ChildDeadline {
   const monotonicNowMs = monotonicMs();
   const wallNowMs = Date.now();

@@ -4,18 +4,18 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:f
 // of `timeout`. This needs /proc; on macOS only the command's own group is reached. The kernel does
 // not reuse a session or group id while it has members.
 
-/** Limits the scans, in case a process keeps creating new groups. */
+/** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
 
-/** Signals all current members. Returns the groups for which permission was denied. */
+/** Signals every process in the Unix session. Returns the groups that it may not signal. */
 export function signalSession(session: number, signal: NodeJS.Signals): readonly number[] {
   const groups = new Set([session, ...runningGroups(session)]);
   return [...groups].filter((group) => !signalGroup(group, signal));
 }
 
 /**
- * Sends SIGKILL to all members, including new ones, without waiting for them to exit. Returns the
- * groups for which permission was denied.
+ * Sends SIGKILL to every process in the Unix session, including those started meanwhile, without
+ * waiting for them to exit. Returns the process groups for which permission was denied.
  */
 export function killSession(session: number): readonly number[] {
   const killed = new Set<number>();
@@ -38,7 +38,7 @@ export function isSessionAlive(session: number): boolean {
   return members.some(({ isRunning }) => isRunning);
 }
 
-/** Finds the session of a process by its environment variables. Needs /proc. */
+/** Returns the Unix session of a process that has these environment variables. Needs /proc. */
 export function sessionStartedWith(
   environment: Readonly<Record<string, string>>,
 ): number | undefined {
@@ -105,7 +105,7 @@ interface Stat {
 
 /** The index of the thread count among the fields after the process name. */
 const THREADS = 17;
-/** Large enough for a 64-byte name and fifty numbers. */
+/** A buffer for /proc/PID/stat, large enough for a 64-byte process name and fifty numbers. */
 const statBytes = Buffer.alloc(2_048);
 
 /** Returns undefined if the process has exited. */

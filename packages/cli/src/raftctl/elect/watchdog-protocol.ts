@@ -18,7 +18,7 @@ export interface ChildDeadline {
 }
 
 export type ToWatchdog =
-  /** Valid only while no command is running. */
+  /** Starts a command. Valid only while no other command is running. */
   | { readonly type: 'run'; readonly command: ChildCommand; readonly deadline: ChildDeadline }
   | { readonly type: 'deadline'; readonly deadline: ChildDeadline }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals }

@@ -31,8 +31,8 @@ export class Watchdog {
   #run: Run | undefined;
 
   /**
-   * Starts the watchdog if it is not running. Call this before waiting for a grant, because an
-   * upgrade may replace Node.js or raftctl during the wait.
+   * Starts the watchdog if it is not running. Call this before waiting for the leadership or lock,
+   * because an upgrade may replace the Node.js or raftctl files during the wait.
    */
   async start(): Promise<void> {
     if (this.#process !== undefined) return;
@@ -56,7 +56,8 @@ export class Watchdog {
     await new Promise<void>((resolve, reject) => {
       started.once('message', () => resolve());
       started.on('error', reject);
-      // Unlike `exit`, `close` comes only after a command that was being spawned has started.
+      // Use `close`, not `exit`: if the watchdog dies while it spawns a command, `close` is emitted
+      // only after that command has started.
       started.once('close', (code, signal) => {
         reject(new Error(`it exited with ${signal ?? code}`));
         if (this.#process === started) void this.#ended();
@@ -80,7 +81,7 @@ export class Watchdog {
     this.#send({ type: 'signal', signal });
   }
 
-  /** SIGTERM now, SIGKILL after `graceMs` or at the deadline. */
+  /** Sends the command SIGTERM now, and SIGKILL after `graceMs` or at the deadline. */
   end(graceMs: number): void {
     this.#send({ type: 'end', graceMs });
   }
@@ -91,7 +92,7 @@ export class Watchdog {
     this.#process?.kill('SIGKILL');
   }
 
-  /** Call this only when no command is running. */
+  /** Kills the watchdog process. Call this only when no command is running. */
   [Symbol.dispose](): void {
     this.#process?.kill('SIGKILL');
   }
@@ -146,6 +147,6 @@ export class Watchdog {
 function reportDenied(processGroup: number): void {
   process.stderr.write(
     `raftctl: not permitted to end process group ${processGroup}: ` +
-      'stop it manually, and make it check its token\n',
+      'stop it manually, and make CMD check its fencing token\n',
   );
 }

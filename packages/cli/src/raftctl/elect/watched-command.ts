@@ -46,8 +46,8 @@ export class WatchedCommand {
     });
     this.#child.once('exit', (code, signal) => {
       this.#exit = { code, signal };
-      // Kill leftover processes. During a shutdown they keep their grace period, because a wrapper
-      // shell may exit before its child has finished.
+      // Kill any processes that the command left behind. If it is already being stopped, they keep
+      // the time until SIGKILL, because a wrapper shell may exit before its child has finished.
       if (!this.#isEnding) this.end(0);
     });
     if (this.session !== undefined) this.#watch();
@@ -61,7 +61,10 @@ export class WatchedCommand {
     this.#deadline = deadline;
   }
 
-  /** SIGWINCH goes to every process, as from a terminal. Other signals would kill subprocesses. */
+  /**
+   * Sends SIGWINCH to all of the command's processes, as a terminal does. Other signals go only to
+   * the main process, because they would kill subprocesses that do not handle them.
+   */
   forward(signal: NodeJS.Signals): void {
     if (this.session === undefined) return;
     if (signal === 'SIGWINCH') signalSession(this.session, signal);

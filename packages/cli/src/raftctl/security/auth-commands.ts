@@ -21,7 +21,7 @@ export function addAuthCommands(program: Command, globals: () => GlobalOptions):
     );
   auth
     .command('enable')
-    .description('require a login; if your certificate names a new user, it becomes an admin')
+    .description('require a login; a new user named by your certificate becomes an admin')
     .action(() =>
       changeAuth(globals(), (it) => it.enable(), { enabled: true }, 'authentication is on'),
     );
@@ -33,7 +33,7 @@ export function addAuthCommands(program: Command, globals: () => GlobalOptions):
     );
 }
 
-/** Makes one change and confirms it. */
+/** Makes one change to the users, roles or authentication setting, and prints a confirmation. */
 export function changeAuth(
   globals: GlobalOptions,
   change: (auth: Auth) => Promise<void>,

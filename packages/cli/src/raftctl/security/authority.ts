@@ -39,7 +39,7 @@ export async function createAuthority(): Promise<KeyPair> {
   return pairOf(certificate, keys);
 }
 
-/** A CA that can sign. */
+/** A certificate authority with its private key, which issues node and client certificates. */
 export class Authority {
   readonly #certificate: x509.X509Certificate;
   readonly #key: webcrypto.CryptoKey;
@@ -49,7 +49,9 @@ export class Authority {
     this.#key = key;
   }
 
-  /** Accepts an EC or RSA key. `crt` may hold several CAs; the key's own is used. */
+  /**
+   * Loads a CA with an EC or RSA key. If `crt` holds several, uses the one that matches the key.
+   */
   static async from({ crt, key }: KeyPair): Promise<Authority> {
     const parsed = createPrivateKey({ key, passphrase: '' });
     const own = loadCertificates({ ca: crt }).authorities.find((ca) => ca.checkPrivateKey(parsed));
@@ -91,7 +93,7 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
   return webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
 }
 
-/** Starts an hour early, for machines whose clocks are behind. */
+/** A certificate's validity period. It starts an hour ago, for machines whose clocks are behind. */
 function validity(days: number): { notBefore: Date; notAfter: Date } {
   const now = Date.now();
   return { notBefore: new Date(now - HOUR_MS), notAfter: new Date(now + days * 24 * HOUR_MS) };

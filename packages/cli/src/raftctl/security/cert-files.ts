@@ -47,7 +47,7 @@ export function issueNode(
   return issue(node(id, [...hosts, ...kept]), options);
 }
 
-/** The names in a certificate that is being renewed. A missing or damaged file has none. */
+/** The host names and IP addresses in a certificate file. None if it is missing or damaged. */
 function hostsOf(path: string): string[] {
   try {
     const { subjectAltName = '' } = new X509Certificate(readFileSync(path));

@@ -26,7 +26,7 @@ export function addCredentialFlags(program: Command): void {
     });
   }
   program.hook('preAction', () => {
-    // A login on the command line overrides one of another kind in the environment.
+    // Credentials given as flags override other kinds of credentials in the environment.
     if ('RAFTD_USER' in given || 'RAFTD_PASSWORD_FILE' in given) unsetVariables(TOKEN_VARIABLES);
     else if ('RAFTD_TLS_CERT' in given) unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES]);
     Object.assign(process.env, given);

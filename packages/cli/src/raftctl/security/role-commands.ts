@@ -62,7 +62,7 @@ function withPermissions(command: Command): Command {
     .option('--campaign <PREFIX>', 'see and hold elections and locks (repeatable)', appendPrefix)
     .option(
       '--operate <PREFIX>',
-      'see, evict, transfer, pause and configure (repeatable)',
+      'see, evict, transfer, pause and configure elections (repeatable)',
       appendPrefix,
     )
     .option('--monitor', 'read metrics and list leases')

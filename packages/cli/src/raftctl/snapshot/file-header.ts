@@ -3,8 +3,8 @@ import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 
 /**
- * A backup file has this title, a JSON header line, their CRC-32, and length-prefixed parts with
- * chained checksums. See "Backups" in docs/raftctl.md.
+ * The first line of a backup file. A JSON header line follows, then the CRC-32 of both lines, then
+ * length-prefixed parts with a running checksum. See "Backups" in docs/raftctl.md.
  */
 const TITLE = 'raftd snapshot 1\n';
 const TITLE_START = 'raftd snapshot ';
@@ -31,7 +31,7 @@ export function encodeHeader(header: SnapshotHeader): Buffer {
 
 export interface FoundHeader {
   readonly header: SnapshotHeader;
-  /** Where the first part begins. */
+  /** The file offset at which the header ends and the snapshot data begins. */
   readonly endsAt: number;
 }
 

@@ -67,7 +67,7 @@ export class BackupReader {
     return this.#handle.close();
   }
 
-  /** Checks the length before allocating, because it may be corrupted. */
+  /** Reads `length` bytes. The length may be corrupted, so it is checked before allocating. */
   async #read(length: number, part: number): Promise<Buffer> {
     if (this.#position + length > this.bytes) throw damaged(this.#file, `part ${part}`);
     const bytes = Buffer.alloc(length);

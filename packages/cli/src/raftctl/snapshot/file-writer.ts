@@ -79,7 +79,7 @@ async function writeParts(
     checksum = crc32(part.bytes, checksum);
     if (checksum !== part.checksum) {
       const fact = `part ${part.part} from ${part.source.node} has a wrong checksum`;
-      throw new ExitError(EXIT.damaged, `${fact}: save it again`);
+      throw new ExitError(EXIT.damaged, `${fact}: run snapshot save again`);
     }
     const lead = pair(part.bytes.length, checksum);
     await handle.writeFile(Buffer.concat([lead, part.bytes]));

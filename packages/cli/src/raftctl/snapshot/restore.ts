@@ -31,7 +31,7 @@ const SINGLE_NODE_WARNING =
 
 interface Target {
   readonly self: MemberAddress;
-  /** The node that gets the state. The others copy it from there. */
+  /** The node that is restored from the backup. The other nodes copy the state from it. */
   readonly first: MemberAddress;
   readonly directory: string;
   readonly isAlone: boolean;
@@ -121,7 +121,7 @@ async function prepareToJoin(
   { self, first, directory }: Target,
   output: Output,
 ): Promise<void> {
-  // Verify the backup before moving this node's data aside, although it does not use the state.
+  // This node does not load the backup, but verifies it before moving the old data aside.
   await checkParts(reader);
   const retired = await retireDirectory(directory);
   if (retired !== undefined) reportArchived(directory, retired);
@@ -150,7 +150,7 @@ function reportArchived(directory: string, path: string): void {
   process.stderr.write(`raftctl: moved the existing data of ${directory} to ${path}\n`);
 }
 
-/** Uses raftd's own settings logic, so that raftd finds the directory. */
+/** Resolves the node id, peers and data directory as raftd does, so that both use the same path. */
 function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): Target {
   const given = [
     ['id', id],
@@ -161,9 +161,9 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const path = config ?? (process.env['RAFTD_CONFIG'] || undefined);
   const file = path === undefined ? undefined : readConfigFile(path, '--config');
   const sourced = new Map(collectSettings(flags, process.env, file));
-  // The config of a node that joined its cluster still has `join`.
+  // `--peers` overrides `join`, which remains in the config of a node that once joined a cluster.
   if (peers !== undefined) sourced.delete('join');
-  // A restore opens no connection, and the TLS variables may be those of raftctl.
+  // Ignore TLS settings: a restore opens no connection, and RAFTD_TLS_* may be meant for raftctl.
   for (const [key, { value, source }] of sourced) {
     if (key.startsWith('tls-')) sourced.delete(key);
     else sourced.set(key, { value: value.replace(/wss:\/\//gi, 'ws://'), source });

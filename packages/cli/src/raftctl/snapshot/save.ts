@@ -7,7 +7,7 @@ import { assertNamed } from './file-name.js';
 import { type SavedFile, writeBackup } from './file-writer.js';
 import type { SnapshotHeader } from './file-header.js';
 
-/** The backup restarts if the serving node is lost. */
+/** How many times to try a backup. It starts again if the node that serves it is lost. */
 const ATTEMPTS = 3;
 
 export function save(file: string, globals: GlobalOptions): Promise<void> {
@@ -47,7 +47,7 @@ async function hasUsers(client: Client): Promise<boolean> {
   try {
     return (await client.auth.status()).users.length > 0;
   } catch (error) {
-    // Only a node that does not know the query is certain to have no users.
+    // Assume that there are users, unless the node is too old to support them.
     return !(error instanceof RaftdError && error.code === 'UNKNOWN_REQUEST');
   }
 }
