@@ -83,7 +83,7 @@ export class Client {
       onClosed = resolve;
     });
     this.#onClosed = onClosed;
-    // Close the client if its cluster was replaced, after pending work has received the error.
+    // If the cluster was replaced, close the client after pending calls have received the error.
     core.track({ close: (error) => error && core.ports.timers.defer(() => void this.close()) });
   }
 
@@ -242,7 +242,10 @@ export class Client {
     return observeMany(this.#core, options);
   }
 
-  /** Stores the token as a resource's highest. Fails with FENCED unless the grant is current. */
+  /**
+   * Records the token as the highest seen for a resource. Fails with FENCED unless the token's
+   * grant is current.
+   */
   async fenceAdvance(
     resource: string,
     election: string,
@@ -275,7 +278,8 @@ export class Client {
     const lease = kv.checkLeaseId('id', id);
     checkCall(options);
     this.#core.keepAlive.loseBefore(lease);
-    // Even if this client holds the grant, its work may not have stopped, so successors must wait.
+    // Work under this lease may still be running, so do not claim to be the holder. The cluster
+    // then makes the next candidate wait.
     return revokeLease(this.#core, lease, options, 'anybody');
   }
 

@@ -74,7 +74,7 @@ export async function connect(
   }
   checkCall(options);
   const label = options.label ?? hostname();
-  // Read these two options from the target too, or the client would connect without them.
+  // Also accept `tls` and `auth` next to `endpoints`. Ignoring them would connect insecurely.
   const named: SecurityOptions & { endpoints: unknown } =
     typeof endpoints === 'object' && 'endpoints' in endpoints ? endpoints : { endpoints };
   const tls = options.tls || named.tls || tlsFrom(environment);
@@ -118,7 +118,7 @@ async function connected(
   return client;
 }
 
-/** Checks for options next to `endpoints`, where they would have no effect. */
+/** Warns about options that were passed next to `endpoints`, where they have no effect. */
 function checkTarget(log: Logger, target: object, options: ConnectOptions): void {
   for (const [name, value] of Object.entries(target)) {
     if (name === 'endpoints' || value === undefined || value === Reflect.get(options, name))

@@ -1,4 +1,4 @@
-/** The parts of `ClientCore` that each layer may use. */
+/** The `*Context` interfaces list the members of `ClientCore` that each module may use. */
 import type { Connection } from './calls/connection.js';
 import type { Endpoints } from './calls/endpoints.js';
 import type { Requests } from './calls/requests.js';

@@ -25,7 +25,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly router: Router;
   readonly requests: Requests;
   readonly keepAlive: Renewals;
-  /** Set with `keepAlive: 'worker'`. */
+  /** Controls the keep-alive thread. Defined only with `keepAlive: 'worker'`. */
   readonly worker: RemoteKeepAlive | undefined;
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
@@ -41,7 +41,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   #tlsFailure: { readonly error: ErrorBody; readonly addresses: Set<string> } | undefined;
   #lastRequestId = 0;
   #lastWatchId = 0;
-  /** Set if the client's cluster was replaced. */
+  /** The WRONG_CLUSTER error, once another cluster has replaced the client's cluster. */
   #replaced: ErrorBody | undefined;
 
   constructor(outside: ClientPorts, endpoints: Endpoints, options: CoreOptions) {
@@ -90,7 +90,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.keepAlive = this.worker ?? keepAlive;
   }
 
-  /** Aborts when the client starts closing. Nothing new is created after that (K-050). */
+  /** Aborts when the client starts closing. No new lease or campaign starts after that (K-050). */
   get closing(): AbortSignal {
     return this.#closing.signal;
   }
@@ -241,7 +241,10 @@ export class ClientCore implements LeaseContext, OperatorContext {
     if (final) this.#failConnect(fromBody(final, { attempts: this.requests.connectionErrors }));
   }
 
-  /** The error that makes `connect()` fail early. One node's bad certificate is not enough. */
+  /**
+   * Returns the error with which `connect()` should fail before its timeout, if any. A TLS failure
+   * counts only after every address has failed.
+   */
   #finalError({ address }: Connection, error: ErrorBody): ErrorBody | undefined {
     const { code, message } = error;
     if (code === 'TLS_FAILED' || code === 'UNAUTHENTICATED') {

@@ -50,7 +50,7 @@ export type LossReason =
   | 'revoked'
   /** A guarded write was refused: the grant is not current. */
   | 'fenced'
-  /** `onSuspect: 'abort'` and no acknowledgement for half the TTL. */
+  /** Renewals went unacknowledged, and the campaign uses `onSuspect: 'abort'`. */
   | 'suspect'
   /** The caller's own signal aborted. */
   | 'aborted'
@@ -59,10 +59,10 @@ export type LossReason =
   | 'resigned'
   /** The client was closed. */
   | 'closed'
-  /** The body did not stop within `stuckAfterMs`, so the lease was left to expire. */
+  /** The callback did not stop within `stuckAfterMs`, so the lease was left to expire. */
   | 'stuck';
 
-/** Thrown by `assertHeld()` and the guard; the reason of a leadership's or lock's `signal`. */
+/** Thrown by `assertHeld()` and guarded writes. Also the abort reason of a leadership or lock. */
 export class LeadershipLostError extends RaftdError {
   override readonly name: string = 'LeadershipLostError';
   readonly reason: LossReason;
@@ -76,7 +76,7 @@ export class LeadershipLostError extends RaftdError {
   }
 }
 
-/** Whether the error reports a body that is still running after its grant ended. */
+/** Whether the error reports a `run()` callback that is still running after its grant ended. */
 export function isStuck(error: unknown): boolean {
   return error instanceof RaftdError && error.details['reason'] === 'stuck';
 }

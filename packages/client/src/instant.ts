@@ -3,6 +3,9 @@ export interface Instant {
   readonly monotonicMs: number;
   /** The total suspend time, measured as the sum of all forward jumps of the wall clock. */
   readonly asleepMs: number;
-  /** How far the wall clock is ahead through timer resolution and slewing, rather than a jump. */
+  /**
+   * The wall clock's small lead over the monotonic clock, caused by rounding and gradual clock
+   * adjustment. Larger jumps are counted in `asleepMs`.
+   */
   readonly aheadMs: number;
 }

@@ -46,14 +46,14 @@ export interface ClientMetrics {
   /** The number of grants won. `acquireMs` is how long the last campaign took. */
   readonly acquired: number;
   readonly acquireMs: number | undefined;
-  /** The number of suspect periods. `suspectMs` is the total length of the finished ones. */
+  /** How often a grant became `suspect`. `suspectMs` totals the periods that have ended. */
   readonly suspects: number;
   readonly suspectMs: number;
   /** The number of ended grants by reason, including `resigned`. */
   readonly ended: Readonly<Partial<Record<LossReason, number>>>;
   /** Guarded writes that the cluster refused. */
   readonly fencedWrites: number;
-  /** Attempts by `schedule()` at a tick that had been started before. */
+  /** How often `schedule()` started a job again for the same scheduled time. */
   readonly duplicateJobAttempts: number;
   /** The longest event-loop stall while a lease was held. */
   readonly loopLagMaxMs: number;
@@ -72,7 +72,7 @@ export class Metrics {
   readonly #held = new Set<Grant>();
   readonly #waiting = new Set<WaitingCampaign>();
   readonly #ended: Partial<Record<LossReason, number>> = {};
-  /** Replaced as a whole, possibly with values from the keep-alive thread. */
+  /** The renewal metrics. With `keepAlive: 'worker'`, they come from the keep-alive thread. */
   renewals: RenewalMetrics = {
     acknowledged: 0,
     missed: 0,

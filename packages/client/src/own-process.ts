@@ -13,12 +13,12 @@ export function uptimeMs(): number {
   return Number(process.hrtime.bigint()) / 1_000_000;
 }
 
-/** Works from any thread, also while the main thread is blocked. Has no effect as PID 1. */
+/** Kills the process from any thread, even if the main thread is blocked. No effect as PID 1. */
 export function killProcess(): void {
   process.kill(process.pid, 'SIGKILL');
 }
 
-/** Call this from the main thread. `exit` listeners still run. */
+/** Exits the process and runs its `exit` listeners. Call this from the main thread. */
 export function endProcess(): void {
   process.exit(EXIT_GRANT_LOST);
 }
@@ -28,7 +28,7 @@ export function isInitProcess(): boolean {
   return process.pid === 1;
 }
 
-/** Node.js prints it to stderr, so it is visible without a logger. */
+/** Emits a process warning. Node.js prints it to stderr, so it is visible without a logger. */
 export function warnProcess(code: string, message: string): void {
   process.emitWarning(message, { type: 'RaftdWarning', code });
 }

@@ -44,7 +44,7 @@ export type StartKeeper = (
 ) => KeeperThread;
 
 export interface Clock {
-  /** Never goes back, unaffected by wall-clock steps. */
+  /** Milliseconds on a clock that never goes back and ignores changes to the system time. */
   monotonicMs(): number;
   /** Milliseconds since 1970. A step of this clock can only shorten a lease. */
   wallMs(): number;

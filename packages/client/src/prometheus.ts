@@ -14,13 +14,13 @@ export interface MetricSources {
   readonly client?: { metrics(): ClientMetrics } | undefined;
   /** Guards by the name that becomes their `guard` label. */
   readonly guards?: Readonly<Record<string, CountingGuard>> | undefined;
-  /** Default: `raftd_`. Each call on one registry needs its own. */
+  /** The metric name prefix. It must be unique within a registry. Default: `raftd_`. */
   readonly prefix?: string | undefined;
 }
 
 type Sample = readonly [value: number, ...labelValues: string[]];
 
-/** A name that ends in `_total` is a counter. */
+/** Defines one metric: a counter if its name ends in `_total`, otherwise a gauge. */
 type Definition = readonly [
   name: string,
   help: string,
@@ -60,7 +60,10 @@ export function registerMetrics(
   };
 }
 
-/** Fails now, because an error during a scrape would hide all of the application's metrics. */
+/**
+ * Validates the sources at registration, because an error during a scrape would hide all of the
+ * application's metrics.
+ */
 function checkSources({ client, guards, prefix: _prefix, ...others }: MetricSources = {}): void {
   if ((client ?? guards) === undefined || Object.keys(others).length > 0) {
     throw new TypeError('registerMetrics: the second argument must be { client, guards, prefix }');
@@ -107,7 +110,7 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ['client_renewal_round_trip_seconds', 'Round-trip time of the latest renewal.', roundTrip],
     ['client_suspect_seconds_total', 'Time in the suspect state.', () => read().suspectMs / 1_000],
     ['client_fenced_writes_total', 'Writes that the cluster refused.', () => read().fencedWrites],
-    ['client_duplicate_job_attempts_total', 'Repeated ticks.', () => read().duplicateJobAttempts],
+    ['client_duplicate_job_attempts_total', 'Job reruns.', () => read().duplicateJobAttempts],
   ];
 }
 

@@ -36,7 +36,7 @@ export function realPorts(log: Logger, security: SecurityOptions = {}): ClientPo
 const ID_BYTES = 16;
 let entropy: Buffer = Buffer.alloc(0);
 
-/** Draws the bytes of many ids at once, because a call costs far more than its bytes. */
+/** Returns a random id. Bytes are fetched in batches, because each `randomBytes` call is slow. */
 function randomId(): string {
   if (entropy.length === 0) entropy = randomBytes(64 * ID_BYTES);
   const id = entropy.toString('hex', 0, ID_BYTES);
@@ -56,7 +56,7 @@ const TIMERS: Timers = {
   },
 };
 
-/** The transport's own timers never keep the process alive: its sockets do. */
+/** Creates the dial function. Only its sockets keep the process alive, not its timers. */
 const dialWith =
   (tls: TlsDialer | undefined): Dial =>
   (options) =>

@@ -1,12 +1,14 @@
 import type { Instant } from './instant.js';
 import type { ClientPorts, Clock } from './ports.js';
 
-/** The ports plus the client's combined clock. */
+/** The client's external dependencies, plus a clock that combines monotonic and wall time. */
 export interface CorePorts extends ClientPorts {
   readonly time: Timekeeper;
 }
 
-/** A larger divergence of the two clocks counts as a suspend or a clock step. */
+/**
+ * If the wall clock gains more than this on the monotonic clock, it counts as a suspend or step.
+ */
 const LEAP_MS = 5;
 
 /**
@@ -26,7 +28,10 @@ export class Timekeeper {
     this.#offsetMs = clock.wallMs() - monotonicMs;
   }
 
-  /** A pause between the two clock readings counts twice, which is safe (K-063). */
+  /**
+   * Reads both clocks. A pause between the readings is counted twice, which can only shorten a
+   * lease (K-063).
+   */
   now(): Instant {
     const monotonicMs = this.#clock.monotonicMs();
     const offsetMs = this.#clock.wallMs() - monotonicMs;

@@ -43,7 +43,10 @@ function listen(signal: AbortSignal): Waiting {
   return waiting;
 }
 
-/** Runs `use` with a signal that follows both. `AbortSignal.any` would leak on Node 20. */
+/**
+ * Runs `use` with a signal that aborts when either input does. `AbortSignal.any` would leak memory
+ * on Node.js 20.
+ */
 export function withEitherSignal<T>(
   one: AbortSignal,
   other: AbortSignal | undefined,

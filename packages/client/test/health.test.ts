@@ -67,7 +67,7 @@ describe('a health check', () => {
         });
       });
     await world.advance(TTL / 4 + 110);
-    expect(seen).toEqual(['health did not answer within 100 ms']);
+    expect(seen).toEqual(['the health check timed out after 100 ms']);
     expect(leadership.held).toBe(false);
   });
 

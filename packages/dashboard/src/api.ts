@@ -42,7 +42,7 @@ export interface Holder {
 
 export interface ElectionRow {
   readonly name: string;
-  /** The oldest of `holderCount` holders. */
+  /** The oldest holders. `holderCount` is the total number. */
   readonly holders: readonly Holder[];
   readonly holderCount: number;
   readonly queueLength: number;
@@ -51,7 +51,7 @@ export interface ElectionRow {
 }
 
 export interface ElectionDetail extends ElectionRow {
-  /** The first of `queueLength` candidates. */
+  /** The candidates at the front of the queue. `queueLength` is the total number. */
   readonly queue: readonly string[];
 }
 
@@ -60,7 +60,7 @@ interface PastHolder {
   readonly token: string;
 }
 
-/** Writes with the same stale token. `atMs` is the time of the latest. */
+/** A group of writes refused for the same stale token. `atMs` is the time of the latest. */
 export interface RefusedWrite {
   readonly type: 'refused';
   readonly atMs: number;

@@ -4,7 +4,7 @@ import { type GrantSource, readGrant } from './grant-source.js';
 import { type Grant, parseGrant } from './grant.js';
 import { admit, type Maximum } from './rule.js';
 
-/** `observe` is for rollout: a write without a token is counted and accepted. */
+/** `enforce` refuses writes without a token. `observe` accepts and counts them, for a rollout. */
 export type FenceMode = 'enforce' | 'observe';
 
 export interface FenceOptions {
@@ -12,7 +12,7 @@ export interface FenceOptions {
   readonly mode?: FenceMode;
   /** Accept grants of this election or lock only. Set it when grants come from other programs. */
   readonly lock?: string;
-  /** Called for each refusal, with both tokens, before the writer sees it. Must not throw. */
+  /** Called for each refused write, before the error reaches the writer. It must not throw. */
   readonly onRefused?: (refusal: FenceError) => void;
 }
 
@@ -22,7 +22,7 @@ export interface ParsedSource {
   readonly grant: Grant | undefined;
 }
 
-/** An ignored option, such as a misspelled `lock`, would weaken the guard. */
+/** Throws for unknown options, because ignoring a misspelled `lock` would weaken the guard. */
 export function checkOptionNames(options: object, ...extra: string[]): void {
   const known = ['mode', 'lock', 'onRefused', ...extra];
   const unknown = Object.keys(options).find((name) => !known.includes(name));
@@ -30,7 +30,10 @@ export function checkOptionNames(options: object, ...extra: string[]): void {
     throw new TypeError(`unknown option ${unknown}; use ${known.join(', ')}`);
 }
 
-/** The error omits the value, which may be a URL with a password. */
+/**
+ * Throws unless `db` has the driver's `method`. The error omits `db`, which may be a URL with a
+ * password.
+ */
 export function checkDriver(db: unknown, method: string, expected: string): void {
   if (typeof db === 'object' && db !== null && method in db) return;
   throw new TypeError(`createFence needs ${expected}`);

@@ -24,7 +24,9 @@ export interface FenceErrorDetails {
   readonly cause?: unknown;
 }
 
-/** Nothing was written, unless the code is `OUTCOME_UNKNOWN` or `PARTIAL_WRITE`. */
+/**
+ * An error from a guard. Nothing was written, unless `code` is OUTCOME_UNKNOWN or PARTIAL_WRITE.
+ */
 export class FenceError extends Error {
   override readonly name = 'FenceError';
   readonly code: FenceErrorCode;

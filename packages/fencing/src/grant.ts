@@ -2,11 +2,11 @@ import { FenceError } from './fence-error.js';
 
 /** The grant that accompanies a write, before validation. */
 export interface PresentedGrant {
-  /** Name of the election or lock. Tokens of two names are never compared. */
+  /** The name of the election or lock. Tokens are compared only within one name. */
   readonly lock: string;
   /** A `bigint` or a decimal string. `undefined`, `0n` and `'0'` mean no token. */
   readonly token?: bigint | string | undefined;
-  /** Identity of the grant (raftd's campaign id): two holders never share a token. */
+  /** The holder's campaign id. Two holders never share a token. */
   readonly holder?: string | undefined;
 }
 
@@ -23,7 +23,7 @@ export const MAX_NAME_LENGTH = 1024;
 /** The largest token that raftd issues. It is exact as a double. */
 export const MAX_TOKEN: bigint = 2n ** 53n - 1n;
 
-// No sign, no leading zero, no exponent, no hexadecimal: one spelling for each number.
+// Matches plain decimal digits without leading zeros, so that each token has only one spelling.
 const DECIMAL = /^(?:0|[1-9][0-9]{0,15})$/;
 
 /** Returns `undefined` if the grant has no token. Throws `INVALID_GRANT` if it is malformed. */

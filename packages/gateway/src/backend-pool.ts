@@ -15,7 +15,7 @@ interface Pooled {
   wasUsed: boolean;
 }
 
-/** Shares one native client among all calls of a caller, and closes it when it is idle. */
+/** Keeps one raftd client per authenticated caller, and closes clients that are idle. */
 export class BackendPool {
   readonly node: LocalNode;
   readonly memory: MemoryLimit;

@@ -22,7 +22,7 @@ import { LOCAL_ADDRESS, type LocalNode } from './local-node.js';
 /** etcd's request timeout with its default settings. */
 const TIMEOUT_MS = 7_000;
 
-/** A new cluster rejects these commands briefly, until it has raised its feature level. */
+/** Retries of FEATURE_UNAVAILABLE, which a new cluster returns until it has enabled the command. */
 const LEVEL_RETRIES = 20;
 const LEVEL_RETRY_MS = 100;
 
@@ -40,7 +40,8 @@ export function hasCode(error: unknown, code: ErrorCode): error is RaftdError {
 }
 
 /**
- * A raftd client that acts as one caller. It finds the leader, and its retries are deduplicated.
+ * Sends the gateway's requests to the cluster with one caller's permissions. It wraps a raftd
+ * client, which finds the leader and retries without applying a command twice.
  */
 export class Backend {
   readonly node: LocalNode;
@@ -118,7 +119,8 @@ export class Backend {
 
   /** Extends a lease from now. Returns undefined if it has ended or is ending. */
   async renew(lease: LeaseId): Promise<Extract<RenewalResult, { outcome: 'renewed' }> | undefined> {
-    // Attempt numbers must rise across all nodes. The clock is only a first guess.
+    // Each renewal needs a higher attempt number than the last one, which any node may have sent.
+    // Start from the wall clock, and retry with a higher number if the cluster ignores the renewal.
     let lowest = Date.now();
     for (;;) {
       // Concurrent renewals get different numbers, so that all of them apply.

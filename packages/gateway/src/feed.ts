@@ -11,18 +11,21 @@ export interface FeedOptions {
   /** Receives whole revisions in order. One without events reports progress. */
   onChanges(changes: Changes): void;
   onFailed(error: RaftdError): void;
-  /** Returns a promise if the receiver takes no events until then. They are replayed afterwards. */
+  /**
+   * Returns a promise while the receiver is busy. The watch pauses until it resolves, and then
+   * delivers the missed events.
+   */
   readonly busyUntil?: () => Promise<void> | undefined;
 }
 
-/** A gapless native watch. It uses this node, and other members while this one cannot serve it. */
+/** A raftd watch that misses no event. It uses this node, or another member if this one fails. */
 export class Feed {
   readonly #backend: Backend;
   readonly #options: FeedOptions;
   #stream: WatchStream;
   #connection: Connection | undefined;
   #revision: number;
-  /** The members tried since the last delivery. */
+  /** The number of connection attempts since the last delivery. It selects the next member. */
   #attempts = 0;
   #isClosed = false;
 
@@ -47,7 +50,7 @@ export class Feed {
     this.#stream.close();
   }
 
-  /** Buffers nothing meanwhile: the changes are replayed from the node's history. */
+  /** Closes the watch until `ready` resolves. It then resumes from the node's event history. */
   #pauseUntil(ready: Promise<void>): void {
     this.#stream.close();
     void ready.then(() => {

@@ -10,7 +10,7 @@ export type HttpHandler = (
   path: string,
 ) => Promise<void>;
 
-/** Enough for the largest request in base64. */
+/** The limit on a request body. It fits the largest valid request in base64. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
 /** Detects clients of idle streams that have gone without closing the connection. */
@@ -42,7 +42,7 @@ export class HttpExchange implements Output {
       closed.abort();
     };
     response.once('close', close);
-    // Pipelined responses that still wait for the socket get no event of their own.
+    // Also watch the socket, because a queued pipelined response emits no `close` event.
     socket.setMaxListeners(0).on('close', close);
     if (socket.destroyed) close();
     this.signal = closed.signal;
@@ -55,7 +55,10 @@ export class HttpExchange implements Output {
     return this.#response.writableLength;
   }
 
-  /** Browsers send Origin with every POST, so requiring POST without it keeps web pages out. */
+  /**
+   * Returns an error unless the request is a POST without an Origin header. Browsers send Origin
+   * with every POST, so web pages cannot call the API.
+   */
   refusal(): { readonly status: number; readonly message: string } | undefined {
     const { headers, method } = this.#request;
     if (headers.origin !== undefined)
@@ -65,7 +68,10 @@ export class HttpExchange implements Output {
     return { status: 405, message: 'the method must be POST' };
   }
 
-  /** An oversized body is read to its end and discarded, so that the client gets the error. */
+  /**
+   * Reads the request body. An oversized one is read to its end and discarded, so that the client
+   * receives the error.
+   */
   async body(): Promise<Buffer> {
     const chunks: Buffer[] = [];
     let bytes = 0;

@@ -14,7 +14,9 @@ export interface Apis {
 
 const ETCD_PATH = /^\/(v3(alpha|beta)?\/|version$)/;
 
-/** Each API and its libraries load on first use, so that a node does not pay for unused ones. */
+/**
+ * Creates the HTTP and etcd APIs. Each loads its code on first use, so unused ones take no memory.
+ */
 export function createApis(options: GatewayOptions): Apis {
   let pool: Promise<BackendPool> | undefined;
   const lazy = <T>(load: (backends: BackendPool) => Promise<T>): (() => Promise<T>) => {

@@ -1,15 +1,19 @@
 import type { NodeStatus } from '@raftd/protocol';
 import type { GatewayOptions } from './options.js';
 
-/** No member advertises this address, so `Caller.dial` connects to this node. */
+/**
+ * A placeholder address for this node. `Caller.dial` connects locally if no member has the address.
+ */
 export const LOCAL_ADDRESS = 'this-node.invalid:1';
 
 /** State that all callers share: the node's status and the newest revision in any response. */
 export class LocalNode {
   readonly options: GatewayOptions;
-  /** Replies come from the leader, so this can be ahead of the node's own revision. */
+  /**
+   * The newest revision in any reply from the leader. It can be ahead of this node's own revision.
+   */
   seenRevision = 0;
-  /** Whether `etcd-enable` is known to be applied. */
+  /** Whether the etcd API is known to be enabled in the state machine. */
   isEtcdEnabled = false;
   #status: NodeStatus | undefined;
 
@@ -17,7 +21,9 @@ export class LocalNode {
     this.options = options;
   }
 
-  /** Cached for one event loop iteration, because every reply needs it. */
+  /**
+   * Returns the node's status, cached for one event loop iteration because every reply needs it.
+   */
   status(): NodeStatus {
     if (this.#status !== undefined) return this.#status;
     this.#status = this.options.status();

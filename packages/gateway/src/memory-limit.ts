@@ -7,7 +7,10 @@ export const CALL_BYTES: number = 8 * 1024;
 /** The estimated memory overhead of one buffer or record. */
 export const ITEM_BYTES = 256;
 
-/** Connections are closed until this fraction of the limit is in use, so that scans are rare. */
+/**
+ * Once the limit is exceeded, connections are closed until usage falls to this fraction of it. The
+ * margin keeps this from happening on every call.
+ */
 const TARGET_FRACTION = 0.75;
 
 /** The memory that the calls of one connection use. */
@@ -111,7 +114,10 @@ export class CallMemory {
     return this.#limit.isLow;
   }
 
-  /** May close this or other connections. A negative number frees bytes. */
+  /**
+   * Counts bytes for this call, or frees them if negative. Exceeding the limit closes connections,
+   * possibly this one.
+   */
   add(bytes: number): void {
     if (this.#isReleased) return;
     this.#bytes += bytes;

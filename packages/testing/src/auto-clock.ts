@@ -48,7 +48,7 @@ export class AutoClock {
     this.after(0, run);
   }
 
-  /** The condition is checked between events. */
+  /** Resolves once the condition holds. It is checked between events. */
   until(condition: () => boolean): Promise<void> {
     return new Promise((resolve, reject) => {
       if (this.#ended !== undefined) reject(this.#ended);
@@ -91,7 +91,7 @@ export class AutoClock {
   };
 
   readonly #runEvent = (): void => {
-    // Satisfied waits go first. The event may also have been cancelled since it was counted.
+    // Resolve `until()` calls first. Also skip this turn if the event has since been cancelled.
     if (this.#resolveWaits() || this.scheduler.countDue() === 0) return;
     try {
       this.scheduler.runNext(this.nowMs);
@@ -114,7 +114,10 @@ export class AutoClock {
     return this.#waits.size < before;
   }
 
-  /** With no events (all nodes are down), advances by 1 ms so that the test can still act. */
+  /**
+   * Moves the clock to the next event. If there is none (all nodes are down), advances it by 1 ms
+   * so that the test can still act.
+   */
   #advanceClock(): void {
     const { limitMs, limitError } = this.#options;
     this.scheduler.nowMs = this.scheduler.events[0]?.dueMs ?? this.nowMs + 1;

@@ -68,7 +68,10 @@ export class VirtualConnection implements Wire {
     this.#transmit(node, client, arrive);
   }
 
-  /** A partition breaks the connection silently. The client detects it by timeout. */
+  /**
+   * Sends over the virtual network. A partition breaks the connection without notifying either
+   * side.
+   */
   #transmit(from: string, to: string, arrive: () => void): void {
     const lose = (): void => {
       this.#isBroken = true;

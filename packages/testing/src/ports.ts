@@ -1,7 +1,7 @@
 import type { Logger } from '@raftd/server';
 import type { AutoClock } from './auto-clock.js';
 
-/** Tokens derive from the wall clock, so a fixed start makes them repeatable. */
+/** The virtual wall clock's start. It is fixed so that fencing tokens are the same in every run. */
 const START_WALL_MS = Date.UTC(2026, 0, 1);
 
 const ignore = (): void => undefined;

@@ -49,7 +49,7 @@ export class TestNode {
     this.#store = new MemoryStore(`${id}-disk`);
   }
 
-  /** Undefined while the node is down. */
+  /** The node's virtual process, or undefined while the node is down. */
   get process(): VirtualProcess | undefined {
     return this.peers?.process;
   }
@@ -69,7 +69,7 @@ export class TestNode {
     return { process: peers.process, accept: (connection) => server.acceptClient(connection) };
   }
 
-  /** Does nothing if the node is running. */
+  /** Starts the node from its stored data, unless it is already running. */
   start(): void {
     if (this.#running !== undefined) return;
     this.#starts += 1;
@@ -129,7 +129,10 @@ export class TestNode {
     };
   }
 
-  /** Writes take effect immediately. Their callbacks run only while the process runs. */
+  /**
+   * Creates in-memory storage. Writes apply immediately, but their callbacks wait while the process
+   * is frozen.
+   */
   #storage(process: VirtualProcess): Storage {
     const store = this.#store;
     return {

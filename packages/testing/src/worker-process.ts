@@ -83,7 +83,10 @@ export class WorkerProcess {
     });
   }
 
-  /** Ignores renewals, so that the fault affects the test's own commands. */
+  /**
+   * Decides whether to drop a frame of command replies. Frames with only lease renewals are kept,
+   * so that the fault affects the test's own commands.
+   */
   #shouldDrop(frame: ServerToClientFrame): boolean {
     if (frame.type !== 'replies') return false;
     const replies = frame.replies.filter(

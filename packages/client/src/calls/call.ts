@@ -15,8 +15,8 @@ import type { Session, WindowShare } from './session.js';
 import type { Instant } from '../instant.js';
 
 /**
- * The kind of command. Each kind has its own session, so that lease and election commands never
- * wait for writes.
+ * Selects a command's session: `data` for key writes, `control` for lease and election commands.
+ * The sessions are separate so that control commands never wait for writes.
  */
 export type Lane = 'data' | 'control';
 
@@ -66,7 +66,10 @@ export class Call implements ReplySink {
   readonly single: boolean;
   /** Pins the call to a connection, because a cursor exists only on the node that created it. */
   readonly via: Connection | undefined;
-  /** Exempt from queue limits and sent first. Used to renew, release and keep sessions alive. */
+  /**
+   * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
+   * renewals, releases and session maintenance.
+   */
   readonly vital: boolean;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
@@ -78,14 +81,14 @@ export class Call implements ReplySink {
   request: ClientRequest | undefined;
   session: Session | undefined;
   sequence = 0;
-  /** Sampled before the first attempt is sent. */
+  /** The time just before the first attempt was sent. */
   firstSentAt: Instant | undefined;
   /** The connection of the first attempt. Cleared when the call is retried. */
   sentOver: Connection | undefined;
-  /** Where the latest attempt went; undefined while the call waits. */
+  /** The connection of the latest attempt, or undefined while the call is queued. */
   at: Connection | undefined;
   answeredBy: Connection | undefined;
-  /** Earlier attempts that may still be answered. */
+  /** The connections of earlier attempts, on which a reply may still arrive. */
   earlier: Connection[] | undefined;
   /** The number of attempts that may have been applied. */
   doubts = 0;
@@ -130,7 +133,7 @@ export class Call implements ReplySink {
     this.#owner.onLost(this, error, from);
   }
 
-  /** Any node may answer. */
+  /** Whether the call is a stale read, which any node may answer. */
   get stale(): boolean {
     return this.body.type === 'query' && this.body.consistency === 'stale';
   }
@@ -158,7 +161,10 @@ export class Call implements ReplySink {
     return vital || body.lane === 'data' ? 'all' : 'half';
   }
 
-  /** Frees the sequence number. Safe only if every attempt was rejected before it was logged. */
+  /**
+   * Frees the call's session sequence number. This is safe only if every attempt was rejected
+   * before it reached the Raft log.
+   */
   unstamp(): void {
     this.session?.settled(this.sequence);
     this.session = undefined;

@@ -18,7 +18,10 @@ import { mismatch } from '../keys/keys.js';
 
 export interface SubmitOptions extends CallOptions {
   readonly via?: Connection;
-  /** Exempt from queue limits and sent first. Used to renew, release and keep sessions alive. */
+  /**
+   * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
+   * renewals, releases and session maintenance.
+   */
   readonly vital?: boolean;
   /** Makes one attempt only. The caller decides whether to retry. */
   readonly single?: boolean;
@@ -48,7 +51,7 @@ export function controlCommand(asked: ClientCommand): CommandBody {
   return { type: 'command', lane: 'control', command: asked };
 }
 
-/** Sends a command and narrows its result. */
+/** Sends a command, and throws unless its result has the expected type. */
 export async function command<T extends CommandResult['type']>(
   caller: Caller,
   type: T,

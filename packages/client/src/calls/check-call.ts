@@ -14,7 +14,7 @@ export function checkCall(options: unknown): void {
   checkSignal((options as { readonly signal?: unknown }).signal);
 }
 
-/** Checks the shape, because `instanceof` fails for a signal from another realm. */
+/** Checks the signal's properties, because `instanceof` fails across JavaScript realms. */
 export function checkSignal(signal: unknown): void {
   if (signal === undefined) return;
   const { aborted, addEventListener } = (signal ?? {}) as Partial<AbortSignal>;

@@ -17,12 +17,13 @@ export interface WelcomeSource {
   wanted(): boolean;
 }
 
-/** Older samples are not used: a session's start time must be recent relative to its lifetime. */
+/** The maximum age of a time sample. A session opened with an older one could expire early. */
 const AGE_MAX_MS = 60_000;
 
 /**
- * Tracks the cluster time needed to open a session. A lagging node reports an old time or none, so
- * this keeps the latest time from any node and polls the nodes if it has none.
+ * Tracks the cluster time (the state machine's clock), which is needed to open a session. A lagging
+ * node reports an old time or none, so this class keeps the latest time from any node, and polls
+ * the nodes while it has no sample.
  */
 export class ClusterTime {
   readonly #ports: CorePorts;
@@ -48,7 +49,7 @@ export class ClusterTime {
     this.#cancelPause = undefined;
   }
 
-  /** If no recent sample exists, requests one and returns undefined. */
+  /** Returns a recent time sample. If there is none, requests one and returns undefined. */
   read(now: Instant): TimeSample | undefined {
     if (this.#reported !== undefined && isFresh(this.#reported, now)) return this.#reported;
     this.#reported = undefined;

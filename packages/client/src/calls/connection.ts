@@ -68,7 +68,7 @@ export class Connection {
   #heardAtMs: number;
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
-  /** Whether the silence timer is waiting for replies to requests, rather than for idle watches. */
+  /** True if the timer is waiting for a reply, and false if it only schedules the next ping. */
   #watchdogStrict = false;
 
   constructor(ports: CorePorts, options: ConnectionOptions, events: ConnectionEvents) {
@@ -160,7 +160,7 @@ export class Connection {
     return due ? nowMs - this.#heardAtMs : 0;
   }
 
-  /** `sink` is always notified, even if the connection closes. */
+  /** Sends a request. `sink` receives the reply, or an error if the connection closes first. */
   send(request: ClientRequest, sink: ReplySink): void {
     if (this.#closed) {
       const error = errorBody('UNAVAILABLE', `the connection to ${this.address} is closed`);
@@ -179,7 +179,7 @@ export class Connection {
     this.#closeIfDone();
   }
 
-  /** Call this before sending the watch request, so that no event is missed. */
+  /** Registers a watch. Call this before sending the watch request, so that no event is missed. */
   addWatch(watchId: number, sink: WatchSink): void {
     this.#watches.set(watchId, sink);
     if (this.#cancelWatchdog === undefined) this.#armWatchdog('probe', this.#options.probeMs);
@@ -234,7 +234,7 @@ export class Connection {
     if (!this.ready) return;
     const requests = this.#outgoing;
     this.#outgoing = [];
-    // Measure silence from the actual send, because the event loop may have stalled before it.
+    // Start the reply timeout now, because the event loop may have stalled since `send()`.
     if (this.#pending.size <= requests.length) this.#heardAtMs = this.#ports.clock.monotonicMs();
     let start = 0;
     let bytes = 0;
@@ -257,7 +257,7 @@ export class Connection {
   #onWelcome(welcome: Welcome): void {
     if (this.#closed || this.#welcome !== undefined) return;
     if (this.relayTo !== undefined && this.relayTo !== welcome.nodeId) {
-      const message = `${welcome.nodeId} cannot relay to ${this.relayTo}; upgrade it`;
+      const message = `upgrade node ${welcome.nodeId}: its version cannot relay to ${this.relayTo}`;
       return this.close(errorBody('UNAVAILABLE', message, { address: this.address }));
     }
     this.#welcomedAt = this.#ports.time.now();
@@ -310,7 +310,10 @@ export class Connection {
     for (const sink of watches) sink.onEnded(error);
   }
 
-  /** The timer checks the last activity when it fires, to avoid resetting it for every frame. */
+  /**
+   * Starts the inactivity timer. It compares the time of the last received frame when it fires, so
+   * it need not be reset for every frame.
+   */
   #armWatchdog(kind: 'silence' | 'probe', delayMs: number): void {
     this.#cancelWatchdog?.();
     this.#watchdogStrict = kind === 'silence';
@@ -336,7 +339,7 @@ export class Connection {
     }
   }
 
-  /** A broken TCP connection can appear open until something is sent on it. */
+  /** Sends a ping, because a broken TCP connection can appear open until data is sent on it. */
   #probe(): void {
     this.send({ type: 'status', requestId: this.#options.nextRequestId() }, IGNORED);
   }

@@ -49,11 +49,11 @@ export function isAddress(text: string): boolean {
 
 interface Reached {
   readonly address: string;
-  /** The address that the member advertised when it answered. If that changes, this is obsolete. */
+  /** The member's advertised address when it answered. The entry is ignored once that changes. */
   readonly advertised: string;
 }
 
-/** The known node addresses and leader. Hints from older terms are ignored (K-077). */
+/** Tracks the node addresses and the leader. Leader hints from older terms are ignored (K-077). */
 export class Endpoints {
   readonly #seeds: readonly string[];
   #members: readonly MemberAddress[] = [];
@@ -63,7 +63,10 @@ export class Endpoints {
   readonly #proven: Set<string>;
   readonly #lastDialFailed = new Set<string>();
   #leader: LeaderHint | undefined;
-  /** The known leader is unreachable or stepped down, so repeated hints to it are ignored. */
+  /**
+   * Set when the known leader is unreachable or has stepped down. Other nodes' hints to it are then
+   * ignored.
+   */
   #leaderFailed = false;
   #lastFailed: string | undefined;
   #position: number;
@@ -112,7 +115,8 @@ export class Endpoints {
   }
 
   /**
-   * False for an advertised address that has never answered, which may be unreachable from here.
+   * Whether the user supplied this address or a node has answered at it. Other advertised addresses
+   * may be unreachable from this client.
    */
   isProven(address: string): boolean {
     return this.#proven.has(address);
@@ -152,7 +156,7 @@ export class Endpoints {
     this.#lastDialFailed.delete(address);
     for (const [id, reached] of this.#reached) {
       if (reached.address !== address || id === welcome.nodeId) continue;
-      // The address leads to another node now, so a failure there says nothing about this one.
+      // Another node now answers at this address, so failures there no longer concern node `id`.
       this.#reached.delete(id);
       if (id === this.#leader?.id && reached.advertised !== address) this.#leaderFailed = false;
     }
@@ -186,7 +190,7 @@ export class Endpoints {
     return this.#addressOf(this.#leader);
   }
 
-  /** The node at `address` did not answer as leader, so other nodes are asked next. */
+  /** Records that the node at `address` did not answer as leader, so that others are tried next. */
   failed(address: string): void {
     this.#lastFailed = address;
     if (this.leaderAddress() === address) this.#leaderFailed = true;

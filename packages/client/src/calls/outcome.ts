@@ -42,8 +42,8 @@ export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
 }
 
 /**
- * Whether the error rejects only this attempt, so that another attempt may still be applied. Other
- * state-machine refusals are cached in the session and apply to all attempts.
+ * Whether the error rejects only this attempt, so that another attempt may still be applied. The
+ * session caches all other state machine errors and returns them for every attempt.
  */
 function isOfOneCopy({ code, details }: ErrorBody): boolean {
   if (code === 'SESSION_EXPIRED') return true;
@@ -59,7 +59,7 @@ export function finalError(call: Call, body: ErrorBody): RaftdError {
   if (isOfOneCopy(body) && !isSole) {
     return fromBody(body, { attempts, class: 'indeterminate', retryable: false });
   }
-  // This was the only attempt, so the command was not applied.
+  // No other attempt can have been applied, so SESSION_EXPIRED means the command had no effect.
   const isUnapplied = body.code === 'SESSION_EXPIRED';
   return fromBody(body, { attempts, ...(isUnapplied && { class: 'rejected', retryable: true }) });
 }

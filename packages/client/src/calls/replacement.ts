@@ -3,9 +3,9 @@
  * replaced. The delay tolerates brief DNS changes.
  */
 const MOST_FOR_MS = 5_000;
-/** The same delay if only one former member answers as another cluster. */
+/** How long a single former member must answer as another cluster to count as a replacement. */
 const ONE_FOR_MS = 600_000;
-/** A longer gap between two replies from an address restarts its measurement. */
+/** If two replies from an address are further apart than this, the delays above start again. */
 const GAP_MAX_MS = 60_000;
 
 export interface KnownAddresses {

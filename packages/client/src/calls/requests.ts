@@ -58,7 +58,7 @@ export class Requests implements CallOwner, Caller {
   readonly #waiting = new WaitingCalls();
   #connectionErrors: readonly Attempt[] = [];
   #pumpScheduled = false;
-  /** The sessions are being closed, so new calls are refused. */
+  /** Set while the sessions are being closed. New calls are then refused. */
   #ending = false;
   #closed = false;
 
@@ -223,7 +223,7 @@ export class Requests implements CallOwner, Caller {
       return;
     }
     if (call.via !== undefined) {
-      const message = `lost the connection to ${from.address} during a range read; start it again`;
+      const message = `lost the connection to ${from.address} during a range read; repeat the read`;
       return this.#fail(call, new RaftdError('CURSOR_EXPIRED', message));
     }
     this.#tryAgain(call, error, from);
@@ -282,7 +282,7 @@ export class Requests implements CallOwner, Caller {
     call.unlisten = whenAborted(signal, onAbort);
   }
 
-  /** The fast path: sends the call at once if none is queued ahead of it. */
+  /** Sends the call immediately if no call is queued ahead of it. Returns false if it must wait. */
   #sendNow(call: Call): boolean {
     if (call.via !== undefined) return this.#send(call, call.via);
     const { body, stale } = call;
@@ -303,7 +303,7 @@ export class Requests implements CallOwner, Caller {
   #sendStamped(call: Call, leader: Connection): boolean {
     const { body, windowShare } = call;
     if (body.type !== 'command') return false;
-    // Sample the time before sending, so that lease deadlines can only be too early.
+    // Read the clock before sending, so that a lease deadline computed from it is never too late.
     const now = this.#ports.time.now();
     const session = this.#sessions.acquire(body.lane, now);
     // Opening a session may have replaced this connection.
@@ -354,7 +354,7 @@ export class Requests implements CallOwner, Caller {
     this.#onError(call, refusalBody(result.refusal), from);
   }
 
-  /** A renewal refreshes an open session, but does not open one. */
+  /** Records that the call's session is in use. Any command but a lease renewal also opens it. */
   #noteApplied({ body, session, firstSentAt }: Call): void {
     if (session === undefined || firstSentAt === undefined) return;
     const opens = body.type === 'command' && body.command.type !== 'lease-renew';
@@ -400,7 +400,7 @@ export class Requests implements CallOwner, Caller {
     this.#schedulePump();
   }
 
-  /** Coalesces the retries of one event-loop turn. */
+  /** Sends the waiting calls after this event-loop turn, so that retries are batched. */
   #schedulePump(): void {
     if (this.#pumpScheduled) return;
     this.#pumpScheduled = true;

@@ -28,7 +28,7 @@ export interface RouterEvents {
   onConnectionError(connection: Connection, error: ErrorBody): void;
   /** Called when another cluster has permanently replaced the client's cluster. */
   onReplaced(error: ErrorBody): void;
-  /** Whether anything is waiting for a connection, so that the search should continue. */
+  /** Whether any call or watch needs a connection, so that the leader search should continue. */
   wanted(): boolean;
 }
 
@@ -43,8 +43,8 @@ const REDIRECTS_MAX = 4;
 const MEMBERS_EVERY_MS = 10_000;
 
 /**
- * How long the search waits for an address that a firewall may drop. The dial continues meanwhile,
- * and is used if it reaches the leader.
+ * How long the leader search waits for an address that has never answered or whose last dial
+ * failed. The dial then continues in the background, and is used if it reaches the leader.
  */
 const DOUBTFUL_WAIT_MS = 100;
 const DOUBTFUL_WAIT_MIN_MS = 20;
@@ -115,7 +115,7 @@ export class Router {
     if (this.#phase === 'idle' && !this.#closed) this.#seek();
   }
 
-  /** Called for every call, to refresh the member list periodically. */
+  /** Refreshes the member list if a refresh is due. The client calls this for every request. */
   used(nowMs: number): void {
     const leader = nowMs - this.#membersAtMs < MEMBERS_EVERY_MS ? undefined : this.leader();
     if (leader === undefined) return;
@@ -159,7 +159,7 @@ export class Router {
     const target = this.#target;
     if (target === undefined || this.#phase === 'backing-off') return;
     if (target.silentMs(this.#ports.clock.monotonicMs()) < silenceMs) return;
-    this.#abandon(target, `no answer for ${Math.round(silenceMs)} ms`);
+    this.#abandon(target, `the node sent no answer for ${Math.round(silenceMs)} ms`);
   }
 
   /** Stops using this connection, so that the next request goes to another node. */
@@ -173,7 +173,8 @@ export class Router {
   }
 
   /**
-   * Reconnects to get the cluster time. Tries the leader first if it has reported the time before.
+   * Reconnects to a node to read the cluster time from its handshake. Tries the current node first
+   * if it has reported the time before.
    */
   welcomeAgain(turn: number): void {
     if (this.#closed) return;
@@ -197,7 +198,7 @@ export class Router {
     connection.retire();
   }
 
-  /** Applies to existing connections. New ones follow `options.idle`. */
+  /** Stops open connections from keeping the process alive. New ones follow `options.idle`. */
   unref(): void {
     for (const connection of this.#all) connection.unref();
   }
@@ -225,7 +226,10 @@ export class Router {
     else this.#renew(target);
   }
 
-  /** A relayed connection takes new requests only while it is the chosen route to the leader. */
+  /**
+   * Selects the connection for new requests. If the previous one was relayed, it is closed after
+   * its last reply.
+   */
   #setTarget(connection: Connection): void {
     const previous = this.#target;
     this.#target = connection;
@@ -278,7 +282,7 @@ export class Router {
     } else if (isRelay) connection.retire();
   }
 
-  /** Returns false if the connection was not the current one of its address. */
+  /** Removes the connection from the address map. Returns false if it was not in the map. */
   #unlist(connection: Connection): boolean {
     const { address } = connection;
     return this.#connections.get(address) === connection && this.#connections.delete(address);
@@ -404,9 +408,9 @@ export class Router {
   }
 
   #onSilent(connection: Connection): void {
-    // Also give up on connections that take no new requests, because they may still carry watches.
+    // This includes connections that take no new requests, because they may still carry watches.
     if (!connection.abandoned) {
-      this.#abandon(connection, `no answer for ${this.#options.silenceMs} ms`);
+      this.#abandon(connection, `the node sent no answer for ${this.#options.silenceMs} ms`);
     }
   }
 
@@ -453,7 +457,7 @@ export class Router {
     });
   }
 
-  /** Continues the search without a backoff, because the timeout has already delayed it. */
+  /** Continues the leader search immediately, without a backoff. */
   #retarget(): void {
     this.#phase = 'idle';
     if (this.#events.wanted() && !this.#closed) this.#seek();

@@ -9,12 +9,12 @@ import type { Instant } from '../instant.js';
 export const SESSION_WINDOW: number = 1_024;
 
 /**
- * How much of the session window a command may use. `half` reserves room for releases. `none` is
- * for commands that the state machine does not deduplicate.
+ * The part of `SESSION_WINDOW` that a command may use. `half` leaves room for commands that release
+ * grants and leases. `none` is for commands that the state machine does not deduplicate.
  */
 export type WindowShare = 'all' | 'half' | 'none';
 
-/** Commands that bypass the window take their sequence numbers from this separate range. */
+/** Commands that do not count against `SESSION_WINDOW` are numbered from this value upward. */
 const BEYOND_WINDOWS = 2 ** 52;
 
 /** An idle session is refreshed this often, because the cluster expires it after 10 minutes. */
@@ -30,13 +30,13 @@ export class Session {
   readonly openedAtMs: number;
   #next = 1;
   #nextBeyond = BEYOND_WINDOWS;
-  /** The lowest sequence number that has not settled. */
+  /** The lowest sequence number whose command is still waiting for a reply. */
   #mark = 1;
   readonly #answered = new Set<number>();
   #livedAt: Instant;
   #opened = false;
 
-  /** `now` is when the cluster time was received. */
+  /** `now` is the local time at which the client received the cluster time `openedAtMs`. */
   constructor(id: SessionId, openedAtMs: number, now: Instant) {
     this.id = id;
     this.openedAtMs = openedAtMs;
@@ -79,7 +79,7 @@ export class Session {
     while (this.#answered.delete(this.#mark)) this.#mark += 1;
   }
 
-  /** The state machine applied a command that was first sent at `sentAt`. */
+  /** Records that the state machine applied a command that was first sent at `sentAt`. */
   applied(sentAt: Instant): void {
     this.#opened = true;
     if (sentAt.monotonicMs > this.#livedAt.monotonicMs) this.#livedAt = sentAt;

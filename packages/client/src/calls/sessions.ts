@@ -16,12 +16,12 @@ export class Sessions {
   }
 
   /**
-   * Returns the session for this kind of command, or undefined if opening it needs the cluster
-   * time.
+   * Returns the session for this kind of command, and creates it if necessary. Returns undefined
+   * while the client lacks the recent cluster time that a new session needs.
    */
   acquire(lane: Lane, now: Instant): Session | undefined {
     const present = this.#present.get(lane);
-    // Checked for each call, because the session may have expired during a suspend.
+    // Check on every call, because the session may have expired while the machine was suspended.
     if (present !== undefined && !present.doubtful(now)) return present;
     const reported = this.#clusterTime.read(now);
     if (reported === undefined) return undefined;

@@ -9,7 +9,7 @@ export interface WaitLimit {
   readonly signal: AbortSignal;
   /** The abort reason that is used for the timeout. */
   readonly late: RaftdError;
-  /** Call when the campaign is queued. Aborts if the timeout is 0. */
+  /** Call this when the campaign is queued. It aborts `signal` if the timeout is 0. */
   onQueued(): void;
   unlink(): void;
 }
@@ -26,7 +26,10 @@ export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): voi
   throw invalidArgument(field, `must be a number of ms from ${minMs} to ${TIMER_MAX_MS}`);
 }
 
-/** Shared by all waits without a timeout and never thrown. A new error costs a stack trace. */
+/**
+ * A placeholder for waits without a timeout. It is never thrown, and is shared because creating an
+ * error captures a stack trace.
+ */
 const NEVER_LATE = new RaftdError('TIMEOUT', 'the wait has no timeout');
 
 export function waitLimit(
@@ -66,7 +69,10 @@ export function waitLimit(
 
 const ignore = (): void => undefined;
 
-/** Avoids the cost of a new signal if possible, so the caller must remove its listeners. */
+/**
+ * Like `waitLimit`, but reuses the client's shutdown signal if there is no other signal and no
+ * timeout. The caller must remove its listeners from the returned signal.
+ */
 export function sharedWaitLimit(
   core: CallContext,
   election: string,

@@ -1,9 +1,10 @@
 import type { Call, Lane } from './call.js';
 
 /**
- * The queues. `again` holds retries that keep their sequence number, and `windowless` commands that
- * are exempt from the session's limit on unanswered commands. The others hold commands that still
- * need a sequence number: `vital` the urgent ones, and one queue per session (`Lane`) the rest.
+ * The queue names. `again` holds retries that already have a sequence number, and `query` and
+ * `stale` hold requests without a session. The rest hold commands that need a sequence number:
+ * `windowless` those exempt from the limit on unanswered commands, `vital` urgent ones, and `data`
+ * and `control` all others.
  */
 type Line = 'again' | 'query' | 'stale' | 'windowless' | 'vital' | Lane;
 

@@ -21,7 +21,7 @@ import { traced, type TracedOperation } from '../tracing.js';
 import { whenAborted } from '../when-aborted.js';
 
 export interface CampaignOptions extends HealthOptions {
-  /** A display name. Default: the client's `label`. The random campaign id is the identity. */
+  /** A display name, which need not be unique. Default: the client's `label`. */
   readonly candidate?: string | undefined;
   /**
    * Campaigns on this lease instead of a new one, so that many grants share its renewals. The grant
@@ -66,7 +66,10 @@ export interface CampaignOptions extends HealthOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** Internal options: locks set `shared`, and `run` sets `reclaims` after its body has settled. */
+/**
+ * Internal options. `shared` requests a read lock. `reclaims` is a lost grant that `run()` asks to
+ * get back after its callback has finished.
+ */
 export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
   readonly reclaims?: Grant | undefined;
@@ -151,7 +154,7 @@ async function untilGranted(
   try {
     for (let failures = 0; ; failures += 1) {
       try {
-        // Avoid an await without a health check, so that campaigns are sent in call order.
+        // Await only if there is a health check, so that other campaigns are sent in call order.
         if (options.health !== undefined) await untilHealthy(core, options, line);
         const grant = await campaignOnce(core, line, who);
         if (options.health !== undefined) {
@@ -195,11 +198,17 @@ interface Line {
   wasQueued: boolean;
   /** Whether the current attempt is still waiting for its first reply. */
   isUnanswered: boolean;
-  /** Unconfirmed withdrawals. The value is undefined if the last attempt failed. */
+  /**
+   * Withdrawals that the cluster has not confirmed, each with its pending request, or undefined if
+   * that request failed.
+   */
   readonly owed: Map<CandidacyName, Promise<void> | undefined>;
 }
 
-/** Makes one attempt, and withdraws it on any failure, even an unknown outcome (K-051, K-053). */
+/**
+ * Campaigns once. Withdraws the campaign on any failure, even if the outcome is unknown (K-051,
+ * K-053).
+ */
 async function campaignOnce(
   core: LeaseContext,
   line: Line,
@@ -239,7 +248,7 @@ async function campaignOnce(
   } catch (error) {
     lease.lose('resigned');
     const name = { election, lease: lease.id, campaignId };
-    // Withdraw first, because that also cancels a campaign command that is still in flight.
+    // Withdraw before revoking the lease: a withdrawal also cancels a campaign still in flight.
     core.background(afterWithdrawal(core, lease, name, startWithdrawal(core, line, name)));
     throw error;
   } finally {
@@ -270,7 +279,7 @@ async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Pro
   const isWithdrawn = line.owed.size === 0;
   const end = isWithdrawn
     ? 'the request was withdrawn'
-    : 'the withdrawal is not confirmed, so it may still be granted until its lease ends';
+    : 'the withdrawal is not confirmed, so the request may still be granted until its lease ends';
   const options = { class: isWithdrawn ? 'rejected' : 'indeterminate' } as const;
   const why = line.wasQueued ? ' because it is held, paused or changing holders' : '';
   if (!line.isUnanswered)
@@ -280,7 +289,7 @@ async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Pro
   return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });
 }
 
-/** Whether the caller's own lease can take no further campaign, so that retrying is useless. */
+/** Whether `onLease` is lost or has reached its campaign limit, so that a retry cannot succeed. */
 export function isLeaseSpent(
   { onLease }: Pick<CampaignOptions, 'onLease'>,
   error: unknown,

@@ -25,7 +25,7 @@ export interface CandidacyFacts {
   readonly priority: number;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
-  /** A grant that this client lost locally and wants back. Its work has ended. */
+  /** An earlier grant to get back. The client considers it lost, and its work has stopped. */
   readonly reclaims: Grant | undefined;
 }
 
@@ -105,7 +105,7 @@ export class Candidacy {
     return command(this.#core.requests, 'campaign', asked, { signal });
   }
 
-  /** Returns undefined if no grant can be reclaimed. */
+  /** Asks for the earlier grant back. Returns undefined if there is none or the cluster refuses. */
   async #reclaim(signal: AbortSignal): Promise<Standing | undefined> {
     const { election, campaignId, reclaims } = this.#facts;
     if (reclaims === undefined) return undefined;
@@ -187,7 +187,7 @@ export class Candidacy {
     const asked = { type: 'campaign-show', election, campaignId } as const;
     query(this.#core.requests, 'campaign-show', asked, {}).then(
       ({ state, revision }) => this.#onState(state, revision),
-      // The campaign is known to exist, so keep waiting for renewal replies and watch events.
+      // The query failed, but renewal replies and watch events can still report the grant.
       () => {
         if (this.#over) return;
         this.#onQueued?.();

@@ -5,7 +5,10 @@ import { invalidArgument } from '../errors.js';
 import { type Bytes, checkName, checkObject, toKey } from '../keys/keys.js';
 
 export interface ElectionOptions extends CallOptions {
-  /** The maximum number of shared holders, or 0 (default) for no limit. Never ends a grant. */
+  /**
+   * The maximum number of shared holders, or 0 (default) for no limit. Lowering it does not evict
+   * current holders.
+   */
   readonly permits?: number | undefined;
   /**
    * Delays the next grant after a holder fails without releasing, so that its last writes can reach
@@ -31,7 +34,7 @@ export async function bind(
   await command(core.requests, 'done', controlCommand(asked), options);
 }
 
-/** Throws INVALID_ARGUMENT before anything is sent. */
+/** Changes an election's settings. Invalid values fail with INVALID_ARGUMENT and are not sent. */
 export async function configure(
   core: CallContext,
   name: string,

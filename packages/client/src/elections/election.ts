@@ -46,8 +46,9 @@ export class Election {
   }
 
   /**
-   * Runs the body while leading, and campaigns again after a loss. Resolves when `signal` aborts or
-   * the body returns while still leading. Rejects if the body throws its own error.
+   * Runs the callback while leading, and campaigns again if leadership is lost. Resolves when
+   * `signal` aborts or the callback returns while still leading. Rejects if the callback throws an
+   * error that the loss of leadership did not cause.
    */
   run(body: RunBody): Promise<void>;
   run(options: RunOptions, body: RunBody): Promise<void>;
@@ -92,7 +93,7 @@ export class Election {
     );
   }
 
-  /** Ends a pause. The next candidate leads as soon as the last holder must have stopped. */
+  /** Ends a pause. The next candidate leads once the previous holder is known to have stopped. */
   async resume(options: InterventionOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.PAUSE, options);
     await setPaused(this.#core, this.name, 'election-resume', options);
@@ -128,7 +129,7 @@ export class Election {
     );
   }
 
-  /** Ends a campaign or grant by its lease and holder id, for tools that have no handle. */
+  /** Ends a campaign or grant by its lease id and holder id, without a `Leadership` object. */
   async withdraw(
     lease: string,
     holder: string,
@@ -142,7 +143,8 @@ export class Election {
     };
     checkCall(options);
     this.#core.keepAlive.loseBefore(name.lease);
-    // Even if this client holds the grant, its work may not have stopped, so successors must wait.
+    // The grant's work may still be running, so do not claim to be the holder. The cluster then
+    // makes the next candidate wait.
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
   }
 }

@@ -11,7 +11,7 @@ import { afterWithdrawal, own, revoke, withdraw } from '../leases/release.js';
 import { callListener } from '../call-listener.js';
 import { traced, type TracedOperation } from '../tracing.js';
 
-/** What the client does while no renewal is acknowledged but the deadline is still ahead. */
+/** What the client does while renewals go unacknowledged but the lease has not yet expired. */
 export type SuspectPolicy = 'pause' | 'continue-fenced' | 'abort';
 
 export interface GrantTerms {
@@ -30,22 +30,25 @@ export interface GrantFacts {
   readonly metadata: Uint8Array;
 }
 
-/** The local state of one grant. Its end is final, and every accessor checks the clocks. */
+/**
+ * The client's state for one grant of an election or lock. An ended grant never becomes valid
+ * again. Every accessor first checks whether the lease deadline has passed.
+ */
 export class Grant {
   readonly facts: GrantFacts;
   readonly lease: HeldLease;
   readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;
-  /** The number of the last renewal attempt that was built before the grant was known. */
+  /** The lease's latest renewal attempt number when the client learned of this grant. */
   readonly #knownAtAttempt: number;
-  /** Created on first use, because a signal costs more than the rest of the grant. */
+  /** Created on first use, because an `AbortController` is expensive to allocate. */
   #controller: AbortController | undefined;
   #onEnd: (() => void) | undefined;
-  /** Created on first use, because most grants make no guarded write. */
+  /** Aborts pending guarded writes. Created on first use, because most grants make none. */
   #writing: AbortController | undefined;
   #isRenewing = true;
-  /** Replaced on each change, so that a renewal can iterate it without a copy. */
+  /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
   #listeners: readonly (() => void)[] = [];
   readonly #stopPushes: () => void;
   readonly #unlisten: Cancel;
@@ -112,7 +115,10 @@ export class Grant {
     if (!this.#check()) throw this.#loss ?? this.#lossError('expired');
   }
 
-  /** Also passes during shutdown while the lease is renewed, to allow a final guarded write. */
+  /**
+   * Throws if guarded writes are no longer allowed. Unlike `assertAlive()`, it allows them while
+   * the work is stopping and the lease is still being renewed.
+   */
   assertWritable(): void {
     if (this.#end !== 'resigning' || !this.lease.check()) this.assertAlive();
   }
@@ -162,8 +168,8 @@ export class Grant {
   }
 
   /**
-   * Updates the state, aborts the signal and notifies listeners, in that order. It stops renewals
-   * but does not release the grant, because work may still be running.
+   * Marks the grant as lost, aborts the signal and notifies listeners, in that order. It stops
+   * renewals but does not release the grant, because work may still be running.
    */
   lose(reason: LossReason, cause?: unknown): void {
     if (this.#end !== 'none') return this.#stopRenewing();
@@ -173,7 +179,9 @@ export class Grant {
     this.#notify();
   }
 
-  /** Tells the work to stop. With `renew`, the lease is renewed until the work has settled. */
+  /**
+   * Aborts the signal so that the work stops. With `renew`, the lease is still renewed meanwhile.
+   */
   stop(reason: LossReason, options: { readonly renew: boolean; readonly cause?: unknown }): void {
     if (this.#end === 'none') {
       this.#end = 'resigning';
@@ -191,11 +199,12 @@ export class Grant {
     };
   }
 
-  /** Resolves once the cluster confirms. It can be called again after a failure (K-069). */
+  /** Releases the grant and waits for the cluster to confirm. Safe to retry on failure (K-069). */
   async resign(options: CallOptions = {}): Promise<void> {
     this.#check();
     if (this.#end === 'resigned') return;
-    // `work()` calls resign() again after the body has settled.
+    // With `onStuck: 'exit'`, the grant must not be released while the user's callback is running.
+    // Only tell the callback to stop. `work()` releases the grant when the callback finishes.
     if (this.#isBound) return this.stop('resigned', { renew: false });
     if (this.#end === 'lost') return this.releaseInBackground();
     this.stop('resigned', { renew: false });
@@ -214,7 +223,10 @@ export class Grant {
     this.#cleanUp(withdraw(this.#core, this.#name()));
   }
 
-  /** Leaves the grant to expire because its work is still running. A shared lease expires too. */
+  /**
+   * Stops renewals without releasing the grant, because its work is still running. If the lease is
+   * shared with other grants, they are lost too.
+   */
   abandon(): void {
     this.stop('stuck', { renew: false });
     if (this.lease instanceof LeaseShare) this.lease.whole.lose('stuck');
@@ -240,7 +252,7 @@ export class Grant {
     return { election, lease: this.lease.id, campaignId };
   }
 
-  /** Updates the state from the clocks, and returns whether the grant is held. */
+  /** Updates the state from the lease deadline, and returns whether the grant is still held. */
   #check(): boolean {
     if (this.#end !== 'none') return false;
     this.#core.loop.refresh(this.lease instanceof LeaseShare ? this.lease.whole : this.lease);

@@ -4,14 +4,14 @@ import type { Grant } from './grant.js';
 import { checkWait } from '../calls/wait-limit.js';
 import { type Cancel, timerDelayMs } from '../ports.js';
 
-/** What to do if a body keeps running after its grant has ended. */
+/** What to do if a `run()` callback keeps running after its grant has ended. */
 export type StuckPolicy = 'leave-to-expire' | 'exit';
 
 export interface KillSwitchOptions {
   /**
-   * `leave-to-expire` (default) lets the body outlive the lease. `exit` exits the process with code
-   * 120 when the lease may have expired. A blocked event loop delays the exit, unless the client
-   * uses `keepAlive: 'worker'`.
+   * `leave-to-expire` (default) lets the callback keep running after the lease expires. `exit`
+   * exits the process with code 120 when the lease may have expired. A blocked event loop delays
+   * the exit, unless the client uses `keepAlive: 'worker'`.
    */
   readonly onStuck?: StuckPolicy | undefined;
   /** With `exit`, how long the process may outlive the lease. Default: 0. */

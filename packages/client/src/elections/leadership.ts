@@ -90,7 +90,7 @@ export class Leadership {
     return this.#grant.signal;
   }
 
-  /** The current state, computed from the clocks on each access. */
+  /** The current state. Each access checks the lease deadline. */
   get state(): LeadershipState {
     return this.#grant.state;
   }
@@ -105,7 +105,9 @@ export class Leadership {
     return this.#grant.remainingMs;
   }
 
-  /** The time available for stopping: from when `remainingMs` is 0 until the lease may expire. */
+  /**
+   * The time that work has to stop, between `remainingMs` reaching 0 and the earliest lease expiry.
+   */
   get stopBudgetMs(): number {
     const { grace, ttlMs } = this.#grant.lease;
     return stopBudgetMs(grace?.ms ?? ttlMs);
@@ -134,8 +136,9 @@ export class Leadership {
   }
 
   /**
-   * Waits while the grant is suspect. Rejects with LEADERSHIP_LOST, or with TIMEOUT after
-   * `timeoutMs`. It settles within one TTL unless the connection flaps (see `calmMs`).
+   * Waits while the state is `suspect`, that is, until renewals are acknowledged again. Rejects
+   * with LEADERSHIP_LOST, or with TIMEOUT after `timeoutMs`. The wait lasts at most one TTL unless
+   * the connection fails repeatedly (see `calmMs`).
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -188,10 +191,10 @@ export class Leadership {
   }
 
   /**
-   * Gives up leadership, and resolves once the cluster confirms. Call it after work has stopped; it
-   * can be repeated. `timeoutMs` (default `releaseTimeoutMs`) and `signal` limit only the wait. It
-   * returns immediately after a loss, and inside a body with `onStuck: 'exit'`, where the release
-   * follows when the body settles.
+   * Gives up leadership, and resolves once the cluster confirms. Call it after work has stopped. It
+   * is safe to call again. `timeoutMs` (default `releaseTimeoutMs`) and `signal` limit only the
+   * wait. It returns immediately if the grant is already lost. It also does so inside a `run()`
+   * callback with `onStuck: 'exit'`, where the grant is released when the callback finishes.
    */
   async resign(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -209,7 +212,10 @@ export class Leadership {
     });
   }
 
-  /** Adds this grant to the caller's guards. `places` are other arguments that may have guards. */
+  /**
+   * Runs a write with this grant's token added to its guards. `places` returns the write's other
+   * arguments, which may carry further guards.
+   */
   async #guarded<T>(
     options: PutOptions,
     write: (all: PutOptions) => Promise<T>,

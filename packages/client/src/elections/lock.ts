@@ -57,14 +57,15 @@ export class Lock {
   }
 
   /**
-   * Acquires the lock, runs the body once, and releases the lock after the body settles. Resolves
-   * with the body's value, or rejects with its error, `signal.reason` or LEADERSHIP_LOST.
+   * Acquires the lock, runs the callback once, and releases the lock when the callback finishes.
+   * Resolves with the callback's value, or rejects with its error, `signal.reason` or
+   * LEADERSHIP_LOST.
    */
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
     const running = this.#run(...optionsAndBody(args));
-    // Make `close()` wait for the body and the release. Errors go to the caller.
+    // Make `close()` wait until the callback has finished and the lock is released.
     this.#core.background(running.catch(() => undefined));
     return running;
   }
@@ -84,7 +85,7 @@ export class Lock {
   }
 }
 
-/** Throws INVALID_ARGUMENT or LIMIT_EXCEEDED for what `acquire` or `run` would refuse. */
+/** Validates the arguments of `acquire` or `run`. Throws INVALID_ARGUMENT or LIMIT_EXCEEDED. */
 export function checkLock(core: LeaseContext, name: string, options: LockRunOptions): void {
   checkWork(core, options);
   checkCampaign(core, name, toCampaign(core, name, options));

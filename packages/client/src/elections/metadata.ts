@@ -23,7 +23,7 @@ export function toJson(field: string, value: unknown): string {
     const json: unknown = JSON.stringify(value);
     if (typeof json === 'string') return json;
   } catch {
-    // Reported below with the field name.
+    // Fall through to the error below, which names the field.
   }
   throw invalidArgument(field, 'cannot be serialized as JSON');
 }

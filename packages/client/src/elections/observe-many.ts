@@ -35,8 +35,9 @@ interface Page {
 }
 
 /**
- * Each page has its own revision, and the watch starts after the first. An event is applied only if
- * it is newer than the page that covers its election.
+ * Lists elections in pages, then watches them. Pages may be read at different revisions, and the
+ * watch starts after the first page's revision. An event is therefore applied only if it is newer
+ * than the page that covers its election.
  */
 class ObservedElections implements Observed<readonly Page[]> {
   readonly target: WatchTarget;

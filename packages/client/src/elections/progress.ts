@@ -29,7 +29,7 @@ export interface ProgressPorts {
 
 const NOT_WRITTEN = 0 as Revision;
 
-/** The checkpoint itself uses one comparison and one write. */
+/** The limit on `then`: the transaction limit minus the checkpoint's own comparison and write. */
 const OPERATIONS_MAX: number = DEFAULT_WIRE_LIMITS.txnOperationsMax - 2;
 
 /** An election's checkpoint, which is stored as JSON in the key `checkpoint/ELECTION`. */
@@ -97,9 +97,9 @@ export async function resume<T>(
   );
 }
 
-/** The error is indeterminate because the request may still commit. */
+/** The error for a grant lost during a checkpoint. It is indeterminate: the write may commit. */
 function lostUnderWay(election: string, loss: unknown): RaftdError {
-  const message = `the grant of ${election} was lost before its checkpoint was answered`;
+  const message = `the grant of ${election} was lost before the checkpoint was confirmed`;
   return new RaftdError('LEADERSHIP_LOST', message, { class: 'indeterminate', cause: loss });
 }
 

@@ -31,8 +31,9 @@ const SHORT_LIVED: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 5_000 };
 export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
 /**
- * Runs the body while leading, and campaigns again after a loss. Resolves when `signal` aborts or
- * the body returns while still leading. Rejects if the body throws its own error.
+ * Runs `body` while leading, and campaigns again if leadership is lost. Resolves when `signal`
+ * aborts or `body` returns while still leading. Rejects if `body` throws an error that the loss of
+ * leadership did not cause.
  */
 export function run(
   core: LeaseContext,
@@ -41,7 +42,7 @@ export function run(
   body: RunBody,
 ): Promise<void> {
   const running = runLoop(core, election, options, body);
-  // Make `close()` wait for the body and the release. Errors go to the caller.
+  // Make `close()` wait until the callback has finished and the grant is released.
   core.background(running.catch(() => undefined));
   return running;
 }
@@ -55,7 +56,7 @@ async function runLoop(
   checkCampaign(core, election, options);
   checkBody(body);
   checkWork(core, options);
-  /** A grant that was lost only locally, and whose body has settled. */
+  /** A lost grant whose work has finished, and which the cluster may not have ended yet. */
   let reclaims: Grant | undefined;
   /** Leaderships in a row that did not last for a TTL. */
   let shortLived = 0;
@@ -96,7 +97,7 @@ async function runLoop(
   }
 }
 
-/** Whether the body's error was caused by lost or suspect leadership. */
+/** Whether the callback failed because leadership was lost or renewals went unacknowledged. */
 function isExcused(error: unknown, loss: LeadershipLostError | undefined): boolean {
   const inDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
   // The outage that ended the lease also fails the body's pending calls.

@@ -33,10 +33,10 @@ export class Semaphore {
   readonly #election: Election;
   readonly #lock: Lock;
   readonly #core: LeaseContext;
-  /** Undefined if no value was given or it has been stored. */
+  /** The `permits` option, until it has been stored in the cluster. */
   #permits: number | undefined;
 
-  /** Throws INVALID_ARGUMENT. */
+  /** Throws INVALID_ARGUMENT if `permits` is given and is not a positive integer. */
   constructor(core: LeaseContext, name: string, options: SemaphoreOptions) {
     checkObject('options', options);
     const { permits } = options;
@@ -57,7 +57,7 @@ export class Semaphore {
     return this.#lock.acquire({ ...options, waitMs, shared: true });
   }
 
-  /** As `Lock.run`: the body runs once, while the permit is held. */
+  /** Like `Lock.run`: runs the callback once while holding a permit. */
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: SemaphoreRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<SemaphoreRunOptions, LockBody<T>>): Promise<T> {
@@ -94,7 +94,7 @@ export class Semaphore {
       }
     } catch (error) {
       if (error !== stop.late) throw error;
-      // No campaign was sent yet, so the outcome is known.
+      // The permit was never requested, so the timeout is a definite rejection.
       throw new RaftdError('TIMEOUT', stop.late.message, { class: 'rejected' });
     } finally {
       stop.unlink();

@@ -9,13 +9,13 @@ const FLAPS = 3;
  */
 export class SuspectState {
   readonly #calmMs: number;
-  /** Start times of the latest suspect periods, oldest first. */
+  /** When each of the latest periods without acknowledged renewals began, oldest first. */
   #startedAtMs: readonly number[] = [];
   #endedAtMs = Number.NEGATIVE_INFINITY;
   #hasCause = false;
   #isDamped = false;
 
-  /** A `calmMs` of 0 disables damping. */
+  /** With a `calmMs` of 0, the grant stops being suspect as soon as a renewal is acknowledged. */
   constructor(calmMs: number) {
     this.#calmMs = calmMs;
   }
@@ -25,12 +25,15 @@ export class SuspectState {
     return this.#hasCause || this.#isDamped;
   }
 
-  /** When damping will end if renewals stay stable. Undefined if no end is scheduled. */
+  /**
+   * When a flapping grant stops being suspect if renewals stay stable. Undefined if the grant is
+   * not flapping or renewals are still unacknowledged.
+   */
   get calmAtMs(): number | undefined {
     return this.#isDamped && !this.#hasCause ? this.#endedAtMs + this.#calmMs : undefined;
   }
 
-  /** `hasCause` is true while renewals are not acknowledged. */
+  /** Updates the state. Pass `hasCause` as true while renewals are not acknowledged. */
   refresh(hasCause: boolean, nowMs: number): void {
     if (hasCause && !this.#hasCause) this.#begin(nowMs);
     if (!hasCause && this.#hasCause) this.#endedAtMs = nowMs;

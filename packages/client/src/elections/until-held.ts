@@ -5,7 +5,9 @@ import type { Grant } from './grant.js';
 import { afterReading } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
-/** Resolves when the grant is not paused, and rejects when it ends. */
+/**
+ * Resolves once `grant.isPaused` is false, meaning work may continue. Rejects if the grant ends.
+ */
 export function untilHeld(
   core: CallContext,
   grant: Grant,

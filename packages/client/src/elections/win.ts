@@ -3,7 +3,10 @@ import type { LeaseContext } from '../contexts.js';
 import type { Grant } from './grant.js';
 import { whenAborted } from '../when-aborted.js';
 
-/** Campaigns for a grant that the caller must release. An abort only signals the work to stop. */
+/**
+ * Campaigns and returns the grant, which the caller must release. If `options.signal` aborts later,
+ * the grant's signal aborts and renewals stop, but the grant is not released.
+ */
 export function win(core: LeaseContext, election: string, options: GrantOptions): Promise<Grant> {
   return core.untilClosed(won(core, election, options));
 }

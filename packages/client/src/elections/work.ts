@@ -9,10 +9,10 @@ import { checkWait } from '../calls/wait-limit.js';
 import { whenAborted } from '../when-aborted.js';
 
 export interface WorkOptions extends KillSwitchOptions {
-  /** Tells the body to stop. The lease is renewed until the body has settled. */
+  /** Tells the callback to stop. The lease is renewed until the callback has finished. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * How long the body may take to stop after its signal aborts. The call then rejects with
+   * How long the callback may take to stop after its signal aborts. The call then rejects with
    * LEADERSHIP_LOST (reason `stuck`) and the grant is left to expire. Default: 30,000.
    */
   readonly stuckAfterMs?: number | undefined;
@@ -20,8 +20,8 @@ export interface WorkOptions extends KillSwitchOptions {
 
 export interface ReclaimOptions {
   /**
-   * After a freeze or an outage, asks for leadership back, with a new token and ahead of the queue.
-   * This works only if the cluster has not ended the old grant. Default: false.
+   * After a process pause or an outage, asks for leadership back, with a new token and ahead of the
+   * queue. This works only if the cluster has not ended the old grant. Default: false.
    */
   readonly reclaim?: boolean | undefined;
 }
@@ -32,7 +32,7 @@ type Settled<T> =
   | { readonly type: 'returned'; readonly value: T }
   | { readonly type: 'threw'; readonly error: unknown };
 
-/** The result of a body. `loss` is set if the grant ended before the body settled. */
+/** The result of a `run()` callback. `loss` is set if the grant ended before the callback did. */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
   /** A grant that was not released. The caller must reclaim or release it. */
@@ -57,7 +57,7 @@ export function checkWork(core: LeaseContext, options: WorkOptions & ReclaimOpti
   checkFlag('reclaim', options.reclaim);
 }
 
-/** Runs the body under a grant, and releases the grant only after the body has settled. */
+/** Runs the user's callback under a grant, and releases the grant only after it has finished. */
 export async function work<T>(
   core: LeaseContext,
   grant: Grant,
@@ -84,13 +84,13 @@ export async function work<T>(
 }
 
 /**
- * Whether the loss was decided by the local clocks, so that the cluster may still have the grant.
+ * Whether the client gave up the grant on its own timeout, so that the cluster may still list it.
  */
 function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
   return loss?.reason === 'expired' || loss?.reason === 'suspect';
 }
 
-/** Whether the body's error was caused by the loss. */
+/** Whether the callback's error was caused by the loss of its grant. */
 export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown): boolean {
   if (loss === undefined || !(error instanceof Error)) return false;
   if (error === loss || error.cause === loss) return true;
@@ -99,7 +99,10 @@ export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown)
   return code === 'LEADERSHIP_LOST' || code === 'FENCED';
 }
 
-/** Stops the work on an abort or client shutdown. Renewals continue until the work settles. */
+/**
+ * Aborts the grant's signal when `signal` aborts or the client closes, but keeps renewing the
+ * lease. Returns a function that removes the listeners.
+ */
 function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
   const onClosing = (): void => grant.stop('closed', { renew: true });
@@ -120,7 +123,7 @@ function settled<T>(
   body: () => Promise<T> | T,
 ): Promise<Settled<T> | 'stuck'> {
   const { stuckAfterMs = STUCK_AFTER_MS } = options;
-  // If the body is stuck, `onStuck: 'exit'` stays in force, because the body is still running.
+  // `disarm` runs only when the callback finishes, so `onStuck: 'exit'` outlasts `stuckAfterMs`.
   const disarm = armKillSwitch(core, grant, options);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;

@@ -52,7 +52,8 @@ export class Barrier {
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {
-      // Once this party is visible, a timeout must be recorded in the cluster instead.
+      // Once other parties can see this one, a timeout must not cancel the wait locally.
+      // `renounce()` records the timeout in the cluster, so that all parties agree on who entered.
       if (!isCounted || stop.signal.reason !== stop.late) gone.abort(stop.signal.reason);
     };
     if (stop.signal.aborted) onStop();
@@ -144,9 +145,9 @@ interface Party {
 
 type States = Subscription<{ readonly parties: readonly Party[]; readonly hasGap: boolean }>;
 
-/** Fails the wait, because the other parties may already have entered and left. */
+/** The error for missed barrier updates, during which the others may have entered and left. */
 function missed(barrier: string): RaftdError {
-  const message = `barrier ${barrier} may have opened while this client was cut off from it`;
+  const message = `barrier ${barrier} may have opened while this client was disconnected`;
   return new RaftdError('OUTCOME_UNKNOWN', message, { details: { barrier } });
 }
 
@@ -171,7 +172,9 @@ export class Entered {
   readonly #core: LeaseContext;
   readonly #prefix: string;
   readonly #membership: Membership;
-  /** The parties by creation revision, because ids can be reused. */
+  /**
+   * The creation revisions of the parties' keys. They identify parties, because ids can be reused.
+   */
   readonly #present: ReadonlySet<number>;
   #isOver = false;
 
@@ -187,7 +190,7 @@ export class Entered {
     this.#present = new Set(present.map(({ record }) => record.createRevision));
   }
 
-  /** Aborts when the others may think that this party is gone. */
+  /** Aborts when this party's lease is lost, so that the other parties may no longer count it. */
   get signal(): AbortSignal {
     return this.#membership.signal;
   }

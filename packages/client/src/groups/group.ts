@@ -42,7 +42,7 @@ const RUN_WAIT_MS = 30_000;
 export interface GroupMember {
   readonly id: string;
   readonly metadata: Uint8Array;
-  /** The revision that made it a member. */
+  /** The revision at which the member joined. */
   readonly joinedAt: number;
 }
 
@@ -56,7 +56,7 @@ export class Group {
     this.name = name;
   }
 
-  /** Rejects with MEMBER_EXISTS if the id is still taken after `waitMs`. */
+  /** Joins the group. Rejects with MEMBER_EXISTS if the id is still taken after `waitMs`. */
   async join(options: JoinWaitOptions = {}): Promise<Membership> {
     checkOptions(this.#core, shapes.JOIN_WAIT, options);
     checkCall(options);
@@ -123,7 +123,7 @@ export function prefixOf(group: string): string {
   return `${checkName('group', group)}/`;
 }
 
-/** A member's key has a lease. A key with a further slash belongs to another group. */
+/** Whether the record is a member's key: it has a lease, and no slash after the prefix. */
 export function isMember(prefix: string, { keyText, lease }: KeyValue): boolean {
   return lease !== undefined && !keyText.includes('/', prefix.length);
 }
@@ -140,7 +140,8 @@ export function observeRecords<T>(
 }
 
 /**
- * `beforeCounted` runs just before the member's key is written, and returns that call's options.
+ * Joins a group. `beforeCounted` runs just before the member's key is written, and returns the
+ * options for that write.
  */
 export function enlist(
   core: LeaseContext,
@@ -201,7 +202,7 @@ export class Membership {
     return this.#lease;
   }
 
-  /** Whether the lease is still held, computed from the clocks on each access. */
+  /** Whether the lease is still held. Each access checks the lease deadline. */
   get held(): boolean {
     return this.#lease.held;
   }
@@ -216,7 +217,7 @@ export class Membership {
   }
 }
 
-/** With a slash, `a` in the group `b/c` and `c/a` in the group `b` would be one key. */
+/** Rejects slashes: member `a` of group `b/c` and member `c/a` of group `b` would share a key. */
 function checkId(id: string): string {
   if (checkName('id', id).includes('/')) throw invalidArgument('id', 'must not contain a slash');
   return id;

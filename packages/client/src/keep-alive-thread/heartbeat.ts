@@ -1,6 +1,9 @@
 import type { Instant } from '../instant.js';
 
-/** The main thread's heartbeat in shared memory. It keeps a hung process from holding leases. */
+/**
+ * The time at which the main thread last ran, in shared memory. The keep-alive thread stops
+ * renewing leases when this time is too old, so that a hung process loses them.
+ */
 export class Heartbeat {
   readonly buffer: SharedArrayBuffer;
   readonly #cells: BigInt64Array;
@@ -10,13 +13,13 @@ export class Heartbeat {
     this.#cells = new BigInt64Array(buffer);
   }
 
-  /** Rounds down, which can only shorten a lease. */
+  /** Stores the current time. It is rounded down, which can only shorten a lease. */
   beat({ monotonicMs, asleepMs }: Instant): void {
     Atomics.store(this.#cells, 1, BigInt(Math.floor(asleepMs * 1_000)));
     Atomics.store(this.#cells, 0, BigInt(Math.floor(monotonicMs * 1_000)));
   }
 
-  /** On the main thread's monotonic clock, ms. */
+  /** The time of the last heartbeat on the main thread's monotonic clock, in milliseconds. */
   get atMs(): number {
     return Number(Atomics.load(this.#cells, 0)) / 1_000;
   }

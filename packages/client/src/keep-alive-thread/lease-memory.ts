@@ -1,6 +1,9 @@
 import type { Instant } from '../instant.js';
 
-/** Each cell is a 64-bit integer with a single writer. Times are in microseconds. */
+/**
+ * The layout of the shared buffer. Each field is a 64-bit integer that only one thread writes.
+ * Times are in microseconds.
+ */
 const CELLS = {
   /** Written by the worker: the latest renewal attempt number. */
   attempt: 0,
@@ -11,7 +14,9 @@ const CELLS = {
   token: 3,
   /** Written by the main thread: `exitAfterMs` while `onStuck: 'exit'` applies, or NOTHING. */
   exitAfter: 4,
-  /** Written by the main thread: its last acknowledged send time when the work began. */
+  /**
+   * Written by the main thread: when the last renewal acknowledged before the work began was sent.
+   */
   workSentAt: 5,
 } as const;
 
@@ -51,7 +56,7 @@ export class LeaseMemory {
     return { monotonicMs: toMs(sentAt), asleepMs: toMs(this.#get('asleepAtSend')), aheadMs: 0 };
   }
 
-  /** Has no effect if a later renewal was already acknowledged. */
+  /** Records an acknowledged renewal's send time, unless a later one is already recorded. */
   acknowledge({ monotonicMs, asleepMs }: Instant): void {
     const sentAt = toMicroseconds(monotonicMs);
     if (sentAt <= this.#get('sentAt')) return;
@@ -96,7 +101,7 @@ export class LeaseMemory {
   }
 }
 
-/** Rounds down, which can only shorten a lease. */
+/** Converts to microseconds. Rounding down can only shorten a lease. */
 function toMicroseconds(ms: number): bigint {
   return BigInt(Math.floor(ms * 1_000));
 }

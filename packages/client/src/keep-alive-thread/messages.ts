@@ -21,7 +21,7 @@ export type WorkerCommand =
       readonly type: 'keep';
       readonly lease: LeaseId;
       readonly ttlMs: number;
-      /** Send time of the first grant attempt, on the main thread's monotonic clock. */
+      /** When the command that created the lease was first sent, on the main thread's clock. */
       readonly sentAtMs: number;
       readonly memory: SharedArrayBuffer;
     }
@@ -39,5 +39,5 @@ export type WorkerReport =
       readonly sentAt: Instant;
       readonly renewals: RenewalMetrics;
     }
-  /** The connection was lost, so the lease is suspect until the next renewal. */
+  /** The thread lost its connection, so the lease is in doubt until the next renewal succeeds. */
   | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };

@@ -18,11 +18,14 @@ export interface RemoteOptions {
   readonly start: StartKeeper;
   readonly task: Omit<WorkerTask, 'pulse'>;
   readonly metrics: Metrics;
-  /** The thread ended before it was connected. */
+  /** Called if the keep-alive thread ends before it has connected. */
   readonly onStartFailed: (error: RaftdError) => void;
 }
 
-/** The main thread's side of `keepAlive: 'worker'`. It takes over renewals if the thread fails. */
+/**
+ * Delegates lease renewals to the keep-alive thread (`keepAlive: 'worker'`). If that thread fails,
+ * the main thread renews the leases instead.
+ */
 export class RemoteKeepAlive implements Renewals {
   readonly #ports: CorePorts;
   readonly #own: Renewals;
@@ -143,12 +146,12 @@ export class RemoteKeepAlive implements Renewals {
   #onEnd(error: unknown): void {
     this.#worker = undefined;
     const leases = [...this.#leases.values()];
-    const message = 'the keep-alive thread ended: the main thread renews from now on';
+    const message = 'the keep-alive thread ended; the main thread now renews the leases';
     this.#ports.log.error(
       { event: 'keep_alive_ended', err: error, leases: leases.length },
       message,
     );
-    const effect = "While it is blocked, leases are not renewed and onStuck: 'exit' cannot act";
+    const effect = "A blocked main thread cannot renew leases or enforce onStuck: 'exit'";
     warnProcess('RAFTD_KEEP_ALIVE_ENDED', `${message}. ${effect}. Cause: ${String(error)}`);
     this.#leases.clear();
     this.#cancelBeat?.();

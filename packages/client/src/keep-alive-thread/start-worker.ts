@@ -18,7 +18,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     ended = true;
   };
   const start = async (): Promise<void> => {
-    // Loaded on demand: it is large, and most programs do not use it.
+    // Load the thread's script on demand, because it is large and most programs do not use it.
     const { WORKER_SOURCE } = await import('./worker-source.js');
     if (ended) return;
     worker = createWorker(WORKER_SOURCE, task);
@@ -40,10 +40,11 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
 };
 
 function createWorker(source: string, task: WorkerTask): Worker {
-  if (source === '') throw new Error('its program is not built: run node scripts/setup.mjs');
-  // In this order, a delay between the readings can only make send times appear earlier.
+  if (source === '') throw new Error('the thread is not built: run node scripts/setup.mjs');
+  // Read `performance.now()` first, so that a delay between the two clock readings can only make
+  // send times appear earlier, which shortens leases.
   const nowMs = performance.now();
   const workerData: WorkerStart = { task, originMs: uptimeMs() - nowMs };
-  // Flags of the main program, such as --input-type, do not apply to this one.
+  // Clear `execArgv`: the main program's flags, such as --input-type, do not suit this script.
   return new Worker(source, { eval: true, workerData, execArgv: [], name: 'raftd keep-alive' });
 }

@@ -16,7 +16,10 @@ export interface WorkerPorts extends ClientPorts {
   readonly killProcess: (() => void) | undefined;
 }
 
-/** Lets the main thread exit cleanly first. The delay is within the deadline's safety margin. */
+/**
+ * The delay before killing the process, which gives the main thread time to exit cleanly. It is
+ * shorter than the safety margin of the lease deadline.
+ */
 const KILL_DELAY_MS = 10;
 
 /**
@@ -112,7 +115,7 @@ interface KeptLeaseFacts {
   readonly memory: LeaseMemory;
 }
 
-/** A lease that is renewed here and held by the main thread. */
+/** A lease that the keep-alive thread renews on behalf of the main thread. */
 class KeptLease extends HeldLease {
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
@@ -153,8 +156,8 @@ class KeptLease extends HeldLease {
   }
 
   /**
-   * Whether the renewal may extend a blocked main thread's deadline. It may not if the grant is
-   * ending, because the successor then waits only for the previous deadline.
+   * Whether the renewal may extend the lease deadline of a blocked main thread. It must not if the
+   * grant is being revoked, because the next holder waits only until the previous deadline.
    */
   #extendsDeadline(result: RenewalResult): boolean {
     if (result.outcome === 'not-found' || !result.applied || result.ending) return false;

@@ -5,7 +5,7 @@ import { invalidArgument } from '../errors.js';
 import { isHandle } from '../options/check-options.js';
 import { checkName } from './keys.js';
 
-/** The write commits only while the grant with this token is current, otherwise FENCED. */
+/** Makes a write fail with FENCED unless the grant with this token is current. */
 export interface WriteGuard {
   readonly election: string;
   readonly token: bigint;
@@ -24,7 +24,7 @@ export interface Guarded {
   readonly guards?: GuardInput | readonly GuardInput[] | undefined;
 }
 
-/** The guards in all of `places`, without duplicates. */
+/** Collects the `guard` and `guards` properties of the given objects, without duplicates. */
 export function toGuards(...places: readonly object[]): readonly Guard[] {
   const found: Guard[] = [];
   for (const { guard, guards } of places as readonly Guarded[]) {
@@ -58,8 +58,9 @@ export function toToken(field: string, given: unknown): FencingToken {
 }
 
 /**
- * Returns the check to run after a read, or undefined if it has no guards. A grant never becomes
- * current again, so one that is current after the read was current during it.
+ * Returns a function that checks a read's guards afterwards, or undefined if it has none. An ended
+ * grant never becomes current again, so a grant that is current after the read was also current
+ * during it.
  */
 export function readGuard(
   caller: Caller,

@@ -64,7 +64,7 @@ function checkBytes(field: string, bytes: unknown): void {
   }
 }
 
-/** Throws INVALID_ARGUMENT or LIMIT_EXCEEDED before anything is sent. */
+/** Validates and encodes a key. Throws INVALID_ARGUMENT or LIMIT_EXCEEDED. */
 export function toKey(key: Bytes, field = 'key'): ByteString {
   checkBytes(field, key);
   const bytes = toByteString(key);

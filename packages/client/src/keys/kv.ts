@@ -26,9 +26,9 @@ export interface WriteOptions extends CallOptions, Guarded {}
 export interface PutOptions extends WriteOptions {
   /** The key is deleted when this lease ends. */
   readonly lease?: LeaseRef | undefined;
-  /** Deletes the key after this many ms, by a lease of its own. `lease` takes precedence. */
+  /** Deletes the key after this many ms, using a new lease. Ignored if `lease` is set. */
   readonly ttlMs?: number | undefined;
-  /** Writes only if the key does not exist. `succeeded` in the result says whether it did. */
+  /** Writes only if the key does not exist. The result's `succeeded` is true if it was written. */
   readonly ifAbsent?: boolean | undefined;
 }
 
@@ -63,7 +63,9 @@ export function checkLeaseId(field: string, id: unknown): LeaseId {
   return checkName(field, id) as LeaseId;
 }
 
-/** Refuses anything but a lease or its id, because the key would otherwise never expire. */
+/**
+ * Returns the lease id. Throws for other values, because ignoring one would make the key permanent.
+ */
 export function toLeaseId(lease: LeaseRef | undefined): LeaseId | undefined {
   if (lease === undefined) return undefined;
   const id: unknown = typeof lease === 'object' && lease !== null ? lease.id : lease;
@@ -122,7 +124,10 @@ export async function deleteRange(
   return { revision, deleted, more };
 }
 
-/** Ignoring a bound would delete more keys than the caller named. */
+/**
+ * Validates a range to delete. Rejects `prefix` combined with `start` or `end`, because ignoring
+ * either would delete more keys than the caller intended.
+ */
 export function toDeletedRange(core: CallContext, range: KeyRange): ByteRange {
   checkOptions(core, shapes.DELETED_BOUNDS, range);
   const bounds = toRange(range);

@@ -17,7 +17,10 @@ import { type Guarded, toGuards } from './guards.js';
 import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
-/** A missing key has version and revisions 0; it equals no value and differs from every one. */
+/**
+ * A condition on one key. A missing key has version and revisions 0. Comparing its value is false
+ * with `=` and true with `!=`.
+ */
 export type TxnCompare =
   | {
       readonly key: Bytes;
@@ -53,7 +56,7 @@ export interface TxnResult {
   readonly revision: Revision;
   /** True if `then` ran, and false if `else` ran. */
   readonly succeeded: boolean;
-  /** One for each operation that was done, in order. */
+  /** The results of the operations that ran, in order. */
   readonly results: readonly TxnOperationResult[];
 }
 
@@ -78,7 +81,10 @@ export async function txn(
   return { revision, succeeded, results: results.map(toResult) };
 }
 
-/** A guard on an operation applies to the whole transaction, whichever branch runs. */
+/**
+ * Returns the transaction and all its operations, each of which may carry guards. Every guard
+ * applies to the whole transaction, whichever branch runs.
+ */
 export function guardPlaces(asked: Txn): readonly object[] {
   return [asked, ...(asked.then ?? []), ...(asked.else ?? [])];
 }

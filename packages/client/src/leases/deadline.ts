@@ -11,7 +11,7 @@ export function holdMs(ttlMs: number): number {
   return (ttlMs * (1 - CLOCK_RATE_BOUND)) / (1 + CLOCK_RATE_BOUND) - marginMs;
 }
 
-/** The final part of `holdMs` that is reserved for stopping the work. */
+/** How long before the lease may expire the work is told to stop. */
 export function stopBudgetMs(ttlMs: number): number {
   return Math.max(20, 0.1 * ttlMs);
 }
@@ -21,7 +21,10 @@ export function workMs(ttlMs: number): number {
   return holdMs(ttlMs) - stopBudgetMs(ttlMs);
 }
 
-/** Refuses a duration that leaves no time for work. The cluster checks its configured range. */
+/**
+ * Throws if a TTL or grace period is too short to allow any work. The cluster checks its own
+ * configured limits.
+ */
 export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   if (Number.isSafeInteger(spanMs) && workMs(spanMs) > 0) return;
   if (typeof spanMs !== 'number')
@@ -30,12 +33,12 @@ export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}: got ${spanMs}`);
 }
 
-/** The local deadline of a lease. Only an acknowledged later attempt moves it. */
+/** The client's deadline for a lease. Only an acknowledged, more recent renewal extends it. */
 export class Deadline {
   readonly #ttlMs: number;
   #sent: Instant;
 
-  /** `sent` is the grant's first attempt, because retries return that attempt's result. */
+  /** `sent` is when the lease was first requested. Retries return the first request's result. */
   constructor(ttlMs: number, sent: Instant) {
     this.#ttlMs = ttlMs;
     this.#sent = sent;

@@ -5,13 +5,18 @@ import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../po
 const PINGS = 4;
 
 export interface GracePingOptions {
-  /** Renews on another connection, because one that a lease depends on has closed. */
+  /**
+   * Renews the leases on another connection. Called when a connection they were using has closed.
+   */
   renew(): void;
   /** Tries another node if the current one has not answered for this long. */
   suspect(silenceMs: number): void;
 }
 
-/** Pings the connections that grace periods depend on. Pings are not written to the log. */
+/**
+ * Pings the connections of leases that have a grace period (`graceMs`), to confirm that they are
+ * still open. Pings are not written to the Raft log.
+ */
 export class GracePings {
   readonly #ports: ClientPorts;
   readonly #options: GracePingOptions;

@@ -16,7 +16,8 @@ export function checkGrace(
   ttlMs: number,
 ): void {
   if (core.ports.startKeeper !== undefined) {
-    // The thread renews from another session, and such a renewal disables the grace period.
+    // The keep-alive thread renews in its own session, and the cluster disables a lease's grace
+    // period when another session renews it.
     throw invalidArgument('graceMs', "cannot be combined with keepAlive: 'worker'");
   }
   checkSpan('graceMs', graceMs);
@@ -25,10 +26,10 @@ export function checkGrace(
 }
 
 /**
- * The second deadline of a lease with a grace period (`graceMs`). The cluster starts that period
- * when the connection of the last applied renewal closes. The client cannot tell which attempt
- * since the last acknowledged one was applied last. It therefore counts from the last time at which
- * all their connections were known to be open.
+ * Computes the additional deadline of a lease with `graceMs`. The cluster ends such a lease
+ * `graceMs` after the connection of its last applied renewal closes. Any renewal since the last
+ * acknowledged one may be that renewal, so the deadline counts from the last time at which all
+ * their connections were known to be open.
  */
 export class Grace {
   readonly ms: number;
@@ -46,7 +47,7 @@ export class Grace {
     this.#sendings = [...this.#sendings, { attempt, sending }];
   }
 
-  /** Forgets all attempts before an applied one. */
+  /** Discards the renewal attempts that are older than this acknowledged one. */
   acknowledged(attempt: number): void {
     this.#sendings = this.#sendings.filter((one) => one.attempt >= attempt);
   }

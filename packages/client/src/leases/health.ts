@@ -57,9 +57,9 @@ export async function untilHealthy(
     if (failure === undefined) return;
     core.ports.log.warn(
       { event: 'waiting_for_health', err: failure },
-      'health check failed; waiting',
+      'health check failed; waiting for it to pass before requesting a lease',
     );
-    // This counts as waiting, so a call with a timeout of 0 ends here.
+    // Abort now if the call has a timeout of 0, which means that it must not wait.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
     ended.throwIfAborted();
@@ -101,7 +101,7 @@ function examine(core: CallContext, { check, timeoutMs, ended }: Examination): P
       finish(undefined);
     };
     const onTimeout = (): void => {
-      const late = new RaftdError('TIMEOUT', `health did not answer within ${timeoutMs} ms`);
+      const late = new RaftdError('TIMEOUT', `the health check timed out after ${timeoutMs} ms`);
       controller.abort(late);
       finish(late);
     };
@@ -109,7 +109,7 @@ function examine(core: CallContext, { check, timeoutMs, ended }: Examination): P
     ended.addEventListener('abort', onEnded, { once: true });
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(
-      (healthy) => finish(healthy === false ? new Error('health returned false') : undefined),
+      (healthy) => finish(healthy === false ? new Error('health check returned false') : undefined),
       (error: unknown) => finish(error ?? new Error('the health check failed')),
     );
   });

@@ -8,15 +8,15 @@ import type { CorePorts } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
 
 export interface LeaseListener {
-  /** The live grants that renewal `attempt` found. */
+  /** Receives the lease's current grants, as listed in the reply to renewal number `attempt`. */
   onGrants?(grants: readonly LiveGrant[], attempt: number): void;
-  /** A renewal was answered. Called before this lease's deadline moves. */
+  /** Called when a renewal is answered, before the lease deadline is extended. */
   onRenewed?(result: RenewalResult, sentAt: Instant): void;
-  /** The connection of the last renewal was lost. */
+  /** Called when the last renewal's connection closes or the event loop stalls for too long. */
   onShaken?(): void;
-  /** The deadline moved or the suspect state changed. */
+  /** Called when the deadline or the value of `suspect` changes. */
   onChange?(): void;
-  /** No listener is called after this. */
+  /** Called when the lease is lost. No other callback follows. */
   onLost?(reason: LossReason, cause: unknown, lease: HeldLease): void;
 }
 
@@ -41,11 +41,11 @@ export class HeldLease {
   readonly grace: Grace | undefined;
   readonly #ports: CorePorts;
   readonly #deadline: Deadline;
-  /** Replaced on each change, so that a renewal can iterate it without a copy. */
+  /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
   #listeners: readonly LeaseListener[] = [];
   #attempt = 0;
   #lost: LossReason | undefined;
-  /** Whether the connection that acknowledged the last renewal has closed. */
+  /** Whether a lost connection or an event-loop stall has occurred since the last renewal. */
   #shaken = false;
   #cancelTimer: Cancel | undefined;
   /** Set if the keep-alive thread renews this lease. */
@@ -92,12 +92,12 @@ export class HeldLease {
     return this.check() ? this.#untilStopMs(this.#now()) : 0;
   }
 
-  /** The send time that the deadline counts from, on the monotonic clock. */
+  /** When the last acknowledged renewal was sent, on the monotonic clock. */
   get acknowledgedAtMs(): number {
     return this.#standing().sentAtMs;
   }
 
-  /** The send time that the deadline counts from, on both clocks. */
+  /** When the last acknowledged renewal was sent, on the monotonic and wall clocks. */
   get acknowledgedAt(): Instant {
     return this.#standing().sentAt;
   }
@@ -178,7 +178,10 @@ export class HeldLease {
     this.#changed();
   }
 
-  /** Makes the lease suspect after an event-loop stall of a quarter TTL without a renewal. */
+  /**
+   * Handles an event-loop stall of `ms`. Sets `suspect` if the stall lasted at least a quarter of
+   * the TTL and the lease was not renewed during it.
+   */
   stoodStill(ms: number): void {
     if (ms < this.ttlMs / 4) return;
     const sinceMs = this.#standing().sinceAcknowledgedMs(this.#now());
@@ -219,7 +222,7 @@ export class HeldLease {
     for (const listener of this.#listeners) listener.onChange?.();
   }
 
-  /** The timer re-arms itself when it fires, so renewals need not reset it. */
+  /** Sets a timer for the next state change. It restarts itself, so renewals need not reset it. */
   #arm(): void {
     const now = this.#now();
     const untilStopMs = this.#untilStopMs(now);

@@ -32,7 +32,7 @@ export interface Renewals {
   loseBefore(id: LeaseId): void;
   /** Marks all leases as lost because the cluster was replaced. */
   loseAll(cause: RaftdError): void;
-  /** A connection is gone or silent. */
+  /** Called when a connection closes or stops answering. */
   connectionFailed(connection: Connection): void;
   /**
    * Makes the keep-alive thread enforce `onStuck: 'exit'`. Returns a function that cancels this.
@@ -45,7 +45,9 @@ export interface Renewals {
 
 export type Granted = Pick<Call, 'answeredBy' | 'firstSentAt'>;
 
-/** One renewal attempt for a set of leases, split into commands by the wire limit. */
+/**
+ * One attempt to renew a set of leases. It takes several commands if the set is too large for one.
+ */
 interface Round {
   readonly calls: Call[];
   unanswered: number;
@@ -72,7 +74,7 @@ export class KeepAlive implements Renewals {
   readonly #pings: GracePings;
   #latest: Round | undefined;
   #failures = 0;
-  /** Consecutive rounds with superseded attempts. */
+  /** How many consecutive renewal rounds conflicted with another client's renewals. */
   #overtakes = 0;
   #carrier: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -128,12 +130,14 @@ export class KeepAlive implements Renewals {
     if (carried || latest?.unanswered === 0) this.#startRound();
   }
 
-  /** Does nothing, because the main thread cannot act while it is blocked. */
+  /**
+   * Does nothing. Only the keep-alive thread can exit the process while the main thread is blocked.
+   */
   guard(): Cancel {
     return () => undefined;
   }
 
-  /** Always ready, because it uses the client's own connections. */
+  /** Calls back immediately, because these renewals use the client's existing connections. */
   whenReady(then: () => void): void {
     then();
   }
@@ -154,7 +158,7 @@ export class KeepAlive implements Renewals {
     this.#carrier = undefined;
   }
 
-  /** Starts a round unless one is queued or in flight on an open connection. */
+  /** Renews all leases, unless a renewal is already queued or in flight on an open connection. */
   #renewElsewhere(): void {
     const isOpen = ({ settled, at }: Call): boolean => !settled && at?.closed !== true;
     if (this.#latest?.calls.some(isOpen) !== true) this.#startRound();
@@ -164,7 +168,7 @@ export class KeepAlive implements Renewals {
     this.#send([...this.#leases.values()]);
   }
 
-  /** The leases that cannot wait for the next round. Long TTLs are renewed less often. */
+  /** Returns the leases to renew now. Leases with long TTLs can skip renewal rounds. */
   #due(): readonly HeldLease[] {
     const nextAtMs = this.#nowMs() + (this.#ttls.shortestMs / 4) * (1 + JITTER);
     return [...this.#leases.values()].filter(
@@ -229,7 +233,7 @@ export class KeepAlive implements Renewals {
     this.#scheduleAt(this.#nowMs() + Math.min(delayMs, this.#ttls.shortestMs / 6));
   }
 
-  /** A failed renewal never ends a lease. Only its deadline does (K-064). */
+  /** Schedules a retry. A failed renewal never ends a lease; only the deadline does (K-064). */
   #onFailure(round: Round, error: unknown): void {
     round.unanswered -= 1;
     round.failed = true;
@@ -237,7 +241,7 @@ export class KeepAlive implements Renewals {
     const code = error instanceof RaftdError ? error.code : undefined;
     if (code === 'CLIENT_CLOSED') return;
     this.#path.metrics.missed();
-    // The leader search has its own backoff.
+    // Retry without a delay if another node is needed, because the leader search already backs off.
     const elsewhere = code === 'NOT_LEADER' || code === 'UNAVAILABLE';
     const delayMs = elsewhere ? 0 : backOffMs(this.#failures, this.#ports.random);
     this.#failures += 1;

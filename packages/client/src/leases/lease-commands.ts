@@ -42,12 +42,13 @@ export async function renew(
   options: CallOptions,
 ): Promise<RenewedLease> {
   const lease = checkLeaseId('id', id);
-  // If this attempt number is superseded, another client renewed the lease during this call.
+  // Use the next attempt number. If another client uses it first, that client has renewed the lease
+  // during this call, which has the same effect.
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Avoid the session that owns leases: a renewal from it would make the lease's grace period
-  // depend on this connection.
+  // Send the renewal in the session for key writes. In the session that creates leases, it would
+  // make the lease's grace period depend on this connection.
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

@@ -18,7 +18,7 @@ export interface LeaseOptions extends CallOptions, HealthOptions {
   readonly ttlMs?: number | undefined;
   /** Ends the lease this long after its connection closes. See `CampaignOptions.graceMs`. */
   readonly graceMs?: number | undefined;
-  /** Must never be reused. Default: a random id. */
+  /** The lease id, which must never be reused. Default: a random id. */
   readonly id?: string | undefined;
 }
 
@@ -67,7 +67,7 @@ export class Lease {
     return this.#controller.signal;
   }
 
-  /** Whether the lease is still held, computed from the clocks on each access. */
+  /** Whether the lease is still held. Each access checks the lease deadline. */
   get held(): boolean {
     return this.#held.check();
   }

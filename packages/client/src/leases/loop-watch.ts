@@ -6,8 +6,8 @@ import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 const TICKS = 20;
 
 /**
- * Detects event-loop stalls by how late a periodic timer is. Grant accessors also check it, so that
- * code that runs before the timer already sees the stall.
+ * Detects event-loop stalls by measuring how late a periodic timer is. A grant's accessors also
+ * call `refresh()`, so that code running before the overdue timer already sees the stall.
  */
 export class LoopWatch {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;

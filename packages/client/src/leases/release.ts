@@ -41,7 +41,7 @@ function isGone(error: unknown): boolean {
   return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
 }
 
-/** The default call options for releases. */
+/** Returns the call options for releasing a grant or lease: urgent, with `releaseTimeoutMs`. */
 export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
   return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, vital: true };
 }

@@ -52,8 +52,8 @@ export function ask(
 }
 
 /**
- * Asks the members that have not answered through a relay. A member whose own address is known to
- * work from here is left out: if it does not answer there, it is down.
+ * Queries the members that have not answered, using a connected node as a relay. Skips members
+ * whose address is known to be directly reachable, because their silence means they are down.
  */
 export function askThroughRelays<T>(
   { endpoints, router }: OperatorContext,

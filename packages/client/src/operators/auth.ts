@@ -51,7 +51,9 @@ export interface NewUser {
   readonly password?: string | undefined;
 }
 
-/** A new cluster rejects user commands briefly, until it has raised its feature level. */
+/**
+ * Retries of FEATURE_UNAVAILABLE, which a new cluster returns until it has enabled user commands.
+ */
 const LEVEL_ATTEMPTS = 20;
 const LEVEL_RETRY_MS = 100;
 
@@ -65,7 +67,7 @@ export class Auth {
     this.#core = core;
   }
 
-  /** Administrators see all users and roles. Other users see their own. */
+  /** Lists users and roles. Administrators see all of them, and other users only their own. */
   async status(options: CallOptions = {}): Promise<AuthStatus> {
     checkOptions(this.#core, shapes.CALL, options);
     const { user, auth } = await query(
@@ -84,12 +86,15 @@ export class Auth {
     return { enabled: auth.enabled, user, users: users.sort(byName), roles: roles.sort(byName) };
   }
 
-  /** If this client's certificate names no user yet, that name becomes an administrator. */
+  /**
+   * Turns authentication on. If the name in this client's certificate is not yet a user, it is
+   * added as an administrator.
+   */
   enable(options: CallOptions = {}): Promise<void> {
     return this.#change('auth-enable', {}, options);
   }
 
-  /** Allows every request. Users and roles are kept. */
+  /** Turns authentication off, which allows every request. Users and roles are kept. */
   disable(options: CallOptions = {}): Promise<void> {
     return this.#change('auth-disable', {}, options);
   }
@@ -114,12 +119,12 @@ export class Auth {
     return this.#change('user-revoke', { name, roles }, options);
   }
 
-  /** Clients that logged in with the previous password lose access. */
+  /** Sets a user's password. Clients that logged in with the previous password lose access. */
   async setPassword(name: string, password: string, options: CallOptions = {}): Promise<void> {
     await this.#change('secret-add', { name, secret: await this.#hashPassword(password) }, options);
   }
 
-  /** The cluster stores only a digest, so the token cannot be shown again. */
+  /** Creates an API token. The cluster stores only a digest, so the token cannot be shown again. */
   async createToken(
     name: string,
     options: CallOptions = {},
@@ -131,7 +136,7 @@ export class Auth {
     return { id, token: formatApiToken(id, key) };
   }
 
-  /** Takes the token's id, or the token itself. */
+  /** Revokes an API token. `token` is the token's id or the token itself. */
   async revokeToken(name: string, token: string, options: CallOptions = {}): Promise<void> {
     checkCredential('id', token);
     const id = parseApiToken(token.trim())?.id ?? token.trim();
@@ -151,7 +156,7 @@ export class Auth {
     await this.#change('role-add', { name, permissions: stored(permissions) }, options);
   }
 
-  /** Also takes the role from its users. */
+  /** Deletes a role and removes it from all users. */
   removeRole(name: string, options: CallOptions = {}): Promise<void> {
     return this.#change('role-remove', { name }, options);
   }
@@ -164,7 +169,7 @@ export class Auth {
     await this.#change('role-grant', { name, permissions: stored(permissions) }, options);
   }
 
-  /** Each permission must match a granted one exactly. */
+  /** Removes permissions from a role. Each must match a granted permission exactly. */
   async revokePermissions(
     name: string,
     permissions: Permissions,

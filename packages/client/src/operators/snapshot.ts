@@ -123,7 +123,10 @@ async function askPart(
   return body;
 }
 
-/** The read before a backup needs only `monitor`, so its error names the wrong permission. */
+/**
+ * Makes a permission error name `admin`, which a backup requires. The read that precedes the backup
+ * would report the weaker `monitor` permission.
+ */
 function denied({ code, details }: RaftdError): RaftdError {
   const message = `user ${details['user']} lacks the admin permission`;
   return new RaftdError(code, message, { details: { ...details, lacking: 'admin' } });

@@ -20,7 +20,7 @@ export interface ReachableNode {
   readonly leader: NodeId | undefined;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** Entries that the furthest node has committed and this one has not applied. */
+  /** The highest commit index of any node minus this node's applied index. */
   readonly lag: number;
   readonly revision: NodeStatus['revision'];
   readonly version: string;

@@ -45,7 +45,7 @@ export function checkOptions<Options>(
       meant !== undefined && (given[meant] === undefined || CONDITIONS.has(meant))
         ? `did you mean ${meant}?`
         : adviceFor(typed, shape.refused);
-    // A credential from the application's own settings cannot be meant as a fencing token.
+    // A `token` with letters is an application credential, not a fencing token, so only warn.
     const isCredential =
       name === 'token' && typeof given[name] === 'string' && /[a-z]/i.test(given[name]);
     if (refusal !== undefined && !isCredential)
@@ -70,7 +70,10 @@ export function checked<Options, T>(
   return call();
 }
 
-/** Detects a lease or leadership passed as `{ signal }`. Its other properties are not options. */
+/**
+ * Whether `options` is a lease or leadership, passed for its `signal`. Its other properties must
+ * not be checked as options.
+ */
 export function isHandle(options: object): boolean {
   return 'held' in options && Symbol.asyncDispose in options;
 }
@@ -100,11 +103,11 @@ function isNearMiss(typed: string, known: string): boolean {
   while (typed[at] === known[at]) at += 1;
   const [a, b] = [typed.slice(at), known.slice(at)];
   if (a[0] === b[1] && a[1] === b[0] && a.slice(2) === b.slice(2)) return true;
-  // One changed letter turns a short name into an unrelated word: end, env.
+  // Allow a changed letter only in longer names. Otherwise `env` would count as a typo of `end`.
   return a.slice(1) === b || a === b.slice(1) || (known.length > 3 && a.slice(1) === b.slice(1));
 }
 
-/** Bounds memory and output if a program passes data as options. */
+/** The most option names to warn about, in case a program passes arbitrary data as options. */
 const WARNINGS_MAX = 100;
 const printed = new Set<string>();
 const logged = new WeakMap<Logger, Set<string>>();

@@ -1,7 +1,7 @@
 import { Cron } from 'croner';
 import { invalidArgument } from '../errors.js';
 
-/** The ticks of a cron expression in a time zone, as milliseconds since 1970. */
+/** Computes ticks, the times that match a cron expression, in milliseconds since 1970. */
 export class Calendar {
   readonly #cron: Cron;
 

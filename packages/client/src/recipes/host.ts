@@ -30,7 +30,10 @@ export interface RecipeHost {
 
 const RETRY_MS = 250;
 
-/** Repeats a call through outages. The call must fail permanently once its grant or signal ends. */
+/**
+ * Retries a call after temporary errors, without a limit. To end the loop, the call must throw a
+ * permanent error when its grant ends or its signal aborts.
+ */
 export async function persistently<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
   for (;;) {
     try {

@@ -17,7 +17,9 @@ export interface ScheduleState {
 
 const COUNTS = { attempt: 0, completed: 0, failed: 0, duplicateAttempts: 0 };
 
-/** The value is padded to this size, so that it can still be written at the state quota. */
+/**
+ * The value is padded to this size, so that updates never grow it and succeed at the storage quota.
+ */
 const VALUE_BYTES = 128;
 
 /** One leader's access to the state of a schedule. */
@@ -33,7 +35,7 @@ export class ScheduleRecord {
     this.#key = `schedule/${leadership.election}`;
   }
 
-  /** As last read or written. Undefined for a new schedule. */
+  /** The state as last read or written. Undefined for a new schedule. */
   get state(): ScheduleState | undefined {
     if (this.#stored === undefined) return undefined;
     const state = { tick: '', ...COUNTS, ...this.#stored.json<Partial<ScheduleState>>() };
@@ -50,7 +52,9 @@ export class ScheduleRecord {
     );
   }
 
-  /** Returns false if the key was changed externally. `state` is then that new value. */
+  /**
+   * Writes the state. Returns false if someone else changed the key; `state` then has their value.
+   */
   async save(tickMs: number, changes: Partial<ScheduleState> = {}): Promise<boolean> {
     const key = this.#key;
     const state = { ...COUNTS, ...this.state, ...changes, tick: new Date(tickMs).toISOString() };

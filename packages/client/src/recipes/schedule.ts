@@ -36,16 +36,21 @@ export interface Tick {
   readonly scheduledAt: Date;
   /** `NAME@TIME`. The same for every attempt at this tick, on every worker. */
   readonly idempotencyKey: string;
-  /** From 1. Above 1, an earlier attempt may have done some or all of the work. */
+  /**
+   * The attempt number, from 1. Above 1, an earlier attempt may have done some or all of the work.
+   */
   readonly attempt: number;
   readonly token: Leadership['token'];
-  /** The grant to present to a fence. */
+  /** The leadership under which the job runs. Pass it to a fencing guard to protect writes. */
   readonly leadership: Leadership;
   /** Aborts when the grant is lost or the schedule is stopped. */
   readonly signal: AbortSignal;
 }
 
-/** Returning completes the tick. A job that stops early must throw: `signal.throwIfAborted()`. */
+/**
+ * The scheduled function. Returning marks the run as complete, so a job that stops early must
+ * throw, for example with `signal.throwIfAborted()`.
+ */
 export type Job = (tick: Tick) => unknown;
 
 const POLICIES: readonly MissedPolicy[] = ['skip', 'latest', 'all'];
@@ -126,7 +131,10 @@ interface DueTick {
   readonly tickMs: number;
 }
 
-/** Each attempt is recorded before it starts, so the next leader finds one that was interrupted. */
+/**
+ * Runs the job for one scheduled time, with retries. Each attempt is recorded before it starts, so
+ * that the next leader can detect an interrupted one.
+ */
 async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<boolean> {
   const { leadership, record, state, tickMs } = due;
   const { election, token, signal } = leadership;
@@ -146,7 +154,7 @@ async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<bool
       break;
     } catch (error) {
       leadership.signal.throwIfAborted();
-      // `assertHeld()` during a Raft failover interrupts the job; it is not the job's failure.
+      // `assertHeld()` throws this during a Raft failover. Do not count it as a failure of the job.
       if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') throw error;
       callListener(host.ports.log, () => plan.onError(error, tick));
     }

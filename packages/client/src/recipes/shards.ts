@@ -15,10 +15,12 @@ export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions
   readonly count: number;
 }
 
-/** Works on one shard until `leadership.signal` aborts. The shard moves once this has settled. */
+/**
+ * Works on one shard until `leadership.signal` aborts. The shard is handed over after it returns.
+ */
 export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
 
-/** Limited because every renewal reply lists all grants of the lease. */
+/** The maximum number of shards. Every renewal reply lists all of a worker's shards. */
 const COUNT_MAX = 4_096;
 
 interface Task {
@@ -92,7 +94,10 @@ class ShardWorker {
     }
   }
 
-  /** Identifies workers by the revision at which they joined. The oldest sets the count. */
+  /**
+   * Returns the revisions at which the workers joined, which serve as their ids. Throws if this
+   * worker's shard count differs from that of the oldest worker.
+   */
   #workersIn(records: readonly KeyValue[]): readonly number[] {
     const { count } = this.#task;
     const members = records
@@ -106,7 +111,10 @@ class ShardWorker {
     return members.filter((member) => member.count === count).map(({ joinedAt }) => joinedAt);
   }
 
-  /** Stores the assignment as the base of the next one. If that fails, more shards move later. */
+  /**
+   * Computes the shard assignment and stores it as the starting point for the next rebalance. If
+   * the write fails, that rebalance may move more shards than necessary.
+   */
   #plan(records: readonly KeyValue[], workers: readonly number[]): readonly number[] {
     const { client, ports } = this.#host;
     // The key is the group's prefix itself, which cannot collide with a member's key.

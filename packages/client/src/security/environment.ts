@@ -28,7 +28,7 @@ function secretFrom(environment: Environment, variable: string): string | undefi
   return path ? readSecretFile(`${variable}_FILE`, path) : environment[variable] || undefined;
 }
 
-/** A pipe, such as standard input, can be read only once. */
+/** Caches data from pipes, such as standard input, because a pipe can be read only once. */
 const piped = new Map<string, Uint8Array>();
 
 function readBytes(field: string, path: string): Uint8Array {
@@ -38,7 +38,10 @@ function readBytes(field: string, path: string): Uint8Array {
   return bytes;
 }
 
-/** Drops a byte order mark and final line breaks. Errors omit the path, which may be the secret. */
+/**
+ * Reads a secret from a file, without a byte order mark or final line breaks. Errors omit the path,
+ * in case the user passed the secret itself.
+ */
 export function readSecretFile(field: string, path: string): string {
   let bytes: Uint8Array;
   try {

@@ -27,7 +27,10 @@ export interface SecurityOptions {
 
 const TLS_FIELDS: readonly string[] = ['ca', 'cert', 'key', 'servername', 'optional'];
 
-/** One `wss://` endpoint turns TLS on for all addresses, including those that nodes advertise. */
+/**
+ * Validates the TLS and login options. One `wss://` endpoint turns TLS on for all addresses,
+ * including those that nodes advertise.
+ */
 export function checkSecurity(endpoints: string, options: SecurityOptions): SecurityOptions {
   const { auth, tls = /wss:\/\//i.test(endpoints) ? {} : undefined } = options;
   if (tls !== undefined) checkTls(endpoints, tls);
@@ -42,7 +45,7 @@ export function checkSecurity(endpoints: string, options: SecurityOptions): Secu
   return { tls, auth: 'token' in auth ? { token: auth.token.trim() } : auth };
 }
 
-/** The error never quotes the value. */
+/** Validates a user name, password or token. The error never includes the value. */
 export function checkCredential(field: string, value: unknown): void {
   if (typeof value !== 'string' || value === '')
     throw invalidArgument(field, 'must be a non-empty string');

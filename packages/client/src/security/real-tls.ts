@@ -10,7 +10,10 @@ import { invalidArgument } from '../errors.js';
 import type { Logger } from '../ports.js';
 import type { TlsOptions } from './options.js';
 
-/** Throws INVALID_ARGUMENT for unusable files. After a bad change, the old ones stay in use. */
+/**
+ * Creates a TLS dialer that reloads its certificate files. Throws INVALID_ARGUMENT if they are
+ * unusable at first. If they become unusable later, the previous certificates stay in use.
+ */
 export function tlsDialer(options: TlsOptions, log: Logger): TlsDialer {
   let loaded: LoadedCertificates | undefined;
   const context = (): LoadedCertificates['context'] => {

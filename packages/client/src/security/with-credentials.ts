@@ -2,8 +2,8 @@ import type { Credentials } from '@raftd/protocol';
 import type { Dial } from '../ports.js';
 
 /**
- * Sends credentials with each hello. After a password login it adds the issued token, so that a
- * reconnect never waits for a password hash or its rate limit.
+ * Sends credentials in each handshake. After a password login, it also sends the token that the
+ * node issued, so that reconnects avoid password hashing and its rate limit.
  */
 export function withCredentials(dial: Dial, given: Credentials): Dial {
   let credentials = given;

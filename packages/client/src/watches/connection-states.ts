@@ -33,7 +33,7 @@ class States implements Source {
     this.#refresh();
   }
 
-  /** A slow reader skips intermediate states. */
+  /** Stops reporting states, so that a slow reader skips the intermediate ones. */
   pause(): void {
     this.#paused = true;
   }

@@ -34,7 +34,7 @@ export class ItemQueue<T> {
     this.#onFull();
   }
 
-  /** Buffered items are still delivered. */
+  /** Ends the queue. Items that are already buffered are still delivered. */
   end(error?: { readonly error: unknown }): void {
     if (this.#ended !== undefined) return;
     this.#ended = error ?? 'done';

@@ -1,9 +1,11 @@
 import type { Cancel, Timers } from '../ports.js';
 
-/** Requests to resume a watch that one client may have in flight. */
+/** The maximum number of requests to reopen a watch that one client may have in flight. */
 export const RESUMING_MAX = 128;
 
-/** Paces the watches that resume after a failover, so that renewals do not wait behind them all. */
+/**
+ * Limits how many watches reopen at once after a failover, so that lease renewals are not delayed.
+ */
 export class ResumeQueue {
   readonly #timers: Timers;
   readonly #resuming = new Set<object>();

@@ -21,7 +21,7 @@ export interface Observed<T> {
   onListed(listed: Listed<T>): void;
   /** Receives each revision after the listed one, in order. */
   onChanges(changes: Changes): void;
-  /** No method is called after this. */
+  /** Called when the stream fails permanently. No other method is called afterwards. */
   onFailed(error: unknown): void;
 }
 
@@ -85,7 +85,7 @@ export class StateStream<T> implements Source {
     this.#cancelRetry = this.#core.ports.timers.after(delayMs, again, this.#core.idle);
   }
 
-  /** Only the first list has a timeout. Later ones are retried through outages. */
+  /** Whether the initial read has timed out. Later reads are retried without a time limit. */
   #isOverdue(): boolean {
     const { ports, options } = this.#core;
     return !this.#hasListed && ports.clock.monotonicMs() - this.#startedAtMs >= options.timeoutMs;

@@ -203,7 +203,7 @@ export class WatchStream {
     this.#cancelWait = this.#host.ports.timers.after(delayMs, again, this.#host.idle);
   }
 
-  /** Only a watch that has never opened can time out. */
+  /** Whether opening the watch has timed out. Reopening it has no time limit. */
   #isOverdue(): boolean {
     const { ports, options } = this.#host;
     return !this.#hasOpened && ports.clock.monotonicMs() - this.#startedAtMs >= options.timeoutMs;

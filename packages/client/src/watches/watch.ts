@@ -31,7 +31,7 @@ export interface WatchOptions {
   /** The first revision to deliver; fails with COMPACTED if too old. Default: the next one. */
   readonly fromRevision?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** Shows only these changes; default: both. */
+  /** Reports only puts or only deletes. Default: both. */
   readonly only?: 'put' | 'delete' | undefined;
   /** Includes each key's previous record. */
   readonly previous?: boolean | undefined;
@@ -52,7 +52,7 @@ export type WatchEvent =
       readonly record: KeyValue;
       /** Set with the `previous` option, if the key existed. */
       readonly previous: KeyValue | undefined;
-      /** The last event of its revision: resume from `revision + 1`. */
+      /** True for the last event of a revision. A new watch can then resume from `revision + 1`. */
       readonly last: boolean;
     }
   | {
@@ -62,7 +62,7 @@ export type WatchEvent =
       /** The key read as UTF-8. */
       readonly keyText: string;
       readonly reason: EndReason;
-      /** Set with the `previous` option. */
+      /** The deleted record. Set only with the `previous` option. */
       readonly previous: KeyValue | undefined;
       readonly last: boolean;
     };

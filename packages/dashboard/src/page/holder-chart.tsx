@@ -4,7 +4,7 @@ import { Time } from './parts.js';
 
 const ROWS_MAX = 8;
 
-/** The last event is drawn at this percentage, so that grants which continue are visible. */
+/** The last event's position, as a percentage of the width. The rest shows grants still held. */
 const LAST_EVENT_AT = 88;
 
 /** One row per candidate, with a bar for each grant and a marker for each refused write. */

@@ -14,7 +14,8 @@ export interface Live<Data> {
 
 /** Fetches a path relative to the page. Rejects with a message for the user. */
 export async function request(path: string, init: RequestInit = {}): Promise<Response> {
-  // Unlike the document's base URL, this has no credentials, which fetch() rejects.
+  // Build the URL from `location`: the document's base URL may contain credentials, which fetch()
+  // rejects.
   const url = new URL(path, location.origin + location.pathname);
   const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS), ...init }).catch(
     () => Promise.reject(new Error('the server does not answer')),

@@ -74,7 +74,7 @@ export function Loaded<Data>(props: {
     <>
       {error !== undefined && <p class="notice warn">Not updating: {error}.</p>}
       {data === undefined && error === undefined && <p class="empty">Loading…</p>}
-      {data === null && <p class="empty">It does not exist, or your roles do not allow it.</p>}
+      {data === null && <p class="empty">Not found, or you lack permission to view it.</p>}
       {data !== undefined && data !== null && props.children(data)}
     </>
   );

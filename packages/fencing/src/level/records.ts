@@ -21,7 +21,7 @@ export function putMaximum({ lock, token, holder }: Grant): FenceOperation {
   return { type: 'put', key: PREFIX + lock, value, ...UTF8 };
 }
 
-/** True for an operation that would write the guard's own records. */
+/** Whether the operation would change the keys in which the guard stores its tokens. */
 export function touchesRecords(operation: FenceOperation): boolean {
   const { key, sublevel } = operation;
   if (sublevel !== undefined) return sublevel.prefix.includes(PREFIX);

@@ -5,8 +5,8 @@ import type { FenceOperation, LevelLike } from './database.js';
 const failures = new WeakMap<object, Error>();
 
 /**
- * LevelDB accepts writes after a failed append to its log, but cannot read them back when it is
- * next opened. Reopening starts a new log.
+ * Throws REOPEN_REQUIRED after an I/O error. LevelDB would accept further writes after a failed log
+ * append, but lose them when it is next opened. Reopening starts a new log.
  */
 export function assertWritable(root: object, lock: string | undefined): void {
   const failure = failures.get(root);
@@ -36,7 +36,9 @@ interface Reopenable {
   once?(event: 'open', listener: () => void): unknown;
 }
 
-/** Other errors, such as a value that cannot be encoded, occur before the log is touched. */
+/**
+ * Whether the error is an I/O or corruption error. Other errors occur before anything is written.
+ */
 function isDiskError(error: unknown): error is Error {
   if (typeof error !== 'object' || error === null) return false;
   const { code, cause } = error as NodeJS.ErrnoException;

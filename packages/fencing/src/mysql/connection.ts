@@ -36,9 +36,9 @@ export async function withConnection<T>(
 }
 
 /**
- * Runs `work` in a transaction. A deadlock or a DDL statement ends a transaction early and releases
- * the fence. With autocommit off, later statements stay uncommitted, and the missing savepoint
- * shows that they must be rolled back.
+ * Runs `work` in a transaction. A deadlock or DDL statement ends a transaction early, which unlocks
+ * the token's row. Autocommit is turned off so that later statements stay uncommitted, and a
+ * savepoint detects the early end so that they are rolled back.
  */
 export async function transact<T>(
   connection: Connection,

@@ -39,8 +39,9 @@ export class Fence extends SqlFence {
     const { grant } = parsed;
     await this.install();
     return await withConnection(this.#db, async (connection) => {
-      // This read only selects the lock mode. Inside the transaction it would take the snapshot
-      // too early, and `work` would not see the last writes of the previous leader.
+      // This read only decides between a shared and an exclusive row lock. Inside the transaction,
+      // it would start the snapshot too early, and `work` would miss the previous leader's last
+      // writes.
       const shared =
         grant !== undefined && !this.admit(grant, await readMaximum(connection, grant.lock));
       let raised = false;
@@ -79,7 +80,8 @@ export class Fence extends SqlFence {
 
   protected async createSchema(): Promise<void> {
     await withConnection(this.#db, async (connection) => {
-      // A user without the CREATE privilege can use a table that a migration created.
+      // Create the table only if it is missing, so that a user without CREATE can use an existing
+      // one.
       await connection.query('SELECT 1 FROM raftd_fence LIMIT 0').catch(async (error: unknown) => {
         if (!isMissingTable(error)) throw error;
         await connection.query(SCHEMA_SQL);

@@ -34,7 +34,7 @@ export async function withConnection<T>(
     return await run(client).finally(() => client.release(failure));
   }
   return await enqueue(db, async () => {
-    // The two times are equal only in the first statement of a transaction.
+    // Detect an open transaction: the two timestamps differ after a transaction's first statement.
     const open = await db.query('SELECT WHERE transaction_timestamp() <> statement_timestamp()');
     if (open.rowCount !== 0) throw usageError('inTransaction');
     return await run(db);
@@ -50,6 +50,6 @@ export async function commit(client: ClientBase, grant: Grant | undefined): Prom
   });
   // After a failed statement, COMMIT reports no error but rolls back.
   if (command === 'ROLLBACK') {
-    throw new FenceError('ROLLED_BACK', 'a statement failed and its error was caught', grant);
+    throw new FenceError('ROLLED_BACK', 'a failed statement aborted the transaction', grant);
   }
 }

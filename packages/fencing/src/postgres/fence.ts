@@ -53,7 +53,7 @@ export class Fence extends SqlFence {
   async check(source: GrantSource, transaction: Transaction): Promise<void> {
     try {
       const parsed = this.parse(source);
-      // This blocks no writer, and fails outside a transaction.
+      // Check that a transaction is open: LOCK TABLE fails outside one. This mode blocks no writer.
       await transaction.query('LOCK TABLE raftd_fence IN ACCESS SHARE MODE');
       const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, transaction));
       this.countAccepted(parsed, raised);
@@ -83,7 +83,8 @@ export class Fence extends SqlFence {
 
   protected async createSchema(): Promise<void> {
     await withConnection(this.#db, async (client) => {
-      // A role without the CREATE privilege can use a schema that a migration installed.
+      // Install the schema only if it is missing, so that a role without CREATE can use an existing
+      // one.
       const missing = await client.query("SELECT WHERE to_regproc('raftd_fence_check') IS NULL");
       if (missing.rowCount !== 0) await client.query(SCHEMA_SQL);
     });
@@ -98,7 +99,10 @@ export class Fence extends SqlFence {
     });
   }
 
-  /** Values are quoted instead of bound, so that BEGIN and the check take one round trip. */
+  /**
+   * Checks the token in the database, and returns true if it raised the stored token. Values are
+   * quoted instead of bound, so that BEGIN and the check take one round trip.
+   */
   async #check(grant: Grant, transaction: Transaction, begin = ''): Promise<boolean> {
     const values = [quote(grant.lock), grant.token, quote(grant.holder), this.idleTimeoutMs];
     try {
@@ -109,7 +113,7 @@ export class Fence extends SqlFence {
       const { code, detail = '[]' } = serverError(error) ?? {};
       if (code === 'RF001' || code === 'RF002') {
         const [token, holder] = JSON.parse(detail) as unknown[];
-        // Throws the same refusal as the other guards.
+        // `admit` throws FENCED or TOKEN_CONFLICT, with the same message as for other databases.
         this.admit(grant, parseMaximum(grant.lock, token, holder));
       }
       throw error;
@@ -124,7 +128,7 @@ function quote(text: string): string {
   return `E'${text.replace(/[^\w ./-]/gu, escape)}'`;
 }
 
-/** Some query builders wrap the driver's error. */
+/** Finds the PostgreSQL error in the `cause` chain, because some query builders wrap it. */
 function serverError(error: unknown): DatabaseError | undefined {
   if (!(error instanceof Error)) return undefined;
   return 'severity' in error ? (error as DatabaseError) : serverError(error.cause);

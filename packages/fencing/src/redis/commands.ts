@@ -4,7 +4,7 @@ export type RedisArgument = string | number | bigint | Buffer;
 /** A command name and its arguments, such as `['SET', 'key', 'value']`. */
 export type RedisCommand = readonly [name: string, ...args: RedisArgument[]];
 
-/** Lua cannot pass many more values than this to one call. */
+/** The argument limit per command. It is just below the most that Lua's `unpack` can return. */
 const MAX_ARGUMENTS = 7_000;
 
 type IsKey = (position: number) => boolean;
@@ -24,7 +24,10 @@ const GROUPS: readonly (readonly [string, IsKey])[] = [
   ['PUBLISH', () => false],
 ];
 
-/** The supported commands. Keys must be known to apply `keyPrefix` and to protect the records. */
+/**
+ * Maps each supported command to the positions of its keys. The guard needs them to apply
+ * `keyPrefix` and to refuse writes to its own keys.
+ */
 const KEY_POSITIONS = new Map(
   GROUPS.flatMap(([names, isKey]) => names.split(/\s+/).map((name) => [name, isKey] as const)),
 );

@@ -51,7 +51,7 @@ export class Fence extends BaseFence {
       const message = 'Redis may evict the fence: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);
     }
-    // Throws the same refusal as the other guards.
+    // `admit` throws FENCED or TOKEN_CONFLICT, with the same message as for other databases.
     if (status === 'refused' && grant) this.admit(grant, decode(lock, String(replies[0])));
     const applied = Number(replies[1]);
     const message = `command ${applied + 1} failed, ${applied} applied: ${replies[0]}`;

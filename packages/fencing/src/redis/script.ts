@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 
 /**
- * KEYS[1] is the fence record. ARGV[1] is "TOKEN HOLDER", or empty for a write without a token.
- * The commands follow, each preceded by its length. The reply is an array that starts with a
- * status. Arrays are slow to return, so the current holder gets a single scalar reply as it is.
+ * Checks the token and runs the commands. KEYS[1] stores the lock's highest token. ARGV[1] is
+ * "TOKEN HOLDER", or empty for a write without a token. The commands follow, each preceded by its
+ * length. The reply is an array that starts with a status. For speed, a single command's scalar
+ * reply is returned without the array if the stored token did not change.
  */
 export const SCRIPT = `
 local grant, status = ARGV[1], 'held'

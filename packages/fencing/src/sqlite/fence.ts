@@ -45,7 +45,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
   write<T>(source: GrantSource, work: (db: Db) => T): T {
     const parsed = this.parse(source);
     const { grant } = parsed;
-    // Checked before the call: statements after an await would run outside the transaction.
+    // Reject async functions up front: statements after an await would run outside the transaction.
     if (isAsyncFunction(work)) throw notSynchronous();
     let raised = false;
     const transaction = this.#db.transaction(() => {

@@ -33,8 +33,9 @@ const URL_START = new RegExp(`(?<=^${bitsOf('http:')}|^${bitsOf('https:')})${bit
 const URL_START_BYTES = 6;
 
 /**
- * Reads a connection up to its first request, repairs that, puts the bytes back and calls `serve`.
- * Clients wait for the server's settings, so this sends some and removes their acknowledgement.
+ * Reads a connection up to its first request, replaces the slashes in `:authority`, puts the bytes
+ * back and calls `serve`. Clients wait for the server's SETTINGS frame, so this function sends one
+ * and removes its acknowledgement from the input.
  */
 export function repairAuthority(
   socket: Duplex,

@@ -44,7 +44,10 @@ export async function status(call: Call): Promise<object> {
   };
 }
 
-/** Empty if the leader does not answer, because clients list the members during outages too. */
+/**
+ * Returns the learners' ids, or none if the leader does not answer, so that clients can list the
+ * members during an outage.
+ */
 async function learnerIds({ backend }: Call): Promise<readonly string[]> {
   if (!backend.node.hasLeader) return [];
   const options = { timeoutMs: LEARNERS_TIMEOUT_MS };
@@ -59,7 +62,7 @@ async function learnerIds({ backend }: Call): Promise<readonly string[]> {
   );
 }
 
-/** Storage compacts itself, so there is nothing to defragment. */
+/** Does nothing, because raftd compacts its storage automatically. */
 export async function defragment({ backend }: Call): Promise<object> {
   return { header: header(backend.node) };
 }
@@ -87,7 +90,7 @@ export async function authenticate(
     .catch((error: unknown) => {
       throw hasCode(error, 'UNAUTHENTICATED') ? etcdError('authFailed') : error;
     });
-  // A node that was still loading its users knows the setting only now.
+  // Check again: a node that was still loading its users may not have known the setting above.
   if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };

@@ -14,13 +14,16 @@ const LEADERLESS_TIMEOUTS = 3;
 /** A call as gRPC or HTTP received it. Requests are read only after authentication. */
 export interface Incoming extends Output {
   readonly memory: CallMemory;
-  /** A function, because creating a signal is costly and few unary calls need one. */
+  /** Returns the call's abort signal. It is created on demand, because few unary calls need one. */
   readonly signal: () => AbortSignal;
   request(): Promise<object>;
   requests(): AsyncIterable<object>;
 }
 
-/** Resolves with the response, or with undefined when a stream ends. Rejects with `EtcdError`. */
+/**
+ * Authenticates and runs an etcd call. Resolves with the response, or with undefined when a stream
+ * ends. Rejects with `EtcdError`.
+ */
 export async function dispatch(
   pool: BackendPool,
   method: Method,

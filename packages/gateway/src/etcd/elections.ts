@@ -10,8 +10,8 @@ import { oneKey, rangeOf, toKey, toLease, toNumber, toValue, txnOf } from './ope
 import { header, keyBytes, keyValue } from './responses.js';
 import { read, write } from './store.js';
 
-// The Election and Lock services. They use the same keys as etcd's client libraries, so that both
-// exclude each other: each candidate creates NAME/LEASE, and the oldest key holds the name.
+// etcd's Election and Lock services. Each candidate creates the key NAME/LEASE, and the oldest key
+// wins. etcd's client libraries use the same keys, so they can compete for the same lock.
 
 /** The TTL of the lease that is granted for a request without one. */
 const DEFAULT_TTL = '60';
@@ -74,7 +74,8 @@ export async function campaign(
       await nextChange(call, { type: 'range', ...oneKey(predecessor.key) }, result.revision);
     }
   } catch (error) {
-    // A key from an earlier call may hold the name, unless another key is still ahead of it.
+    // Delete the key if this call created it. An existing key may hold the lock for an earlier
+    // call, so delete it only while another candidate is still ahead.
     if (entered.branches[0]) await withdraw(backend, own);
     else if (predecessor !== undefined) await withdraw(backend, own, predecessor);
     throw error;
@@ -147,7 +148,7 @@ export async function unlock(
   return { header: header(backend.node, revision) };
 }
 
-/** Reads the current leader instead if `revision` is 0 or compacted. */
+/** Reads the leader at `revision`, or the current leader if `revision` is 0 or compacted. */
 async function leaderAt(
   backend: Backend,
   candidates: KeyRange,

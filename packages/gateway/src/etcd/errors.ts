@@ -85,7 +85,7 @@ const BY_REASON = new Map<unknown, keyof typeof KNOWN>([
   [ETCD_REASONS.missing, 'keyNotFound'],
 ]);
 
-/** Errors that etcd does not have keep their native message. */
+/** The gRPC status of raftd errors that have no etcd equivalent. They keep raftd's message. */
 const NATIVE: Partial<Record<ErrorCode, keyof typeof STATUSES>> = {
   INVALID_ARGUMENT: 'InvalidArgument',
   LIMIT_EXCEEDED: 'InvalidArgument',

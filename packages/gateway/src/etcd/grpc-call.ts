@@ -14,8 +14,8 @@ export interface GrpcConnection extends Omit<Presented, 'authorization'> {
 }
 
 /**
- * grpc-js has no public way to see incomplete or compressed messages. Its version is pinned, and
- * the tests of the memory limit fail if these fields change.
+ * Private fields of a grpc-js call, needed to detect incomplete and compressed messages. The
+ * grpc-js version is pinned, and the tests of the memory limit fail if these fields change.
  */
 interface LibraryCall extends ServerInterceptingCallInterface {
   readonly stream: ServerHttp2Stream;
@@ -27,7 +27,7 @@ const WINDOW_BYTES = 64 * 1024;
 
 const OK = { code: 0, details: '' };
 
-/** By default, grpc-js invites clients to compress their requests. */
+/** Tells clients not to compress their requests. By default, grpc-js advertises compression. */
 const RESPONSE_METADATA = new Metadata();
 RESPONSE_METADATA.set('grpc-accept-encoding', 'identity');
 
@@ -50,7 +50,7 @@ export class GrpcCall implements Incoming {
   #isPaused = false;
   #hasAllRequests = false;
   #isEnded = false;
-  /** The memory is released when the handler has settled and the stream has closed. */
+  /** Counts down as the handler finishes and the stream closes. At 0, the memory is released. */
   #openParts = 2;
   #ended: AbortController | undefined;
   #onInput: (() => void) | undefined;
@@ -76,7 +76,7 @@ export class GrpcCall implements Incoming {
     this.memory.add(CALL_BYTES + String(this.#call.getHost()).length + metadataBytes(metadata));
     this.#pause();
     if (incomingEncoding !== 'identity') {
-      // A few compressed bytes could expand to megabytes before they are counted.
+      // Refuse compression, because a small message could expand to megabytes before it is counted.
       const text = `grpc: Decompressor is not installed for grpc-encoding "${incomingEncoding}"`;
       return this.#end(undefined, new EtcdError('Unimplemented', text));
     }
@@ -109,7 +109,7 @@ export class GrpcCall implements Incoming {
     this.#onInput?.();
   }
 
-  /** grpc-js also calls this after a normal end. */
+  /** Aborts the call's signal and ends its waits. grpc-js also calls this after a normal end. */
   onCancel(): void {
     this.#isEnded = true;
     this.#ended?.abort();
@@ -131,7 +131,8 @@ export class GrpcCall implements Incoming {
   }
 
   /**
-   * Starts reading immediately, because a paused stream is charged a full HTTP/2 window of memory.
+   * Returns the request stream. Reading starts immediately, because a paused stream counts as a
+   * full HTTP/2 window against the memory limit.
    */
   requests(): AsyncIterable<object> {
     this.#resume();
@@ -177,7 +178,10 @@ export class GrpcCall implements Incoming {
     }
   }
 
-  /** Responses are also sent from timers, where an exception would stop the node. */
+  /**
+   * Encodes a response, or closes the connection if that fails. It must not throw, because timers
+   * also send responses, and an uncaught exception would stop the node.
+   */
   #encode(message: object): Buffer | undefined {
     try {
       return encode(this.#method.response, message);
@@ -221,7 +225,10 @@ export class GrpcCall implements Incoming {
     this.#call.startRead();
   }
 
-  /** A chunk keeps all the bytes in memory that were read from the socket with it. */
+  /**
+   * Counts a received chunk against the memory limit. The whole underlying socket buffer is
+   * counted, because the chunk keeps it in memory.
+   */
   #onData({ buffer }: Buffer): void {
     if (this.#isEnded) return;
     const bytes = ITEM_BYTES + (buffer === this.#lastRead ? 0 : buffer.byteLength);

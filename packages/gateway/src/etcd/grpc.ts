@@ -13,7 +13,7 @@ import { type Method, METHODS } from './methods.js';
 
 const SERVER_OPTIONS = {
   'grpc.max_receive_message_length': 2 * 1024 * 1024,
-  // Node.js parses all requests that have arrived on a connection without yielding.
+  // Limit streams, because Node.js parses all pending requests of a connection without yielding.
   'grpc.max_concurrent_streams': 1_000,
   // Pings detect clients that have gone without closing their connection.
   'grpc.keepalive_time_ms': 60_000,
@@ -41,7 +41,8 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
   return (socket) => {
     const id = idOf(socket);
     const { remoteAddress: address } = socket;
-    // A socket that was reset has no address. Two sockets must never share a certificate.
+    // Drop a socket that was reset (no address) or whose id is in use. Calls look up their client
+    // certificate by this id, so it must be unique.
     if (address === undefined || connections.has(id)) return void socket.destroy();
     connections.set(id, { socket, address, certificate: verifiedCertificate(socket) });
     socket.once('close', () => connections.delete(id));

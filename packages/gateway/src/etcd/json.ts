@@ -20,7 +20,7 @@ export function parseMessages(type: protobuf.Type, body: string, max: number): r
     if (token === '{' || token === '}') depth += token === '{' ? 1 : -1;
     if (depth > DEPTH_MAX) throw invalid('the body', `must not be nested deeper than ${DEPTH_MAX}`);
     if (token === '}' && depth === 0) return '},';
-    // JSON.parse would round a lease id.
+    // Quote long integers such as lease ids, because JSON.parse would round them.
     return /^-?\d{16,}$/.test(token) ? `"${token}"` : token;
   });
   let values: readonly unknown[];
@@ -33,7 +33,10 @@ export function parseMessages(type: protobuf.Type, body: string, max: number): r
   return values.map((value) => decode(type, encode(type, readMessage(type, value, 'the body'))));
 }
 
-/** protobufjs would convert invalid values to 0, which means "no lease" or "no limit". */
+/**
+ * Validates and converts a JSON message. protobufjs alone would turn invalid values into 0, which
+ * means "no lease" or "no limit".
+ */
 function readMessage(type: protobuf.Type, json: unknown, name: string): object {
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     throw invalid(name, 'must be an object');

@@ -41,7 +41,7 @@ export async function put(call: Call, request: PutRequest): Promise<object> {
     if (shown.lease === undefined) throw etcdError('leaseNotFound');
   }
   if (value === undefined || keepLease || previous) return run(call, operation, false);
-  // Without options, the native command does the same and costs less.
+  // A put without options can use raftd's own put command, which is cheaper than a transaction.
   const { revision } = await backend.command('put', { type: 'put', key, value, lease, guards: [] });
   return { header: header(backend.node, revision) };
 }
@@ -56,14 +56,14 @@ export async function deleteRange(call: Call, request: DeleteRangeRequest): Prom
   }
 }
 
-/** One log entry deletes a limited number of keys, so that applying it cannot stall the nodes. */
+/** Deletes a large range in several log entries, so that applying one cannot stall the nodes. */
 async function deleteInBatches(backend: Backend, { start, end }: KeyRange): Promise<object> {
   let deleted = 0;
   for (;;) {
     const result = await backend
       .command('delete-range', { type: 'delete-range', start, end, guards: [] })
       .catch((error: unknown) => {
-        // Once keys are deleted, the call must not look rejected.
+        // Some keys may be deleted already. Report a timeout then, which means "outcome unknown".
         throw deleted > 0 ? etcdError('timedOut') : error;
       });
     deleted += result.deleted;
@@ -91,7 +91,8 @@ async function run(call: Call, operation: EtcdOperation, serializable: boolean):
   const { backend } = call;
   const all = etcdOperations(operation);
   const writes = all.some(({ type }) => type === 'put' || type === 'delete-range');
-  // This node may not have applied a compaction that it has acknowledged.
+  // Send reads of past revisions to the leader, because this node may not yet have applied a
+  // compaction that the client has seen succeed.
   const isPast = all.some((each) => each.type === 'range' && each.revision > 0);
   const isLocal = serializable && !(isPast && backend.node.hasLeader);
   const whole = operation.type === 'txn' ? operation : txnOf(operation);
@@ -102,7 +103,7 @@ async function run(call: Call, operation: EtcdOperation, serializable: boolean):
   return { ...response, header: header(backend.node, result.revision) };
 }
 
-/** Rebuilds the nesting of the request from the flat result. */
+/** Builds a response, nested like the request, from the state machine's flat list of results. */
 function respond(root: EtcdOperation, result: EtcdResult, pager: Pager): Promise<object> {
   const branches = [...result.branches];
   const outputs = [...result.outputs];

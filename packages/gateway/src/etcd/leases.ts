@@ -8,7 +8,7 @@ import { recordBytes, ResponseSize } from './response-size.js';
 import { header, keyBytes } from './responses.js';
 import { storeStatus } from './store.js';
 
-/** etcd raises shorter TTLs to this with its default election timeout. */
+/** The minimum TTL. It matches etcd's minimum with the default election timeout. */
 const TTL_MIN_SECONDS = 2;
 
 /** A keep-alive stream stops reading while this many of its renewals are pending. */
@@ -38,7 +38,7 @@ export async function grant(
 
 export async function revoke({ backend }: Call, { ID }: LeaseRequest): Promise<object> {
   await backend.command('lease-revoke', { type: 'lease-revoke', lease: etcdLeaseId(BigInt(ID)) });
-  // The result has no revision. If this read fails, the revoke has still succeeded.
+  // Read the revision for the response header. The revoke has succeeded even if this read fails.
   await storeStatus(backend).catch(() => undefined);
   return { header: header(backend.node) };
 }

@@ -133,7 +133,9 @@ export function toTxn(request: TxnRequest): EtcdTxn {
   return txn;
 }
 
-/** A nested transaction may be as long as the part of the limit that its parents left. */
+/**
+ * Converts a transaction. `limit` is the number of operations that its parents have left unused.
+ */
 function toNestedTxn(
   { compare, success, failure }: TxnRequest,
   limit: number,
@@ -168,7 +170,7 @@ function toCompare(compare: Compare): EtcdCompare {
 
 type Write = EtcdPut | EtcdDelete;
 
-/** Bounds the pairwise comparison of writes in nested transactions. */
+/** The limit on writes per branch, because the duplicate key check compares every pair of them. */
 const WRITES_MAX = 1024;
 
 /** Lists the possible writes. Throws if a key that is put could be written a second time. */

@@ -5,7 +5,9 @@ import { EtcdError } from './errors.js';
 
 const MIB = 1024 * 1024;
 
-/** A response is built in memory and encoded in one step, which delays heartbeats. */
+/**
+ * The response size limit. Encoding a response blocks the event loop and delays Raft heartbeats.
+ */
 const RESPONSE_MIB_MAX = 64;
 
 export function recordBytes(record: { readonly key: string; readonly value?: Uint8Array }): number {
@@ -19,7 +21,7 @@ export function sizeRefusal(node: LocalNode, bytes: number, advice: string): Etc
   return new EtcdError('ResourceExhausted', `raftd: the response exceeds ${limit} MiB; ${advice}`);
 }
 
-/** Counts a response while it is collected from several native replies. */
+/** Tracks the size of an etcd response that is assembled from several raftd replies. */
 export class ResponseSize {
   readonly #call: Call;
   readonly #advice: string;
@@ -30,7 +32,7 @@ export class ResponseSize {
     this.#advice = advice;
   }
 
-  /** Throws if the response is too large or its client has gone. */
+  /** Adds to the size. Throws if the response is too large or its client has disconnected. */
   add(bytes: number): void {
     const { backend, memory, signal } = this.#call;
     this.#bytes += bytes;

@@ -19,7 +19,7 @@ export function numericId(name: string): protobuf.Long {
   return id;
 }
 
-/** By default, the revision is the newest that this node knows. */
+/** Builds a response header. `revision` defaults to the newest one that this node knows. */
 export function header(node: LocalNode, revision?: number): object {
   const status = node.status();
   return {

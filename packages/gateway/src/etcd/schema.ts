@@ -189,7 +189,10 @@ const DELIMITED = 2;
 /** Bounds the objects that one message can create. */
 const FIELDS_MAX = 50_000;
 
-/** protobufjs reads a known field as its declared type, whatever wire type it was sent with. */
+/**
+ * Throws if a field has the wrong wire type or there are too many fields. protobufjs does not check
+ * this: it decodes a known field as its declared type.
+ */
 function checkWireTypes(
   type: protobuf.Type,
   reader: protobuf.Reader,

@@ -16,14 +16,17 @@ type Status = Extract<QueryResult, { readonly type: 'etcd-status' }>;
 
 const STATUS = { type: 'etcd-status', progress: false } as const;
 
-/** Linearizable if there is a leader, so that watches can also be created without one. */
+/**
+ * Reads the store's current and compacted revisions. Without a leader it reads local state, so that
+ * watches can still be created.
+ */
 export function storeStatus(backend: Backend): Promise<Status> {
   return backend.node.hasLeader
     ? backend.query('etcd-status', STATUS)
     : backend.queryLocally('etcd-status', STATUS);
 }
 
-/** Applies `etcd-enable`, unless this node's state shows that it has been applied. */
+/** Enables the etcd API in the state machine, unless this node's state shows that it is enabled. */
 export async function enableEtcd(backend: Backend): Promise<void> {
   const status = await backend.queryLocally('etcd-status', STATUS).catch(() => undefined);
   if (status?.compacted === undefined)
@@ -58,12 +61,12 @@ function checkSize(txn: EtcdTxn): void {
   if (etcdBytes(txn) > DEFAULT_WIRE_LIMITS.txnBytesMax) throw etcdError('tooLarge');
 }
 
-/** Completes the ranges of one response that did not fit in a native reply. */
+/** Reads the remaining pages of ranges that did not fit in one reply from the cluster. */
 export class Pager {
   readonly #backend: Backend;
   readonly #serializable: boolean;
   readonly #size: ResponseSize;
-  /** The outputs of the first reply, until they are counted. */
+  /** The results of the first reply, until they have been added to the response size. */
   #uncounted: readonly EtcdOutput[];
 
   constructor(call: Call, { outputs }: EtcdResult, serializable: boolean) {

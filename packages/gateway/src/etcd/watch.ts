@@ -20,7 +20,7 @@ const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
 /** With more than this unsent, the watches of a stream pause until the client has read it. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
-/** Replaces both limits when the gateway is short of memory. */
+/** Replaces `BATCH_BYTES` and `UNSENT_BYTES_MAX` when the gateway is short of memory. */
 const LOW_MEMORY_BYTES = 64 * 1024;
 /** The estimated memory use of one watch. */
 const WATCH_BYTES = 2_048;
@@ -29,7 +29,10 @@ const PROGRESS_NOTIFY_MS = 10_000;
 
 interface Watch {
   readonly feed: Feed;
-  /** Without the keys, which would keep the whole message in memory. */
+  /**
+   * The request's options. Its keys are omitted because they would keep the whole message in
+   * memory.
+   */
   readonly request: Pick<WatchCreateRequest, 'filters' | 'fragment' | 'progress_notify'>;
   readonly bytes: number;
   /** Whether no event was sent since the last periodic notification. */
@@ -45,7 +48,7 @@ interface Batch {
   bytes: number;
 }
 
-/** Watches continue after the client has closed its side of the stream. */
+/** Serves a Watch stream. Its watches continue after the client has stopped sending requests. */
 export function watch(call: StreamCall, requests: AsyncIterable<WatchRequest>): Promise<void> {
   return untilAborted(call.signal(), (resolve, reject) => {
     const stream = new WatchSet(call, resolve, reject);
@@ -125,7 +128,7 @@ class WatchSet {
       onChanges: (changes) => this.#deliver(id, created, changes),
       onFailed: (error) => this.#onFailed(id, error),
     });
-    // The request may repeat a filter any number of times.
+    // Remove duplicate and unknown filters, so that the stored list stays small.
     const filters = [...new Set(request.filters)].filter((type) => type in EVENT_TYPES);
     const { fragment, progress_notify } = request;
     const bytes = WATCH_BYTES + keys.start.length + (keys.end?.length ?? 0);
@@ -148,7 +151,7 @@ class WatchSet {
       throw new EtcdError('Unknown', 'mvcc: duplicate watch ID provided on the WatchStream');
     }
     if (this.#watches.size >= WATCHES_PER_STREAM_MAX) throw etcdError('tooManyRequests');
-    // Clients expect a missing permission in the first response.
+    // Check read permission now, because etcd clients expect that error in the first response.
     if (backend.caller.user !== undefined)
       await read(backend, txnOf(rangeOf(keys, { returns: 'count' })), true);
     return keys;
@@ -164,7 +167,7 @@ class WatchSet {
     return String(this.#nextId - 1);
   }
 
-  /** Revisions that arrive together share a response, because each response is costly. */
+  /** Queues a revision's events. Revisions that arrive together are sent in one response. */
   #deliver(id: Int64, watch: Watch, { revision, events }: Changes): void {
     const { filters, fragment } = watch.request;
     const shown = events
@@ -219,7 +222,10 @@ class WatchSet {
     this.#endIfUnused();
   }
 
-  /** Patroni ignores cancellations, and would keep a stale cache if its stream stayed open. */
+  /**
+   * Ends an HTTP stream that has no watches left. Patroni, an etcd client, ignores watch
+   * cancellations and would keep a stale cache if the stream stayed open.
+   */
   #endIfUnused(): void {
     if (!this.#call.output.isDuplex && this.#hasAllRequests && this.#watches.size === 0)
       this.#end();

@@ -29,7 +29,7 @@ export interface ImportResult {
   readonly extra: readonly Uint8Array[];
   /** Keys that did not have etcd's value when they were read back. */
   readonly mismatched: readonly Uint8Array[];
-  /** The revision of etcd that was copied, and its revision at the end. */
+  /** The etcd revision that was copied. `etcdRevisionAfter` is etcd's revision after the import. */
   readonly etcdRevision: number;
   readonly etcdRevisionAfter: number;
   /** The revision of raftd at the end. It is above both etcd revisions. */

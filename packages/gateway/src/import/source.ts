@@ -94,7 +94,7 @@ export class Source {
         if (!isTransient || failures > addresses.length) {
           const needsUser = details === etcdError('noUser').message;
           const reason = needsUser
-            ? 'it needs a login; use --from-user and --from-password-file'
+            ? 'etcd requires a login; use --from-user and --from-password-file'
             : details.replace(/\.? *Resolution note: *$/, '');
           const message = `cannot read from etcd at ${addresses.join(', ')}: ${reason}`;
           throw new RaftdError(isTransient ? 'UNAVAILABLE' : 'INVALID_ARGUMENT', message, {

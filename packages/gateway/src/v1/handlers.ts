@@ -26,8 +26,8 @@ export const HANDLERS: {
 } = { campaign, renew, resign, leader, observe, write, read };
 
 /**
- * The lease id is a hash of the campaign's secret id. Observers can see lease ids, and must not be
- * able to resign the campaign.
+ * Derives the lease and campaign ids by hashing the client's secret id. Observers can see both, but
+ * cannot recover the secret that is needed to resign.
  */
 function idsOf({ election, id }: Requests['resign']): { lease: LeaseId; campaignId: CampaignId } {
   const hash = createHash('sha256')
@@ -50,7 +50,8 @@ async function campaign(call: Call, request: Requests['campaign']): Promise<obje
     const fields = { election, lease, campaignId, candidate, metadata: toBuffer(request.metadata) };
     await backend.command('campaign', { type: 'campaign', ...fields, shared: false, priority: 0 });
   } catch (error) {
-    // After a temporary error, a retry on another node may already lead with this lease.
+    // Release the lease only after a permanent error. After a temporary one, a retry through
+    // another node may already have won with this lease.
     const isFinal =
       error instanceof RaftdError && !error.retryable && error.class !== 'indeterminate';
     if (granted && isFinal) await resign(call, { election, id }).catch(() => undefined);
@@ -59,7 +60,7 @@ async function campaign(call: Call, request: Requests['campaign']): Promise<obje
   return renew(call, { election, id, waitMs: 0 });
 }
 
-/** Only an applied renewal that lists the grant allows work. */
+/** Renews a campaign's lease. Reports `leader` only if the renewal's reply lists the grant. */
 async function renew(call: Call, request: Requests['renew']): Promise<object> {
   const { election, id, waitMs } = request;
   const { lease, campaignId } = idsOf(request);

@@ -15,7 +15,7 @@ const STATUSES: Partial<Record<ErrorCode, number>> = {
   TOO_MANY_REQUESTS: 429,
 };
 
-/** Serves native elections under `/v1`. */
+/** Serves raftd's own HTTP API for elections under `/v1`. */
 export function serveV1(pool: BackendPool): HttpHandler {
   return async (request, response, path) => {
     const exchange = new HttpExchange(request, response, pool.memory);

@@ -9,17 +9,19 @@ interface VirtualPeersOptions {
   readonly process: VirtualProcess;
   readonly network: Network;
   readonly redialMs: number;
-  /** A function, because the server is created after its transport. */
+  /**
+   * Returns the server's handlers. They are fetched late because the transport is created first.
+   */
   readonly handlers: () => PeerHandlers;
   /** Returns the transport that listens for this member, if any. */
   readonly find: (member: MemberAddress) => VirtualPeers | undefined;
   readonly fetchSnapshot: PeerTransport['fetchSnapshot'];
 }
 
-/** An outbound connection. Hellos travel both ways, and messages one way. */
+/** An outbound connection. After the two-way handshake, messages travel in one direction only. */
 interface Link {
   readonly to: MemberAddress;
-  /** Set while connected. */
+  /** The peer's transport, while the link is connected. */
   remote?: VirtualPeers | undefined;
   cancelRedial?: () => void;
 }
@@ -78,7 +80,7 @@ export class VirtualPeers implements PeerTransport {
     }
   }
 
-  /** Drops the message if the link is disconnected, as the real transport does. */
+  /** Sends to a peer, or drops the message if the link is down, as the real transport does. */
   #deliver(to: NodeId, handle: (handlers: PeerHandlers) => void): void {
     const remote = this.#links.get(to)?.remote;
     if (remote === undefined) return;

@@ -61,7 +61,7 @@ export class VirtualProcess implements Timers {
     for (const listener of this.#exitListeners.splice(0)) listener();
   }
 
-  /** The listener runs outside this process. */
+  /** Calls the listener when this process is killed. */
   onExit(listener: () => void): void {
     this.#exitListeners.push(listener);
   }

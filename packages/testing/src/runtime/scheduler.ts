@@ -3,7 +3,7 @@ import type { Timers } from '@raftd/protocol';
 interface ScheduledEvent {
   readonly dueMs: number;
   readonly run: () => void;
-  /** Lets a driver select or count events of one kind. */
+  /** A label by which tests can select or count events. */
   readonly tag: string | undefined;
 }
 
