@@ -20,12 +20,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
       'with --missed skip, how late a run may still start (default: 30s)',
       durationMs,
     )
-    .option(
-      '--retries <N>',
-      'how many times to retry a failed run, or Infinity',
-      retries,
-      0,
-    )
+    .option('--retries <N>', 'how many times to retry a failed run, or Infinity', retries, 0)
     .addOption(ttlOption('time to live of the lease'))
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
     .addOption(passCredentialsOption())
