@@ -141,7 +141,10 @@ function checkProgress(state: Readonly<RaftState>, role: LeaderState, progress: 
   assert(match < next, 'next must exceed match');
   assert(match <= lastIndex(state.log), 'match exceeds the last index');
   assert(next <= lastIndex(state.log) + 1, 'next is beyond the end of the log');
-  assert(progress.ackedRound <= role.reads.startedRound, 'acknowledged round was never started');
+  assert(
+    progress.ackedRound <= role.reads.startedRound,
+    'a peer acknowledged a heartbeat round that the leader never started',
+  );
   if (flow.type === 'snapshot') return;
   if (flow.type === 'probe') {
     assert(next <= lastIndex(state.log), 'probe has no entry to send');

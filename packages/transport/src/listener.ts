@@ -328,9 +328,10 @@ function listenError(error: Error, options: ListenerOptions): ListenError {
   switch (code) {
     case 'EADDRINUSE':
       return { code: 'ADDRESS_IN_USE', message: `${where} is in use by another process` };
-    case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
     case 'EAI_AGAIN':
+      return { code: 'ADDRESS_NOT_AVAILABLE', message: `the host of ${where} cannot be resolved` };
+    case 'EADDRNOTAVAIL':
       return {
         code: 'ADDRESS_NOT_AVAILABLE',
         message: `${where} is not an address of this machine`,

@@ -36,12 +36,13 @@ export function waitLimit(
   core: CallContext,
   election: string,
   { signal, timeoutMs }: WaitLimitOptions,
+  failure = 'was not acquired',
 ): WaitLimit {
   const within = timeoutMs === 0 ? 'at once' : `within ${timeoutMs} ms`;
   const late =
     timeoutMs === undefined
       ? NEVER_LATE
-      : new RaftdError('TIMEOUT', `${election} was not acquired ${within}`);
+      : new RaftdError('TIMEOUT', `${election} ${failure} ${within}`);
   const controller = new AbortController();
   const onCaller = (): void => controller.abort(signal?.reason);
   const onClosing = (): void => controller.abort(core.closing.reason);

@@ -59,7 +59,7 @@ export class Lock {
   /**
    * Acquires the lock, runs the callback once, and releases the lock when the callback finishes.
    * Resolves with the callback's value, or rejects with its error, `signal.reason` or
-   * LEADERSHIP_LOST.
+   * LEADERSHIP_LOST. Also rejects if the lock is not acquired, for example within `waitMs`.
    */
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;

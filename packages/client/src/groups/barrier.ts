@@ -48,7 +48,7 @@ export class Barrier {
     const { timeoutMs, ...join } = options;
     checkWait('timeoutMs', timeoutMs);
     const prefix = prefixOf(this.name);
-    const stop = waitLimit(core, `barrier ${this.name}`, options);
+    const stop = waitLimit(core, `barrier ${this.name}`, options, 'did not open');
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {

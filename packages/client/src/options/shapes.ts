@@ -253,7 +253,7 @@ export const SCHEDULE: Shape<
   [
     [/^(tz|zone)$/, 'did you mean timezone?'],
     [/^(max)?(retry|retries|attempts)/, 'did you mean retries?'],
-    [/^shared$/, 'one worker runs each tick'],
+    [/^shared$/, 'each scheduled run executes on only one worker'],
     ...NO_CONDITIONS,
   ],
 );

@@ -30,7 +30,7 @@ export function onTxn(
   return { type: 'txn', revision: revisionAfter(state, entry), succeeded, results };
 }
 
-/** Checks only the branch that will run. */
+/** Rejects the first write that lacks a required fencing token, in the branch that will run. */
 function guardsMissing(
   state: State,
   guards: readonly Guard[],

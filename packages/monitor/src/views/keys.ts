@@ -75,7 +75,7 @@ function keyText(key: string): string {
   return isText(bytes) ? bytes.toString() : `0x${bytes.toString('hex')}`;
 }
 
-/** Returns undefined for a key that is not the state of a schedule. */
+/** Returns undefined unless the key holds the state of a schedule that matches the search. */
 function jobRow({ state, viewer, search }: ListQuery, record: KeyRecord): JobRow | undefined {
   const name = keyText(record.key.slice(JOB_PREFIX.length));
   if (!name.toLowerCase().includes(search.toLowerCase())) return undefined;

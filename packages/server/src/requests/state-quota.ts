@@ -25,7 +25,10 @@ const IDLE_LEASES_MAX = 64;
 const WARN_ABOVE_SHARE = 0.8;
 const WARN_RESET_SHARE = 0.7;
 
-/** Rejects commands before they are proposed if they would exceed the lowest quota of any voter. */
+/**
+ * Rejects commands before they are proposed if they would exceed the lowest quota of any voter.
+ * Leases, campaigns and sessions may use a reserve above the quota.
+ */
 export class StateQuota {
   readonly #machine: StateMachine;
   readonly #log: Logger;
