@@ -66,7 +66,7 @@ export class MemoryLimit {
   }
 
   #closeLargest(): void {
-    // Rank each connection by the memory that its user would hold after closing its larger ones.
+    // A connection's rank is its memory plus that of the same user's smaller connections.
     const totals = new Map<string | undefined, number>();
     const ranked = [...this.#connections.values()]
       .sort((a, b) => a.bytes - b.bytes)

@@ -9,8 +9,8 @@ import {
 } from './types.js';
 
 /**
- * Memory per entry in addition to its payload, measured on Node 20. Without it, a log of small
- * entries would exceed its memory limit and take longer to replay.
+ * Memory per entry in addition to its payload, measured on Node 20. If it were not counted, a log
+ * of small entries would exceed its memory limit and take longer to replay.
  */
 export const ENTRY_OVERHEAD_BYTES = 192;
 

@@ -184,7 +184,7 @@ export function completeWrite(state: RaftState, term: Term, index: LogIndex): bo
   if (inFlight === undefined) return false;
   if (inFlight.lastIndex !== index || inFlight.lastTerm !== term) return false;
   persistence.inFlight = undefined;
-  // This never lowers the index: without entries, `claimIndex` is the previous durable index.
+  // This never lowers `durableIndex`. For a write that has no entries, `claimIndex` equals it.
   persistence.durableIndex = inFlight.claimIndex;
   persistence.durableHardState = inFlight.hardState;
   for (const message of persistence.afterWriteInFlight) outbox.messages.push(message);

@@ -29,7 +29,7 @@ export function addElectionCommands(program: Command, globals: () => GlobalOptio
   election
     .command('observe [NAME]')
     .description('print the leader now and at every change, until interrupted')
-    .option('--prefix [PREFIX]', 'all elections that start with PREFIX (default: NAME)')
+    .option('--prefix [PREFIX]', 'match by prefix: PREFIX, or NAME if PREFIX is omitted')
     .action((name: string | undefined, options: { prefix?: PrefixFlag }) => {
       const { key, prefix } = keyOrPrefix(name, options.prefix);
       return observe(key, prefix, globals());
