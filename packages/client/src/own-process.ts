@@ -1,9 +1,9 @@
 /** The only module of the client that uses `process`. */
 
-/** The same exit code that `raftctl elect` uses for a lost grant. */
+/** The exit code after losing a leadership or lock. `raftctl elect` uses the same code. */
 const EXIT_GRANT_LOST = 120;
 
-/** The source of the default endpoints and credentials, which `raftctl` also reads. */
+/** Returns the environment variables, which supply the default endpoints and credentials. */
 export function environmentOfProcess(): Readonly<Record<string, string | undefined>> {
   return process.env;
 }

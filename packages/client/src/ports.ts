@@ -22,9 +22,9 @@ export interface ClientPorts {
   readonly log: Logger;
   /** Required to create passwords and API tokens. */
   readonly hashes?: Hashes | undefined;
-  /** Exits the process. Without it, `onStuck: 'exit'` is refused. */
+  /** Exits the process. If undefined, `onStuck: 'exit'` is refused. */
   readonly endProcess?: (() => void) | undefined;
-  /** Starts the keep-alive thread. Without it, `keepAlive: 'worker'` is refused. */
+  /** Starts the keep-alive thread. If undefined, `keepAlive: 'worker'` is refused. */
   readonly startKeeper?: StartKeeper | undefined;
 }
 
@@ -46,7 +46,7 @@ export type StartKeeper = (
 export interface Clock {
   /** Milliseconds on a clock that never goes back and ignores changes to the system time. */
   monotonicMs(): number;
-  /** Milliseconds since 1970. A step of this clock can only shorten a lease. */
+  /** Milliseconds since 1970. A jump in this clock can shorten a lease but never extend it. */
   wallMs(): number;
 }
 
@@ -61,7 +61,10 @@ export function timerDelayMs(delayMs: number): number {
 }
 
 export interface Timers {
-  /** Like `after` with `ref`, but cheaper for many equal deadlines. May fire 1 ms early. */
+  /**
+   * Timers that are cheaper than `after` when many have the same deadline. They keep the process
+   * alive and may fire 1 ms early.
+   */
   readonly shared?: Pick<Timers, 'after'>;
   /** Sets a one-shot timer. With `ref`, it keeps the process alive. */
   after(delayMs: number, callback: () => void, options: { readonly ref: boolean }): Cancel;

@@ -12,7 +12,7 @@ export interface CountingGuard {
 
 export interface MetricSources {
   readonly client?: { metrics(): ClientMetrics } | undefined;
-  /** Guards by the name that becomes their `guard` label. */
+  /** The fencing guards to report. Each key is used as the value of the `guard` label. */
   readonly guards?: Readonly<Record<string, CountingGuard>> | undefined;
   /** The metric name prefix. It must be unique within a registry. Default: `raftd_`. */
   readonly prefix?: string | undefined;
@@ -100,7 +100,7 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ].slice(0, ELECTIONS_MAX);
   };
   return [
-    ['client_leading', 'Grants held, or 0 while waiting.', leading, 'election'],
+    ['client_leading', 'Grants held per election; 0 while campaigning.', leading, 'election'],
     ['client_grants', 'Grants held.', () => read().leaderships.length],
     ['client_campaigns', 'Campaigns that are waiting.', () => read().campaigns.length],
     ['client_grants_acquired_total', 'Grants won.', () => read().acquired],
@@ -109,7 +109,7 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ['client_renewals_missed_total', 'Renewals missed.', () => read().renewals.missed],
     ['client_renewal_round_trip_seconds', 'Round-trip time of the latest renewal.', roundTrip],
     ['client_suspect_seconds_total', 'Time in the suspect state.', () => read().suspectMs / 1_000],
-    ['client_fenced_writes_total', 'Writes that the cluster refused.', () => read().fencedWrites],
+    ['client_fenced_writes_total', 'Writes refused for a stale token.', () => read().fencedWrites],
     ['client_duplicate_job_attempts_total', 'Job reruns.', () => read().duplicateJobAttempts],
   ];
 }

@@ -56,7 +56,7 @@ const TIMERS: Timers = {
   },
 };
 
-/** Creates the dial function. Only its sockets keep the process alive, not its timers. */
+/** Creates the dial function. Open sockets keep the process alive; connection timers do not. */
 const dialWith =
   (tls: TlsDialer | undefined): Dial =>
   (options) =>

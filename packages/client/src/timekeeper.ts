@@ -7,7 +7,8 @@ export interface CorePorts extends ClientPorts {
 }
 
 /**
- * If the wall clock gains more than this on the monotonic clock, it counts as a suspend or step.
+ * If the wall clock advances this much further than the monotonic clock, the difference is treated
+ * as a system suspend or a clock change.
  */
 const LEAP_MS = 5;
 
@@ -29,8 +30,8 @@ export class Timekeeper {
   }
 
   /**
-   * Reads both clocks. A pause between the readings is counted twice, which can only shorten a
-   * lease (K-063).
+   * Reads both clocks. If the process pauses between the two readings, the pause is counted twice.
+   * That can shorten a lease but never extend it (K-063).
    */
   now(): Instant {
     const monotonicMs = this.#clock.monotonicMs();

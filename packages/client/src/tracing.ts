@@ -5,7 +5,7 @@ export interface TracedOperation {
   /** The operation's name, such as `put`, `lease-grant` or `campaign`. */
   readonly operation: string;
   readonly election?: string;
-  /** The node of the first attempt, if known. */
+  /** The host of the node to which the request was first sent, if known. */
   readonly serverAddress?: string;
   readonly serverPort?: number;
 }

@@ -8,8 +8,9 @@ interface Waiting {
 const waitingFor = new WeakMap<AbortSignal, Waiting>();
 
 /**
- * Calls back when the signal aborts, and returns a function that cancels this. All callbacks share
- * one listener per signal, which avoids Node's leak warning without changing the caller's signal.
+ * Calls back when the signal aborts, and returns a function that removes the callback. All
+ * callbacks share one listener per signal, which avoids Node's leak warning without changing the
+ * caller's signal.
  */
 export function whenAborted(signal: AbortSignal | undefined, callback: Callback): Callback {
   if (signal === undefined || signal.aborted) return () => undefined;

@@ -28,7 +28,7 @@ export const GATEWAY_FROM_LEVEL = 6;
 /** The id prefix of the leases that `lease-release` accepts. */
 export const HTTP_LEASE_PREFIX = 'http:';
 
-/** `apply` depends on this, so changing it requires a new feature level. */
+/** The shortest disconnect grace period. Changing it requires a new feature level. */
 export const GRACE_MIN_MS = 200;
 
 /**
@@ -54,7 +54,7 @@ export const DEFAULT_SETTINGS: Settings = {
   txnReplyBytesMax: 1536 * 1024,
 };
 
-/** `apply` depends on these defaults, so changing them requires a new feature level. */
+/** Default limits on election history. Changing them requires a new feature level. */
 export const DEFAULT_HISTORY: HistoryLimits = {
   perElectionMax: 1000,
   bytesMax: 64 * 1024 * 1024,
@@ -63,7 +63,7 @@ export const DEFAULT_HISTORY: HistoryLimits = {
 /** The settings of an unconfigured election. */
 export const DEFAULT_ELECTION: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
-/** `apply` depends on this, so changing it requires a new feature level. */
+/** The most key prefixes bound to one election. Changing it requires a new feature level. */
 export const PREFIXES_PER_ELECTION_MAX = 100;
 
 /**

@@ -68,7 +68,7 @@ import { onInitialize, onRaiseFeatureLevel } from './system/system.js';
 import { onTrim, trimCommand } from './system/trim.js';
 import type { FencingToken, Revision, Settings } from './types.js';
 
-/** An entry that only moves cluster time. */
+/** The empty payload of an entry that only advances cluster time. */
 const TIME_ONLY = new Uint8Array();
 
 export interface CoordinatorOptions {
@@ -86,7 +86,7 @@ export interface Applied {
   readonly result: CommandResult;
   /** Undefined if the entry changed no key or election. */
   readonly changes: Changes | undefined;
-  /** The replica must compute its state checksum at this index. */
+  /** If true, the replica must compute its state checksum at this index. */
   readonly checksState?: boolean;
   /**
    * The leases with a disconnect grace period that this entry created, renewed or ended, in order.
@@ -94,7 +94,7 @@ export interface Applied {
    * that connection closes.
    */
   readonly carried?: readonly Carried[] | undefined;
-  /** Set for administrative commands. */
+  /** The audit log record, if the command is administrative. */
   readonly audited?: Audited | undefined;
 }
 
@@ -146,7 +146,8 @@ export class Coordinator {
     settleElections(state, entry);
     if (logged.command.type === 'check-state') return CHECKS_STATE;
     const { carried, audited } = entry;
-    // An etcd command raised the revision without an event. Watches must still follow it.
+    // An etcd command raised the revision without an event. Report the new revision to watches
+    // anyway.
     if (state.revision >= entry.revision)
       return { result, changes: this.lastChanges, carried, audited };
     if (entry.events.length === 0) return { result, changes: undefined, carried, audited };
@@ -159,14 +160,14 @@ export class Coordinator {
   }
 
   /**
-   * Reads the applied state without changing it. Reads of past revisions need `history`. For a
-   * client, call `queryRefusal` first.
+   * Reads the applied state without changing it. Reads of past revisions need `history`. Does not
+   * check permissions: call `queryRefusal` first for a client's query.
    */
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult {
     return answerQuery(this.#state, this.#cursors, query, history, principal);
   }
 
-  /** Why this principal may not run the query, if authentication is on. */
+  /** Returns a refusal if authentication is on and the principal may not run the query. */
   queryRefusal(query: Query, principal: Principal | undefined): Refusal | undefined {
     const { auth } = this.#state;
     if (!auth.record.enabled) return undefined;
@@ -174,15 +175,15 @@ export class Coordinator {
     return rights ? checkQuery(rights, query, this.#state) : { code: 'UNAUTHENTICATED' };
   }
 
-  /** Users and roles. Undefined until every member can apply commands that name their sender. */
+  /** Users and roles. Undefined until the cluster's feature level supports authentication. */
   get auth(): AuthTable | undefined {
     return this.#state.featureLevel < AUTH_FROM_LEVEL ? undefined : this.#state.auth;
   }
 
   /**
-   * The encoded commands that the leader should propose now. Each call returns a command again
-   * until it is applied. The leader must propose nothing else until `initialized` is true. In an
-   * idle cluster, an empty payload that advances cluster time is returned about once a minute.
+   * The encoded commands that the leader should propose now. A command is returned by every call
+   * until it has been applied. The leader must propose nothing else until `initialized` is true. In
+   * an idle cluster, an empty payload that advances cluster time is returned about once a minute.
    */
   due(
     clusterTimeMs: number,

@@ -10,7 +10,7 @@ export type Revision = number & { readonly brand: 'Revision' };
 /** Chosen at random by the client, never reused. */
 export type LeaseId = string & { readonly brand: 'LeaseId' };
 
-/** Chosen at random by the client for one campaign; `holder` in a leader record. */
+/** A random id that the client chooses for one campaign. `LeaderRecord.holder` stores it. */
 export type CampaignId = string & { readonly brand: 'CampaignId' };
 
 /**
@@ -93,9 +93,9 @@ export interface Settings {
   readonly fencesMax: number;
   readonly sessionsMax: number;
   readonly sessionTtlMs: number;
-  /** A session's sequence numbers must be less than its lowest unanswered one plus this value. */
+  /** How many sequence numbers a session may use, starting at its lowest unanswered one. */
   readonly sessionWindow: number;
-  /** Reply cache size per session. Above it, only the outcome of a command is kept. */
+  /** The reply cache limit per session. If a reply does not fit, only its success is recorded. */
   readonly sessionReplyBytesMax: number;
   readonly withdrawalsPerLeaseMax: number;
   /**

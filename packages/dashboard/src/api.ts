@@ -95,7 +95,7 @@ export type ActivityEvent =
 
 export interface JobRow {
   readonly name: string;
-  /** Undefined if the viewer may not observe the job's election, and null if it is vacant. */
+  /** The worker that leads the job. Null if there is none, undefined if the user may not see it. */
   readonly worker: string | null | undefined;
   readonly atMs: number;
   readonly attempt: number;

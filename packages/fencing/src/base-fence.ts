@@ -4,7 +4,10 @@ import { type GrantSource, readGrant } from './grant-source.js';
 import { type Grant, parseGrant } from './grant.js';
 import { admit, type Maximum } from './rule.js';
 
-/** `enforce` refuses writes without a token. `observe` accepts and counts them, for a rollout. */
+/**
+ * `enforce` refuses writes without a token. `observe` accepts and counts them, for use while
+ * writers are being changed to send tokens.
+ */
 export type FenceMode = 'enforce' | 'observe';
 
 export interface FenceOptions {
@@ -54,12 +57,15 @@ export abstract class BaseFence {
   /** The highest token stored for a lock and its holder, or `undefined` for a new lock. */
   abstract maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
 
-  /** Counts since this guard was created, for one lock or for all. */
+  /** Counts of accepted and refused calls since this guard was created, for one lock or all. */
   counts(lock?: string): FenceCounts {
     return this.#counters.counts(lock);
   }
 
-  /** Rejects if a write would be refused now. It stores nothing and protects no later write. */
+  /**
+   * Rejects if a write with this grant would be refused now. It does not store the token, and a
+   * later write may still be refused.
+   */
   async precheck(source: GrantSource): Promise<void> {
     const { grant } = this.parse(source);
     if (grant !== undefined) this.admit(grant, await this.maximum(grant.lock));

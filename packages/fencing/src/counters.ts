@@ -1,6 +1,6 @@
 import type { RefusalCode } from './fence-error.js';
 
-/** Counts for one lock, or for all locks. */
+/** The numbers of calls that a guard accepted and refused, for one lock or for all locks. */
 export interface FenceCounts {
   /** Accepted calls, including those without a token. */
   readonly admitted: number;
@@ -16,7 +16,7 @@ export type Outcome = 'raised' | 'held' | 'unfenced' | RefusalCode;
 /** Locks beyond this number are counted only in the total. */
 export const MAX_COUNTED_LOCKS = 1000;
 
-/** Counts per lock and in total, since the guard was created. */
+/** Counts a guard's accepted and refused calls, per lock and in total. */
 export class Counters {
   readonly #total = new Counter();
   readonly #locks = new Map<string, Counter>();

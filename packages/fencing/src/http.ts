@@ -54,8 +54,8 @@ export function refusalResponse(error: unknown): RefusalResponse | undefined {
 }
 
 /**
- * Wraps a `node:http` handler, which must write with `fence.write(request.headers, …)`. Refusals
- * are answered. Other errors get status 500 and are passed to `onError`.
+ * Wraps a `node:http` handler, which must write with `fence.write(request.headers, …)`. A refused
+ * grant gets an HTTP error response. Other errors get status 500 and are passed to `onError`.
  */
 export function fenceHandler(
   fence: Guard,

@@ -26,15 +26,15 @@ export type Consumed =
   | { readonly accepted: false; readonly refusal: FenceError };
 
 /**
- * Runs `fence.write` with the grant that a message carries. A refusal is returned, because
- * redelivery cannot help. Other errors are thrown: leave the message unacknowledged.
+ * Runs `fence.write` with the grant that a message carries. A refusal is returned instead of
+ * thrown, because redelivery cannot help. If this function throws, do not acknowledge the message.
  */
 export async function consume<Work>(
   fence: { write(source: GrantSource, work: Work): unknown },
   message: object,
   work: NoInfer<Work>,
 ): Promise<Consumed> {
-  // The payload may have its own fields named "lock", "token" or "holder".
+  // Read only the `fencing-*` fields: the payload may have its own "lock", "token" or "holder".
   const fields = Object.entries(message).filter(([name]) => /^fencing-/i.test(name));
   try {
     return { accepted: true, result: await fence.write(Object.fromEntries(fields), work) };

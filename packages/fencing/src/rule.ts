@@ -1,7 +1,7 @@
 import { FenceError } from './fence-error.js';
 import { type Grant, parseToken } from './grant.js';
 
-/** The highest token seen under one lock, and the holder that came with it. */
+/** The highest token seen for one lock, and that token's holder. */
 export interface Maximum {
   readonly token: bigint;
   readonly holder: string;
@@ -11,8 +11,9 @@ export interface Maximum {
 export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 /**
- * The rule of every guard. A greater token raises the maximum, and an equal token from the same
- * holder is accepted. Throws for a smaller token, or an equal one from another holder.
+ * Checks a grant against the highest stored token. A greater token raises the maximum, and an equal
+ * token from the same holder is accepted. Throws for a smaller token, or an equal one from another
+ * holder.
  */
 export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };

@@ -29,12 +29,12 @@ export abstract class SqlFence extends BaseFence {
 
   abstract write(source: GrantSource, work: () => void): Promise<void>;
 
-  /** Stores the token, so that older grants are refused. A new leader calls it before reading. */
+  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, () => undefined);
   }
 
-  /** Creates the fence table if it is missing. Every method except `check` does this itself. */
+  /** Creates the fence table if it is missing. Other methods, except `check`, call this first. */
   install(): Promise<void> {
     this.#installed ??= this.createSchema().catch((error: unknown) => {
       this.#installed = undefined;
@@ -44,8 +44,9 @@ export abstract class SqlFence extends BaseFence {
   }
 
   /**
-   * A leader that paused inside a write finds its connection closed. If it was replaced meanwhile,
-   * this throws FENCED instead of the driver's error, so that `election.run()` campaigns again.
+   * Rethrows the error of a failed write. If the writer has lost its grant and the database has a
+   * newer token, throws FENCED instead, so that `election.run()` campaigns again. This happens when
+   * the server closes the connection of a leader that paused during a write.
    */
   protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
     if (error instanceof FenceError || !('held' in source) || source.held !== false) throw error;

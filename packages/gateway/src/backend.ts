@@ -22,7 +22,10 @@ import { LOCAL_ADDRESS, type LocalNode } from './local-node.js';
 /** etcd's request timeout with its default settings. */
 const TIMEOUT_MS = 7_000;
 
-/** Retries of FEATURE_UNAVAILABLE, which a new cluster returns until it has enabled the command. */
+/**
+ * How many times to retry FEATURE_UNAVAILABLE. A new cluster returns that error until it has raised
+ * its feature level.
+ */
 const LEVEL_RETRIES = 20;
 const LEVEL_RETRY_MS = 100;
 
@@ -47,7 +50,7 @@ export class Backend {
   readonly node: LocalNode;
   readonly caller: Caller;
   readonly core: ClientCore;
-  /** The highest attempt number in flight for each lease. */
+  /** The highest renewal attempt number in flight for each lease. */
   readonly #attempts = new Map<LeaseId, number>();
 
   constructor(node: LocalNode, caller: Caller) {
@@ -69,7 +72,7 @@ export class Backend {
     const vital = asked.type === 'lease-renew';
     for (let retries = 0; ; retries += 1) {
       try {
-        // `submit` would copy the options, which takes a few percent of a put's CPU time.
+        // Use `start` because `submit` copies the options, which adds a few percent of CPU per put.
         const answer = await new Promise<{ readonly type: string }>((resolve, reject) => {
           this.core.requests.start(
             { type: 'command', lane, command: asked },

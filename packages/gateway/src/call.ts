@@ -20,11 +20,11 @@ export interface Output {
   readonly isDuplex: boolean;
   /** Returns false if the sender should wait for `drained`. */
   send(message: object): boolean;
-  /** Resolves when the client has read enough, or has gone. */
+  /** Resolves when the send buffer has drained or the client has disconnected. */
   drained(): Promise<void>;
 }
 
-/** Runs `start`, and rejects with the error that it reports or when the signal aborts. */
+/** Returns a promise that `start` settles. It also rejects when the signal aborts. */
 export function untilAborted<T>(
   signal: AbortSignal,
   start: (resolve: (value: T) => void, reject: (error: unknown) => void) => () => void,

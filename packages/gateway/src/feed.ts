@@ -8,7 +8,7 @@ export interface FeedOptions {
   readonly target: WatchTarget;
   readonly from: number;
   readonly view?: WatchView;
-  /** Receives whole revisions in order. One without events reports progress. */
+  /** Receives whole revisions in order. A revision without events only reports progress. */
   onChanges(changes: Changes): void;
   onFailed(error: RaftdError): void;
   /**
@@ -88,7 +88,7 @@ export class Feed {
         onChanges(changes);
       },
       onFailed: (error: RaftdError): void => {
-        // A member that has not restarted may have a longer history.
+        // After COMPACTED, try the other members, which may have a longer event history.
         const hasOthers = this.#attempts < node.addresses().length;
         if (error.code === 'COMPACTED' && hasOthers) this.#stream = this.#open();
         else onFailed(error);

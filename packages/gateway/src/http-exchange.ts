@@ -13,7 +13,7 @@ export type HttpHandler = (
 /** The limit on a request body. It fits the largest valid request in base64. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
-/** Detects clients of idle streams that have gone without closing the connection. */
+/** The TCP keep-alive delay, to detect a dead client on an idle stream. */
 const TCP_KEEP_ALIVE_MS = 60_000;
 
 const HEADERS = {
@@ -101,7 +101,7 @@ export class HttpExchange implements Output {
     return response.write(line, () => this.memory.add(-line.length));
   }
 
-  /** Ends the response. If a stream has started, its status cannot change. */
+  /** Ends the response. `status` is ignored if the headers were already sent. */
   end(status: number, message?: object): void {
     const body = message === undefined ? '' : this.#lineOf(message);
     if (!this.#response.headersSent) {

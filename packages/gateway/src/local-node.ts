@@ -2,7 +2,8 @@ import type { NodeStatus } from '@raftd/protocol';
 import type { GatewayOptions } from './options.js';
 
 /**
- * A placeholder address for this node. `Caller.dial` connects locally if no member has the address.
+ * A placeholder address for this node. `Caller.dial` connects to the local node for any address
+ * that belongs to no member.
  */
 export const LOCAL_ADDRESS = 'this-node.invalid:1';
 

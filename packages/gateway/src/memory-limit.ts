@@ -9,7 +9,7 @@ export const ITEM_BYTES = 256;
 
 /**
  * Once the limit is exceeded, connections are closed until usage falls to this fraction of it. The
- * margin keeps this from happening on every call.
+ * margin avoids closing a connection for every new call.
  */
 const TARGET_FRACTION = 0.75;
 
@@ -41,7 +41,7 @@ export class MemoryLimit {
     return this.#bytes > this.#bytesMax / 4;
   }
 
-  /** Starts counting for a call on this socket. */
+  /** Starts tracking the memory of a new call on this socket. */
   open(socket: Socket): CallMemory {
     return new CallMemory(this, this.#connections.get(socket) ?? this.#track(socket));
   }
@@ -109,7 +109,7 @@ export class CallMemory {
     return this.connection.socket.destroyed;
   }
 
-  /** Whether all calls together hold so much that this one should buffer little. */
+  /** Whether the gateway is low on memory, so that this call should buffer less. */
   get isLow(): boolean {
     return this.#limit.isLow;
   }

@@ -8,7 +8,7 @@ export class TurnBudget {
     this.#perTurn = perTurn;
   }
 
-  /** Returns undefined if the call may start now. Calls start in order of arrival. */
+  /** Returns undefined if a call may start now, or a promise to wait for. Calls start in order. */
   take(): Promise<void> | undefined {
     if (this.#used === this.#perTurn) return new Promise((resolve) => this.#waiting.push(resolve));
     if (this.#used === 0) setImmediate(() => this.#nextTurn());

@@ -89,7 +89,7 @@ function limited(handler: Handler): Handler {
   let active = 0;
   return async (...request) => {
     if (active >= CONCURRENT_MAX) {
-      throw new HttpError(429, `this route serves ${CONCURRENT_MAX} requests at a time`);
+      throw new HttpError(429, `this route serves at most ${CONCURRENT_MAX} requests at a time`);
     }
     active += 1;
     await nextSlice();

@@ -5,7 +5,7 @@ const STEPS_PER_CLOCK_READ = 32;
 
 let lastSlice: Promise<void> = Promise.resolve();
 
-/** Waits for an event-loop iteration in which no other monitoring request does its work. */
+/** Yields to the event loop. Waiting callers resume one per iteration, to keep each one short. */
 export function nextSlice(): Promise<void> {
   lastSlice = lastSlice.then(() => setImmediate());
   return lastSlice;

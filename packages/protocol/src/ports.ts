@@ -40,10 +40,10 @@ export interface PeerHandlers {
    * `Listener.reviewPeers` calls it again for existing connections.
    */
   onHello(hello: PeerHello): ErrorBody | undefined;
-  /** The node at the address of `by` rejected this node's hello. Repeats on each redial. */
+  /** Called each time this node connects to peer `by`'s address and its hello is rejected. */
   onRefused(by: NodeId, error: ErrorBody): void;
   onMessages(from: NodeId, messages: readonly Message[]): void;
-  /** A connection to the peer closed and its port refuses new ones. It may be called repeatedly. */
+  /** Called, possibly repeatedly, when a peer's connection closed and its port refuses new ones. */
   onDown?(peer: NodeId): void;
   onReport(from: NodeId, report: PeerReport): void;
   /** A peer requests a snapshot. Send the parts from `fromPart` on, or fail the stream. */
@@ -52,7 +52,7 @@ export interface PeerHandlers {
 
 /** The sending side of a snapshot transfer. */
 export interface SnapshotStream {
-  /** Calls `next` when another part may be sent, unless the connection closes first. */
+  /** Sends a part. Calls `next` when another may be sent, unless the connection closes first. */
   send(part: number, bytes: Uint8Array, next: () => void): void;
   /** Ends the transfer with the total number of parts and the checksum over all of them. */
   end(parts: number, checksum: number): void;
@@ -68,7 +68,10 @@ export interface Hashes {
   digest(key: string): string;
   /** A fast hash with a key that only this process knows. */
   fingerprint(text: string): string;
-  /** Derives a key from a password, slowly and off the event loop. Undefined if that fails. */
+  /**
+   * Derives a key from a password, slowly and off the event loop. Passes undefined to `done` on
+   * failure.
+   */
   derive(password: string, salt: string, done: (key: string | undefined) => void): void;
 }
 

@@ -26,7 +26,7 @@ export interface SnapshotPart {
   readonly part: number;
   /** Opaque data for `raftctl snapshot restore`. */
   readonly bytes: Uint8Array;
-  /** CRC-32, seeded with that of the previous part. The last one identifies the whole state. */
+  /** The CRC-32 of all parts so far. In the last part, it covers the whole backup. */
   readonly checksum: number;
   readonly last: boolean;
 }
@@ -82,7 +82,7 @@ interface FirstPart {
   readonly first: BackupPart;
 }
 
-/** Fetches the first part. Until it is yielded, a retry may use another node. */
+/** Fetches the first part. Retries may use another node, because the caller has no data yet. */
 async function begin(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
   const deadlineMs = core.ports.clock.monotonicMs() + options.timeoutMs;
   for (let failures = 0; ; failures += 1) {
@@ -102,7 +102,7 @@ async function beginOnce(core: OperatorContext, options: AskOptions): Promise<Fi
   const query = { type: 'lease-list', limit: 1 } as const;
   const read = { type: 'query', consistency: 'linearizable', query } as const;
   const { from } = await core.requests.submitTraced(read, options);
-  if (from === undefined) throw new Error('assertion failed: a reply has a connection');
+  if (from === undefined) throw new Error('assertion failed: the reply has no connection');
   const first = await askPart(core, from, undefined, 0, options);
   const reported = await ask(core, from, { type: 'status' }, options);
   if (reported.type !== 'status') throw mismatch('status', reported.type);
@@ -124,8 +124,8 @@ async function askPart(
 }
 
 /**
- * Makes a permission error name `admin`, which a backup requires. The read that precedes the backup
- * would report the weaker `monitor` permission.
+ * Rewrites a permission error to say that the user lacks `admin`, which a backup requires. The
+ * original error may come from the preceding read, which requires only `monitor`.
  */
 function denied({ code, details }: RaftdError): RaftdError {
   const message = `user ${details['user']} lacks the admin permission`;

@@ -23,7 +23,10 @@ export interface CheckedNode {
 
 /** The checksums of all nodes' states at one log entry. */
 export interface ClusterCheck {
-  /** The index of that entry, or undefined if no common checksum was reported. */
+  /**
+   * The log index at which the checksums were computed, or undefined if no common checksum was
+   * reported.
+   */
   readonly index: number | undefined;
   /** False if the reported checksums differ. */
   readonly agree: boolean;
@@ -106,7 +109,7 @@ async function askOne(
   }
 }
 
-/** The newest entry, after `before`, of which all nodes that answered have a checksum. */
+/** The highest log index above `before` at which every responding node has a checksum. */
 function commonIndex(reported: readonly NodeChecks[], before: number): number | undefined {
   const answered = reported.filter(({ error }) => error === undefined);
   const [first, ...others] = answered;

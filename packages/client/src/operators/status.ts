@@ -27,7 +27,7 @@ export interface ReachableNode {
   // The fields below are undefined if the node does not report them.
   /** The last index in the node's snapshot, or 0 if it has none. */
   readonly snapshotIndex: number | undefined;
-  /** The size of the log since that snapshot. */
+  /** The size of the log entries after the node's snapshot. */
   readonly logBytes: number | undefined;
   /** The approximate size of the state in a snapshot. */
   readonly stateBytes: number | undefined;

@@ -11,7 +11,7 @@ export interface Shape<Name extends PropertyKey> {
    * wins.
    */
   readonly refused: readonly Advice[];
-  /** Advice for names that only cause a warning. */
+  /** Advice to add to the warning about an unknown option that is ignored. */
   readonly hints?: readonly Advice[];
 }
 
@@ -78,7 +78,7 @@ export function isHandle(options: object): boolean {
   return 'held' in options && Symbol.asyncDispose in options;
 }
 
-/** A misspelling of these is refused even if the correct name is given as well. */
+/** Options whose misspellings are refused even if the correctly spelled option is also set. */
 const CONDITIONS: ReadonlySet<string> = new Set(['guard', 'guards', 'compare']);
 const RECORD_FIELDS: readonly string[] = ['createRevision', 'modRevision', 'version'];
 
@@ -107,12 +107,12 @@ function isNearMiss(typed: string, known: string): boolean {
   return a.slice(1) === b || a === b.slice(1) || (known.length > 3 && a.slice(1) === b.slice(1));
 }
 
-/** The most option names to warn about, in case a program passes arbitrary data as options. */
+/** Limits the number of warnings, in case a program passes arbitrary data as options. */
 const WARNINGS_MAX = 100;
 const printed = new Set<string>();
 const logged = new WeakMap<Logger, Set<string>>();
 
-/** Warns once for each name: as a process warning, and to each logger. */
+/** Warns that an option is ignored, once per process and once per logger for each name. */
 export function warnIgnored(log: Logger, option: string, hint: string): void {
   const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
   const names = logged.get(log) ?? new Set();

@@ -5,7 +5,7 @@ import { invalidArgument } from '../errors.js';
 export class Calendar {
   readonly #cron: Cron;
 
-  /** Throws INVALID_ARGUMENT, naming `cron` or `timezone`. */
+  /** Throws INVALID_ARGUMENT if `cron` or `timezone` is invalid. */
   constructor(cron: string, timezone: string = 'UTC') {
     // Croner would interpret a string with a colon as a single date.
     if (typeof cron !== 'string' || cron.includes(':')) {
@@ -25,12 +25,12 @@ export class Calendar {
     if (this.after(0) === undefined) throw invalidArgument('cron', `matches no date: ${cron}`);
   }
 
-  /** The first tick after this time, if there is one. */
+  /** The first scheduled time after `timeMs`, if there is one. */
   after(timeMs: number): number | undefined {
     return this.#cron.nextRun(new Date(timeMs))?.getTime();
   }
 
-  /** The last tick at or before this time, if there is one. */
+  /** The last scheduled time at or before `timeMs`, if there is one. */
   latest(timeMs: number): number | undefined {
     const nextSecond = new Date(Math.floor(timeMs / 1_000) * 1_000 + 1_000);
     return this.#cron.previousRuns(1, nextSecond)[0]?.getTime();

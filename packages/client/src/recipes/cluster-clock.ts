@@ -5,8 +5,9 @@ import { persistently, type RecipeHost } from './host.js';
 const SAMPLE_EVERY_MS = 60_000;
 
 /**
- * The median of the nodes' wall clocks, advanced by the local monotonic clock. One wrong clock, on
- * a worker or a node, cannot run a tick early. A slow answer only makes this clock late.
+ * The median of the nodes' wall clocks, advanced by the local monotonic clock. A single wrong clock
+ * on a worker or node cannot start a scheduled job early. Network delay can only make this clock
+ * run behind.
  */
 export class ClusterClock {
   readonly #host: RecipeHost;
@@ -27,7 +28,7 @@ export class ClusterClock {
     return this.#sample.wallMs + clock.monotonicMs() - this.#sample.atMs;
   }
 
-  /** Resolves with the current time once that is `timeMs` or later. */
+  /** Waits until this clock reaches `timeMs`, then resolves with the current time. */
   async until(timeMs: number): Promise<number> {
     for (;;) {
       const nowMs = await this.now();

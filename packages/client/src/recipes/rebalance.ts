@@ -1,6 +1,7 @@
 /**
- * Assigns each shard to a worker. Workers' shares differ by at most one, and no shard moves unless
- * that requires it. The result depends only on the arguments, so all workers compute the same.
+ * Assigns each shard to a worker. Shard counts per worker differ by at most one, and shards move
+ * only to keep that balance. The function is deterministic, so all workers compute the same
+ * assignment.
  */
 export function rebalance(
   previous: readonly unknown[],

@@ -5,9 +5,9 @@ import { persistently, type RecipeHost } from './host.js';
 
 /** The JSON value of the key `schedule/NAME`. */
 export interface ScheduleState {
-  /** The last tick that was started or skipped, or when the schedule was created. ISO 8601. */
+  /** The ISO 8601 time of the last started or skipped run. Initially, the creation time. */
   readonly tick: string;
-  /** The number of the unfinished attempt at that tick, or 0 if the tick is finished. */
+  /** The current attempt number for the run scheduled at `tick`, or 0 if that run is finished. */
   readonly attempt: number;
   /** Totals since the schedule was created. */
   readonly completed: number;
@@ -18,11 +18,12 @@ export interface ScheduleState {
 const COUNTS = { attempt: 0, completed: 0, failed: 0, duplicateAttempts: 0 };
 
 /**
- * The value is padded to this size, so that updates never grow it and succeed at the storage quota.
+ * The value is padded to this size, so that updates need no extra space and succeed even when the
+ * storage quota is reached.
  */
 const VALUE_BYTES = 128;
 
-/** One leader's access to the state of a schedule. */
+/** Reads and writes a schedule's stored state, guarded by one leadership. */
 export class ScheduleRecord {
   readonly #host: RecipeHost;
   readonly #leadership: Leadership;

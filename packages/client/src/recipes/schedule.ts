@@ -20,13 +20,14 @@ export interface ScheduleOptions extends RunOptions {
   /** An IANA time zone. Default: UTC, whatever the worker's own zone is. */
   readonly timezone?: string | undefined;
   /**
-   * Which overdue ticks run after an outage or a long job: the `latest` (default), `all` in order,
-   * or with `skip` none that is more than `lateMs` overdue.
+   * How to handle runs that were missed during an outage or a long job. `latest` (default) runs
+   * only the most recent one, and `all` runs each in order. `skip` runs the most recent one only if
+   * it is at most `lateMs` overdue.
    */
   readonly missed?: MissedPolicy | undefined;
-  /** With `skip`: how late the latest tick may still start. Default: 30,000. */
+  /** With `missed: 'skip'`, how long after its scheduled time a run may start. Default: 30,000. */
   readonly lateMs?: number | undefined;
-  /** How often a leader repeats a job that throws, 1 to 60 s apart. Default: 0. May be Infinity. */
+  /** How many times to retry a job that throws, 1 to 60 s apart. Default: 0. May be Infinity. */
   readonly retries?: number | undefined;
   /** Called for each attempt that throws. Default: a process warning. */
   readonly onError?: ((error: unknown, tick: Tick) => void) | undefined;
@@ -34,7 +35,7 @@ export interface ScheduleOptions extends RunOptions {
 
 export interface Tick {
   readonly scheduledAt: Date;
-  /** `NAME@TIME`. The same for every attempt at this tick, on every worker. */
+  /** `NAME@TIME`. The same for every attempt of this scheduled run, on every worker. */
   readonly idempotencyKey: string;
   /**
    * The attempt number, from 1. Above 1, an earlier attempt may have done some or all of the work.
@@ -43,7 +44,7 @@ export interface Tick {
   readonly token: Leadership['token'];
   /** The leadership under which the job runs. Pass it to a fencing guard to protect writes. */
   readonly leadership: Leadership;
-  /** Aborts when the grant is lost or the schedule is stopped. */
+  /** Aborts when leadership is lost or the schedule is stopped. */
   readonly signal: AbortSignal;
 }
 
@@ -97,7 +98,7 @@ function warn(error: unknown, { idempotencyKey, attempt }: Tick): void {
   warnProcess('RAFTD_JOB_FAILED', `${idempotencyKey}, attempt ${attempt}: ${String(error)}`);
 }
 
-/** Runs ticks until the grant ends or the expression has no further date. */
+/** Runs the job on schedule until leadership ends or the cron expression has no future match. */
 async function lead(host: RecipeHost, plan: Plan, leadership: Leadership): Promise<void> {
   const { calendar, missed, lateMs } = plan;
   const clock = new ClusterClock(host, leadership.signal);

@@ -11,12 +11,13 @@ import { persistently, type RecipeHost } from './host.js';
 import { rebalance } from './rebalance.js';
 
 export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions {
-  /** The number of shards, from 1 to 4,096. All running workers must pass the same. */
+  /** The number of shards, from 1 to 4,096. All running workers must use the same count. */
   readonly count: number;
 }
 
 /**
- * Works on one shard until `leadership.signal` aborts. The shard is handed over after it returns.
+ * Works on one shard until `leadership.signal` aborts. The shard moves to another worker only after
+ * this callback returns, unless the lease is lost first.
  */
 export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
 
@@ -55,7 +56,7 @@ export async function shards(
   }
 }
 
-/** Runs shards during one group membership. `run` resolves if the worker should join again. */
+/** Runs a worker's shards while it is in the group. `run` resolves when it should rejoin. */
 class ShardWorker {
   readonly #host: RecipeHost;
   readonly #task: Task;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { invalidArgument } from '../errors.js';
 import type { AuthOptions, TlsOptions } from './options.js';
 
-/** An empty variable counts as unset. */
+/** Environment variables. An empty value is treated as unset. */
 type Environment = Readonly<Record<string, string | undefined>>;
 
 export function tlsFrom(environment: Environment): TlsOptions | undefined {

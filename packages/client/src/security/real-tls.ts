@@ -26,7 +26,7 @@ export function tlsDialer(options: TlsOptions, log: Logger): TlsDialer {
       if (loaded === undefined) throw invalid;
       log.warn(
         { event: 'tls_reload_failed', reason: invalid.message },
-        'keeping the previous certificates',
+        'could not reload the TLS files; keeping the previous certificates',
       );
     }
     return loaded.context;

@@ -8,9 +8,9 @@ import { type Sink, Subscription } from './subscription.js';
 
 export interface KeyView<T> {
   readonly range: KeyRange;
-  /** Records that fail this test count as absent. */
+  /** A key is treated as absent if this returns false for its record. */
   readonly filter?: (record: KeyValue) => boolean;
-  /** Makes an item from all records. `hasGap` is true if states before this one were missed. */
+  /** Builds the value to yield from the current records. `hasGap` means changes were missed. */
   readonly show: (records: Iterable<KeyValue>, hasGap: boolean) => T;
   /** Whether the first read keeps the process alive. */
   readonly keepsAlive: boolean;
@@ -20,7 +20,10 @@ interface Options {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Yields the view now and after each revision that changes it. Reads again after COMPACTED. */
+/**
+ * Yields `view.show()` of a key range, initially and after each revision that changes the range.
+ * Reads the range again after a COMPACTED error.
+ */
 export function observeView<T>(
   core: WatchContext,
   view: KeyView<T>,

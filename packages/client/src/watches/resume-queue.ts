@@ -16,7 +16,7 @@ export class ResumeQueue {
     this.#timers = timers;
   }
 
-  /** Returns false if the watch has to wait. */
+  /** Reserves a slot for reopening the watch. Returns false if all slots are in use. */
   begin(watch: object): boolean {
     if (this.#resuming.size >= RESUMING_MAX) return false;
     this.#resuming.add(watch);
@@ -32,7 +32,7 @@ export class ResumeQueue {
   end(watch: object): void {
     if (!this.#resuming.delete(watch) || this.#waiters.size === 0 || this.#isDrainQueued) return;
     this.#isDrainQueued = true;
-    // Deferred, because the connection may be closing.
+    // Wake the waiting watches in a later turn, because the connection may be closing.
     this.#timers.defer(() => this.#drain());
   }
 

@@ -14,7 +14,7 @@ export interface Listed<T> {
 
 /** A consumer that lists part of the state and then follows its changes. */
 export interface Observed<T> {
-  /** The watch that reports those changes. */
+  /** What to watch for changes after the initial listing. */
   readonly target: WatchTarget;
   list(): Promise<Listed<T>>;
   /** Receives the full state at the start, and again if changes were missed. */

@@ -30,11 +30,14 @@ export interface WatchHost {
 }
 
 export interface WatchHandlers {
-  /** Receives whole revisions in order. One without events is a progress notification. */
+  /** Receives whole revisions in order. A revision without events is a progress notification. */
   onChanges(changes: Changes): void;
   /** Called each time the watch opens, with its first revision. */
   onOpened?(from: Revision): void;
-  /** Called last, if the watch cannot resume or hit the node's watch limit until its timeout. */
+  /**
+   * Called when the watch fails permanently, including when it times out on TOO_MANY_WATCHES. No
+   * handler is called afterwards.
+   */
   onFailed(error: RaftdError): void;
 }
 

@@ -156,7 +156,10 @@ function toKeyValue(record: KeyRecord | undefined): KeyValue | undefined {
   return record === undefined ? undefined : new KeyValue(record);
 }
 
-/** Returns undefined if no option is set, so that older nodes accept the request too. */
+/**
+ * Converts `only` and `previous` to request options. Returns undefined if neither is set, so that
+ * older nodes accept the request.
+ */
 function toView({ only, previous = false }: WatchOptions): WatchView | undefined {
   if (only !== undefined && only !== 'put' && only !== 'delete') {
     throw invalidArgument('only', "must be 'put' or 'delete'");

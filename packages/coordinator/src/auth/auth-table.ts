@@ -46,7 +46,10 @@ export class AuthTable {
     return rights;
   }
 
-  /** The users and roles that the user may see: all, or only its own. Hashes are never included. */
+  /**
+   * The users and roles visible to a caller, without secret hashes. A non-administrator sees only
+   * its own user and roles.
+   */
   shownTo(rights: Rights | undefined): AuthRecord {
     const seesAll = rights === undefined || rights.isAdmin;
     const users = this.record.users

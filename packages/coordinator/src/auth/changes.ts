@@ -52,7 +52,10 @@ function changeOf(table: AuthTable, sender: string | undefined, change: AuthChan
   }
 }
 
-/** A sender who has a certificate but is not a user yet becomes an administrator. */
+/**
+ * Enables authentication. If the sender's certificate names an unknown user, that user is created
+ * as an administrator.
+ */
 function enable(table: AuthTable, sender: string | undefined): Changed {
   if (sender === undefined || table.users.has(sender)) return { enabled: true };
   const admin = { name: sender, roles: [ADMIN_ROLE.name], secrets: [] };

@@ -18,8 +18,8 @@ export function checkLease(
 }
 
 /**
- * Renewing requires permission for every election that the lease is used in, so that a user who
- * loses that permission cannot remain the holder.
+ * Renewing a lease requires owning it and having `campaign` permission for every election that the
+ * lease is used in, so that a user who loses that permission cannot remain the holder.
  */
 export function mayRenew(rights: Rights, lease: Lease): boolean {
   return owns(rights, lease) && mayCampaign(rights, lease);

@@ -1,12 +1,13 @@
 /**
  * `read` and `write` apply to key prefixes. `observe`, `campaign` and `operate` apply to prefixes
- * of election names, and the last two include `observe`. `admin` includes everything.
+ * of election names, and both `campaign` and `operate` include `observe`. `admin` includes
+ * everything.
  */
 export type Access = 'read' | 'write' | 'observe' | 'campaign' | 'operate' | 'monitor' | 'admin';
 
 export interface Permission {
   readonly access: Access;
-  /** A `ByteString` for keys. Empty for `monitor` and `admin`. */
+  /** A key prefix (as a `ByteString`) or election name prefix. Empty for `monitor` and `admin`. */
   readonly prefix: string;
 }
 

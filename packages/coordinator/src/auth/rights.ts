@@ -42,7 +42,7 @@ export class Rights {
     return this.has(access, name) ? undefined : this.denied(access, name);
   }
 
-  /** The whole of [start, end) must be within one granted prefix. */
+  /** Returns a refusal unless all of [start, end) is within one granted prefix. */
   checkRange(access: Access, start: string, end: string | undefined): Refusal | undefined {
     const prefix = this.prefixes(access).find((granted) => start.startsWith(granted));
     return prefix !== undefined && endsWithin(prefix, end) ? undefined : this.denied(access, start);

@@ -7,7 +7,8 @@ import type { State } from '../state/state.js';
 import { checkGuard, checkLease } from './ownership.js';
 import type { Rights } from './rights.js';
 
-// `apply` depends on these rules, so changing one for a command requires a new feature level.
+// Permission rules. Changing a command's rule changes how log entries are applied, so it requires a
+// new feature level.
 
 type Rule<R> = (rights: Rights, request: R, state: State) => Refusal | undefined;
 type Rules<R extends { readonly type: string }> = { readonly [T in R as T['type']]: Rule<T> };
@@ -41,7 +42,7 @@ const COMMANDS: Rules<ClientCommand> = {
   put: OPERATIONS.put,
   delete: OPERATIONS.delete,
   'delete-range': OPERATIONS['delete-range'],
-  // Both branches are checked, or a refusal would reveal the outcome of the comparisons.
+  // Check permissions for both branches. Otherwise, a refusal would reveal which one was chosen.
   txn: (rights, { compares, success, failure }, state) =>
     first(compares, ({ key }) => rights.check('read', key)) ??
     first([...success, ...failure], (operation) => run(OPERATIONS, rights, operation, state)),
@@ -74,7 +75,8 @@ const COMMANDS: Rules<ClientCommand> = {
   'election-pause': operate,
   'election-resume': operate,
   'election-configure': (rights, command, state) => {
-    // The `campaign` permission is enough to set a semaphore's `permits`, but not to change them.
+    // The `campaign` permission is enough to set a semaphore's `permits` for the first time, but
+    // not to change the value.
     const { election, permits, lockDelayMs } = command;
     const current = state.elections.get(election)?.settings.permits ?? 0;
     const isFirstSize = lockDelayMs === undefined && (current === 0 || current === permits);

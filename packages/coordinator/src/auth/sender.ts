@@ -5,8 +5,8 @@ import type { State } from '../state/state.js';
 import type { Principal } from './records.js';
 
 /**
- * Sets the entry's user and permissions. Returns an error if the sender is not a known user or uses
- * another user's session. The error is not stored in the session's reply cache.
+ * Records the sender's user and permissions on `entry`. Returns an error if the sender is not a
+ * known user or uses another user's session. The error is not stored in the session's reply cache.
  */
 export function identifySender(
   state: State,

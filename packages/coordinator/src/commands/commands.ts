@@ -88,12 +88,12 @@ export interface Renewal {
   readonly attempt: number;
 }
 
-/** A lease with a disconnect grace period, and the last renewal received on its connection. */
+/** A lease whose disconnect grace period starts when the connection that renews it closes. */
 export interface CarriedLease {
   readonly lease: LeaseId;
   /**
-   * The lease's renewal count after that renewal, or 0 if the lease was never renewed. The grace
-   * period does not start if the count has changed since.
+   * The lease's renewal count after its last renewal on that connection, or 0 if never renewed. The
+   * grace period does not start if the count has changed since.
    */
   readonly renewals: number;
 }
@@ -230,8 +230,8 @@ export type SystemCommand =
     }
   | {
       /**
-       * Removes revoked grants whose holders' time to stop has passed, and promotes their
-       * successors.
+       * Removes revoked grants once the time allowed for their holders to stop has passed, and
+       * promotes the next candidates.
        */
       readonly type: 'end-grants';
       readonly grants: readonly { readonly election: string; readonly token: FencingToken }[];

@@ -139,7 +139,7 @@ function electionRecord(election: Election): ElectionRecord {
   return { election: name, leader, holders, queue, paused, settings };
 }
 
-/** Omits the metadata, so that thousands of shared holders fit in one reply. */
+/** Describes a holder without its metadata, so that thousands of holders fit in one reply. */
 function holderRecord(leader: LeaderRecord): HolderRecord {
   const { candidate, holder, lease, token, grantedAtMs, grantedAtWallMs, ending } = leader;
   return { candidate, holder, lease, token, grantedAtMs, grantedAtWallMs, ending };
@@ -190,7 +190,7 @@ function firstPage<T, R>(
   return { items, more: false };
 }
 
-/** An invalid or zero limit means the maximum. */
+/** Caps the requested page size at PAGE_ITEMS_MAX, which also replaces a zero or invalid size. */
 function itemLimit(limit: number): number {
   const isSensible = Number.isSafeInteger(limit) && limit > 0;
   return isSensible ? Math.min(limit, PAGE_ITEMS_MAX) : PAGE_ITEMS_MAX;

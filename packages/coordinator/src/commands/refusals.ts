@@ -6,8 +6,8 @@ export function refused(refusal: Refusal): CommandResult {
 }
 
 /**
- * `reason` is stored in the session's reply cache, so it is replicated state. Rewording the reason
- * for a client command requires a new feature level.
+ * Builds an INVALID_ARGUMENT refusal. `reason` is stored in the session's reply cache, so it is
+ * replicated state. Rewording the reason for a client command requires a new feature level.
  */
 export function invalidArgument(field: string, reason: string): Refusal {
   return { code: 'INVALID_ARGUMENT', field, reason };
@@ -18,12 +18,12 @@ export function outOfRange(field: string, value: number, max: number): Refusal |
   return invalidArgument(field, `must be an integer from 0 to ${max}, not ${value}`);
 }
 
-/** The request is too large. `field` names the setting that it exceeds. */
+/** Builds the refusal for a request that is larger than the setting `field` allows. */
 export function limitExceeded(field: NumericSetting, settings: Settings): Refusal {
   return { code: 'LIMIT_EXCEEDED', field, limit: settings[field] };
 }
 
-/** The cluster is at a limit. The request can succeed once something is removed. */
+/** Builds the refusal for a cluster that has reached the limit in the setting `what`. */
 export function capacityReached(what: NumericSetting, settings: Settings): Refusal {
   return { code: 'CAPACITY_REACHED', what, limit: settings[what] };
 }

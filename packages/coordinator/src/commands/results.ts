@@ -107,7 +107,7 @@ export type CommandResult =
       readonly type: 'delete-range';
       readonly revision: Revision;
       readonly deleted: number;
-      /** The limit of keys per entry was reached. Repeat the command to delete the rest. */
+      /** True if one command could not delete all the keys. Repeat it to delete the rest. */
       readonly more: boolean;
     }
   | {

@@ -77,7 +77,7 @@ function campaignRefusal(
     const isFull = state.elections.size >= settings.electionsMax;
     return isFull ? capacityReached('electionsMax', settings) : undefined;
   }
-  // The limit counts queued candidates and all holders but one, so it also bounds shared grants.
+  // Every holder after the first counts as a candidate, so the limit also bounds shared grants.
   const candidates = election.queue.size + Math.max(0, election.grants.size - 1);
   const isFull = candidates >= settings.candidatesPerElectionMax;
   return isFull ? capacityReached('candidatesPerElectionMax', settings) : undefined;
@@ -204,7 +204,7 @@ function withdrawGrant(
 
 /**
  * Records a withdrawn campaign id on the lease. A lease that has reached `withdrawalsPerLeaseMax`
- * rejects all new campaigns, so it does not need the id.
+ * rejects all new campaigns, so no more ids are recorded for it.
  */
 function rememberWithdrawal(
   state: State,
@@ -225,7 +225,7 @@ function withdrawn(
   return { type: 'withdraw', revision: revisionAfter(state, entry), outcome, waitMs };
 }
 
-/** Removes revoked grants whose holders' time to stop has passed. Idempotent. */
+/** Removes revoked grants once the time allowed for their holders to stop is over. Idempotent. */
 export function onEndGrants(
   state: State,
   entry: Entry,

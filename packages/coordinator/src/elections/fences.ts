@@ -20,7 +20,7 @@ export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | 
 /**
  * Stores the highest token for a resource that cannot store one itself. The grant must be:
  * - current, so that a late caller cannot take the resource (K-085);
- * - from the election that first used the resource, as tokens of others are not comparable;
+ * - from the election that first used the resource, as other elections' tokens are not comparable;
  * - exclusive, because a newer shared holder would lock out older ones.
  */
 export function onFenceAdvance(

@@ -152,7 +152,10 @@ export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shar
   return shared && oldest.leader.shared && !isFull;
 }
 
-/** Adds or replaces a grant. Its size was already counted when the candidate queued. */
+/**
+ * Adds or replaces a grant. Adds nothing to the state's size: the candidate was counted when it was
+ * queued.
+ */
 export function addGrant(
   state: State,
   election: Election,

@@ -14,8 +14,9 @@ export function noteEnd(entry: Entry, election: Election, ended: EndedGrant): vo
 }
 
 /**
- * Records an entry's holder changes, pairing ended grants, oldest first, with new ones. Does
- * nothing below the required feature level, because older members could not read the snapshot.
+ * Adds a log entry's holder changes to the election history. Each record pairs an ended grant,
+ * oldest first, with a new grant. Does nothing below the required feature level, because older
+ * members could not read the snapshot.
  */
 export function noteHandOvers(
   state: State,

@@ -59,9 +59,9 @@ function grantOf(state: State, election: string, token: FencingToken): Grant | u
 }
 
 /**
- * Moves the target to the front of the queue, so it is next however the current grant ends. Ends
- * the grant with the expected token. Without a token, ends all grants for an exclusive target, or
- * the oldest for a shared one.
+ * Moves the chosen candidate to the front of the queue and ends the grant that has `expectToken`.
+ * Without `expectToken`, ends all grants if the candidate is exclusive, or the oldest grant if it
+ * is shared.
  */
 function onTransfer(
   state: State,
@@ -147,7 +147,7 @@ function onResume(
 /**
  * Ends grants for an operator command. A holder may keep working until its lease's current expiry
  * time, so the successor waits until then or until the holder resigns. With `now`, the grants end
- * immediately and both may run at the same time.
+ * immediately and the old and new holders may run at the same time.
  */
 function endByOperator(
   state: State,
@@ -184,7 +184,7 @@ function intervened(
   entry: Entry,
   left: { readonly waitMs: number; readonly overlapMs: number },
 ): CommandResult {
-  // Promote first, because that can raise the revision in the reply.
+  // Promote candidates before building the reply, because a promotion can raise the revision.
   settleElections(state, entry);
   return { type: 'intervention', revision: revisionAfter(state, entry), ...left };
 }

@@ -12,8 +12,8 @@ import { endGrant, grantInForce, settleElections } from './grants.js';
 /**
  * Lets a holder regain an election after it stopped work because its renewals went unanswered.
  * Replaces the holder's grant with one that has a new campaign id and lease, ahead of the queue.
- * Only the session that owns the old lease may do this, because no other knows that the work has
- * stopped.
+ * Only the session that owns the old lease may do this, because only that client knows that the
+ * work has stopped.
  */
 export function onReclaim(
   state: State,

@@ -6,7 +6,7 @@ export interface KeyAccess extends KeyRange {
   readonly writes: boolean;
 }
 
-/** The operation itself and all that are nested in either branch. */
+/** Returns the operation and, for a transaction, all operations nested in either branch. */
 export function etcdOperations(operation: EtcdOperation): readonly EtcdOperation[] {
   if (operation.type !== 'txn') return [operation];
   return [operation, ...[...operation.success, ...operation.failure].flatMap(etcdOperations)];

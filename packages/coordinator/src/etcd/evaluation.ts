@@ -17,7 +17,7 @@ import type {
   EtcdTxn,
 } from './types.js';
 
-/** The reasons of INVALID_ARGUMENT refusals for which etcd has an error of its own. */
+/** INVALID_ARGUMENT reasons that the etcd API translates to specific etcd errors. */
 export const ETCD_REASONS = {
   compacted: 'is compacted',
   future: 'is in the future',
@@ -35,9 +35,7 @@ const SCAN_TOO_LARGE: Refusal = {
   limit: SCANNED_KEYS_MAX,
 };
 
-/**
- * For the limit on keys per request, comparing this many bytes of values counts as one more key.
- */
+/** Comparing this many bytes of values counts as one key toward SCANNED_KEYS_MAX. */
 const BYTES_PER_SCANNED_KEY = 128;
 
 /** A past revision is read by undoing later events. One request may undo at most this many. */
@@ -205,7 +203,10 @@ export class Evaluation {
     return undefined;
   }
 
-  /** Returns whether the record fits in the reply. The first always does, so paging advances. */
+  /**
+   * Adds the record's size to the reply size and returns whether it fits. The first record always
+   * fits, so that every page has at least one.
+   */
   #charge(record: KeyRecord): boolean {
     const isFirst = this.#replyBytes === 0;
     this.#replyBytes += recordBytes(record) + (record.lease?.length ?? 0);

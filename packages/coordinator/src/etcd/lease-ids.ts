@@ -3,7 +3,7 @@ import type { LeaseId } from '../types.js';
 const PREFIX = 'etcd:';
 const ETCD_LEASE = /^etcd:[0-9a-f]{16}$/;
 
-/** The native id of the lease that has this 64-bit id in the etcd API. */
+/** Converts a 64-bit etcd lease id to a raftd lease id. */
 export function etcdLeaseId(id: bigint): LeaseId {
   return (PREFIX + BigInt.asUintN(64, id).toString(16).padStart(16, '0')) as LeaseId;
 }
@@ -12,7 +12,10 @@ export function isEtcdLease(lease: string): boolean {
   return ETCD_LEASE.test(lease);
 }
 
-/** The id that etcd clients see: 0 for no lease, and an FNV-1a hash for a native lease. */
+/**
+ * Converts a raftd lease id to a 64-bit etcd lease id, or 0 for no lease. For a lease that was not
+ * created through the etcd API, returns an FNV-1a hash of its id.
+ */
 export function etcdLeaseNumber(lease: string | undefined): bigint {
   if (lease === undefined) return 0n;
   if (isEtcdLease(lease)) return BigInt.asIntN(64, BigInt(`0x${lease.slice(PREFIX.length)}`));

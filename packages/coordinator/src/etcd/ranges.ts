@@ -19,7 +19,7 @@ export function countIn(keys: KeyTable, { start, end }: KeyRange): number {
   return keys.forRange(start, last, end === undefined);
 }
 
-/** Whether all keys of the range must be visited, even if it has a limit. */
+/** Whether all keys of the range must be visited, even if the request has a limit. */
 export function needsScan(range: EtcdRange): boolean {
   const { sortBy, descending, skip, minMod, maxMod, minCreate, maxCreate } = range;
   return (
@@ -27,7 +27,7 @@ export function needsScan(range: EtcdRange): boolean {
   );
 }
 
-/** Filters, sorts and skips. Records that sort equally stay in key order. */
+/** Returns a range's records after its filters, sort order and `skip`. Ties stay in key order. */
 export function scan(keys: KeyTable, range: EtcdRange): readonly KeyRecord[] {
   const within = (value: number, min: number, max: number): boolean =>
     value >= min && (max === 0 || value <= max);

@@ -70,7 +70,7 @@ export interface EtcdOutput {
   readonly records: readonly KeyRecord[];
   /** The number of keys in the range, regardless of filters and limits. */
   readonly count: number;
-  /** Why records were left out. After `size`, read the rest at the same revision. */
+  /** Why records were left out. If it is `size`, read the rest at the same revision. */
   readonly truncated: 'limit' | 'size' | undefined;
 }
 
@@ -112,7 +112,7 @@ export type EtcdQueryResult =
   | {
       readonly type: 'etcd-status';
       readonly revision: Revision;
-      /** Undefined before `etcd-enable`. */
+      /** The compaction revision, or undefined until `etcd-enable` is applied. */
       readonly compacted: number | undefined;
     }
   | {

@@ -3,7 +3,8 @@ import type { Compare, CompareOperator } from '../commands/commands.js';
 import type { State } from '../state/state.js';
 
 /**
- * A missing key has version and revisions 0. Of the value comparisons, only `!=` is true for it.
+ * Evaluates a comparison. A missing key has version and revisions 0, and passes a value comparison
+ * only if the operator is `!=`.
  */
 export function holds(state: State, compare: Compare): boolean {
   const record = state.keys.get(compare.key);

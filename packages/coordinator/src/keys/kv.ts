@@ -73,7 +73,10 @@ export function nextRecord(
   });
 }
 
-/** Call `putRefusal` first. A put without a lease detaches the key from its previous lease. */
+/**
+ * Stores a key; validate with `putRefusal` first. A put without a lease detaches the key from its
+ * previous lease.
+ */
 export function putKey(state: State, entry: Entry, operation: PutOperation): KeyRecord {
   const { key, lease } = operation;
   const previous = state.keys.get(key);

@@ -30,7 +30,7 @@ export function onTxn(
   return { type: 'txn', revision: revisionAfter(state, entry), succeeded, results };
 }
 
-/** Rejects the first write that lacks a required fencing token, in the branch that will run. */
+/** Returns a refusal if any of `operations` writes a key without its required fencing token. */
 function guardsMissing(
   state: State,
   guards: readonly Guard[],
@@ -44,8 +44,8 @@ function guardsMissing(
 }
 
 /**
- * Counts conservatively: a key touched twice counts twice, and a key detached earlier in the
- * transaction still counts towards its lease.
+ * Validates the operations and checks the limits on keys per entry and per lease. A key touched
+ * twice counts twice, and a key detached earlier in the transaction still counts towards its lease.
  */
 function operationsRefusal(
   state: State,

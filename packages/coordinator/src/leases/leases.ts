@@ -21,7 +21,7 @@ import type { CampaignId, LeaseId, SessionId, Settings } from '../types.js';
 
 type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
 
-/** A TTL outside the limits is rejected instead of adjusted. */
+/** Creates a lease. A TTL outside the limits is rejected instead of adjusted. */
 export function onLeaseGrant(
   state: State,
   entry: Entry,
@@ -125,7 +125,10 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
   return true;
 }
 
-/** A lease that the sender may not renew is reported as not found, so its holder stops at once. */
+/**
+ * Looks up a lease to renew. Returns undefined if it does not exist or the sender may not renew it.
+ * Both cases are reported as not found, so that the holder stops at once.
+ */
 function renewable(state: State, { rights }: Entry, id: LeaseId): Lease | undefined {
   const lease = state.leases.get(id);
   return lease && rights && !mayRenew(rights, lease) ? undefined : lease;
@@ -139,7 +142,7 @@ function renewalResult(
 ): RenewalResult {
   const lease = renewable(state, entry, id);
   if (lease === undefined) return { outcome: 'not-found', lease: id, attempt };
-  // The copy drops the spare capacity that `push` leaves.
+  // `slice()` saves memory by dropping the array's unused capacity.
   lease.cachedGrants ??= liveGrants(state, lease).slice();
   return {
     outcome: 'renewed',
@@ -286,7 +289,7 @@ interface Campaign {
   readonly grant: Grant | undefined;
 }
 
-/** Returns a copy, because callers remove campaigns while iterating. */
+/** Lists the lease's campaigns in a new array, so callers can remove them while iterating. */
 function campaignsOf(state: State, lease: Lease): Campaign[] {
   const campaigns: Campaign[] = [];
   for (const [campaignId, name] of lease.campaigns) {

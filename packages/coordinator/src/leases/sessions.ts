@@ -34,7 +34,7 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   const kept = session.replies.get(sequence);
   if (kept === undefined) return { type: 'run', session };
   if (kept === REPLY_NOT_KEPT) return answer({ code: 'REPLY_DROPPED', sequence });
-  // The command was already applied, so report a dropped reply instead of a denial.
+  // The user may no longer see this reply. PERMISSION_DENIED would imply that the command failed.
   if (entry.rights && !maySee(entry.rights, kept))
     return answer({ code: 'REPLY_DROPPED', sequence });
   return { type: 'answer', result: kept };
@@ -100,7 +100,9 @@ export function onSessionClose(
   return { type: 'done' };
 }
 
-/** Skips sessions that were used after the leader proposed their expiry (K-025, K-026). */
+/**
+ * Removes expired sessions, except those used after the leader proposed the expiry (K-025, K-026).
+ */
 export function onExpireSessions(
   state: State,
   entry: Entry,
@@ -125,8 +127,8 @@ export function endsAtMs(session: Session, settings: Settings): number {
 }
 
 /**
- * An unknown session may be an expired one (K-025), so it is opened only if it is younger than the
- * session TTL.
+ * Checks whether an unknown session may be opened. It must be younger than the session TTL, because
+ * an older one may have existed and expired (K-025).
  */
 function openingRefusal(
   state: State,

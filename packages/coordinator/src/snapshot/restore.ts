@@ -9,7 +9,7 @@ export class StateRestore {
   readonly #featureLevelMax: number;
   readonly #replace: (state: State) => void;
   #builder: StateBuilder | undefined;
-  /** The snapshot index, which every part must repeat. */
+  /** The snapshot's last applied log index. Every part must carry the same index. */
   #index = 0;
   #partsTaken = 0;
 

@@ -38,7 +38,8 @@ export interface SnapshotHead extends Readonly<Counters> {
 }
 
 /**
- * Every later part carries its snapshot index and part number, to detect missing or mixed parts.
+ * A part after the header. Its log index and part number are used to detect a missing part or a
+ * part of another snapshot.
  */
 export interface SnapshotRecords {
   readonly type: 'records';

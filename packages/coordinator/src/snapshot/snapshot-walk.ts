@@ -92,8 +92,9 @@ function headOf(view: StateView): SnapshotHead {
 }
 
 /**
- * Frequently changed records come first, which minimizes copy-on-write. Entries may be applied
- * between yields, so each parent's children are copied before the parent is yielded.
+ * Yields all records of the state, frequently changed kinds first to minimize copy-on-write.
+ * Entries may be applied between yields, so each parent's children are copied before the parent is
+ * yielded.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
   if (view.auth.bytes > 0) yield { type: 'auth', auth: view.auth.record };
@@ -186,7 +187,7 @@ function grantBytes(
   return (leader === undefined ? 0 : campaignBytes(leader)) + reasonBytes(ending?.intervention);
 }
 
-/** The approximate snapshot size, in constant time from running totals. */
+/** Returns the approximate snapshot size. Uses running totals, so it takes constant time. */
 export function sizeBytes(state: State): number {
   const { keyBytes, sessions, leases, elections, fences } = state;
   const records = sessions.size + leases.size + elections.size + fences.size;

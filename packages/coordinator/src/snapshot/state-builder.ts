@@ -57,9 +57,9 @@ export class StateBuilder {
   #session: Session | undefined;
   #lease: Lease | undefined;
   #election: Election | undefined;
-  /** Shared grants of `#election` still to come, before its queue. */
+  /** The number of shared grant records still expected for `#election`. */
   #sharing = 0;
-  /** Campaigns listed by a lease but not yet seen in an election. */
+  /** The number of campaigns listed by a lease but not yet seen in an election. */
   #unclaimed = 0;
 
   constructor(head: SnapshotHead) {
@@ -233,7 +233,7 @@ export class StateBuilder {
     addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
-  /** Each campaign of a lease must appear exactly once in its election. */
+  /** Checks that the lease lists this campaign, and counts the campaign as found. */
   #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
     const lease = this.#state.leases.get(id);
     const isKnown = lease?.campaigns.get(campaignId) === election;

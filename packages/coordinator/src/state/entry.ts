@@ -21,15 +21,15 @@ export interface Entry {
   carried: Carried[] | undefined;
   /** The user who sent the command, if known. */
   user: string | undefined;
-  /** That user's permissions. Undefined if no check applies, as when authentication is off. */
+  /** The sender's permissions. Undefined if they are not checked, as when authentication is off. */
   rights: Rights | undefined;
   audited: Audited | undefined;
 }
 
 /**
- * A change to a lease with a grace period. `renewals` is the count after a renewal by the owner, or
- * 0 for a new lease. It is undefined if the lease ended or another session renewed it, because that
- * session's connection says nothing about the owner.
+ * A change to a lease that has a disconnect grace period. `renewals` is 0 for a new lease, or the
+ * renewal count after a renewal by the owning session. It is undefined if the lease ended or
+ * another session renewed it; then no disconnect should start the grace period.
  */
 export interface Carried {
   readonly lease: LeaseId;

@@ -50,8 +50,8 @@ function checkGrant(state: State, { name, queue }: Election, grant: Grant): void
 }
 
 /**
- * The first candidate must not be waiting for a free slot. One with an expired lease is exempt,
- * because it is about to be removed.
+ * Checks that the first queued candidate is not left waiting while a slot is free, unless its lease
+ * has expired.
  */
 function checkPromotion(state: State, election: Election): void {
   if (election.pause !== undefined || election.delayedSinceMs !== undefined) return;
@@ -61,7 +61,7 @@ function checkPromotion(state: State, election: Election): void {
   assert(!hasRoomFor(election, next), `${election.name} did not fill a free slot`);
 }
 
-/** Each history record is listed both globally and in its election. */
+/** Checks that each history record is listed both globally and in its election. */
 function checkHistory(state: State): void {
   let listed = 0;
   for (const { name, handOvers } of state.elections.values()) {
@@ -74,7 +74,7 @@ function checkHistory(state: State): void {
   assert(listed === state.handOvers.size, 'history record has no election');
 }
 
-/** A key belongs to one election at most. */
+/** Checks that the key prefixes bound to elections are all indexed and do not overlap. */
 function checkBinds({ boundPrefixes, elections }: State): void {
   let bound = 0;
   for (const { settings } of elections.values()) bound += settings.prefixes.length;

@@ -2,18 +2,18 @@ import sortedBtree from 'sorted-btree';
 
 /**
  * sorted-btree is CommonJS with `exports.default`. Its default import is the exports object in
- * Node.js, and the class itself in bundlers that honor `__esModule`. TypeScript follows either,
- * depending on the user's `moduleResolution`.
+ * Node.js, and the class itself in bundlers that honor `__esModule`. TypeScript infers one type or
+ * the other, depending on the user's `moduleResolution`.
  */
 type DefaultOf<Module> = Module extends { default: infer Default } ? Default : Module;
 const loaded: unknown = sortedBtree;
 const BTree: DefaultOf<typeof sortedBtree> =
   typeof loaded === 'function' ? (loaded as typeof sortedBtree.default) : sortedBtree.default;
 
-/** A map in code-unit order of its keys: byte order for byte strings. `clone()` is O(1). */
+/** A map sorted by key, in code-unit order (byte order for byte strings). `clone()` is O(1). */
 export type OrderedMap<K extends string, V> = InstanceType<typeof BTree<K, V>>;
 
-/** Faster than the library's default comparator, which checks types on every call. */
+/** Compares strings. Faster than sorted-btree's comparator, which checks types on every call. */
 export function byCodeUnits(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -31,7 +31,10 @@ export interface LeaseFields {
   readonly owner: SessionId;
   /** The user who created the lease, unless the client was anonymous. */
   readonly user?: string | undefined;
-  /** Cluster time of the grant or last renewal, plus the TTL. Only a grace period shortens it. */
+  /**
+   * The cluster time at which the lease expires: one TTL after its creation or last renewal, or
+   * earlier if a disconnect grace period has started.
+   */
   readonly expiresAtMs: number;
   /**
    * The number of applied renewals. A proposed expiry is ignored if this number has changed since
@@ -141,7 +144,10 @@ export interface SessionFields {
    * numbers are dropped.
    */
   readonly mark: number;
-  /** Whether the session is closed. It is kept until no late duplicate could open it again. */
+  /**
+   * True once the session is closed. A closed session is kept until no late duplicate could open it
+   * again.
+   */
   readonly closed: boolean;
 }
 

@@ -1,9 +1,9 @@
 import type { ByteString, KeyRecord, LeaseId, Revision } from '../types.js';
 import { ownBytes } from './own-bytes.js';
 
-/** V8 keeps smaller typed arrays in its heap, where they need no separate allocation. */
+/** The smallest value to store as a string. V8 stores smaller typed arrays cheaply in its heap. */
 const COMPACT_BYTES_MIN = 65;
-/** Larger values stay outside the heap, and are not copied on every read. */
+/** The largest value to store as a string. A string uses the heap and is copied on every read. */
 const COMPACT_BYTES_MAX = 512;
 
 /**

@@ -62,7 +62,7 @@ export class Table<K extends string, R extends TableRecord> {
     return this.#records.values();
   }
 
-  /** `name` must not be in the table. */
+  /** Appends a record. `name` must not already be in the table. */
   insert(name: K, record: R): void {
     record.savedAt = this.#viewsTaken;
     record.previous = this.#last;
@@ -83,7 +83,7 @@ export class Table<K extends string, R extends TableRecord> {
     else this.#unlink(record);
   }
 
-  /** Makes the record writable for the rest of the current entry. */
+  /** Makes the record writable until the current log entry has been applied. */
   edit(record: R): Draft<R> {
     if (record.savedAt !== this.#viewsTaken) this.#save(record);
     return record as Draft<R>;

@@ -6,16 +6,19 @@ import { ELECTION_VACANT_MS, SYSTEM_BATCH_MAX } from '../settings.js';
 import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
 
-/** Wall times are only for display, so offset changes below this are ignored. */
+/**
+ * Smaller changes in the offset between wall time and cluster time are not replicated, because wall
+ * times are only for display.
+ */
 const WALL_OFFSET_TOLERANCE_MS = 1000;
 
-/** The level that every release supports. The leader raises it later. */
+/** A new cluster's feature level, which every release supports. The leader raises it later. */
 const FEATURE_LEVEL_AT_START = 1;
 
 /**
- * Whether an idle leader should append an entry that only advances cluster time. It does so ten
- * times per session TTL, because clients date new sessions with the last applied cluster time, and
- * a session with an old date is rejected as expired.
+ * Whether an idle leader should append an entry that only advances cluster time. This happens ten
+ * times per session TTL. Clients use the last applied cluster time as a new session's creation
+ * time, and the session is rejected as expired if that time is too old.
  */
 export function isTimeStale(state: State, clusterTimeMs: number): boolean {
   const { settings } = state;
@@ -24,8 +27,8 @@ export function isTimeStale(state: State, clusterTimeMs: number): boolean {
 }
 
 /**
- * The commands that the leader should propose now. Each call returns a command again until it is
- * applied (K-006).
+ * The commands that the leader should propose now. A command is returned by every call until it has
+ * been applied (K-006).
  */
 export function dueCommands(
   state: State,

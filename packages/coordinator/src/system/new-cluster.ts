@@ -27,7 +27,7 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
   for (const lease of Array.from(state.leases.values())) {
     endLease(state, entry, lease, { reason: 'lease-revoked', released: false });
   }
-  // No candidates remain, so this promotes none.
+  // Update the elections whose grants just ended. No candidates remain to be promoted.
   settleElections(state, entry);
   for (const session of Array.from(state.sessions.values())) {
     state.sessions.delete(session.id);
@@ -35,7 +35,7 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
   }
   if (entry.events.length > 0) state.revision = entry.revision;
   if (state.etcd !== undefined) {
-    // etcd clients use revisions as fencing numbers, so those of lost writes must not repeat.
+    // etcd clients use revisions as fencing tokens, so skip any revision that a lost write used.
     const revision = Math.max(state.revision + 1, Number(tokenBase));
     raiseRevisions(state, revision, revision);
   }

@@ -11,7 +11,7 @@ import type { Entry } from '../state/entry.js';
 import { ELECTION_BYTES, memoryUse } from '../state/memory.js';
 import type { State } from '../state/state.js';
 
-// Users cannot delete vacant elections or history, so the leader does when memory is short.
+// Users cannot delete vacant elections or history, so the leader deletes them when memory is low.
 
 type Trim = Extract<SystemCommand, { type: 'trim' }>;
 

@@ -11,7 +11,7 @@ import { useLive } from './live.js';
 
 const VIEWS = { overview: 'Overview', activity: 'Activity', jobs: 'Jobs', keys: 'Keys' };
 
-/** `aside` is shown beside every view. */
+/** The dashboard page. `aside` is extra content shown beside every view. */
 export function App({ aside }: { aside?: ComponentChildren }): VNode {
   const hash = useHash();
   const [[view, item] = ['overview', '']] = new URLSearchParams(hash.slice(1));
@@ -87,7 +87,7 @@ function focusSearch(event: KeyboardEvent): void {
   search.focus();
 }
 
-/** The page follows the system theme until this button is used. */
+/** Switches between light and dark. The page follows the system theme until the first click. */
 function ThemeButton(): VNode {
   const { dataset } = document.documentElement;
   const apply = (theme?: string): void => {

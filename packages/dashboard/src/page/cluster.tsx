@@ -16,7 +16,7 @@ function summarize({ data, error, atMs = 0 }: Live<ClusterView>): Summary {
       : `The cluster tolerates ${spare} node ${spare === 1 ? 'failure' : 'failures'}.`;
   const stale = 'The data below may be stale.';
   const summaries: Record<ClusterView['health'], Summary> = {
-    healthy: ['good', 'Healthy', `All nodes are up. ${spare > 0 ? tolerance : 'None may fail.'}`],
+    healthy: ['good', 'Healthy', `All nodes are up. ${tolerance}`],
     degraded: ['warn', 'Degraded', `Not all nodes are up. ${tolerance}`],
     'catching-up': ['warn', 'Catching up', `${node} is behind the leader. ${stale}`],
     electing: ['warn', 'Electing a leader', `Requests wait for a Raft leader. ${stale}`],

@@ -4,7 +4,7 @@ import { Time } from './parts.js';
 
 const ROWS_MAX = 8;
 
-/** The last event's position, as a percentage of the width. The rest shows grants still held. */
+/** The newest event's position, in percent of the chart width. Current grants extend past it. */
 const LAST_EVENT_AT = 88;
 
 /** One row per candidate, with a bar for each grant and a marker for each refused write. */

@@ -24,7 +24,7 @@ export function Card(props: {
   );
 }
 
-/** Tokens are long and differ at the end, so the last digits are emphasized. */
+/** Shows a fencing token with its last four digits emphasized, because tokens differ there. */
 export function Token({ value }: { value: string }): VNode {
   return (
     <code class="token">

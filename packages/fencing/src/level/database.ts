@@ -14,8 +14,8 @@ interface OperationOptions {
 }
 
 /**
- * The part of `level` or `classic-level` that the guard uses. It must be the only open
- * handle of its directory, and with `sync` a batch must be on disk once its promise resolves.
+ * The part of `level` or `classic-level` that the guard uses. No other database object may have the
+ * same directory open. A batch written with `sync` must be on disk when its promise resolves.
  */
 export interface LevelLike {
   /** The root database, if this is a sublevel of one. */

@@ -22,7 +22,7 @@ export class Fence extends BaseFence {
     this.#root = db.db ?? db;
   }
 
-  /** Stores the token, so that older grants are refused. A new leader calls it before reading. */
+  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, []);
   }
@@ -35,7 +35,7 @@ export class Fence extends BaseFence {
   async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
     const parsed = this.parse(source);
     const { lock, grant } = parsed;
-    // The caller may change the array while the write is queued.
+    // Copy the array, because the caller may change it while the write is queued.
     const batch = [...operations];
     if (batch.some(touchesRecords)) {
       throw new FenceError('INVALID_OPERATION', 'the raftd-fence sublevel is reserved', { lock });

@@ -1,7 +1,7 @@
 import { FenceError } from '../fence-error.js';
 import type { FenceOperation, LevelLike } from './database.js';
 
-/** The I/O error of each root database that has not been reopened since. */
+/** The last I/O error of each root database. It is cleared when the database is reopened. */
 const failures = new WeakMap<object, Error>();
 
 /**

@@ -30,7 +30,7 @@ export class Fence extends SqlFence {
     this.#db = promiseApi(db);
   }
 
-  /** Checks the grant and runs `work` in one transaction, on the connection that `work` gets. */
+  /** Checks the grant and runs `work` in one transaction. `work` must use the given connection. */
   async write<T>(
     source: GrantSource,
     work: (connection: Connection) => T | Promise<T>,
@@ -55,8 +55,9 @@ export class Fence extends SqlFence {
   }
 
   /**
-   * Fences a transaction that the caller opened. A refusal rolls it back and starts a read-only
-   * one, so that a caller that ignores the error cannot write. The caller must still end it.
+   * Checks the grant in a transaction that the caller opened. On a refusal, rolls that transaction
+   * back and starts a read-only one, so that a caller that ignores the error cannot write. The
+   * caller must still commit or roll back.
    */
   async check(source: GrantSource, transaction: EitherApi<Connection>): Promise<void> {
     const connection = promiseApi(transaction);

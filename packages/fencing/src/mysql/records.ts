@@ -3,7 +3,10 @@ import type { Connection, RowDataPacket } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 
-/** Creates the fence table. Names are binary: collations ignore case or trailing spaces. */
+/**
+ * Creates the fence table. Names are binary because text collations may ignore case or trailing
+ * spaces.
+ */
 export const SCHEMA_SQL = `CREATE TABLE IF NOT EXISTS raftd_fence (
   id BINARY(32) PRIMARY KEY COMMENT 'SHA-256 of lock_name',
   lock_name BLOB NOT NULL,
@@ -22,7 +25,7 @@ export async function readMaximum(
   return row && parseMaximum(lock, String(row[0]), Buffer.from(String(row[1]), 'hex').toString());
 }
 
-/** Locks the row exclusively. A new lock gets a row with token 0, so that there is one to lock. */
+/** Takes an exclusive row lock on the stored token. A missing row is first created with token 0. */
 export async function lockMaximum(
   connection: Connection,
   lock: string,

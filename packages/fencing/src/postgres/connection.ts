@@ -43,8 +43,8 @@ export async function withConnection<T>(
 
 export async function commit(client: ClientBase, grant: Grant | undefined): Promise<void> {
   const { command } = await client.query('COMMIT').catch((error: DatabaseError) => {
-    // The server refused the commit, for example because of a deferred constraint. The severity
-    // may be translated, so the common codes are listed too.
+    // Detect a definite rejection of the commit, such as a deferred constraint violation. Also
+    // match common error codes, because the server may translate `severity`.
     const refused = error.severity === 'ERROR' || /^(23...|40001|25P03)$/.test(error.code ?? '');
     throw refused ? error : outcomeUnknown(grant, error);
   });

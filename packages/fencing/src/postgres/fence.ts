@@ -49,11 +49,12 @@ export class Fence extends SqlFence {
     }).catch((error: unknown) => this.rethrow(source, error));
   }
 
-  /** Fences a transaction that the caller opened. A refusal aborts that transaction. */
+  /** Checks the grant in a transaction that the caller opened. A refusal aborts the transaction. */
   async check(source: GrantSource, transaction: Transaction): Promise<void> {
     try {
       const parsed = this.parse(source);
-      // Check that a transaction is open: LOCK TABLE fails outside one. This mode blocks no writer.
+      // Check that a transaction is open: LOCK TABLE fails outside one. ACCESS SHARE mode does not
+      // block writers.
       await transaction.query('LOCK TABLE raftd_fence IN ACCESS SHARE MODE');
       const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, transaction));
       this.countAccepted(parsed, raised);

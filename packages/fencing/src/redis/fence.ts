@@ -24,7 +24,7 @@ export class Fence extends BaseFence {
     this.#redis = redis;
   }
 
-  /** Stores the token, so that older grants are refused. A new leader calls it before reading. */
+  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, []);
   }
@@ -48,7 +48,7 @@ export class Fence extends BaseFence {
       return replies;
     }
     if (status === 'evicting') {
-      const message = 'Redis may evict the fence: set maxmemory-policy to noeviction or volatile-*';
+      const message = 'Redis may evict the token: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);
     }
     // `admit` throws FENCED or TOKEN_CONFLICT, with the same message as for other databases.

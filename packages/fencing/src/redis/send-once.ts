@@ -4,8 +4,9 @@ import { Command, type Redis } from 'ioredis';
 const unanswered = new WeakMap<Redis, Set<Command>>();
 
 /**
- * After a reconnect, ioredis resends unanswered commands, which would apply XADD or INCR twice.
- * This command fails when the connection closes, and is resent as a PING.
+ * A command that runs at most once. After a reconnect, ioredis resends unanswered commands, which
+ * would apply XADD or INCR twice. This command instead fails when the connection closes, and a PING
+ * is sent in its place.
  */
 class SingleUseCommand extends Command {
   pending: Set<Command> | undefined;

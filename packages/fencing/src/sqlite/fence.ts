@@ -33,7 +33,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     db.exec(CREATE);
   }
 
-  /** Stores the token, so that older grants are refused. A new leader calls it before reading. */
+  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
   raise(source: GrantSource): void {
     this.write(source, () => undefined);
   }
@@ -69,5 +69,5 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
 }
 
 function notSynchronous(): FenceError {
-  return new FenceError('INVALID_OPERATION', 'the work of a SQLite write must be synchronous');
+  return new FenceError('INVALID_OPERATION', 'the SQLite write callback must be synchronous');
 }

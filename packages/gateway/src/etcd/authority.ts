@@ -18,7 +18,10 @@ const BUFFERED_BYTES_MAX = 1024 * 1024;
 const AUTHORITY_LITERAL = 0x41;
 const HUFFMAN_FLAG = 0x80;
 
-/** From RFC 7541. A dot is as long as a slash, so frame and table sizes do not change. */
+/**
+ * HPACK Huffman codes (RFC 7541). The codes for a dot and a slash have the same length, so
+ * replacing one with the other does not change frame or table sizes.
+ */
 const HUFFMAN: Readonly<Record<string, string>> = {
   h: '100111',
   t: '01001',

@@ -5,7 +5,7 @@ import type { LocalNode } from '../local-node.js';
 import { EtcdError, etcdError } from './errors.js';
 import { header, numericId } from './responses.js';
 
-/** The etcd release whose behavior is served. Clients parse it, so it has no suffix. */
+/** The etcd version that the gateway reports. Clients parse it, so it has no raftd suffix. */
 export const VERSIONS = { etcdserver: '3.4.23', etcdcluster: '3.4.0' } as const;
 
 const LEARNERS_TIMEOUT_MS = 500;
@@ -90,7 +90,7 @@ export async function authenticate(
     .catch((error: unknown) => {
       throw hasCode(error, 'UNAUTHENTICATED') ? etcdError('authFailed') : error;
     });
-  // Check again: a node that was still loading its users may not have known the setting above.
+  // Check again whether authentication is on: the node may have still been loading its users.
   if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };

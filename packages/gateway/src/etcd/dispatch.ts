@@ -11,7 +11,7 @@ import { enableEtcd } from './store.js';
 /** A stream that requires a leader ends after this many election timeouts without one. */
 const LEADERLESS_TIMEOUTS = 3;
 
-/** A call as gRPC or HTTP received it. Requests are read only after authentication. */
+/** An incoming gRPC or HTTP call. Its request messages are read only after authentication. */
 export interface Incoming extends Output {
   readonly memory: CallMemory;
   /** Returns the call's abort signal. It is created on demand, because few unary calls need one. */

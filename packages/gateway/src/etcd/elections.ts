@@ -13,7 +13,7 @@ import { read, write } from './store.js';
 // etcd's Election and Lock services. Each candidate creates the key NAME/LEASE, and the oldest key
 // wins. etcd's client libraries use the same keys, so they can compete for the same lock.
 
-/** The TTL of the lease that is granted for a request without one. */
+/** The TTL, in seconds, of the lease that is created for a request that names no lease. */
 const DEFAULT_TTL = '60';
 
 interface Named {
@@ -49,7 +49,8 @@ export async function campaign(
   const entered = await write(backend, {
     ...ifCreatedAt(key, 0),
     success: [put, get],
-    // Rewrite the key, so that an earlier call that fails late does not delete it.
+    // Write an existing key again, so that the cleanup of an earlier failed call does not delete
+    // it.
     failure: [{ ...put, value: request.value }, get],
   });
   const own = entered.outputs.at(-1)?.records[0] as KeyRecord;

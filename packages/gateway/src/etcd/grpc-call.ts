@@ -32,8 +32,8 @@ const RESPONSE_METADATA = new Metadata();
 RESPONSE_METADATA.set('grpc-accept-encoding', 'identity');
 
 /**
- * One gRPC call. It reads nothing until `dispatch` asks, and counts its buffers towards the
- * gateway's memory limit.
+ * One gRPC call. It reads no input until `dispatch` asks for a request, and counts its buffers
+ * towards the gateway's memory limit.
  */
 export class GrpcCall implements Incoming {
   readonly isDuplex = true;
@@ -50,7 +50,7 @@ export class GrpcCall implements Incoming {
   #isPaused = false;
   #hasAllRequests = false;
   #isEnded = false;
-  /** Counts down as the handler finishes and the stream closes. At 0, the memory is released. */
+  /** Decremented when the handler finishes and when the stream closes. At 0, memory is released. */
   #openParts = 2;
   #ended: AbortController | undefined;
   #onInput: (() => void) | undefined;

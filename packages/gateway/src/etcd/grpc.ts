@@ -28,8 +28,8 @@ const keepBytes = (bytes: Buffer): Buffer => bytes;
 /** Returns the function that serves an HTTP/2 connection. The listener has handled TLS. */
 export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
   const connections = new Map<string, GrpcConnection>();
-  // An interceptor serves the calls and never starts their handlers. Unlike a handler, it decides
-  // when the request is read, and it needs no extra stream object for each call.
+  // Serve calls in an interceptor instead of in handlers. An interceptor controls when the request
+  // is read, and needs no extra stream object for each call.
   const serve: ServerInterceptor = ({ path }, call) => {
     const connection = connections.get(idOf(call.getConnectionInfo()));
     if (connection) call.start(new GrpcCall(pool, BY_PATH.get(path) as Method, connection, call));

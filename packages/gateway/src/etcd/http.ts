@@ -17,7 +17,7 @@ export function serveJson(pool: BackendPool): HttpHandler {
   return async (request, response, path) => {
     const exchange = new HttpExchange(request, response, pool.memory);
     if (path === '/version') return exchange.end(200, VERSIONS);
-    // The lease routes also exist under kv/.
+    // Strip the version prefix. As in etcd, `kv/lease/…` is an alias of `lease/…`.
     const method = ROUTES.get(path.replace(/^\/\w+\/(kv\/(?=lease\/))?/, ''));
     if (method === undefined)
       return exchange.end(404, errorJson(new EtcdError('NotFound', 'Not Found')));

@@ -4,7 +4,10 @@ import { decode, encode } from './schema.js';
 
 // etcd's JSON mapping: proto field names, base64 bytes, 64-bit integers as strings, no defaults.
 
-/** Strings, numbers and brackets. An unterminated string also matches, to keep the scan linear. */
+/**
+ * Matches strings, numbers and braces. An unterminated string also matches, to keep the scan
+ * linear.
+ */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*|[{}]/gs;
 const BASE64 = /^[\w+/-]*={0,2}$/;
 const DEPTH_MAX = 64;
@@ -76,7 +79,7 @@ function readValue({ name, type, resolvedType }: protobuf.Field, value: unknown)
   throw invalid(name, `must be a ${expected}`);
 }
 
-/** Allows line breaks, which the `base64` command inserts. */
+/** Whether the text is padded base64. Line breaks, which `base64` inserts, are allowed. */
 function isBase64(text: string): boolean {
   const joined = text.replace(/[\r\n]/g, '');
   return joined.length % 4 === 0 && BASE64.test(joined);

@@ -63,7 +63,7 @@ async function deleteInBatches(backend: Backend, { start, end }: KeyRange): Prom
     const result = await backend
       .command('delete-range', { type: 'delete-range', start, end, guards: [] })
       .catch((error: unknown) => {
-        // Some keys may be deleted already. Report a timeout then, which means "outcome unknown".
+        // If some keys are already deleted, report a timeout, which means "outcome unknown".
         throw deleted > 0 ? etcdError('timedOut') : error;
       });
     deleted += result.deleted;

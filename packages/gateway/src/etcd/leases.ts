@@ -43,7 +43,10 @@ export async function revoke({ backend }: Call, { ID }: LeaseRequest): Promise<o
   return { header: header(backend.node) };
 }
 
-/** Renews concurrently and responds in order. An ended lease gets a TTL of 0. */
+/**
+ * Serves a keep-alive stream. Renewals run concurrently and are answered in request order. An ended
+ * lease is reported with a TTL of 0.
+ */
 export function keepAlive(call: StreamCall, requests: AsyncIterable<LeaseRequest>): Promise<void> {
   const { backend, signal } = call;
   const serve = async (fail: (error: unknown) => void): Promise<void> => {
@@ -79,7 +82,8 @@ export async function timeToLive(
   const names = keys
     ? await allNames(call, (after) => ({ type: 'etcd-lease-keys', lease, after }))
     : [];
-  // Rounds down even a whole number of seconds, because time has passed since the last log entry.
+  // Round down, and report exactly N seconds as N - 1: `remainingMs` was measured at the last log
+  // entry, so slightly less time remains.
   const TTL = Math.max(0, Math.ceil(shown.lease.remainingMs / 1000) - 1);
   return {
     ...response,

@@ -31,7 +31,7 @@ export type Method = Handler & {
 
 const PACKAGES: Readonly<Record<string, string>> = { Election: 'v3electionpb', Lock: 'v3lockpb' };
 
-/** The signature is `SERVICE/METHOD ROUTE [REQUEST RESPONSE]`. */
+/** Defines a method from a signature of the form `SERVICE/METHOD ROUTE [REQUEST RESPONSE]`. */
 function method(signature: string, handler: Handler): Method {
   const [name = '', route = '', request, response] = signature.split(' ');
   const [service = '', short] = name.split('/');

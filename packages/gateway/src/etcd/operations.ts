@@ -38,7 +38,7 @@ const IS_DESCENDING = [false, false, true];
 const OPERATORS = ['=', '>', '<', '!='] as const;
 const TARGETS = ['version', 'createRevision', 'modRevision', 'value', 'lease'] as const;
 
-/** Clamps to the safe integers. Revisions and counts never reach either end. */
+/** Converts a decimal 64-bit integer to a number, clamped to the safe integer range. */
 export function toNumber(value: Int64 = '0'): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number(value), Number.MAX_SAFE_INTEGER));
 }
@@ -134,7 +134,8 @@ export function toTxn(request: TxnRequest): EtcdTxn {
 }
 
 /**
- * Converts a transaction. `limit` is the number of operations that its parents have left unused.
+ * Converts a transaction. `limit` is how many operations it may have after those of its enclosing
+ * transactions are counted.
  */
 function toNestedTxn(
   { compare, success, failure }: TxnRequest,

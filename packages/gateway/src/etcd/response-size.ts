@@ -14,7 +14,7 @@ export function recordBytes(record: { readonly key: string; readonly value?: Uin
   return ITEM_BYTES + record.key.length + (record.value?.length ?? 0);
 }
 
-/** Returns an error if a response of this size must not be built. */
+/** Returns an error if `bytes` exceeds RESPONSE_MIB_MAX or half of the gateway's memory limit. */
 export function sizeRefusal(node: LocalNode, bytes: number, advice: string): EtcdError | undefined {
   const limit = Math.min(RESPONSE_MIB_MAX, Math.floor(node.options.memoryBytesMax / MIB / 2));
   if (bytes <= limit * MIB) return undefined;

@@ -6,7 +6,7 @@ import type { LocalNode } from '../local-node.js';
 
 const ids = new Map<string, protobuf.Long>();
 
-/** The stable 64-bit id of a cluster or member name. */
+/** Derives the 64-bit id that the etcd API reports for a cluster or member from its name. */
 export function numericId(name: string): protobuf.Long {
   let id = ids.get(name);
   if (id === undefined) {

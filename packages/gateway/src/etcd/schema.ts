@@ -139,7 +139,7 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
   UnlockRequest: ['bytes key'],
 };
 
-/** Values are numbered from 0. */
+/** The protobuf enums. Each enum's values are numbered from 0 in the order listed. */
 const ENUMS: Readonly<Record<string, readonly string[]>> = {
   SortOrder: ['NONE', 'ASCEND', 'DESCEND'],
   SortTarget: ['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'],
@@ -177,7 +177,7 @@ export function encode(type: protobuf.Type, message: object): Buffer {
   return type.encode(message).finish() as Buffer;
 }
 
-/** Returns the form that `messages.ts` describes. Throws if the bytes are malformed. */
+/** Decodes a message into its type in `messages.ts`. Throws if the bytes are malformed. */
 export function decode(type: protobuf.Type, bytes: Uint8Array): object {
   checkWireTypes(type, protobuf.Reader.create(bytes), bytes.length, { fields: FIELDS_MAX });
   return type.toObject(type.decode(bytes), { longs: String, defaults: true });
@@ -186,7 +186,7 @@ export function decode(type: protobuf.Type, bytes: Uint8Array): object {
 const VARINT = 0;
 const DELIMITED = 2;
 
-/** Bounds the objects that one message can create. */
+/** The most fields that one message may contain, to limit the memory used to decode it. */
 const FIELDS_MAX = 50_000;
 
 /**

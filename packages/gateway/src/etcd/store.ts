@@ -50,7 +50,8 @@ export async function read(
     const { hasLeader, seenRevision } = backend.node;
     const reading = backend.queryLocally('etcd-result', query);
     if (!hasLeader) return reading;
-    // As in etcd, a member's reads include the writes that it has acknowledged.
+    // Use the local result only if it includes all writes that this node acknowledged, as etcd
+    // does.
     const result = await reading.catch(() => undefined);
     if (result !== undefined && result.revision >= seenRevision) return result;
   }

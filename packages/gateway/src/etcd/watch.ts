@@ -13,12 +13,12 @@ import { read, storeStatus } from './store.js';
 /** The watch id of responses that concern the whole stream. */
 const NO_WATCH = '-1';
 
-/** Indexed by the values of both EventType and FilterType. */
+/** Event types, indexed by the values of etcd's EventType and FilterType enums. */
 const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
 
 const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
-/** With more than this unsent, the watches of a stream pause until the client has read it. */
+/** When a stream has more unsent bytes than this, its watches pause until the client catches up. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
 /** Replaces `BATCH_BYTES` and `UNSENT_BYTES_MAX` when the gateway is short of memory. */
 const LOW_MEMORY_BYTES = 64 * 1024;
@@ -30,8 +30,8 @@ const PROGRESS_NOTIFY_MS = 10_000;
 interface Watch {
   readonly feed: Feed;
   /**
-   * The request's options. Its keys are omitted because they would keep the whole message in
-   * memory.
+   * The request's options. The key and range end are omitted because their buffers would keep the
+   * whole message in memory.
    */
   readonly request: Pick<WatchCreateRequest, 'filters' | 'fragment' | 'progress_notify'>;
   readonly bytes: number;
@@ -291,7 +291,7 @@ function eventBytes(event: Extract<ChangeEvent, { type: 'put' | 'delete' }>): nu
   return recordBytes(event.type === 'put' ? event.record : event) + previousBytes;
 }
 
-/** The Go client compares the reason with a gRPC error in this format. */
+/** Formats an error as a watch's `cancel_reason`, in the form that etcd's Go client expects. */
 function reasonOf({ status, message }: EtcdError): string {
   return status === 'Unknown' ? message : `rpc error: code = ${status} desc = ${message}`;
 }

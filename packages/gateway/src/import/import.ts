@@ -15,9 +15,9 @@ export type ImportPhase = 'checking' | 'copying' | 'verifying';
 
 export interface ImportOptions extends SourceOptions {
   readonly prefix: string;
-  /** Replaces keys that exist with another value. Otherwise they fail the import. */
+  /** Whether to replace keys that have a different value in raftd. If false, the import fails. */
   readonly overwrite: boolean;
-  /** `totalBytes` is known after the first phase. */
+  /** Reports progress. `totalBytes` is undefined during the first phase. */
   onProgress(phase: ImportPhase, bytes: number, totalBytes: number | undefined): void;
 }
 
@@ -36,7 +36,9 @@ export interface ImportResult {
   readonly revision: number;
 }
 
-/** Copies etcd's keys as they are at one revision. It can be repeated after an interruption. */
+/**
+ * Copies etcd's keys as they are at one revision. An interrupted import can safely be run again.
+ */
 export async function importFromEtcd(
   client: Client,
   options: ImportOptions,
@@ -79,7 +81,7 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
     return keys;
   };
   await forEachKey('checking', (key) => check(client, key, options.overwrite));
-  // Raise raftd's revision first, so that every copied key gets a higher one than it had in etcd.
+  // Raise raftd's revision first, so that each copied key's revision is higher than in etcd.
   await advance(client, etcdRevision + 1);
   const keys = await forEachKey('copying', ({ key, value }) => client.put(key, value));
   await forEachKey('verifying', async ({ key, value }) => {

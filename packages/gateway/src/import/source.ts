@@ -132,7 +132,7 @@ function createClient(address: string, tls: SourceOptions['tls']): Client {
   const security = credentials.createSsl(tls.ca, tls.key, tls.cert, {
     checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
   });
-  // grpc-js always sends a server name, and TLS does not allow an IP address there.
+  // Use a placeholder for an IP address: grpc-js always sends SNI, which must be a host name.
   const serverName = isIP(host) ? { 'grpc.ssl_target_name_override': 'etcd.invalid' } : {};
   return new Client(address, security, { ...channel, ...serverName });
 }

@@ -88,7 +88,7 @@ export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests
     response: candidacy,
   },
   renew: {
-    summary: 'Extend a campaign by its TTL. Queued candidates must renew too.',
+    summary: 'Reset the TTL of a campaign. Queued candidates must renew too.',
     request: z.strictObject({
       election: name,
       id,
@@ -129,7 +129,7 @@ export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests
     response: z.strictObject({ revision }),
   },
   read: {
-    summary: 'Read a key. The value is null if it does not exist.',
+    summary: 'Read a key. The value is null if the key does not exist.',
     request: z.strictObject({ key: bytes }),
     response: z.strictObject({ value: bytes.nullable(), revision }),
   },

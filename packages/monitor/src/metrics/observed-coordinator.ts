@@ -20,7 +20,7 @@ const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 3
 export class ObservedCoordinator extends Coordinator {
   /** Writes rejected for a stale fencing token, grouped by token and election, oldest first. */
   readonly refused: Map<string, RefusedWrite> = new Map();
-  /** Entries up to this index are replayed at start-up, and are not counted again. */
+  /** Entries up to this index are replayed at start-up, and are left out of the metrics. */
   replayedIndex = 0;
   readonly #codec: CommandCodec;
   readonly #granted: Counter;

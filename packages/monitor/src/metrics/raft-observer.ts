@@ -66,7 +66,7 @@ export class RaftObserver {
     const probe = this.#probes.get(message.from);
     if (probe?.term !== message.term || probe.isAnswered || message.round < probe.round) return;
     probe.isAnswered = true;
-    // A later round means that the timed heartbeat was lost.
+    // A reply to a later heartbeat means that the timed one was lost, so record no sample.
     if (message.round > probe.round) return;
     this.#roundTrip.observe({ peer: message.from }, (performance.now() - probe.sentMs) / 1_000);
   }

@@ -131,7 +131,7 @@ async function addElections(
     isTruncated ||= next !== undefined;
   }
   await nextSlice();
-  metrics.value('election_series_truncated', '1 if per-election metrics are capped.', isTruncated);
+  metrics.value('election_series_truncated', '1 if metrics omit some elections.', isTruncated);
   const by = ['election'];
   const holders = metrics.gauge('election_holders', 'Current holders.', by);
   const queue = metrics.gauge('election_queue_length', 'Waiting candidates.', by);

@@ -14,7 +14,8 @@ export interface ActivityQuery extends ListQuery {
 
 /**
  * Holder changes, refused writes and Raft leader changes, newest first. `from` is `TIME` or
- * `TIME-COUNT`: the page starts at that Unix time, after COUNT events.
+ * `TIME-COUNT`: the page starts at the Unix time TIME, in milliseconds, and skips the first COUNT
+ * events.
  */
 export async function listActivity(
   { machine, consensus }: Pick<Sources, 'machine' | 'consensus'>,

@@ -35,7 +35,8 @@ export class ClusterViews {
     );
     const { raft } = consensus;
     const voters = raft?.state.membership.halves.flat();
-    // The answers are from different moments, so a follower can appear ahead of the leader.
+    // Prefer the leader's commit index. Nodes answer at different moments, so a follower's may be
+    // higher.
     const commitIndex =
       statuses.find((status) => status?.id === own.leader?.id)?.commitIndex ??
       Math.max(...statuses.map((status) => status?.commitIndex ?? 0));
@@ -72,7 +73,7 @@ export class ClusterViews {
   }
 }
 
-/** Resolves with undefined if the member does not answer. */
+/** Requests a member's status. Resolves with undefined if the member does not answer. */
 function askStatus(
   dial: Dial,
   { id, address }: MemberAddress,

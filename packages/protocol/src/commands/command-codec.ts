@@ -68,7 +68,10 @@ export function decodeCommand(
   });
 }
 
-/** Decodes a client's command. Throws `DecodeFault` if invalid, or if only a leader may send it. */
+/**
+ * Decodes a client's command. Throws `DecodeFault` if it is invalid or is a command that only the
+ * leader may propose.
+ */
 export function readClientPayload(payload: Uint8Array, limits: WireLimits): LoggedCommand {
   const fields = unpackCommand(payload, limits);
   if (isSystem(fields)) {

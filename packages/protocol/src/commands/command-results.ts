@@ -214,7 +214,7 @@ function readOperationResult(value: unknown): OperationResult {
   }
 }
 
-/** The result for a lease that does not exist is encoded as just `[lease, attempt]`. */
+/** Encodes a renewal result. If the lease does not exist, the result is `[lease, attempt]`. */
 function packRenewalResult(result: RenewalResult): readonly unknown[] {
   const { lease, attempt } = result;
   if (result.outcome === 'not-found') return [lease, attempt];

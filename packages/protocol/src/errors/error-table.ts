@@ -84,7 +84,7 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   ),
   SHUTTING_DOWN: rejected('The node is shutting down. Use another node.'),
   CHANGE_PENDING: rejected('Another membership change is in progress. Wait for it to finish.'),
-  MEMBER_EXISTS: refused('A member already has this id or address. Choose another or remove it.'),
+  MEMBER_EXISTS: refused('A member has this id or address. Use another or remove that member.'),
   MEMBER_UNKNOWN: refused('The cluster has no such member. Check the member list.'),
   NOT_CAUGHT_UP: rejected('The learner cannot be promoted yet. Wait for it to catch up.'),
   QUORUM_AT_RISK: refused(
@@ -95,7 +95,7 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   ),
   TRANSFER_FAILED: rejected('The leadership transfer failed. Retry or choose another node.'),
   QUOTA_EXCEEDED: rejected('A voter is low on memory or disk space. Delete data or add capacity.'),
-  SNAPSHOT_GONE: rejected('The snapshot is no longer available. Restart with the latest one.'),
+  SNAPSHOT_GONE: rejected('The snapshot is no longer available. Start the download again.'),
   LEADERSHIP_LOST: refused('Leadership is lost. Campaign again to get a new token.'),
   LEADERSHIP_SUSPECT: rejected('No recent renewal was acknowledged. Do not start new work yet.'),
   LEASE_LOST: refused('The lease is lost. Grant a new one.'),
@@ -138,9 +138,9 @@ export const SINCE_VERSION_4: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /**
- * Replaces an error code that this protocol version lacks with an older one, because the receiver
- * would treat an unknown code as malformed. OVERLOADED replaces the codes for rejected requests: it
- * makes the client retry, so the client still learns the outcome of an earlier attempt.
+ * Replaces an error code that the receiver's protocol version lacks with an older code. The
+ * receiver would treat an unknown code as malformed. Codes for rejected requests become OVERLOADED,
+ * which makes the client retry and so learn the outcome of any earlier attempt.
  */
 export function codeFor(version: ProtocolVersion, code: ErrorCode): ErrorCode {
   if (version < 4 && SINCE_VERSION_4.has(code)) return 'UNSUPPORTED_VERSION';

@@ -12,7 +12,10 @@ export type ErrorClass =
   /** The request cannot succeed unless it is changed. */
   | 'invalid';
 
-/** Codes from Raft, the server, the protocol and the client, as opposed to the state machine. */
+/**
+ * Error codes that come from Raft, the server, the protocol or the client, rather than from the
+ * state machine.
+ */
 export type SystemErrorCode =
   | 'NOT_LEADER'
   | 'UNAVAILABLE'

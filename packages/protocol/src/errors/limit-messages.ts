@@ -1,9 +1,9 @@
 /** User-facing messages for state machine limits, keyed by setting name. */
 const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
-  ['keysPerEntryMax', (limit) => `a transaction changes at most ${limit} keys: split it up`],
+  ['keysPerEntryMax', (limit) => `a transaction can change at most ${limit} keys: split it up`],
   [
     'txnReplyBytesMax',
-    (limit) => `a transaction reads at most ${limit} bytes: get fewer keys at once`,
+    (limit) => `a transaction can read at most ${limit} bytes: get fewer keys at once`,
   ],
   ['prefix', (limit) => `at most ${limit} key prefixes can be bound to an election: unbind one`],
 ]);

@@ -13,7 +13,7 @@ export interface Remote {
   readonly address: string;
   /** The name in a verified client certificate. */
   readonly user?: string | undefined;
-  /** The id in a verified node certificate. */
+  /** The node id in a verified node certificate. */
   readonly node?: string | undefined;
 }
 

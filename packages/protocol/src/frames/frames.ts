@@ -49,8 +49,8 @@ export interface ClientHello {
   /** If given, these credentials override a client certificate. Since protocol version 4. */
   readonly credentials?: Credentials | undefined;
   /**
-   * On a relayed connection, the original client. Trusted only if the sender has a node
-   * certificate. Since protocol version 4.
+   * On a relayed connection, the address and identity of the original client. Trusted only if the
+   * sender has a node certificate. Since protocol version 4.
    */
   readonly forwarded?: Remote | undefined;
 }
@@ -142,7 +142,10 @@ export type ClientRequest =
       readonly id: number | undefined;
       readonly part: number;
     }
-  /** Returns the node's recent state checksums. `begin` makes all members compute a new one. */
+  /**
+   * Returns the node's recent state checksums. If `begin` is true, all members also compute a new
+   * checksum.
+   */
   | { readonly type: 'state-check'; readonly requestId: number; readonly begin: boolean };
 
 export type MemberChange =
@@ -257,7 +260,10 @@ export interface EventsFrame {
   readonly changes: readonly (Changes & { readonly more: boolean })[];
 }
 
-/** Ends a watch. Unless the error is COMPACTED, it can resume after the last revision delivered. */
+/**
+ * Ends a watch. Unless the error is COMPACTED, the client can reopen the watch after the last
+ * revision delivered.
+ */
 export interface WatchEndedFrame {
   readonly type: 'watch-ended';
   readonly watchId: number;

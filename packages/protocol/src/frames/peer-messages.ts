@@ -74,7 +74,7 @@ export function packMessage(message: Message, version: ProtocolVersion): readonl
   }
 }
 
-/** Indexes are omitted because entries directly follow `prevIndex`. */
+/** Encodes an append's entries without their indexes, which count up from `prevIndex + 1`. */
 function packEntries(message: AppendRequest): readonly unknown[] {
   const { prevIndex, entries } = message;
   return entries.map((entry, offset) => {

@@ -50,8 +50,8 @@ export function packReply(reply: Reply, version: ProtocolVersion): readonly unkn
 }
 
 /**
- * Adapts a reply for clients before protocol version 4, which cannot decode authentication and
- * permission errors, or the users in an election's history.
+ * Adapts a reply for clients before protocol version 4. They cannot decode authentication errors,
+ * permission errors or the user names in an election's history.
  */
 function withoutUsers(body: ReplyBody): ReplyBody {
   if (!('result' in body)) return body;

@@ -23,7 +23,7 @@ import type { ClientRequest, Consistency } from './frames.js';
 import { nodeId } from './members.js';
 import { packTarget, packView, readTarget, readView } from './watch-requests.js';
 
-/** An invalid request. It gets this error, and the connection stays open. */
+/** An invalid request and the error to reply with. The connection stays open. */
 export interface RefusedRequest {
   readonly requestId: number;
   readonly error: ErrorBody;

@@ -67,12 +67,12 @@ function packChangeEvent(event: ChangeEvent): readonly unknown[] {
   }
 }
 
-/** The previous record is sent only to watches that requested it. */
+/** Encodes a key's previous record, which is present only if the watch requested it. */
 function packPrevious({ previous }: { readonly previous?: KeyRecord | undefined }): unknown[] {
   return previous === undefined ? [] : [packKeyRecord(previous)];
 }
 
-/** Reads the optional trailing field at position `at`. */
+/** Reads a key's previous record from the optional last field, at position `at`. */
 function readPrevious(fields: readonly unknown[], at: number): { readonly previous?: KeyRecord } {
   return fields.length === at + 1 ? { previous: readKeyRecord(fields[at]) } : {};
 }

@@ -46,7 +46,7 @@ export function packKeyRecord(record: KeyRecord): readonly unknown[] {
   return [bytesOf(record.key), value, createRevision, modRevision, version, record.lease];
 }
 
-/** `keep` copies the value out of the input buffer, if necessary. */
+/** Decodes a key record. By default, `keep` copies the value out of the input buffer. */
 export function readKeyRecord(value: unknown, keep: typeof retain = retain): KeyRecord {
   const fields = row(value, 'record', 6);
   return {

@@ -17,7 +17,7 @@ import { pack, retain, unpack } from '../wire/pack.js';
 import { SNAPSHOT_PART } from '../wire/tags.js';
 import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
 
-/** The only supported snapshot format. It must equal the state machine's format to compile. */
+/** The only supported snapshot format. Its type forces it to equal `SNAPSHOT_FORMAT`. */
 const FORMAT: SnapshotHead['format'] = 1;
 
 /**
@@ -74,7 +74,7 @@ function packHead(head: SnapshotHead): readonly unknown[] {
     head.elections,
     head.fences,
     head.keys,
-    // Omitted without election history, so that older nodes (below feature level 3) can decode it.
+    // Omit a history count of 0, so that nodes below feature level 3 can decode the header.
     ...(head.handOvers === 0 ? [] : [head.handOvers]),
   ];
 }
@@ -102,7 +102,7 @@ function readHead(fields: readonly unknown[]): SnapshotHead {
   };
 }
 
-/** Check the format before reading any field whose layout depends on it. */
+/** Throws unless the snapshot format is supported. Call this before reading the other fields. */
 function readFormat(value: unknown): SnapshotHead['format'] {
   const theirs = natural(value, 'format');
   if (theirs === FORMAT) return FORMAT;

@@ -99,7 +99,7 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   }
 }
 
-/** Keeps a key's value in the snapshot's buffer. A million copies would add a second to startup. */
+/** Leaves a key's value in the snapshot's buffer. Copying adds a second per million keys. */
 const withoutCopy = (value: Uint8Array): Uint8Array => value;
 
 export function readSnapshotRecord(value: unknown): SnapshotRecord {

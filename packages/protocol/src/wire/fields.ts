@@ -7,7 +7,7 @@ import { DecodeFault, exceeded, invalid } from './decoded.js';
  * These readers validate decoded msgpack values. Each throws a `DecodeFault` that names the field.
  */
 
-/** An integer from 0 to 2^53 − 1. Values above 2^32 are encoded as exact float64. */
+/** Reads an integer from 0 to 2^53 − 1. Values above 2^32 are encoded as exact float64. */
 export function natural(value: unknown, field: string): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0) {
     throw invalid(field, 'must be an integer from 0 to 2^53 − 1');
@@ -21,15 +21,15 @@ export function positive(value: unknown, field: string): number {
   return number;
 }
 
-/** An integer of either sign, exact to 2^53. */
+/** Reads a safe integer, which may be negative. */
 export function integer(value: unknown, field: string): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value)) {
-    throw invalid(field, 'must be an integer within 2^53');
+    throw invalid(field, 'must be an integer between −2^53 and 2^53');
   }
   return value === 0 ? 0 : value;
 }
 
-/** An integer from 1 to `max`. */
+/** Reads an integer from 1 to `max`. */
 export function atMost(value: unknown, field: string, max: number): number {
   const number = positive(value, field);
   if (number > max) throw exceeded(field, max, number);
@@ -41,14 +41,14 @@ export function flag(value: unknown, field: string): boolean {
   return value;
 }
 
-/** Text of at most `charsMax` UTF-16 units; may be empty. */
+/** Reads a possibly empty string of at most `charsMax` UTF-16 code units. */
 export function text(value: unknown, field: string, charsMax: number): string {
   if (typeof value !== 'string') throw invalid(field, 'must be text');
   if (value.length > charsMax) throw exceeded(field, charsMax, value.length);
   return value;
 }
 
-/** A non-empty string, cast to the branded type `T`. */
+/** Reads a non-empty string, cast to the branded type `T`. */
 export function name<T extends string = string>(
   value: unknown,
   field: string,
@@ -59,14 +59,14 @@ export function name<T extends string = string>(
   return result as T;
 }
 
-/** Returns a view of the input. Use `retain` to keep it for longer than the frame. */
+/** Reads bytes without copying them. Copy them with `retain` if they must outlive the frame. */
 export function bytes(value: unknown, field: string, bytesMax: number): Uint8Array {
   if (!(value instanceof Uint8Array)) throw invalid(field, 'must be bytes');
   if (value.length > bytesMax) throw exceeded(field, bytesMax, value.length);
   return value;
 }
 
-/** A range bound, which unlike a key may be empty. */
+/** Reads the start or end of a key range, which unlike a key may be empty. */
 export function bound(value: unknown, field: string, bytesMax: number): ByteString {
   return byteString(bytes(value, field, bytesMax));
 }
@@ -79,7 +79,7 @@ export function key(value: unknown, field: string, bytesMax: number): ByteString
 
 const TOKEN_MAX = 2n ** 63n - 1n;
 
-/** Tokens are always encoded as 64-bit integers and decoded as `bigint`. */
+/** Reads a fencing token, which is always encoded as a 64-bit integer. */
 export function token(value: unknown, field: string): FencingToken {
   if (typeof value !== 'bigint' || value < 0n || value > TOKEN_MAX) {
     throw invalid(field, 'must be a 64-bit integer from 0 to 2^63 − 1');
@@ -97,21 +97,23 @@ export function optional<T>(value: unknown, read: (present: unknown) => T): T | 
   return value === null || value === undefined ? undefined : read(value);
 }
 
-/** An enum value, encoded as its position in `choices`. */
+/** Reads an enum value, encoded as its position in `choices`. */
 export function choice<T>(value: unknown, field: string, choices: readonly T[]): T {
   const chosen = typeof value === 'number' ? choices[value] : undefined;
   if (chosen === undefined) throw invalid(field, `must be from 0 to ${choices.length - 1}`);
   return chosen;
 }
 
-/** A fixed-position array of exactly `length` fields. */
+/** Reads an array of exactly `length` fields. */
 export function row(value: unknown, field: string, length: number): readonly unknown[] {
   if (!Array.isArray(value)) throw invalid(field, 'must be an array');
   expectLength(value, field, length);
   return value;
 }
 
-/** A non-empty array. The caller checks the length once it knows the tag. */
+/**
+ * Reads an array that starts with a type tag. The caller checks the length once it knows the tag.
+ */
 export function taggedRow(value: unknown, field: string): readonly unknown[] {
   if (!Array.isArray(value) || value.length === 0) {
     throw invalid(field, 'must be an array that starts with a tag');
@@ -125,7 +127,7 @@ export function expectLength(value: readonly unknown[], field: string, length: n
   }
 }
 
-/** A list of at most `itemsMax` items. Errors include the item's index. */
+/** Reads a list of at most `itemsMax` items. Errors include the item's index. */
 export function list<T>(
   value: unknown,
   field: string,
@@ -136,8 +138,8 @@ export function list<T>(
   if (value.length > itemsMax) throw exceeded(field, itemsMax, value.length);
   let at = 0;
   try {
-    // Use `map`, not an array literal. All decoders share this code, so if one kept its lists, V8
-    // would allocate every list from that literal in the old generation.
+    // Use `map` instead of filling a `[]`. V8 tracks lifetimes per array literal, so one decoder
+    // with long-lived lists would make it allocate all decoders' lists in the old generation.
     return value.map((item: unknown, index) => {
       at = index;
       return read(item);

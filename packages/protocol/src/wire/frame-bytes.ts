@@ -24,7 +24,7 @@ function tooLarge(actual: number, limit: number): DecodeFault {
 }
 
 /**
- * Checks a hello's version against the negotiated one. It is always the field after the tag, so it
+ * Checks a hello's version against the negotiated one. The version always follows the tag, so it
  * can be read before any version-specific field.
  */
 export function checkVersion(value: unknown, version: ProtocolVersion): void {

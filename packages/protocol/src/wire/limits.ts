@@ -24,7 +24,7 @@ export const DEFAULT_WIRE_LIMITS: WireLimits = {
   reasonCharsMax: 1024,
   metadataBytesMax: 4 * 1024,
   rangeLimitMax: 10_000,
-  // A renewal's result lists the lease's leaderships and locks, and all must fit in one frame.
+  // The results of all renewals in a request, each listing its grants, must fit in one frame.
   renewalsMax: 1_000,
   requestsPerFrameMax: 1_000,
 };

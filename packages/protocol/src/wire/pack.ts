@@ -40,7 +40,7 @@ export function unpack(bytes: Uint8Array, field: string, bounds: ShapeBounds): u
 
 /**
  * Without its optional native addon, msgpackr drops a leading U+FEFF from strings over 64 bytes.
- * Replicas must all read the same, so such strings are decoded separately and replaced here.
+ * All replicas must decode the same text, so such strings are decoded separately and replaced here.
  */
 function withTexts(root: unknown, texts: ReadonlyMap<number, string>): unknown {
   let index = -1;

@@ -1,7 +1,7 @@
 /**
  * The version is negotiated in the WebSocket handshake, to allow rolling upgrades. The dialing side
- * offers one subprotocol per version and the other picks the newest that it supports. Fields added
- * in later versions are omitted for older ones.
+ * offers one subprotocol per version and the other picks the newest that it supports. Fields that
+ * the negotiated version lacks are not sent.
  */
 export type ProtocolVersion = 1 | 2 | 3 | 4;
 
