@@ -157,10 +157,10 @@ function mistakes(make: () => StorePlace): void {
     refuse(begin(10, 5), /snapshot 10\/1 is not finished/);
     for (const index of [9, 10, 21]) await take(store, snapshotAt(index, 1));
     await append(store, begin(10, 5));
-    refuse(begin(10, 4), /base 4 goes back from 5/);
+    refuse(begin(10, 4), /log base decreased from 5 to 4/);
     refuse(begin(9, 5), /snapshot 9/);
-    refuse(begin(10, 11), /snapshot 10 ends before 11/);
-    refuse(compaction(snapshotAt(21, 1), at(20, 1), at(20, 1)), /snapshot 21 ends after 20/);
+    refuse(begin(10, 11), /snapshot 10 is before base 11/);
+    refuse(compaction(snapshotAt(21, 1), at(20, 1), at(20, 1)), /snapshot 21 is past log end 20/);
     refuse(suffix(10, 12, 2), /truncateFrom 10, but 10 was committed/);
     await append(store, suffix(11, 12, 2));
     await close(store);

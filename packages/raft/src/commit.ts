@@ -17,8 +17,9 @@ export function advanceCommit(state: RaftState, role: LeaderState): void {
 }
 
 /**
- * Advances a follower's commit index as far as its log is known to match the leader's. Keeps the
- * leader's commit index for when more entries match (R-021). The index never decreases (R-015).
+ * Advances a follower's commit index as far as its log is known to match the leader's. Stores the
+ * leader's commit index, to advance further once more entries match (R-021). The commit index never
+ * decreases (R-015).
  */
 export function followCommit(state: RaftState, leader: FollowedLeader, bound: LogIndex): void {
   leader.commitBound = maxIndex(leader.commitBound, bound);

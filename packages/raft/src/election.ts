@@ -17,7 +17,8 @@ import type { LogIndex, NodeId, Term } from './types.js';
 import { isRequestWithheld, isVoteWithheld } from './withholding.js';
 
 /**
- * Starts a pre-vote. Leaders, and candidates whose vote is not yet durable, have no election timer.
+ * Handles an election timeout by starting a pre-vote, if this node may campaign. Leaders, and
+ * candidates whose vote is not yet durable, have no election timer.
  */
 export function electionTimeout(state: RaftState): void {
   const { role, promise, nowMs } = state;
@@ -36,7 +37,7 @@ export function electionTimeout(state: RaftState): void {
     if (!isAnsweredByQuorum(state, role)) state.failedCandidacies += 1;
   }
   if (promise !== undefined && nowMs < promise.untilMs) {
-    // This node promised the leader not to vote for others until then, so it must not campaign.
+    // Until `promise.untilMs`, this node may vote only for the leader, so it must not campaign.
     role.electionDeadlineMs =
       promise.untilMs + state.options.random() * state.options.electionTimeoutMs;
     return;
@@ -78,7 +79,7 @@ export function campaign(state: RaftState, { transfer }: { readonly transfer: bo
   }
 }
 
-/** Replies without changing the term, vote, timer, leader or lease (§9.6). */
+/** Answers a pre-vote request without changing the term, vote, timer, leader or lease (§9.6). */
 export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): void {
   const { term, votedFor } = state.hardState;
   const isVoteFree = message.term > term || votedFor === undefined || votedFor === message.from;
@@ -166,8 +167,9 @@ function settleElection(state: RaftState, role: CandidateState): void {
 }
 
 /**
- * Only elections with too few replies increase the back-off. If split votes did too, two surviving
- * nodes out of three could take a long time to elect a leader.
+ * Whether a quorum replied, granting or refusing. The election back-off grows only when too few
+ * nodes reply. If it also grew after split votes, two surviving nodes out of three could take a
+ * long time to elect a leader.
  */
 function isAnsweredByQuorum(state: RaftState, role: CandidateState): boolean {
   return isQuorum(state.membership, [...role.granted, ...role.refused]);

@@ -10,7 +10,7 @@ import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { noteGoal } from './up-to-date.js';
 
-/** Marks a heartbeat that needs no reply. Real rounds start at 1. */
+/** The round number of a heartbeat that needs no reply. Other heartbeats are numbered from 1. */
 const NO_ROUND = 0;
 
 /** Sends every peer a heartbeat with the next round number. */
@@ -83,7 +83,7 @@ export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: H
   });
 }
 
-/** Only the first response to a round counts as contact with the peer. */
+/** Handles a heartbeat response. A duplicate response does not count as contact with the peer. */
 export function onHeartbeatResponse(
   state: RaftState,
   role: LeaderState,

@@ -28,7 +28,10 @@ function checkOrder(state: Readonly<RaftState>): void {
   assert(commitIndex <= lastIndex(log), 'commitIndex exceeds the last index');
 }
 
-/** Checks only the ends of the log, because each entry was checked when appended. */
+/**
+ * Checks that the log is contiguous and consistent with the current term and the snapshot. Reads
+ * only the first and last entry, because each entry was checked when appended.
+ */
 function checkLog(state: Readonly<RaftState>): void {
   const { entries, bytesThrough } = state.log;
   const { base } = state.log;
@@ -43,7 +46,10 @@ function checkLog(state: Readonly<RaftState>): void {
   assert(snapshotIndex <= state.commitIndex, 'snapshot index exceeds commitIndex');
 }
 
-/** The active configuration is the last one in the log, or else the snapshot's. */
+/**
+ * Checks that configurations are in log order and that a leader has at most one uncommitted
+ * configuration from its term.
+ */
 function checkMembership(state: Readonly<RaftState>): void {
   const { membership, supersededMemberships, log } = state;
   let { index } = membership;
@@ -53,7 +59,7 @@ function checkMembership(state: Readonly<RaftState>): void {
     assert(superseded.index < index, 'configurations are out of order');
     index = superseded.index;
   }
-  // Skip earlier terms: a new leader may not know yet that those changes are committed.
+  // Skip configurations from earlier terms: a new leader may not know yet that they committed.
   const own = [membership, ...supersededMemberships].filter(
     (one) => one.index > state.commitIndex && termAt(log, one.index) === state.hardState.term,
   );

@@ -2,13 +2,16 @@ import { otherVoters } from './membership.js';
 import type { RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
-/** Voters start their pre-votes this fraction of a heartbeat interval apart. */
+/**
+ * After the leader is reported down, voters start their pre-votes one after another. This is the
+ * delay between two voters, as a fraction of the heartbeat interval.
+ */
 const STAGGER = 0.2;
 
 /**
- * Forgets a leader whose process is gone, and shortens the election timer. This is what an early
- * timeout would do, so a wrong report cannot affect safety. A promise not to vote for other nodes
- * stays in force.
+ * Forgets a leader whose process is gone, and shortens the election timer. The effect equals an
+ * early election timeout, so it is safe even if the leader is still running. A promise not to vote
+ * for other nodes stays in force.
  */
 export function onPeerDown(state: RaftState, peer: NodeId): void {
   const { role, options } = state;

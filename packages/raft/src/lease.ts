@@ -29,7 +29,8 @@ export function askedPromiseMs(options: RaftOptions): number {
 
 /**
  * Promises to vote for no node except `leader` for `promiseMs`, regardless of local options.
- * Returns the accepted duration. Never shortens an earlier promise (R-062).
+ * Returns `promiseMs`, or 0 if it is out of range and no promise was made. Never shortens an
+ * earlier promise (R-062).
  */
 export function makePromise(state: RaftState, leader: NodeId, promiseMs: number): number {
   if (promiseMs <= 0 || promiseMs > state.options.limits.promiseMsMax) return 0;
@@ -50,9 +51,7 @@ export function restorePromise(state: RaftState): void {
   state.promise = { untilMs: state.nowMs + promiseMs, to: undefined };
 }
 
-/**
- * Whether this node has promised another node, for its leader lease, not to vote for `candidate`.
- */
+/** Whether a promise made for a leader lease still forbids this node to vote for `candidate`. */
 export function isPromisedAway(state: RaftState, candidate: NodeId): boolean {
   const { promise } = state;
   return promise !== undefined && state.nowMs < promise.untilMs && promise.to !== candidate;
@@ -91,8 +90,9 @@ export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number)
 }
 
 /**
- * Whether a leadership transfer target could become leader despite the lease. Voters accept its
- * request however late TimeoutNow arrives, so it can win until a later entry is committed (R-051).
+ * Whether a leadership transfer target could become leader despite the lease. Voters accept the
+ * target's vote request however late TimeoutNow arrives, so the target can win until an entry that
+ * it lacks is committed (R-051).
  */
 function mayBeSucceeded(state: RaftState, { transfer, handedOverIndex }: LeaderState): boolean {
   if (transfer !== undefined) return true;

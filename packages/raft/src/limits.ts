@@ -10,7 +10,10 @@ const LOG_HEADROOM = 1.125;
 /** The name of the limit that a new entry would exceed. */
 export type MetLimit = 'uncommittedBytesMax' | 'logBytesMax';
 
-/** Urgent entries are limited too, because the log is held in memory. */
+/**
+ * Returns the limit that appending `payload` would exceed, if any. Urgent entries have higher
+ * limits but are not exempt, because the log is held in memory.
+ */
 export function metLimit(
   state: RaftState,
   payload: Uint8Array,

@@ -157,8 +157,8 @@ export function batchEnd(log: RaftLog, after: LogIndex, bytesMax: number): LogIn
 
 /**
  * The highest index ≤ `bound` whose term is ≤ `term`. Leader and follower both use it to skip whole
- * terms when searching for a match (§3.5, R-017). A result below the base only means that the entry
- * is compacted.
+ * terms when searching for a match (§3.5, R-017). If that index is compacted, returns some index
+ * below the base.
  */
 export function highestIndexWithin(log: RaftLog, bound: LogIndex, term: Term): LogIndex {
   const { base } = log;
@@ -168,7 +168,7 @@ export function highestIndexWithin(log: RaftLog, bound: LogIndex, term: Term): L
   return highestWhere(base.index, top, (index) => (termAt(log, index) as Term) <= term);
 }
 
-/** Binary search for the last index in [low, high] where `holds` is true. It must hold at `low`. */
+/** Binary search for the last index in [low, high] where `holds` is true. Requires `holds(low)`. */
 function highestWhere(
   low: LogIndex,
   high: LogIndex,

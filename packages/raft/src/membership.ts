@@ -92,7 +92,7 @@ export function mayCampaign(state: RaftState): boolean {
   return membership.index > commitIndex && before !== undefined && isOwnVote(before, options);
 }
 
-/** A configuration takes effect as soon as its entry is appended (§4.1). */
+/** Activates the configuration in `entry`. It applies once appended, not once committed (§4.1). */
 export function adoptConfiguration(state: RaftState, entry: Entry): void {
   state.supersededMemberships.push(state.membership);
   state.membership = makeMembership(decodeConfiguration(entry.payload), entry.index);
@@ -125,8 +125,8 @@ export function membershipAt(state: RaftState, index: LogIndex): Membership {
 }
 
 /**
- * The position of a configuration entry. If the entry is compacted, uses the snapshot's term as an
- * upper bound.
+ * The index and term of a configuration entry. If the entry is compacted, uses the snapshot's term
+ * as an upper bound.
  */
 export function placeOf({ log, start }: Readonly<RaftState>, { index }: Membership): LogPosition {
   if (index === NO_INDEX) return { index, term: NO_TERM };

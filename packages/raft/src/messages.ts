@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, NodeId, Snapshot, Term } from './types.js';
 
-/** Fields every message has. `term` is the sender's current term unless its variant says so. */
+/** Fields of every message. `term` is the sender's current term, except in pre-vote messages. */
 interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -75,8 +75,8 @@ export interface Heartbeat extends Envelope {
   /** The index up to which the leader knows that the receiver's log matches. */
   readonly matchIndex: LogIndex;
   /**
-   * A counter that increases within a term, never a caller-supplied id (R-056). 0 marks a heartbeat
-   * that only updates the commit index and gets no reply.
+   * The heartbeat's sequence number, which the leader increases within a term (R-056). 0 marks a
+   * heartbeat that only updates the commit index and gets no reply.
    */
   readonly round: number;
   /** How long the receiver should refuse to vote for other nodes; 0 for no promise. */
@@ -103,8 +103,8 @@ export interface SnapshotOffer extends Envelope {
 }
 
 /**
- * Tells a leadership transfer target to campaign now (§3.10). `lastIndex` is the leader's last
- * entry, which is of the current term.
+ * Tells a leadership transfer target to campaign now (§3.10). `lastIndex` is the index of the
+ * leader's last entry, which is from the current term.
  */
 export interface TimeoutNow extends Envelope {
   readonly type: 'timeout-now';

@@ -18,7 +18,7 @@ import type { LogWrite } from './ready.js';
 import type { RaftState } from './state.js';
 import type { Entry, HardState, LogIndex, NodeId, Snapshot, Term } from './types.js';
 
-/** Adopts a higher term: the only thing that clears a vote (R-001). */
+/** Moves to a higher term. This is the only place where `votedFor` is reset (R-001). */
 export function adoptTerm(state: RaftState, term: Term, votedFor: NodeId | undefined): void {
   assert(term > state.hardState.term, 'new term must be higher');
   state.hardState = { term, votedFor, promiseMs: state.hardState.promiseMs };
@@ -161,7 +161,10 @@ export function releaseDurableAck(state: RaftState): void {
   if (ack !== undefined) state.outbox.messages.push(ack);
 }
 
-/** Takes a follower's pending acknowledgement. Send it only once its entries are durable. */
+/**
+ * Returns and clears a follower's pending acknowledgement, if any. The caller must send it only
+ * after the acknowledged entries are durable.
+ */
 function ackDue(state: RaftState): AppendAccepted | undefined {
   const { role } = state;
   if (role.type !== 'follower' || role.leader === undefined || !role.leader.ackDue) {
@@ -184,7 +187,7 @@ export function completeWrite(state: RaftState, term: Term, index: LogIndex): bo
   if (inFlight === undefined) return false;
   if (inFlight.lastIndex !== index || inFlight.lastTerm !== term) return false;
   persistence.inFlight = undefined;
-  // This never lowers `durableIndex`. For a write that has no entries, `claimIndex` equals it.
+  // `claimIndex` is never below `durableIndex`. The two are equal if the write has no entries.
   persistence.durableIndex = inFlight.claimIndex;
   persistence.durableHardState = inFlight.hardState;
   for (const message of persistence.afterWriteInFlight) outbox.messages.push(message);

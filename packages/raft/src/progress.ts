@@ -26,12 +26,12 @@ export interface Progress {
   readonly id: NodeId;
   /** The highest index known to match and be durable on the peer. */
   match: LogIndex;
-  /** First index to send next. */
+  /** The index of the next entry to send. */
   next: LogIndex;
   flow: Flow;
-  /** A scheduled heartbeat was sent after the last append, so a missing reply is overdue. */
+  /** Whether a periodic heartbeat followed the last append. If so, the append may be retried. */
   beatSinceSent: boolean;
-  /** Send an empty append to check whether earlier ones arrived. */
+  /** Whether a retry is due. When pipelining, the retry is an empty append. */
   nudge: boolean;
   /** Time of the peer's last non-duplicate response in this term, for CheckQuorum. */
   contactMs: number;

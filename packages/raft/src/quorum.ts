@@ -1,4 +1,4 @@
-/** More than half: any two sets of this size share a member (§3.4). */
+/** The size of a majority. Any two majorities share a member (§3.4). */
 export function quorumSize(voterCount: number): number {
   return Math.floor(voterCount / 2) + 1;
 }

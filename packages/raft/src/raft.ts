@@ -87,7 +87,7 @@ export class Raft {
     if (role.type === 'follower' && isSingleVoter(state)) role.electionDeadlineMs = nowMs;
   }
 
-  /** Callers must not modify the state. */
+  /** The node's internal state, not a copy. Callers must not modify it. */
   get state(): Readonly<RaftState> {
     return this.#state;
   }
@@ -198,7 +198,10 @@ export class Raft {
     compactLog(this.#state, snapshot);
   }
 
-  /** Call it once the snapshot from `Ready.fetch` is downloaded, verified and durable. */
+  /**
+   * Installs the snapshot from `Ready.fetch`. Call it once the snapshot is downloaded, verified and
+   * durable.
+   */
   installSnapshot(snapshot: Snapshot, nowMs: number): void {
     advanceTime(this.#state, nowMs);
     installSnapshot(this.#state, snapshot);
@@ -209,7 +212,10 @@ export class Raft {
     this.#state.logBytesMax = bytes;
   }
 
-  /** Asks for a linearizable read; its id comes back in `confirmedReads` or `abortedReads`. */
+  /**
+   * Requests a linearizable read. A later `Ready` lists its id in `confirmedReads` or
+   * `abortedReads`.
+   */
   readIndex(nowMs: number): ReadRequested {
     const state = this.#state;
     advanceTime(state, nowMs);
@@ -317,7 +323,10 @@ export class Raft {
     return role.type === 'follower' ? role.leader?.id : undefined;
   }
 
-  /** Whether the applied state lags by no more than normal replication delay. */
+  /**
+   * Whether this node's applied state lags the leader's commit index by no more than normal
+   * replication delay.
+   */
   isUpToDate(nowMs: number): boolean {
     return isUpToDate(this.#state, nowMs);
   }

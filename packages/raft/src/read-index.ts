@@ -15,8 +15,8 @@ export type ReadRequested =
     };
 
 /**
- * How many heartbeat rounds have their send time kept. Responses to older rounds do not renew the
- * leader lease.
+ * The leader keeps the send times of this many recent heartbeat rounds. Responses to older rounds
+ * do not renew the leader lease.
  */
 const SENT_ROUNDS_MAX = 1024;
 

@@ -2,22 +2,25 @@ import type { LogIndex } from './types.js';
 
 /** The rounds of heartbeats a leader sends, and the reads that wait for one (§6.4). */
 export interface Reads {
-  /** Number of the latest round started; from 1 in each term. */
+  /** The number of the latest heartbeat round. Rounds are numbered from 1 in each term. */
   startedRound: number;
-  /** Reads are waiting, so the next `Ready` must start a round. */
+  /** Whether the next `Ready` must send heartbeats to confirm waiting reads. */
   roundDue: boolean;
-  /** In order of registration, so their rounds never decrease. */
+  /** Unconfirmed reads, oldest first, and therefore sorted by `round`. */
   readonly pending: PendingRead[];
-  /** The send times of the latest heartbeat rounds, oldest first. The last is `startedRound`. */
+  /**
+   * The send times of the latest heartbeat rounds, oldest first. Ends with that of `startedRound`.
+   */
   readonly sentMs: number[];
 }
 
 export interface PendingRead {
   readonly readId: number;
-  /** The commit index when it was registered. */
+  /** The commit index when the read was registered. */
   readonly index: LogIndex;
   /**
-   * The first round that starts after registration. Earlier rounds cannot confirm the read (R-056).
+   * The first heartbeat round that starts after the read was registered. Earlier rounds cannot
+   * confirm the read (R-056).
    */
   readonly round: number;
 }

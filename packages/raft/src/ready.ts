@@ -2,8 +2,8 @@ import type { Message } from './messages.js';
 import type { Entry, HardState, LogIndex, LogStart, NodeId, Snapshot, Term } from './types.js';
 
 /**
- * An atomic, synced batch. At most one is in flight; changes made meanwhile form the next batch
- * (group commit).
+ * Changes to write to disk as one atomic, synced batch. At most one is in flight; changes made
+ * meanwhile form the next batch (group commit).
  */
 export interface LogWrite {
   /** Present if the term, the vote or `promiseMs` changed since the last write. */
@@ -52,13 +52,13 @@ export interface Ready {
   readonly restore: Snapshot | undefined;
   /** Apply these in order, exactly once, then call `applied(index)`. */
   readonly committed: readonly Entry[];
-  /** Reads confirmed by a quorum round; serve each once its index is applied. */
+  /** Reads that a quorum has confirmed. Serve each once its index is applied. */
   readonly confirmedReads: readonly ConfirmedRead[];
   /** Reads that can no longer be confirmed, because the leader stepped down or began a transfer. */
   readonly abortedReads: readonly number[];
   /**
-   * Fetch this snapshot unless a fetch is in progress, then call `installSnapshot`. Repeated for as
-   * long as it is needed.
+   * Fetch this snapshot unless a fetch is in progress, then call `installSnapshot`. The request is
+   * repeated until the node no longer needs the snapshot.
    */
   readonly fetch: SnapshotFetch | undefined;
 }

@@ -9,7 +9,10 @@ import { becomeSnapshot, noteAsked, type Progress } from './progress.js';
 import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex, Snapshot } from './types.js';
 
-/** The largest fraction of `logBytesMax` kept for peers that are fetching a snapshot. */
+/**
+ * The most log that a leader keeps for peers that are fetching a snapshot, as a fraction of
+ * `logBytesMax`.
+ */
 const FETCHED_TAIL = 0.5;
 
 /** Metadata for a snapshot of the applied state (§5.1), or undefined if nothing is applied. */

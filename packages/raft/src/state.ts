@@ -27,12 +27,15 @@ export interface RaftState {
   membership: Membership;
   /** Earlier configurations, oldest first, kept for truncations and snapshots. */
   readonly supersededMemberships: Membership[];
-  /** The latest time passed in. Never decreases. */
+  /** The highest monotonic time that the caller has supplied. Never decreases. */
   nowMs: number;
   /** Replaced as a whole, never changed in place: persistence compares it by identity. */
   hardState: HardState;
   readonly log: RaftLog;
-  /** Compared by identity, so never modified in place. Undefined if there is no snapshot. */
+  /**
+   * The latest snapshot and the log base, or undefined if there is no snapshot. Persistence
+   * compares it by identity, so never modify it in place.
+   */
   start: LogStart | undefined;
   /** A pending snapshot restore. No entries are applied while it is set. */
   installation: Installation | undefined;
@@ -76,15 +79,17 @@ export interface FollowedLeader {
   readonly id: NodeId;
   /** When the last heartbeat or append arrived. */
   contactMs: number;
-  /** A recent leader commit index that must be applied to stay up to date. See up-to-date.ts. */
+  /** The leader commit index that this node must apply to count as up to date (`isUpToDate`). */
   goalIndex: LogIndex | undefined;
-  /** When `goalIndex` was received. If undefined, the node is stale until it reaches that index. */
+  /**
+   * When `goalIndex` was set. If undefined, the node is not up to date until it applies that index.
+   */
   goalMs: number | undefined;
   /** The log is known to match this leader's up to this index. */
   matchedIndex: LogIndex;
   /** The highest commit index received. May exceed `matchedIndex` (R-021). */
   commitBound: LogIndex;
-  /** Acknowledge `matchedIndex` as soon as it is durable. */
+  /** Whether to acknowledge `matchedIndex` to the leader once that entry is durable. */
   ackDue: boolean;
 }
 

@@ -7,7 +7,8 @@ import { isRequestWithheld } from './withholding.js';
 
 /**
  * Adopts a higher term and rejects a stale one (§3.3). Pre-votes skip the check because their term
- * is hypothetical. Withheld vote requests are dropped without a term change (§4.2.3).
+ * is hypothetical. A vote request is dropped without a term change if `isRequestWithheld` is true
+ * (§4.2.3).
  * @returns whether to handle the message.
  */
 export function passTermGate(state: RaftState, message: Message): boolean {
@@ -37,7 +38,7 @@ function answerStale(state: RaftState, message: OfEnteredTerm): void {
     case 'append-request':
     case 'snapshot-offer':
     case 'heartbeat':
-      // Round 0 does not exist, so this response cannot confirm a read for any leader.
+      // Heartbeat rounds start at 1, so a response with round 0 cannot confirm a read.
       return sendDurably(state, {
         type: 'heartbeat-response',
         ...envelope,

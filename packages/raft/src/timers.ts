@@ -7,8 +7,8 @@ import { continueTransfer } from './transfer.js';
 import { isQuorumSilent } from './withholding.js';
 
 /**
- * Advances the time. A leader that stalled for an election timeout may have been replaced, so it
- * runs CheckQuorum first.
+ * Advances `state.nowMs`. A leader that stalled for an election timeout may have been replaced, so
+ * it runs CheckQuorum before it handles more input.
  */
 export function advanceTime(state: RaftState, nowMs: number): void {
   if (nowMs > state.nowMs) state.nowMs = nowMs;

@@ -72,8 +72,8 @@ function sendTimeoutNow(state: RaftState, role: LeaderState, target: Progress): 
 }
 
 /**
- * Starts an election only if this voter's log ends where the leader's did, which filters out late
- * and duplicate TimeoutNow messages (R-052).
+ * Handles TimeoutNow. Starts an election only if this node is a voter and its last entry is the
+ * leader's last entry. The check filters out late and duplicate TimeoutNow messages (R-052).
  */
 export function onTimeoutNow(state: RaftState, message: TimeoutNow): void {
   const { log, membership, options } = state;

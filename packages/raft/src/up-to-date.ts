@@ -15,14 +15,14 @@ export function isUpToDate(state: RaftState, nowMs: number): boolean {
   if (role.type !== 'follower' || role.leader === undefined) return false;
   const { contactMs, goalIndex, goalMs } = role.leader;
   const lagMaxMs = 2 * state.options.electionTimeoutMs;
-  // Compare times directly: after a stall, the election timer may not have fired yet.
+  // Check when the leader was last heard: after a stall, the election timer may not have fired yet.
   if (nowMs - contactMs >= lagMaxMs || goalIndex === undefined) return false;
   return appliedIndex >= goalIndex || (goalMs !== undefined && nowMs - goalMs < lagMaxMs);
 }
 
 /**
- * Sets `goalIndex`, which a follower must apply to count as up to date, to the leader's commit
- * index once the previous goal is applied.
+ * Sets `goalIndex` to the leader's commit index, unless the previous `goalIndex` is not applied
+ * yet. A follower must apply `goalIndex` to count as up to date.
  */
 export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: LogIndex): void {
   if (leader.goalIndex === undefined) {

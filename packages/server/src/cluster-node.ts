@@ -333,10 +333,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   /**
-   * Handles pending reads and the commands that were queued but not proposed. They wait during a
-   * leadership transfer. Afterwards, a follower redirects them and a leader proposes the commands.
-   * This also covers a node that won and lost leadership within one loop iteration, which triggers
-   * no callback.
+   * On a follower, redirects pending reads and unproposed commands to the leader. On a leader,
+   * proposes those commands. Both wait until any leadership transfer has ended. The role is polled
+   * because no callback fires if a node wins and loses leadership within one loop iteration.
    */
   #settleUndone(): void {
     if (this.#replica.role !== 'leader') {
@@ -353,7 +352,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#requests.rejectHeld(error);
   }
 
-  /** Flushes replies first, so that a watch is confirmed before it is ended. */
+  /**
+   * Resumes from a restored snapshot. This can end watches, so queued replies are sent first: a
+   * client must get a watch's confirmation before its end.
+   */
   #onRestored(snapshot: Snapshot): void {
     this.#connections.flush();
     this.#applier.restored(snapshot);
@@ -372,7 +374,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.fail(fault);
   }
 
-  /** Flushes replies first, so that a watch is confirmed before its first event. */
+  /**
+   * Sends queued replies, then watch events, so that a watch is confirmed before its first event.
+   */
   #flush(): void {
     const moreAnswers = this.#reads.flush();
     this.#connections.flush();
@@ -399,7 +403,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#cancelTick = this.#ports.timers.after(TICK_MS, this.#tick);
   }
 
-  /** Closes the watches of a lagging node, because clients cannot tell lag from inactivity. */
+  /**
+   * Ends all watches if this node has lagged for too long. Otherwise their clients would assume
+   * that nothing is changing.
+   */
   #endWatchesLeftBehind(nowMs: number): void {
     if (this.#replica.isUpToDate(nowMs)) this.#behindSinceMs = undefined;
     else this.#behindSinceMs ??= nowMs;

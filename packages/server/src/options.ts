@@ -17,8 +17,8 @@ export interface ServerOptions {
   /** Random id of this data directory, stored durably before the node answers anyone. */
   readonly incarnation: string;
   /**
-   * Clusters that this node replaced with `--force-new-cluster`, with the Unix time of each. Their
-   * nodes are rejected, and exit if they started after that time.
+   * Clusters that this node replaced with `--force-new-cluster`, with the Unix time of each
+   * replacement. Nodes of those clusters are rejected, and exit if they started after that time.
    */
   readonly superseded?: readonly { readonly clusterId: string; readonly atMs: number }[];
   /** The stored cluster identity, or undefined before bootstrap. */
@@ -47,14 +47,18 @@ export interface ServerOptions {
 
 /** Resource limits. */
 export interface ServerLimits {
-  /** State size above which growth fails with QUOTA_EXCEEDED. Default: no limit. */
+  /**
+   * The state size limit. A command that would grow the state beyond it fails with QUOTA_EXCEEDED.
+   * Default: no limit.
+   */
   readonly stateQuotaBytes?: number;
   /** The maximum number of open client connections. More fail with TOO_MANY_CONNECTIONS. */
   readonly connectionsMax: number;
   /** Connections per user. Default: no separate limit. */
   readonly connectionsPerUserMax?: number;
   /**
-   * Connections relayed to another node, each using a second socket. Default: no separate limit.
+   * The maximum number of client connections that this node relays to another node. Each uses a
+   * second socket. Default: no separate limit.
    */
   readonly relaysMax?: number;
   /** The maximum number of unanswered requests per connection. More fail with TOO_MANY_REQUESTS. */
@@ -68,8 +72,8 @@ export interface ServerLimits {
   /** The maximum number of watches on this node. More fail with TOO_MANY_WATCHES. */
   readonly watchesMax: number;
   /**
-   * Distinct watched ranges, each of which is checked on every change. All prefixes of the same
-   * length count as one. More fail with TOO_MANY_WATCHES.
+   * The maximum number of distinct watched key ranges, because every change is checked against each
+   * range. All prefixes of the same length count as one. More fail with TOO_MANY_WATCHES.
    */
   readonly watchedRangesMax: number;
   /** Events kept for resuming watches. Older revisions fail with COMPACTED. */
@@ -107,8 +111,8 @@ export interface ServerLimits {
    */
   readonly replyBytesMax: number;
   /**
-   * A snapshot is taken when the log has grown by the size of the state, clamped to these bounds.
-   * At twice that size the leader returns OVERLOADED.
+   * Bounds for the log size that triggers a snapshot. Within them, the threshold equals the size of
+   * the state. At twice the threshold, the leader returns OVERLOADED.
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;

@@ -119,7 +119,7 @@ export interface Upstream {
 
 /** A deterministic state machine. `Coordinator` is the production implementation. */
 export interface StateMachine {
-  /** An empty payload only advances time. Throws if the node must stop. */
+  /** Applies an entry. An empty payload only advances cluster time. Throws on a fatal error. */
   apply(
     index: number,
     clusterTimeMs: number,
@@ -144,7 +144,7 @@ export interface StateMachine {
   /** The changes of the current revision, if the state includes them. */
   readonly lastChanges?: Changes | undefined;
   /**
-   * Commands that the leader should propose now. Each call returns a command again until it is
+   * Commands that the leader should propose now. Every call returns the same command until it is
    * applied. An empty payload only advances cluster time.
    */
   due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
@@ -153,7 +153,7 @@ export interface StateMachine {
   growthOf?(stamp: Stamp, command: ClientCommand): Growth;
   /** The command that raises the feature level to what every member supports, if any. */
   raiseFeatureLevel(level: number): Uint8Array | undefined;
-  /** Rejects a command that some member may be too old to apply. */
+  /** Returns an error if some member's version may be too old to apply the command. */
   unavailable(command: ClientCommand): Refusal | undefined;
   /** The command that starts the grace periods of leases whose connections closed. */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array;
@@ -167,7 +167,7 @@ export interface StateMachine {
    * does not support it.
    */
   checkState(): Uint8Array | undefined;
-  /** Takes a snapshot in constant time. It can be read while entries are applied. */
+  /** Takes a snapshot in constant time. Entries applied later do not change the snapshot. */
   snapshot(): StateSnapshot;
   beginRestore(): StateRestore;
   /** The approximate snapshot size. */

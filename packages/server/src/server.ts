@@ -111,7 +111,10 @@ export class Server {
     return this.#node.clusterTimeMs() === undefined ? 'the node is catching up' : undefined;
   }
 
-  /** False until the node has caught up once. Before that, its users and roles may be outdated. */
+  /**
+   * Whether the node has caught up since it started and is not restoring a snapshot. If not, its
+   * users and roles may be outdated.
+   */
   hasState(): boolean {
     return this.#node?.hasState() === true;
   }

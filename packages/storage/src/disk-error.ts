@@ -15,7 +15,10 @@ const UNWRITABLE_TEXT = /permission denied|read-only file system|not a directory
 const LOSS_TEXT = /does not exist|no such file|missing files|\.ldb: invalid argument/i;
 const FULL_TEXT = /no space left|quota exceeded|file too large/i;
 
-/** Converts a LevelDB or file system error. `doing` describes the failed operation. */
+/**
+ * Converts a LevelDB or file system error to a `StorageError`. `doing` describes the failed
+ * operation.
+ */
 export function diskError(cause: unknown, doing: string): StorageError {
   if (cause instanceof StorageError) return cause;
   const { code, text } = rootOf(cause);
@@ -54,7 +57,7 @@ function remedyFor(text: string): string {
   return 'Check the disk before starting again';
 }
 
-/** The LevelDB binding wraps errors. The innermost one is the most specific. */
+/** The code and message of the innermost `cause`, because the LevelDB binding wraps errors. */
 function rootOf(error: unknown): { readonly code: string; readonly text: string } {
   if (!(error instanceof Error)) return { code: '', text: String(error) };
   if (error.cause instanceof Error) return rootOf(error.cause);

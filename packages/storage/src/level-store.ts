@@ -97,10 +97,10 @@ export class LevelStore implements LogStore {
     else this.#release(done);
   }
 
-  /** If the store has failed, passes the error to `done` and returns false. */
+  /** Whether a write may start. If the store has failed, also passes the error to `done`. */
   #begin(done: Done): boolean {
-    assert(!this.#isClosed, 'a write after close');
-    assert(!this.#isWriting, 'one write in flight at a time');
+    assert(!this.#isClosed, 'cannot write after close');
+    assert(!this.#isWriting, 'only one write in flight is allowed');
     const failure = this.#failure;
     if (failure !== undefined) {
       queueMicrotask(() => done(failure));

@@ -88,8 +88,8 @@ export class MemoryStore implements LogStore {
   }
 
   #assertReady(): void {
-    assert(!this.#isClosed, 'a write after close');
-    assert(!this.#isWriting, 'one write in flight at a time');
+    assert(!this.#isClosed, 'cannot write after close');
+    assert(!this.#isWriting, 'only one write in flight is allowed');
   }
 
   /** Applies a change atomically and calls `done` asynchronously. */

@@ -95,8 +95,8 @@ async function openPlace(place: Place): Promise<OpenStorage> {
     try {
       return await openDatabase(place, checkpoint);
     } catch (cause) {
-      // If undoing the failed start fails too, the saved files stay and the next start restores
-      // them.
+      // Restore LevelDB's files to their state before opening. If that fails too, the checkpoint
+      // stays and the next start restores it.
       await whileLocked(directory, () => checkpoint.restore()).catch(() => undefined);
       throw cause;
     }
@@ -109,7 +109,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
   try {
     await whileLocked(directory, () => checkpoint.take());
   } catch (error) {
-    // The lock needs a symbolic link. Data on a file system without them must still open.
+    // Taking the lock needs a symbolic link. If the file system has none, skip the checkpoint.
     if ((error as NodeJS.ErrnoException).syscall !== 'symlink' || !lacksLinks(error)) throw error;
     checkpoint.assertReadable();
   }
@@ -117,7 +117,8 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
 
 async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
   const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
-  // If the file `mark` exists, so did a log, and LevelDB must not create an empty one.
+  // An existing file `mark` means that a log was created earlier. If that log is missing, fail
+  // instead of creating an empty one.
   const create = !existsSync(place.mark);
   const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
   try {
@@ -182,8 +183,8 @@ async function renew(database: LevelDatabase, meta: Meta, found: Seal): Promise<
 }
 
 /**
- * Creating a directory writes LevelDB, then the `MarkFile`, then the first batch. A directory is
- * therefore new only if the database is empty and that file is missing or records no batch.
+ * Whether the directory is new: the database is empty, and the `MarkFile` is missing or records no
+ * batch. Initialization creates the database, then the `MarkFile`, then writes the first batch.
  */
 async function isUninitialized(database: LevelDatabase, place: Place): Promise<boolean> {
   const isEmpty = await database.isEmpty();

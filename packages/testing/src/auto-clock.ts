@@ -59,7 +59,7 @@ export class AutoClock {
   advance(ms: number): Promise<void> {
     if (!(ms >= 0)) throw new RangeError(`ms must be at least 0, not ${ms}`);
     const endMs = this.nowMs + Math.ceil(ms);
-    // An empty event makes the clock stop at exactly `endMs`.
+    // Schedule a timer that does nothing, to make the clock stop at exactly `endMs`.
     this.after(ms, () => undefined);
     return this.until(() => this.nowMs >= endMs);
   }
@@ -79,7 +79,7 @@ export class AutoClock {
     this.#options.onFailure(error);
   }
 
-  /** Runs once per event loop turn, and gives each due event its own immediate. */
+  /** Runs once per event loop turn, and schedules one `setImmediate` callback per due event. */
   readonly #turn = (): void => {
     const hasResolved = this.#resolveWaits();
     if (this.#isIdle && !hasResolved && this.scheduler.countDue() === 0) this.#advanceClock();
@@ -91,7 +91,7 @@ export class AutoClock {
   };
 
   readonly #runEvent = (): void => {
-    // Resolve `until()` calls first. Also skip this turn if the event has since been cancelled.
+    // Run no event if an `until()` call has just resolved, or if the due event was canceled.
     if (this.#resolveWaits() || this.scheduler.countDue() === 0) return;
     try {
       this.scheduler.runNext(this.nowMs);

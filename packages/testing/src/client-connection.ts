@@ -24,7 +24,7 @@ export interface VirtualConnectionOptions {
   readonly client: string;
   readonly process: VirtualProcess;
   readonly node: string;
-  /** Undefined while the node is down. */
+  /** Returns the node's client endpoint, or undefined while the node is down. */
   readonly listener: () => Listener | undefined;
   readonly network: Network;
   readonly dial: DialOptions;

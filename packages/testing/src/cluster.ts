@@ -167,12 +167,12 @@ export class TestCluster {
 
   /**
    * Stops all nodes and the clock. Clients see their connections close, and their pending calls
-   * never settle. They can be closed before or after the cluster.
+   * never settle. A client can be closed before or after the cluster.
    */
   async close(): Promise<void> {
     this.heal();
     for (const node of this.#byId.values()) node.stop();
-    // Delivers the disconnects. This rejects if the clock has already stopped.
+    // Let clients see their connections close. `advance` rejects if the clock has already stopped.
     await this.advance(ROUND_TRIP_MAX_MS).catch(() => undefined);
     this.#time.end(new Error('the test cluster is closed'));
   }

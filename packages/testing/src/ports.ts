@@ -6,7 +6,7 @@ const START_WALL_MS = Date.UTC(2026, 0, 1);
 
 const ignore = (): void => undefined;
 
-/** Tests see failures as rejected calls, so logs are discarded. */
+/** A logger that discards everything. Tests see failures as rejected calls instead. */
 export const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 /** All virtual processes share these clocks. */

@@ -28,7 +28,7 @@ export async function withTestCluster<Result>(
 ): Promise<Result> {
   await using cluster = await startTestCluster({ ...options, onFailure: () => undefined });
   const result = test(cluster);
-  // This condition never holds, so the wait rejects when the clock fails.
+  // `until(() => false)` never resolves. It rejects at the time limit or if the cluster fails.
   await Promise.race([result, cluster.until(() => false)]);
   return await result;
 }

@@ -26,7 +26,7 @@ export class WorkerProcess {
   readonly #drawLoss: () => number;
   /** How many of the next replies to drop. */
   #repliesToLose = 0;
-  /** The probability of dropping any other reply. */
+  /** The probability of dropping a reply once `#repliesToLose` is 0. */
   #lossShare = 0;
   #repliesLost = 0;
 

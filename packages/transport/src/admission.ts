@@ -38,7 +38,10 @@ export class Admission {
     return undefined;
   }
 
-  /** Peers get twice the handshake limit, so that clients cannot take every slot. */
+  /**
+   * Starts a peer handshake, or returns an error if too many are pending. The limit is twice that
+   * for clients, so that clients cannot take every slot.
+   */
   enterPeer(): ErrorBody | undefined {
     return this.#beginHandshake(2 * this.#settings.pendingHandshakesMax);
   }

@@ -10,8 +10,8 @@ export function hostOf(address: string): string {
 }
 
 /**
- * Returns why a request is refused as coming from another site's page, or undefined. Such a page
- * can also point its own DNS name at this server, so without TLS the host name must be known.
+ * Returns the reason to refuse a cross-site browser request, or undefined to allow the request.
+ * Without TLS, also refuses unknown host names, to prevent DNS rebinding.
  */
 export function browserRefusal(
   { headers, socket, method }: IncomingMessage,

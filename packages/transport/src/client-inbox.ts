@@ -10,7 +10,7 @@ export interface InboxSource {
   refuse(error: ErrorBody): void;
 }
 
-/** Processes some of a frame's requests. Returns a function that continues, if any remain. */
+/** Processes some of a frame's requests. If any remain, returns a function that processes more. */
 export type FramePart = () => FramePart | undefined;
 
 interface WaitingFrame {

@@ -15,7 +15,7 @@ export class ClientScheduler {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #waiting = new Set<WaitingFrames>();
-  /** When this iteration's time budget ends. Undefined until its first frame. */
+  /** When this iteration's time budget ends. Undefined until the iteration handles a frame. */
   #endsAtMs: number | undefined;
 
   constructor(turnMs: number, clock: Clock, timers: Timers) {

@@ -1,6 +1,9 @@
 import type { ErrorBody, ErrorCode } from '@raftd/protocol';
 
-/** WebSocket close codes (RFC 6455 §7.4.1). The full error is sent before, in a goodbye frame. */
+/**
+ * WebSocket close codes (RFC 6455 §7.4.1). The full error is in the goodbye frame that precedes the
+ * close frame.
+ */
 const CLOSE_CODES: Readonly<Partial<Record<ErrorCode, number>>> = {
   MALFORMED_FRAME: 1002,
   UNSUPPORTED_VERSION: 1002,

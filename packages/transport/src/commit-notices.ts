@@ -6,7 +6,7 @@ const HOLD_MS = 5;
 /**
  * Reduces the commit notices sent to one peer. A commit notice is a heartbeat that only updates the
  * commit index (its `round` is 0). The first is sent at once. Those that follow closely are held
- * back, and dropped if an append follows, because that carries the commit index too.
+ * back, and dropped if an append follows, because appends carry the commit index too.
  */
 export class CommitNotices {
   readonly #timers: Timers;

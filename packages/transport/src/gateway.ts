@@ -11,7 +11,7 @@ import { verifiedCertificate } from './tls/identity.js';
 
 // The interface between a node and the APIs that it serves over HTTP and gRPC.
 
-/** Returns false to leave the request to the next route. */
+/** Handles an HTTP request, or returns false to leave it to the next route. */
 export type HttpRoute = (request: IncomingMessage, response: ServerResponse) => boolean;
 
 /** The address and credentials that identify the sender of a request. */
@@ -37,7 +37,7 @@ export interface Caller {
   readonly token: string | undefined;
   /** Whether the caller has the `monitor` permission. Checks the current roles on each call. */
   mayMonitor(): boolean;
-  /** Whether the caller's roles allow this query on this node. False until it has caught up. */
+  /** Whether the caller's roles allow this query. False until this node has caught up. */
   may(query: Query): boolean;
   /**
    * Opens a raftd protocol connection as this caller, to the member that advertises `address`, or
@@ -51,9 +51,12 @@ export interface Caller {
 }
 
 export interface Gateway {
-  /** Also true while the node has not loaded its users and roles. */
+  /** Whether authentication is enabled. Also true until the node has loaded its users and roles. */
   isAuthEnabled(): boolean;
-  /** Rejects with a `RaftdError`: UNAUTHENTICATED, TOO_MANY_REQUESTS or UNAVAILABLE. */
+  /**
+   * Authenticates the sender of a request. Rejects with a `RaftdError`: UNAUTHENTICATED,
+   * TOO_MANY_REQUESTS or UNAVAILABLE.
+   */
   identify(presented: Presented): Promise<Caller>;
 }
 
@@ -69,7 +72,10 @@ export function presentedBy({ socket, headers }: IncomingMessage): Presented {
 /** Long enough for the longest user name and password in Base64. */
 const AUTHORIZATION_CHARS_MAX = 8_192;
 
-/** Browsers can send only Basic credentials, so the password is also tried as an API token. */
+/**
+ * Parses an `Authorization` header. Browsers can send only Basic credentials, so the password is
+ * also tried as an API token.
+ */
 export function parseAuthorization(header: string): Credentials {
   if (header.length > AUTHORIZATION_CHARS_MAX) return { token: '' };
   const basic = /^basic +(\S+)/i.exec(header)?.[1];

@@ -2,7 +2,7 @@ import { describeError, type ErrorBody } from '@raftd/protocol';
 import type { Clock, Logger } from './ports.js';
 import type { TransportSettings } from './settings.js';
 
-/** Truncate error text, because the remote side may control it. */
+/** Logged error text is truncated to this length, because the remote side may control it. */
 const ERROR_CHARS_MAX = 500;
 
 /**
@@ -50,7 +50,10 @@ export class InboundLog {
     );
   }
 
-  /** Returns undefined if rate-limited. Otherwise `unsaid` counts the lines suppressed before. */
+  /**
+   * Applies the rate limit to one log line. Returns undefined if the line must be suppressed.
+   * Otherwise `unsaid` is the number of lines suppressed since the last one logged.
+   */
   #takeLine(): { readonly unsaid?: number } | undefined {
     const { doorLinesMax, doorLinesWindowMs } = this.#settings;
     const nowMs = this.#clock.monotonicMs();

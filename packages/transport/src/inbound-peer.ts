@@ -30,7 +30,10 @@ export interface InboundPeerOptions {
   readonly log: InboundLog;
   readonly handlers: PeerHandlers;
   readonly onHandshakeDone: () => void;
-  /** The peer was accepted, so its older connection for the same traffic must be closed (R-086). */
+  /**
+   * Called when the peer is accepted. The handler must close any older connection from that peer
+   * with the same `lane` (R-086).
+   */
   readonly onAdmitted: (hello: PeerHello) => void;
   readonly onClosed: () => void;
 }

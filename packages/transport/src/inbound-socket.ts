@@ -14,7 +14,6 @@ export interface InboundSocketOptions {
   readonly unfinished: UnfinishedFrames;
   readonly settings: TransportSettings;
   readonly timers: Timers;
-  /** The kind of remote side. */
   readonly who: 'client' | 'peer';
   readonly goodbye: Goodbye;
   readonly onBytes: (bytes: Uint8Array) => void;
@@ -37,7 +36,7 @@ export class InboundSocket {
   readonly #frames: FrameSocket;
   readonly #keepAlive: KeepAlive;
   #cancelHandshake: (() => void) | undefined;
-  /** Whether the latest read completed a message or a ping or pong. */
+  /** What the latest read completed: a message (`frame`), a ping or pong (`beat`), or neither. */
   #came: 'frame' | 'beat' | undefined;
   #unfinishedBytes = 0;
   readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };

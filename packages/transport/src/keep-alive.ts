@@ -11,8 +11,8 @@ export interface KeepAliveOptions {
 }
 
 /**
- * Detects half-open connections (R-084). It counts intervals instead of time, so a stall of this
- * process counts as one miss and pending input is read before the next.
+ * Detects half-open connections (R-084). It counts silent timer intervals, not elapsed time, so
+ * even a long stall of this process counts as only one silent interval.
  */
 export class KeepAlive {
   readonly #options: KeepAliveOptions;

@@ -52,7 +52,7 @@ export interface ListenerOptions {
   readonly notReady?: () => string | undefined;
   /** Tried in order for each HTTP/1 request that is not a WebSocket upgrade. */
   readonly routes?: readonly HttpRoute[];
-  /** Receives each HTTP/2 connection, unread. `close` destroys those that are still open. */
+  /** Receives each HTTP/2 socket with all its data unread. `Listener.close` destroys open ones. */
   readonly http2?: ((socket: Socket) => void) | undefined;
   readonly tls?: ListenerTls | undefined;
   readonly timers: Timers;
@@ -85,7 +85,10 @@ export function createListener(options: ListenerOptions): Listener {
   return new NodeListener(options);
 }
 
-/** Extra sockets for peers, pending handshakes and 503 responses. */
+/**
+ * Sockets allowed above the client connection limit, for peers, pending handshakes and 503
+ * responses.
+ */
 const SPARE_SOCKETS = 1_024;
 
 const NOT_A_NODE = errorBody(
@@ -132,7 +135,8 @@ class NodeListener implements Listener {
       requestTimeout: handshakeTimeoutMs,
       connectionsCheckingInterval: handshakeTimeoutMs,
     });
-    // Sockets that never upgrade also count, until the header timeout closes them.
+    // Sockets that never upgrade to WebSocket count towards this limit too, until the header
+    // timeout closes them.
     this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
     // The HTTP server accepts and counts all sockets. The multiplexer detects each one's protocol
     // and hands only HTTP/1 sockets back to the server's own connection handler.
@@ -198,7 +202,7 @@ class NodeListener implements Listener {
     if (!routes.some((route) => route(request, response))) answerHttp(request, response, notReady);
   }
 
-  /** Returns true if it closed the connection because it is not encrypted. */
+  /** Closes an unencrypted connection if TLS is required. Returns true if it did. */
   #refusePlain(socket: Socket): boolean {
     if (this.#options.tls?.optional !== false || isEncrypted(socket)) return false;
     endWith(socket, 400, 'this port requires TLS: use https:// or wss://', [
@@ -207,7 +211,7 @@ class NodeListener implements Listener {
     return true;
   }
 
-  /** Returns true if it closed a TLS connection because it has no valid node certificate. */
+  /** Closes a TLS connection that has no valid node certificate. Returns true if it did. */
   #refusePeer(socket: Socket): boolean {
     if (!isEncrypted(socket) || this.#remoteOf(socket).node !== undefined) return false;
     const error = certificateRefusal(socket) ?? NOT_A_NODE;

@@ -23,9 +23,9 @@ export interface PeerDialOptions extends PeerContext {
   readonly onOpen: () => void;
   /** Called for each frame after the handshake. */
   readonly onFrame: (frame: PeerFrame) => void;
-  /** The peer stopped answering pings, so its other connections are probably dead too. */
+  /** Called when the peer stops answering pings. Its other connections are probably dead too. */
   readonly onSilent: () => void;
-  /** Called once, last and asynchronously. */
+  /** Called once, asynchronously, after all other callbacks. */
   readonly onClosed: (error: ErrorBody) => void;
 }
 

@@ -20,8 +20,8 @@ export interface PeerLinkOptions extends PeerContext {
 
 /**
  * The delays of the first attempts to reconnect after the connection for heartbeats and votes
- * closes. If one is refused, the peer is reported down. There are several because an exiting
- * process closes its sockets one by one.
+ * closes. If an attempt is refused, the peer is reported down. One attempt is not enough, because
+ * an exiting process may close its listening socket last.
  */
 const PROBE_DELAYS_MS: readonly number[] = [1, 10, 25];
 
@@ -93,7 +93,7 @@ export class PeerLink {
     if (wasEmpty) queueMicrotask(this.#flush);
   }
 
-  /** Sends immediately if possible. Reports are periodic, so dropping one is harmless. */
+  /** Sends a report now, or drops it if that is not possible. Reports are repeated periodically. */
   report(report: PeerReport): void {
     const dial = this.#openDial();
     if (dial === undefined || dial.version === 1) return;
@@ -187,7 +187,7 @@ export class PeerLink {
     const probes = lane === 'control' ? PROBE_DELAYS_MS : [];
     const isDown = this.#redials <= probes.length && error.details['reason'] === 'ECONNREFUSED';
     if (isDown) handlers.onDown?.(peer.id);
-    // A peer that sends any other error is running.
+    // Reconnect quickly only after UNAVAILABLE. Any other error shows that the peer is running.
     const probeMs = error.code === 'UNAVAILABLE' ? probes[this.#redials] : undefined;
     this.#redials = probeMs === undefined ? Number.POSITIVE_INFINITY : this.#redials + 1;
     if (!this.#isReached && probeMs === undefined) this.#misses += 1;

@@ -28,7 +28,7 @@ export interface PeerNetwork {
   send(message: Message): void;
   /** Sends a report to every connected peer. */
   report(report: PeerReport): void;
-  /** Downloads over a separate connection. A peer serves only this node's latest request. */
+  /** Downloads a snapshot on its own connection. A peer serves only this node's latest request. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
   /** Opens a client connection to a peer, to forward a client's requests. The caller closes it. */
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial;
@@ -44,7 +44,10 @@ export function createPeerNetwork(options: PeerNetworkOptions): PeerNetwork {
   return new LanedNetwork(options);
 }
 
-/** Appends may be large and must not hold up heartbeats, votes and acknowledgements. */
+/**
+ * Chooses the connection for a message. Appends get their own, because they may be large and must
+ * not delay heartbeats, votes and acknowledgements (R-085).
+ */
 function laneOf(message: Message): 'control' | 'bulk' {
   return message.type === 'append-request' ? 'bulk' : 'control';
 }

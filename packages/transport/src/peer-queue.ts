@@ -34,7 +34,10 @@ export class PeerQueue {
     return this.#messages.length === 0;
   }
 
-  /** Returns false if the message does not fit. `unsentBytes` counts towards the limit. */
+  /**
+   * Queues a message, or returns false if it does not fit. `unsentBytes`, the data already in the
+   * socket's send buffer, counts towards the byte limit.
+   */
   push(message: Message, unsentBytes: number): boolean {
     const bytes = messageBytes(message);
     if (this.#messages.length >= this.#messagesMax) return false;
@@ -44,7 +47,7 @@ export class PeerQueue {
     return true;
   }
 
-  /** Empties the queue into batches. Only a single-message batch can exceed the limit. */
+  /** Empties the queue into batches of at most `batchBytesMax`. A larger message goes alone. */
   drain(batchBytesMax: number): readonly (readonly Message[])[] {
     const messages = this.#messages;
     this.clear();

@@ -4,7 +4,7 @@ import type { Pems } from './tls/certificates.js';
 import { certificateRefusal } from './tls/identity.js';
 
 export interface ListenerTls {
-  /** The current certificates. A new object replaces the old one for later connections. */
+  /** Returns the current certificates. Return a new object to change them for new connections. */
   pems(): Pems;
   /** Whether unencrypted connections are accepted too. */
   readonly optional: boolean;
@@ -31,7 +31,7 @@ const HANDSHAKES_PER_TURN = 2;
 /** Tells TLS, HTTP/1 and HTTP/2 apart by their first bytes, so that they share one port. */
 export class PortMultiplexer {
   readonly #options: MultiplexerOptions;
-  /** Sockets that the HTTP/1 server does not know, and so would not close. */
+  /** Sockets that were not handed to the HTTP/1 server, so this class must close them. */
   readonly #own = new Map<string, Socket>();
   readonly #waitingForTls: Socket[] = [];
   #tls: { readonly pems: Pems; readonly server: Server } | undefined;
@@ -94,7 +94,7 @@ export class PortMultiplexer {
     const { http2, timeoutMs } = this.#options;
     const onSecure = (socket: TLSSocket): void => {
       socket.on('error', () => socket.destroy());
-      // A second handshake could replace the verified certificate.
+      // Renegotiation would let the client replace its certificate after it was verified.
       socket.disableRenegotiation();
       if (socket.alpnProtocol !== 'h2') this.#toHttp1(socket);
       else if (http2 === undefined || certificateRefusal(socket)) socket.destroy();

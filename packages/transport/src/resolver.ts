@@ -7,7 +7,7 @@ const REFRESH_WAIT_MS = 200;
 type Waiter = (error: NodeJS.ErrnoException | null) => void;
 
 interface Name {
-  /** The last answer. Empty before the first one, and after the name was deleted. */
+  /** The last DNS answer. Empty before the first answer, and after DNS reports ENOTFOUND. */
   addresses: readonly LookupAddress[];
   /** Defined while a lookup is in flight. */
   waiters: Set<Waiter> | undefined;
@@ -44,7 +44,7 @@ export const lookup: LookupFunction = (host, options, callback) => {
   dns.lookup(host, { ...options, all: true }, (error, addresses) => {
     name.waiters = undefined;
     if (error === null) name.addresses = addresses;
-    // The old address of a deleted name may belong to another service by now.
+    // The name no longer exists. Forget its addresses, which another service may now use.
     else if (error.code === 'ENOTFOUND') name.addresses = [];
     for (const waiting of waiters) waiting(error);
   });
@@ -58,7 +58,10 @@ export function pendingLookup(address: string): string | undefined {
   return `the DNS lookup of ${host} has not returned yet`;
 }
 
-/** Orders the addresses so that successive attempts start at different ones of the first family. */
+/**
+ * Puts a different address first on each attempt, rotating through those with the same IP version
+ * as the first address in the DNS answer.
+ */
 function rotated(addresses: readonly LookupAddress[], turn: number): LookupAddress[] {
   const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);
   const first = preferred[turn % preferred.length];

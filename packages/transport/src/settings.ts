@@ -21,10 +21,11 @@ export interface TransportSettings {
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
   /**
-   * Ping interval for outbound peer connections. By default the control connection (heartbeats and
-   * votes) detects a half-open peer in 2 to 2.5 s, and both connections reconnect. The bulk
-   * connection (appends) allows more misses because pings queue behind appends. The accepting side
-   * closes after `peerSilenceMissesMax` silent intervals.
+   * The ping interval for outbound peer connections, and how many intervals without a reply close
+   * them. With the defaults, the control connection (heartbeats and votes) detects an unresponsive
+   * peer in 2 to 2.5 s, and both connections are then reopened. The bulk connection (appends) waits
+   * longer, because pings queue behind appends. The accepting side closes after
+   * `peerSilenceMissesMax` silent intervals.
    */
   readonly peerPingMs: number;
   readonly controlMissesMax: number;
@@ -37,7 +38,7 @@ export interface TransportSettings {
   readonly controlBytesMax: number;
   readonly bulkBytesMax: number;
   readonly laneMessagesMax: number;
-  /** Unacknowledged snapshot bytes in flight. One part is always allowed. */
+  /** The limit on unacknowledged snapshot bytes. A single part may exceed it. */
   readonly snapshotWindowBytes: number;
   /**
    * The limit on incomplete or queued frame bytes of all clients together. Above it, the client

@@ -10,7 +10,7 @@ import {
 import { dialPeer, type PeerDial } from './peer-dial.js';
 import type { PeerContext } from './ports.js';
 
-/** A sender may have up to this multiple of the local `snapshotWindowBytes` unacknowledged. */
+/** A download fails if its unwritten data exceeds this multiple of `snapshotWindowBytes`. */
 const WINDOWS_MAX = 16;
 
 /** One attempt to get a snapshot from a peer, on a connection of its own. */

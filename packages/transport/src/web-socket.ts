@@ -15,7 +15,7 @@ export interface SocketLimits {
   readonly closeTimeout: number;
 }
 
-/** raftd never fragments messages, but a proxy might. */
+/** The limit on fragments per message. raftd never fragments messages, but a proxy might. */
 const FRAGMENTS_MAX = 64;
 const BUFFERED_CHUNKS_MAX = 64 * 1024;
 const PENDING_PONGS_MAX = 16;
@@ -61,7 +61,7 @@ function named(code: number | undefined): ErrorBody | undefined {
   }
 }
 
-/** A zero mask lets both sides skip masking. Used only between nodes. */
+/** Sets an all-zero WebSocket mask, so that `ws` skips masking. Used only between nodes. */
 export function zeroMask(mask: Buffer): void {
   mask.fill(0);
 }

@@ -13,8 +13,8 @@ export interface ShapeBounds {
 }
 
 /**
- * Returns what is wrong with `bytes`, or undefined. `onBom` receives each string that starts with
- * U+FEFF, and its index among the non-array values.
+ * Returns what is wrong with `bytes`, or undefined if they are valid. `onBom` receives each string
+ * that starts with U+FEFF, and its index among the non-array values.
  */
 export function shapeFault(
   bytes: Uint8Array,
@@ -77,7 +77,7 @@ export function arrayItems(bytes: Uint8Array, position: number): number {
   return NOT_ARRAY;
 }
 
-/** Where the content of the value at `position` begins, if it is a string with a leading U+FEFF. */
+/** The offset of the text of the string at `position` if it starts with U+FEFF, else undefined. */
 function bomAt(bytes: Uint8Array, position: number): number | undefined {
   const token = bytes[position] ?? 0;
   const isShort = token >= 0xa0 && token < 0xc0;

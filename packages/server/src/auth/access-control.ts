@@ -25,7 +25,7 @@ export class AccessControl {
   readonly #connections: Connections;
   readonly #watches: Watches;
   readonly #refusals: RefusalLog;
-  /** The users and roles against which all watches have been checked. */
+  /** The users and roles as they were when watch permissions were last checked. */
   #reviewed: AuthTable | undefined;
 
   constructor(options: ServerOptions, ports: Ports, connections: Connections, watches: Watches) {
@@ -52,8 +52,8 @@ export class AccessControl {
   }
 
   /**
-   * Checks permissions against the same state that is read, so that a user never sees a write made
-   * after its access was revoked.
+   * Runs a query if the user is allowed to. The permission check and the read use the same state,
+   * so that a user never sees a write made after its access was revoked.
    */
   query(connection: Connection, query: Query): QueryResult {
     const { machine } = this.#ports;

@@ -47,7 +47,7 @@ export class Logins {
     this.#refusals = new RefusalLog(ports.log, ports.timers);
   }
 
-  /** Calls `done` once, possibly before it returns. */
+  /** Authenticates a client. Calls `done` exactly once, possibly synchronously. */
   login(remote: Remote | undefined, credentials: Credentials | undefined, done: Done): void {
     const { timers } = this.#ports;
     const before = this.#auth();
@@ -94,7 +94,7 @@ export class Logins {
     const { hashes } = this.#ports;
     const parts = parseApiToken(token);
     const secret = parts && this.#auth()?.secrets.get(parts.id);
-    // The time taken to compare digests reveals nothing about the key.
+    // A constant-time comparison is not needed: comparing digests reveals nothing about the key.
     if (!parts || !secret || hashes?.digest(parts.key) !== secret.digest) return undefined;
     return { principal: { user: secret.user, secret: secret.id }, token };
   }

@@ -9,7 +9,10 @@ export interface PasswordAttempt {
   readonly address: string;
   readonly user: string;
   readonly password: string;
-  /** Undefined if the user does not exist or has no password. The check takes just as long. */
+  /**
+   * Undefined if the user does not exist or has no password. A hash is computed anyway, so that
+   * timing does not reveal this.
+   */
   readonly secret: Secret | undefined;
 }
 
@@ -22,11 +25,11 @@ export class Passwords {
   readonly #clock: Clock;
   readonly #guesses = new RateLimit(5, 2_000);
   readonly #hashing = new RateLimit(20, 1_000);
-  /** Each user's last correct password. HTTP clients send it with every request. */
+  /** Caches each user's last successful check, because HTTP clients log in on every request. */
   readonly #verified = new Map<string, { readonly fingerprint: string; readonly key: string }>();
   /**
    * Pending checks, keyed by a fast hash of the credentials so that identical logins share one
-   * check. The first is running.
+   * check. The oldest check is the one in progress.
    */
   readonly #queue = new Map<string, { attempt: PasswordAttempt; waiting: Done[] }>();
 

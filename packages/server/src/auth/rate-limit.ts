@@ -1,4 +1,4 @@
-/** The least recently used keys are forgotten above this count. */
+/** The maximum number of keys to track. Above it, the least recently used key is dropped. */
 const KEYS_MAX = 10_000;
 
 /** Allows each key `burst` attempts at once, then one per interval. */

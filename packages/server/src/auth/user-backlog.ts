@@ -9,13 +9,18 @@ interface Backlog {
   bytes: number;
 }
 
-/** Limits each user's unapplied proposals, so that they cannot delay lease renewals for long. */
+/**
+ * Limits each user's unapplied proposals, so that one user cannot delay lease renewals for long.
+ */
 export class UserBacklog {
   readonly #users = new Map<string, Backlog>();
-  /** In log order. */
+  /** The proposals that are not applied yet, in log order. */
   readonly #proposed: { index: number; bytes: number; backlog: Backlog }[] = [];
 
-  /** Returns OVERLOADED if the user's pending commands reach a limit multiplied by `headroom`. */
+  /**
+   * Returns OVERLOADED if the number or size of the user's unapplied commands has reached its
+   * limit. Both limits are multiplied by `headroom`.
+   */
   refusal(user: string, headroom: number): ErrorBody | undefined {
     const backlog = this.#users.get(user);
     if (backlog === undefined) return undefined;

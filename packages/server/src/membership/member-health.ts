@@ -4,8 +4,9 @@ import type { NodeId, RaftState } from '@raftd/raft';
 const CAUGHT_UP_ENTRIES = 1_000;
 
 /**
- * `alive`: the leader itself, or a member that responded within an election timeout. `unheard`: the
- * member has not responded yet, but it is too early to call it `silent`.
+ * `alive`: the leader itself, or a member that responded within an election timeout. `silent`: no
+ * response for an election timeout. `unheard`: no heartbeat response yet, but the leader has
+ * tracked the member for less than an election timeout.
  */
 export type Liveness = 'alive' | 'silent' | 'unheard';
 
@@ -16,7 +17,7 @@ export interface MemberHealth {
   isCaughtUp(id: NodeId): boolean;
 }
 
-/** On a node that is not the leader, all other members count as silent. */
+/** Derives member health from Raft state. On a non-leader, all other members are `silent`. */
 export function memberHealth(state: Readonly<RaftState>, nowMs: number): MemberHealth {
   const { role, options, commitIndex } = state;
   const progressOf = (id: NodeId) =>

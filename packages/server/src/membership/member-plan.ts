@@ -8,7 +8,7 @@ import {
 import type { Configuration, ConfigurationMember, NodeId } from '@raftd/raft';
 import type { MemberHealth } from './member-health.js';
 
-/** The target configuration, which is the same object if nothing changes, or an error. */
+/** The new configuration or an error. A no-op change returns the current configuration object. */
 export type MemberPlan =
   | { readonly type: 'planned'; readonly configuration: Configuration }
   | { readonly type: 'refused'; readonly error: ErrorBody };
@@ -130,7 +130,7 @@ function withMember({ members }: Configuration, member: ConfigurationMember): Co
   return { members: members.map((one) => (one.id === member.id ? member : one)) };
 }
 
-/** Two members may share an address only if one is replacing the other. */
+/** Refuses a member whose address is in use, unless it replaces the member with that address. */
 function addressTaken(
   { members }: Configuration,
   { id, address, replaces }: ConfigurationMember,

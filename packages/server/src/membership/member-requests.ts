@@ -33,7 +33,7 @@ export interface MemberRequestsParts {
   readonly notLeader: () => ErrorBody;
 }
 
-/** Members below this feature level would exit on a configuration entry. */
+/** The first feature level with membership changes. Older nodes exit on a configuration entry. */
 const CONFIGURATIONS_FROM_LEVEL = 2;
 
 interface Waiting {
@@ -102,7 +102,10 @@ export class MemberRequests {
     else this.#propose(next);
   }
 
-  /** Called on losing leadership. The next leader may commit or discard the pending change. */
+  /**
+   * Fails the waiting requests when this node loses leadership. The next leader may commit or
+   * discard the pending change.
+   */
   abandon(): void {
     const waiting = this.#waiting;
     this.#waiting = [];

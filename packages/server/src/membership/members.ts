@@ -54,8 +54,8 @@ export class Members {
   /** Addresses from members' handshakes, which may be newer than those in the log. */
   readonly #announced = new Map<NodeId, string>();
   /**
-   * Whether this node was ever a member with its current data directory. A joining node must not
-   * conclude that it was removed.
+   * Whether this node was ever a member with its current data directory. Until it is, a
+   * configuration without this node does not mean that it was removed.
    */
   #wasMember = false;
   #isRemoved = false;
@@ -166,9 +166,9 @@ export class Members {
     }
     const current = this.#inForce.configuration.members.find(({ id }) => id === from.id);
     if (this.#includes(from)) {
-      // The peer's id now belongs to another data directory. A leader rejects the peer, or it would
-      // count its acks for the replacement (R-026). A follower admits it, because the peer may
-      // become leader and overwrite the uncommitted replacement.
+      // An uncommitted configuration may give the peer's id to a node with a new data directory. A
+      // leader then rejects the peer, so that its acks do not count for the new node (R-026). A
+      // follower admits the peer, which may become leader and overwrite that configuration.
       const isReplaced = current !== undefined && current.incarnation !== from.incarnation;
       if (isReplaced && this.#leads) return REPLACED;
       if (address !== '' && this.#announced.get(from.id) !== address) {
@@ -221,7 +221,10 @@ export class Members {
     announcements.setMembers(this.#inForce.configuration.members.map(({ id }) => id));
   }
 
-  /** Alternative addresses for a member. If all nodes moved at once, only `--peers` is current. */
+  /**
+   * Other addresses to try for a member: those from its handshake and from `--peers`. If all nodes
+   * changed address at once, only `--peers` has the new ones.
+   */
   #elsewhere({ id, address }: MemberAddress): readonly string[] {
     const listed = this.#parts.listed.find((one) => one.id === id)?.address;
     const others = [this.#announced.get(id), listed].filter((one) => one !== undefined);

@@ -4,7 +4,9 @@ import type { PeerTransport, Ports, StateMachine, Storage } from '../ports.js';
 
 const REPORT_EVERY_MS = 1_000;
 
-/** Reports expire, so that a dead member's full disk does not block writes. */
+/**
+ * A peer's report expires after this time, so that a dead member's full disk cannot block writes.
+ */
 const REPORT_COUNTS_MS = 5 * REPORT_EVERY_MS;
 
 /** Free space that every voter needs in addition to one snapshot and a full log. */

@@ -34,7 +34,7 @@ export class PeersAhead {
     if (address !== '') this.#peers.set(id, { id, address, configuredAt });
   }
 
-  /** Drops peers whose configuration the local log has reached. */
+  /** Stops tracking the peers whose configuration is no longer newer than this node's. */
   forgetUpTo(place: LogPosition, settledIndex: LogIndex): void {
     for (const [id, { configuredAt }] of this.#peers) {
       const isSettled = configuredAt.index <= settledIndex;

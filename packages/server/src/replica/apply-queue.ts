@@ -1,12 +1,12 @@
 import type { Entry } from '@raftd/raft';
 
 /**
- * Entries applied per loop iteration. Replaying a long log at once would block heartbeats and cause
- * needless elections.
+ * The maximum number of entries applied per loop iteration. Replaying a long log at once would
+ * block heartbeats and cause needless elections.
  */
 const PER_TURN_MAX = 2_000;
 
-/** One entry can renew a thousand leases, so an iteration also ends at this much payload. */
+/** Payload bytes applied per loop iteration, because a large entry takes longer to apply. */
 const PER_TURN_BYTES_MAX = 256 * 1024;
 
 /** Committed entries that are waiting to be applied. */

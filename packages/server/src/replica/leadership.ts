@@ -8,7 +8,9 @@ import { TIME_ONLY } from './apply-entry.js';
 import type { ClusterClock } from './cluster-clock.js';
 import type { Replica } from './replica.js';
 
-/** While leases exist, the leader logs the cluster time at least this often. */
+/**
+ * While leases exist, the leader appends an entry at least this often, to record the cluster time.
+ */
 const STAMP_EVERY_MS = 250;
 
 /**
@@ -95,7 +97,10 @@ export class Leadership {
     return undefined;
   }
 
-  /** Proposes starting these leases' grace periods. Returns false if it must be retried. */
+  /**
+   * Proposes starting the disconnect grace periods of `leases`. Returns false if the caller must
+   * try again later.
+   */
   proposeLost(replica: Replica, leases: readonly CarriedLease[], nowMs: number): boolean {
     if (!this.#serving || !replica.hearsQuorum(nowMs)) return false;
     return this.#propose(replica, this.#machine.connectionsLost(leases), nowMs);
@@ -151,7 +156,7 @@ export class Leadership {
    * based on, so a stale leader cannot expire a renewed lease.
    */
   #proposeDue(replica: Replica, nowMs: number): void {
-    // Read the clock even if nothing is due, because it treats long gaps as stalls and skips them.
+    // Read the cluster clock even if no command is due. It runs slow unless it is read often.
     const clusterTimeMs = this.#clusterClock.read(nowMs);
     if (this.#dueIndex > this.#appliedIndex) return;
     if (!replica.hearsQuorum(nowMs)) return;

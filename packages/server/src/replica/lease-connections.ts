@@ -57,7 +57,7 @@ export class LeaseConnections {
     for (const { lease } of leases) this.#lost.delete(lease);
   }
 
-  /** Called on losing leadership, because renewals now go to another node. */
+  /** Forgets all leases. Called on losing leadership, because renewals then go to another node. */
   clear(): void {
     this.#connections.clear();
     this.#leases.clear();

@@ -70,8 +70,8 @@ interface WriteInFlight {
 
 /**
  * The replica loop, and the only code that drives `Raft`. Each input schedules an iteration
- * ("turn") that runs after all pending input, which batches the work. A completed write runs one
- * immediately, to minimize commit latency.
+ * ("turn") that runs after all pending input, which batches the work. A completed log write starts
+ * an iteration immediately, to minimize commit latency.
  */
 export class Replica implements ReadSource {
   readonly #raft: Raft;
@@ -282,7 +282,7 @@ export class Replica implements ReadSource {
   #turn(): void {
     if (this.#stopped) return;
     const nowMs = this.#ports.clock.monotonicMs();
-    // Fire overdue timers first, so that a stalled node notices before it serves anything.
+    // Fire overdue timers first, so that a leader that stalled steps down before serving reads.
     if (nowMs >= this.#deadlineMs()) this.#raft.tick(nowMs);
     this.#yieldIfDiskStalls(nowMs);
     this.#handlers.beforePump();
@@ -334,7 +334,7 @@ export class Replica implements ReadSource {
     this.#ports.storage.append(write, this.#onWritten);
   }
 
-  /** Discards unapplied entries, which the snapshot covers (R-066). */
+  /** Starts restoring a snapshot, and discards the unapplied entries, which it covers (R-066). */
   #restore(snapshot: Snapshot): void {
     this.#applyQueue.clear();
     this.#handlers.restore(snapshot);
@@ -344,7 +344,7 @@ export class Replica implements ReadSource {
     for (const message of messages) this.#ports.peers.send(message);
   }
 
-  /** Returns true if entries remain for the next iteration. */
+  /** Applies as many entries as one loop iteration allows. Returns true if some remain. */
   #apply(committed: readonly Entry[]): boolean {
     this.#applyQueue.add(committed);
     for (;;) {

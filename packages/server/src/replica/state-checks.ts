@@ -43,7 +43,7 @@ export class StateChecks {
     return this.#state !== undefined;
   }
 
-  /** Call this immediately after applying the entry at `index`. */
+  /** Starts computing the state checksum. Call it right after applying the entry at `index`. */
   begin(index: LogIndex): void {
     if (this.isBusy) return;
     const state = this.#machine.snapshot();

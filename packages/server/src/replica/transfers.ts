@@ -34,7 +34,10 @@ export class Transfers {
     self: NodeId,
     replica: TransferredLeadership,
     timers: Timers,
-    /** Longer than Raft's own transfer timeout, to allow for an election if the target fails. */
+    /**
+     * How long to wait for a transfer's result. It is longer than Raft's own transfer timeout, to
+     * allow for an election if the target fails.
+     */
     timeoutMs: number,
   ) {
     this.#self = self;

@@ -135,7 +135,10 @@ export class Administration {
     this.#backups.stop();
   }
 
-  /** Any node serves backups and lists its checksums. Other requests need the leader. */
+  /**
+   * Returns an error if this node cannot serve the request, and proposes a state check if one is
+   * requested. Only backups and checksum listings work on a node that is not the leader.
+   */
   #refusal(request: OperatorRequest): ErrorBody | undefined {
     const { isServing, hasState, otherLeader, checks, proposeCheck } = this.#parts;
     if (request.type === 'backup') return hasState() ? undefined : NO_STATE;

@@ -56,7 +56,7 @@ export class Connection implements WatchOwner {
     return this.#open;
   }
 
-  /** Whether the send buffer has room. The size is cached while replies are queued. */
+  /** Whether the send buffer has room. Uses the last measured size while replies are queued. */
   get isReading(): boolean {
     const bytes = this.#replies.length === 0 ? this.bufferedBytes() : this.#unreadBytes;
     return this.#open && bytes <= this.#limits.answersBufferedBytesMax;
@@ -119,7 +119,7 @@ export class Connection implements WatchOwner {
     this.reply(requestId, { type: 'error', error });
   }
 
-  /** Replies to invalid requests through the normal path, so that buffer limits apply. */
+  /** Queues error replies to invalid requests. Buffer limits apply as for any other reply. */
   refuse(refused: readonly RefusedRequest[]): void {
     this.pending += refused.length;
     for (const { requestId, error } of refused) this.replyError(requestId, error);
@@ -147,7 +147,7 @@ export class Connection implements WatchOwner {
     this.send({ type: 'watch-ended', watchId, error });
   }
 
-  /** All output goes through here, so that the buffer limit applies to every kind of frame. */
+  /** Sends a frame and enforces the send buffer limit. Use it for all output to the client. */
   send(frame: ServerToClientFrame): void {
     if (!this.#open) return;
     this.#client.send(frame);
@@ -171,7 +171,10 @@ export class Connection implements WatchOwner {
   }
 }
 
-/** Slow clients are disconnected until buffers fall to this fraction of the limit. */
+/**
+ * When the total of unsent bytes exceeds `bufferedBytesMax`, slow clients are disconnected until it
+ * falls to this fraction of the limit.
+ */
 const RELIEVED_PART = 0.75;
 
 /** All client connections of the node, and those with replies to send. */

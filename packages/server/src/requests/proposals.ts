@@ -12,7 +12,8 @@ import { OUTCOME_UNKNOWN } from './error-bodies.js';
 import type { ReplyQueue } from './reply-queue.js';
 
 /**
- * A request that waits for its log entry to be applied. `next` links the attempts of one command.
+ * A request that waits for its log entry to be applied. `next` links requests that are attempts of
+ * the same command.
  */
 interface Waiter {
   readonly connection: Connection;
@@ -63,7 +64,10 @@ export class Proposals {
     return this.#byIndex.size;
   }
 
-  /** Attaches a retry to its pending proposal, so that it is not logged twice. */
+  /**
+   * Attaches a retry to its pending proposal, so that the command is not appended twice. Returns
+   * false if there is no such proposal.
+   */
   join(stamp: Stamp, connection: Connection, requestId: number): boolean {
     const index = this.#bySession.get(stamp.session)?.get(stamp.sequence);
     const pending = index === undefined ? undefined : this.#byIndex.get(index);

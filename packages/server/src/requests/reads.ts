@@ -6,7 +6,7 @@ interface Read extends PendingQuery {
   readonly deadlineMs: number;
 }
 
-/** Reads that one quorum round confirms together. */
+/** Reads that one round of heartbeats confirms together. */
 interface Round {
   readonly reads: readonly Read[];
 }
@@ -14,7 +14,7 @@ interface Round {
 export interface ReadSource {
   readonly appliedIndex: LogIndex;
   readIndex(): number | 'NOT_LEADER' | 'NOT_READY' | 'OVERLOADED';
-  /** Returns undefined if the leader lease is not valid. */
+  /** The read index, or undefined if the leader lease cannot serve reads now. */
   leaseReadIndex(): LogIndex | undefined;
 }
 

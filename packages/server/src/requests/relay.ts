@@ -8,7 +8,7 @@ import {
 import type { DialClient, Timers, Upstream } from '../ports.js';
 import type { Connection } from './connections.js';
 
-/** Above this many unsent bytes to one side, the relay stops reading from the other. */
+/** When more bytes than this are queued for one connection, the relay stops reading the other. */
 const BUFFERED_BYTES_MAX = 256 * 1024;
 const DRAIN_CHECK_MS = 5;
 

@@ -27,8 +27,8 @@ interface Result {
 }
 
 /**
- * Command results below this size are never deferred, because even the maximum number of pending
- * requests then uses little memory.
+ * Command results below this size are never deferred, because they use little memory even if a
+ * connection has the maximum number of pending requests.
  */
 const LARGE_RESULT_BYTES = 1024;
 
@@ -38,14 +38,14 @@ const SLOW_TICKS_MAX = 100;
 /**
  * Applies backpressure to query replies and large command results, because a tiny request can
  * produce a 1 MiB reply. Output is limited per loop iteration and by each client's read speed.
- * Deferred queries are served round-robin from the state at that later time.
+ * Connections take turns, and a deferred query reads the state when its reply is built.
  */
 export class ReplyQueue {
   readonly #source: Pick<AccessControl, 'query'>;
   readonly #limits: ServerLimits;
   /** The size of all pending queries, including those waiting for a quorum. */
   #queryBytes = 0;
-  /** The remaining budget for immediate replies in this iteration. */
+  /** How many more bytes of replies to new queries this loop iteration may build. */
   #bytesLeft: number;
   readonly #waiting = new Map<Connection, (PendingQuery | Result)[]>();
   /** Connections with deferred work, in round-robin order. */
@@ -73,7 +73,7 @@ export class ReplyQueue {
     return true;
   }
 
-  /** Replies to an admitted query. Call it exactly once for each. */
+  /** Replies to a query that `take` admitted. Call it exactly once per query. */
   settle({ connection, requestId, query }: PendingQuery, body: ReplyBody): void {
     this.#queryBytes -= queryBytes(query);
     connection.reply(requestId, body);
@@ -115,7 +115,9 @@ export class ReplyQueue {
     this.#next.add(connection);
   }
 
-  /** Serves deferred work once per iteration. Returns true if more is ready. */
+  /**
+   * Sends deferred replies, up to one loop iteration's limit. Returns true if more may be ready.
+   */
   flush(): boolean {
     let bytesLeft = this.#limits.answerBytesPerTurn;
     this.#bytesLeft = bytesLeft;

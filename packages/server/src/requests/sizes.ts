@@ -31,7 +31,7 @@ function unitBytes(unit: number): number {
   return unit < 0x800 ? 2 : 3;
 }
 
-/** A key has one character for each of its bytes. */
+/** An upper bound on a record's encoded size. A key's `length` equals its size in bytes. */
 function recordBytes(record: KeyRecord | undefined): number {
   if (record === undefined) return ROW_BYTES;
   return (

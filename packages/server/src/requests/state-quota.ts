@@ -15,9 +15,9 @@ import type { Connection } from './connections.js';
 const RESERVE_SHARE = 1 / 8;
 
 /**
- * Leases may exceed the quota because a campaign needs one. Above the quota, each connection may
- * have only this many leases without a campaign, so that a client that leaks leases cannot block
- * other candidates.
+ * How many leases without an election campaign a connection may hold once the quota is full. Leases
+ * are still granted then, because a campaign needs one. The limit keeps a client that leaks leases
+ * from blocking other candidates.
  */
 const IDLE_LEASES_MAX = 64;
 
@@ -34,7 +34,7 @@ export class StateQuota {
   readonly #log: Logger;
   readonly #announcements: PeerAnnouncements;
   #smallest: { readonly id: NodeId; readonly bytes: number } | undefined;
-  /** The growth of entries that are proposed but not applied, by log index. */
+  /** The bytes that each proposed, unapplied entry will add to the state, by log index. */
   readonly #pending = new Map<number, number>();
   #pendingBytes = 0;
   /**

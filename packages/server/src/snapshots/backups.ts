@@ -79,7 +79,7 @@ export class Backups {
     this.#open.delete(connection);
   }
 
-  /** Called on every tick. */
+  /** Releases the backups that have been idle for too long. Called on every tick. */
   sweep(nowMs: number): void {
     for (const [connection, { askedAtMs }] of this.#open) {
       if (nowMs - askedAtMs > IDLE_MAX_MS) this.forget(connection);

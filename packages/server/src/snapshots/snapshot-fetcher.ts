@@ -14,7 +14,10 @@ interface Arrived {
   readonly taken: () => void;
 }
 
-/** Retry delays by cause. Without them, every heartbeat would trigger a new attempt. */
+/**
+ * The delay before retrying a failed download, by cause. Without a delay, every heartbeat would
+ * trigger a new attempt.
+ */
 const RETRY_MS = { peer: 500, ownDisk: 10_000 } as const;
 
 /**

@@ -32,7 +32,7 @@ const TRANSFER_FACTOR = 1.5;
  */
 const EARLY_FACTOR = 8;
 
-/** The delay after a failed snapshot. */
+/** The delay before retrying a failed snapshot. */
 const RETRY_MS = 10_000;
 
 interface Making {
@@ -55,7 +55,7 @@ export class SnapshotMaker {
   readonly #replica: CompactedLog;
   #making: Making | undefined;
   #retryAtMs = 0;
-  /** The latest snapshot is unreadable. */
+  /** Whether the latest snapshot is unreadable and must be replaced. */
   #isDamaged = false;
 
   constructor(

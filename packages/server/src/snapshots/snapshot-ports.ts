@@ -1,6 +1,9 @@
 import type { LogPosition, Snapshot } from '@raftd/raft';
 
-/** Matches `SnapshotStore` in `@raftd/storage`. Readers and writers allow one call at a time. */
+/**
+ * Snapshot storage, implemented in `@raftd/storage`. Each reader or writer allows one call at a
+ * time.
+ */
 export interface SnapshotStore {
   /** Starts a snapshot of the local state. */
   create(snapshot: Snapshot): SnapshotWriter;
@@ -38,12 +41,15 @@ export interface SnapshotReader {
 /** The state at one index, readable in parts while entries are applied. */
 export interface StateSnapshot {
   readonly index: number;
-  /** Undefined after the last part. */
+  /** Returns the next part, or undefined after the last. */
   next(): Uint8Array | undefined;
   release(): void;
 }
 
-/** The state changes only on `finish`. Both methods throw on invalid or missing parts. */
+/**
+ * Rebuilds the state from snapshot parts. The current state is replaced only on `finish`. Both
+ * methods throw on invalid or missing parts.
+ */
 export interface StateRestore {
   add(part: Uint8Array): void;
   finish(): void;

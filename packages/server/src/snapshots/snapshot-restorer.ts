@@ -60,7 +60,7 @@ export class SnapshotRestorer {
         this.#fail(error);
         return;
       }
-      // The disk reads the next part while this one is added.
+      // Start reading the next part now, so that the read overlaps with decoding this part.
       if (part !== undefined) this.#addNext(restoring, reader, restore);
       try {
         if (part === undefined) restore.finish();

@@ -17,7 +17,7 @@ export class EventWindow {
    * its key record to save memory.
    */
   #changes: (Changes | KeyRecord | undefined)[] = [];
-  /** For each record in `#changes`, the one that it replaced. */
+  /** For each key record in `#changes`, the key's previous record, if any. */
   #previous: (KeyRecord | undefined)[] = [];
   /** The cached size of each item in `#changes`. */
   #sizes: number[] = [];
@@ -89,7 +89,7 @@ export class EventWindow {
     return this.#inSlot(this.#head + position - this.#firstPosition);
   }
 
-  /** Returns undefined if some of these changes have left the window. */
+  /** The changes after `revision`, or undefined if some of them have left the window. */
   changesAfter(revision: number): Iterable<Changes> | undefined {
     if (revision + 1 < this.#lowestRevision) return undefined;
     return this.#from(this.positionOf(revision + 1));
@@ -133,7 +133,7 @@ export class EventWindow {
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;
     if (this.#elections.size > 0) this.#forgetElections(first);
-    // Clear the slot now, because dropped slots could retain a gigabyte until compaction.
+    // Clear the slot so that its data can be garbage collected before the array is compacted.
     this.#changes[this.#head] = undefined;
     this.#previous[this.#head] = undefined;
     this.#head += 1;

@@ -1,6 +1,6 @@
 /**
- * The limit on unsent bytes for all slow connections together. TLS may have to encrypt them all in
- * one event loop iteration.
+ * The limit on unsent bytes for all slow connections together. It bounds how much TLS may have to
+ * encrypt in one event loop iteration.
  */
 const SHARED_BYTES = 32 * 1024 * 1024;
 
@@ -31,7 +31,10 @@ export class SlowReaders {
     return bytes;
   }
 
-  /** The transport does not report when a buffer drains, so call this periodically. */
+  /**
+   * Rechecks which readers are still slow. Call it periodically, because the transport does not
+   * report when a buffer drains.
+   */
   measureAll(): void {
     for (const reader of this.#slow) this.measure(reader);
   }

@@ -37,7 +37,8 @@ export function electionOf(event: ChangeEvent): string | undefined {
 }
 
 /**
- * Matches one event against one target. Watches that are catching up use this instead of the index.
+ * Whether an event matches a watch target. Watches that are catching up use this instead of
+ * `WatchIndex`.
  */
 export function concerns(event: ChangeEvent, target: WatchTarget): boolean {
   return isAbout(subjectOf(event), target);
@@ -142,9 +143,9 @@ export class WatchIndex<W extends Targeted> {
 }
 
 /**
- * Returns a key for the lookup that every event needs in order to find watches of this target.
- * Prefixes of the same length share one lookup, and so do equal ranges. Returns undefined for an
- * exact name, which needs no extra lookup.
+ * Returns the name under which a target counts against `watchedRangesMax`. Prefixes of the same
+ * length get the same name, because one lookup per event covers them all. Returns undefined for a
+ * target that is neither a prefix nor a range of several keys.
  */
 export function searchOf(target: WatchTarget): string | undefined {
   if (target.type === 'elections') return `elections by ${target.prefix.length}`;
@@ -152,7 +153,7 @@ export function searchOf(target: WatchTarget): string | undefined {
   return isPrefix(target) ? `keys by ${target.start.length}` : nameOf(target);
 }
 
-/** A single-key range ends at the next key in byte order. */
+/** Whether the range holds exactly one key: `end` is the next key after `start` in byte order. */
 function isOneKey({ start, end }: Range): boolean {
   return end === `${start}\0`;
 }

@@ -29,7 +29,7 @@ export interface WatchRequest {
   readonly watchId: number;
   readonly target: WatchTarget;
   readonly view?: WatchView | undefined;
-  /** Defaults to the next revision. */
+  /** The first revision to deliver. Defaults to the next revision that this node applies. */
   readonly fromRevision: Revision | undefined;
 }
 
@@ -59,12 +59,16 @@ export interface Watch {
 const CATCH_UP_CHANGES = 1_000;
 
 /**
- * The replay limit for all watches together, because many resume at once when another node fails.
+ * The number of revisions that all watches together may replay per loop iteration. Many watches
+ * resume at once when another node fails.
  */
 const CATCH_UP_CHANGES_PER_TURN = 10_000;
 const CATCH_UP_FRAMES_PER_TURN = 2;
 
-/** The limit on frames per iteration for caught-up watches. The rest replay their events later. */
+/**
+ * How many frames' worth of new events to send per loop iteration. Watches that are not served
+ * within this limit replay their events later.
+ */
 const LIVE_FRAMES_PER_TURN = 2;
 
 /**
@@ -101,7 +105,7 @@ export class Watches {
   #revision = 0;
   /** The time and revision of the last progress notification. */
   #progress = { atMs: 0, revision: 0 };
-  /** The watches that the current round of progress notifications has not reached. */
+  /** The watches that are due a progress notification and have not been sent one yet. */
   #awaitingProgress: Watch[] = [];
 
   constructor(limits: ServerLimits) {
@@ -161,7 +165,9 @@ export class Watches {
     watch.outbox = [];
   }
 
-  /** Called once per applied revision, in order. */
+  /**
+   * Stores a revision's changes and queues them for matching watches. Call it in revision order.
+   */
   publish(changes: Changes): void {
     this.#window.push(changes);
     this.#revision = changes.revision;
@@ -212,7 +218,8 @@ export class Watches {
   }
 
   /**
-   * Drops a watch's queued events, to replay them later. Returns false if they are no longer kept.
+   * Drops a watch's queued events, to replay them later. Returns false, and drops nothing, if they
+   * are no longer available for replay.
    */
   #fallBehind(watch: Watch): boolean {
     const [first] = watch.outbox;
@@ -278,7 +285,7 @@ export class Watches {
       if (changes >= CATCH_UP_CHANGES_PER_TURN || bytes >= bytesMax) return true;
       if (!this.#catchUp(watch)) continue;
       more = true;
-      // Move it to the end, so that other watches go first next time.
+      // Move this watch to the end of the queue, so that other watches go first next time.
       this.#catchingUp.delete(watch);
       this.#catchingUp.add(watch);
     }
@@ -364,7 +371,7 @@ export class Watches {
     this.#sendFrame(watch, start === 0 ? outbox : outbox.slice(start));
   }
 
-  /** Ends the watch and returns false if the client has too much unread data. */
+  /** Sends a frame. If the client has too much unread data, ends the watch and returns false. */
   #sendFrame(watch: Watch, changes: readonly WatchedChanges[]): boolean {
     const bytes = watch.owner.bufferedBytes();
     if (bytes > this.#limits.watchBufferedBytesMax) {

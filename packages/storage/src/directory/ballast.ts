@@ -10,14 +10,16 @@ const STEP_BYTES = 1024 * 1024;
 const random = promisify<Buffer, Buffer>(randomFill);
 
 /**
- * A file that reserves disk space. Deleting it lets a node start on a full disk, which it must do
- * to compact its log or process deletions.
+ * A file that reserves disk space. When the disk is full, deleting the file frees enough space for
+ * the node to start, compact its log and process deletions.
  */
 export class Ballast {
   readonly #path: string;
   readonly #bytes: number;
   #isWhole: boolean;
-  /** One buffer for all writes, because an idle node rarely collects garbage. */
+  /**
+   * Reused for all writes. Discarded buffers would stay in memory, as an idle node rarely runs GC.
+   */
   readonly #buffer = Buffer.allocUnsafeSlow(STEP_BYTES);
   #step: Promise<void> | undefined = undefined;
 
@@ -46,7 +48,7 @@ export class Ballast {
     await this.#step;
   }
 
-  /** Whether the reserved space should be freed, because less than that amount is left on disk. */
+  /** Whether to delete the file: the disk has less free space than the file's full size. */
   isNeeded(): boolean {
     try {
       return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;

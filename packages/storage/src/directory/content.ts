@@ -8,9 +8,9 @@ import { makeDirectory, syncDirectory } from './directory.js';
 
 /**
  * The parts of a data directory, in the order in which they are moved to an archive (`retired-N`).
- * They move one by one because the directory may be a mount point. After an interrupted move, the
- * file `mark` is gone, so the log fails to open. The log moves last, so an archive without a log is
- * incomplete, and the next attempt completes it.
+ * They move one by one because the directory may be a mount point. The file `mark` moves first, so
+ * that the log fails to open after an interrupted move. The log moves last, so an archive without a
+ * log is incomplete, and the next attempt completes it.
  */
 const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 
@@ -138,8 +138,8 @@ async function assertUnused(directory: string): Promise<void> {
     await whileLocked(directory, () => undefined);
   } catch (cause) {
     const error = diskError(cause, `locking data directory ${directory}`);
-    // Other LevelDB errors, such as a full disk, occur after the lock is taken, so they show that
-    // no other process uses the directory.
+    // Ignore other LevelDB errors, such as a full disk. They occur only after the lock is taken, so
+    // no other process is using the directory.
     const hadLock = (cause as NodeJS.ErrnoException).syscall !== 'mkdtemp';
     if (error.code === 'DATA_LOCKED' || !hadLock) throw error;
   }

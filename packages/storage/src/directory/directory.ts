@@ -7,7 +7,8 @@ export function makeDirectory(path: string): void {
   const missing: string[] = [];
   for (let above = resolve(path); !existsSync(above); above = dirname(above)) missing.push(above);
   if (missing.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
-  // Create them one by one: a recursive mkdir loops forever if the system returns ENOENT.
+  // Create the directories one by one: a recursive mkdir loops forever if the system returns
+  // ENOENT.
   for (const name of missing.reverse()) {
     makeOne(name, name === resolve(path) ? 0o700 : 0o777);
     syncDirectory(dirname(name));
@@ -18,7 +19,7 @@ function makeOne(path: string, mode: number): void {
   try {
     mkdirSync(path, mode);
   } catch (cause) {
-    // Another process created it. `existsSync` is false for a dangling symbolic link.
+    // Another process may have created the directory. A dangling symbolic link fails this check.
     if (existsSync(path)) return;
     // The parent exists, so translate ENOENT, which would otherwise be reported as data loss.
     if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause;
@@ -27,7 +28,7 @@ function makeOne(path: string, mode: number): void {
   }
 }
 
-/** A new directory entry survives a power failure only after the directory is synced. */
+/** Syncs a directory, so that files created or renamed in it survive a power failure. */
 export function syncDirectory(path: string): void {
   const descriptor = openSync(path, 'r');
   try {

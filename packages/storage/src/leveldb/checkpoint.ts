@@ -10,7 +10,10 @@ import {
 import { join } from 'node:path';
 import { syncDirectory } from '../directory/directory.js';
 
-/** Opening LevelDB replaces these files and never modifies them, so hard links preserve them. */
+/**
+ * The files that a checkpoint covers. When LevelDB opens, it may replace them but never modifies
+ * them in place, so a hard link keeps the old content.
+ */
 const DATA_FILE = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))$/;
 const NO_LINKS: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'ENOSYS', 'EXDEV']);
 
@@ -35,7 +38,7 @@ export class Checkpoint {
   }
 
   #exists(): boolean {
-    // Not `existsSync`, which is also false after an I/O error.
+    // Avoid `existsSync`, which would report an I/O error as a missing checkpoint.
     return readdirSync(this.#log).includes('checkpoint');
   }
 
@@ -66,8 +69,8 @@ export class Checkpoint {
 
   /**
    * Throws if LevelDB could not read a write-ahead log, which it reports only in its `LOG` file.
-   * The file `mark`, which records the last write, may not show the loss: after a power failure it
-   * can be behind the log.
+   * Comparing the log with the file `mark`, which records the last write, is not enough: after a
+   * power failure, `mark` can be outdated too.
    */
   assertRecovered(): void {
     if (this.#lastLogNumber === 0) return;
@@ -82,8 +85,8 @@ export class Checkpoint {
   restore(): void {
     rmSync(this.#partial, { recursive: true, force: true });
     if (!this.#exists()) return;
-    // If the file `mark` has changed, a raftd release that ignores checkpoints has written newer
-    // data, which must be kept.
+    // Restore only if the file `mark` is unchanged. Otherwise a raftd release that ignores
+    // checkpoints has written newer data, which must be kept.
     if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
       const names = dataFiles(this.#complete);
       for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));

@@ -1,4 +1,4 @@
-/** LevelDB uses CRC-32C, which Node.js lacks. This is slicing-by-8, about 1 GB/s. */
+/** Bytes per step of the slicing-by-8 algorithm. LevelDB uses CRC-32C, which Node.js lacks. */
 const STEP = 8;
 const TABLES: Int32Array = makeTables();
 
@@ -30,7 +30,7 @@ function entry(table: number, value: number): number {
   return TABLES[table * 256 + (value & 255)] as number;
 }
 
-/** Table 0 is the standard byte table. Each later table advances the previous one by a byte. */
+/** Builds the lookup tables. Table n holds the CRC of each byte value followed by n zero bytes. */
 function makeTables(): Int32Array {
   const tables = new Int32Array(STEP * 256);
   for (let value = 0; value < tables.length; value += 1) {

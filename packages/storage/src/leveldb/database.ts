@@ -85,7 +85,8 @@ export class LevelDatabase implements Database {
   }
 
   async writeSynced(operations: Operation[]): Promise<void> {
-    // The public method copies and inspects every operation, which doubles the CPU time of a write.
+    // Prefer `_batch`: the public `batch` copies and inspects every operation, which doubles the
+    // CPU time of a write.
     if (this.#level.status === 'open') await this.#level._batch(operations, SYNCED);
     else await this.#level.batch(operations, SYNCED);
     if (platform() === 'darwin') await flushDriveCache(this.#level.location);
@@ -121,7 +122,7 @@ export class LevelDatabase implements Database {
       fillCache: false,
       highWaterMarkBytes: SCAN_BYTES,
     });
-    // Read one batch ahead. Its error is ignored if the caller stops early.
+    // Read one batch ahead. If the caller stops early, an error from that read is ignored.
     const readNext = (): ReturnType<typeof iterator.nextv> => {
       const portion = iterator.nextv(SCAN_RECORDS);
       portion.catch(() => undefined);
@@ -144,7 +145,10 @@ export class LevelDatabase implements Database {
   }
 }
 
-/** On macOS, LevelDB's `fsync` leaves data in the drive's cache. Node.js uses `F_FULLFSYNC`. */
+/**
+ * Flushes the drive's cache on macOS. LevelDB's `fsync` does not do that, but a sync from Node.js
+ * does, because it uses `F_FULLFSYNC`.
+ */
 async function flushDriveCache(directory: string): Promise<void> {
   const handle = await open(directory, 'r');
   try {

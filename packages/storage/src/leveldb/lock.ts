@@ -3,8 +3,9 @@ import { join, resolve } from 'node:path';
 import { isOpenInThisProcess, LevelDatabase } from './database.js';
 
 /**
- * Runs `work` under LevelDB's lock of a data directory without opening its log, which would change
- * it. Node.js has no file locks, so an empty database that shares the lock file takes the lock.
+ * Runs `work` while holding a data directory's LevelDB lock. Opening the log database would modify
+ * its files, and Node.js has no file locks, so this opens a temporary empty database that shares
+ * the log's lock file.
  */
 export async function whileLocked(directory: string, work: () => void): Promise<void> {
   const log = resolve(directory, 'log');

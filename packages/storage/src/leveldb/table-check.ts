@@ -35,7 +35,7 @@ export function checkTables(path: string): void {
   }
 }
 
-/** Returns undefined if the manifest is unreadable, which LevelDB handles itself. */
+/** Returns undefined if the manifest is missing or unreadable. LevelDB handles both on opening. */
 function readManifest(path: string): Buffer | undefined {
   try {
     return readFileSync(join(path, readFileSync(join(path, 'CURRENT'), 'utf8').trim()));
@@ -46,7 +46,8 @@ function readManifest(path: string): Buffer | undefined {
 
 /**
  * Whether LevelDB's manifest lists a table of this number and size, which it does only once the
- * table is synced. Others need no check: LevelDB ignores unlisted ones and rejects truncated ones.
+ * table is synced. Other tables need no check: LevelDB ignores unlisted tables and rejects
+ * truncated ones.
  */
 function isListed(manifest: Buffer, number: number, size: number): boolean {
   const place = [...varint(number), ...varint(size)];

@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
-/** Small enough to stay in the CPU cache while it is checksummed. */
+/** The read buffer size: small enough for the data to stay in the CPU cache while checksummed. */
 const WINDOW_BYTES = 512 * 1024;
 
 /** Reads table files sequentially through one reused buffer. */
@@ -12,8 +12,8 @@ export class TableFile {
   #endsAt = 0;
 
   /**
-   * Returns false on failure. Another process may have deleted the file, in which case opening the
-   * database reports the lock.
+   * Opens a table file, or returns false. If another process deleted the file, that process holds
+   * the lock, so opening the database fails later.
    */
   open(path: string): boolean {
     try {

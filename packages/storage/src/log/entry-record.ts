@@ -34,7 +34,10 @@ export function entryRecordBytes(entry: Entry): number {
   return PAYLOAD_AT + entry.payload.length;
 }
 
-/** Writes `entry` at offset `at`. Takes the previous entry's chain checksum and returns its own. */
+/**
+ * Writes `entry` at offset `at`. `chain` is the previous entry's checksum. Returns the checksum of
+ * `entry`.
+ */
 export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain: number): number {
   target.writeUInt32BE(chain, at);
   target[at + KIND_AT] = KIND_CODES[entry.kind];

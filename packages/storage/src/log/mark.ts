@@ -68,7 +68,7 @@ export class MarkFile {
     return new MarkFile(openSync(path, 'r+'), content.slot);
   }
 
-  /** Writes to the page cache, which survives a process crash but not a power failure. */
+  /** Overwrites the older summary. Until synced, it survives a crash but not a power failure. */
   write(encodedSeal: Buffer): void {
     const slot = this.#slot === 0 ? 1 : 0;
     const at = slot * SLOT_BYTES;

@@ -47,7 +47,7 @@ export function decodeIdentity(bytes: Uint8Array): ClusterIdentity | undefined {
   return members.every(isMember) ? { clusterId, members } : undefined;
 }
 
-/** Returns undefined on a checksum mismatch. */
+/** Decodes the output of `encodeDocument`. Returns undefined if it is truncated or corrupt. */
 export function decodeDocument(bytes: Uint8Array): unknown {
   if (bytes.length < 4) return undefined;
   const source = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);

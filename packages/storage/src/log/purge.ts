@@ -6,7 +6,7 @@ import { LOG_RANGE, logKey } from './keys.js';
  * backlog builds under load.
  */
 const RUNS_WITH_A_WRITE = 8;
-/** How many records one background batch deletes. Few, because a new log write waits for it. */
+/** Records deleted per background batch. Kept small, because a log write waits for the batch. */
 const RUNS_AT_ONCE = 64;
 
 /**
@@ -40,7 +40,7 @@ export class Purge {
     this.#take(RUNS_WITH_A_WRITE, operations);
   }
 
-  /** Deletes in the background until `pause` is called. */
+  /** Deletes compacted records in the background until none remain or `pause` is called. */
   run(fail: (cause: unknown) => void): void {
     if (this.#isRunning || this.#runs.length === 0) return;
     this.#isRunning = true;

@@ -17,7 +17,7 @@ import { decodeSeal, describeSeal, encodeSeal } from './seal.js';
 import type { StartRecord } from './start-record.js';
 import { decodeStart } from './start-record.js';
 
-// Reads the record that names the directory's node, and checks its format and node id.
+// Reads the data directory's metadata record, and checks its format version and node id.
 
 export function readMeta(database: LevelDatabase, directory: string, nodeId: NodeId): Meta {
   const bytes = database.readNow(META_KEY);
@@ -56,7 +56,7 @@ export function readSeal(database: LevelDatabase): Seal {
   return seal;
 }
 
-/** Returns undefined if there is no snapshot. */
+/** Reads the record of the current snapshot and log base. Undefined if there is no snapshot. */
 export function readStart(database: LevelDatabase, seal: Seal): StartRecord | undefined {
   return readSealed(database, START_KEY, seal.start, decodeStart, 'log start record');
 }

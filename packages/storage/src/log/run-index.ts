@@ -23,7 +23,8 @@ export class RunIndex {
   /**
    * Adds the operations that delete entries at and above `from`, rewriting a LevelDB record that
    * spans it. They join the caller's batch, because a separate truncation could leave a gap
-   * (R-071). Returns the checksum and term of entry `from - 1`. Throws if that record is damaged.
+   * (R-071). Returns the checksum and term of entry `from - 1`. Throws if the record that must be
+   * rewritten is damaged.
    */
   truncate(from: number, database: Database, operations: Operation[]): LogPoint {
     for (;;) {

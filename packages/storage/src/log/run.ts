@@ -15,7 +15,7 @@ export interface LogPoint {
   readonly term: number;
 }
 
-/** The position just after the entry at `index`. */
+/** An entry's index and term, and the running checksum of the log up to that entry. */
 export interface LogPlace extends LogPoint {
   readonly index: number;
 }

@@ -6,7 +6,7 @@ import { readWide, writeWide } from './wide-integer.js';
 
 /**
  * A summary of the whole store, rewritten by every batch. It holds the hard state and a running
- * checksum of all entries, so the loss of any earlier batch that still matters is detected.
+ * checksum of all entries, so startup can detect missing entries.
  */
 export interface Seal {
   /** Counts the batches written to LevelDB. It is 0 before the first. */
@@ -24,7 +24,10 @@ export interface Seal {
   readonly start: number;
 }
 
-/** The position before entry 1. The actual initial checksum is derived from the directory's id. */
+/**
+ * The `origin` of a log that was never compacted. Its `chain` is a placeholder: the log's initial
+ * checksum is derived from the data directory's random id.
+ */
 export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
 
 /**
@@ -44,7 +47,7 @@ const VOTE_LENGTH_AT_1 = 52;
 
 export function encodeSeal(seal: Seal): Buffer {
   const vote = Buffer.from(seal.hardState.votedFor ?? '', 'utf8');
-  assert(vote.length <= 255, `node id of ${vote.length} bytes, at most 255`);
+  assert(vote.length <= 255, `node id of ${vote.length} bytes exceeds the limit of 255`);
   assert(seal.hardState.votedFor === undefined || vote.length > 0, 'the vote has an empty node id');
   const bytes = Buffer.allocUnsafe(VOTE_LENGTH_AT + 1 + vote.length);
   bytes[LAYOUT_AT] = LAYOUT;

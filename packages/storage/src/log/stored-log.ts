@@ -63,7 +63,7 @@ export class StoredLog {
     };
   }
 
-  /** Returns the new end of the log. */
+  /** Adds operations that delete the entries from `from` on, if any. Returns the new log end. */
   #truncate(from: number | undefined, seal: Seal, operations: Operation[]): LogPlace {
     const { lastIndex, lastTerm, chain } = seal;
     if (from === undefined || from > lastIndex) return { index: lastIndex, term: lastTerm, chain };

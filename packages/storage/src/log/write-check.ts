@@ -33,17 +33,23 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   if (entries.length > 0) assert(lastTerm === term, `lastTerm is ${lastTerm}, expected ${term}`);
 }
 
-/** The log start never moves back, and the log must reach its snapshot index (R-034). */
+/**
+ * Asserts that the base and snapshot indexes do not decrease, and that base ≤ snapshot ≤
+ * `lastIndex` (R-034).
+ */
 function assertBeginsLater(before: LogStart | undefined, start: LogStart, lastIndex: number): void {
   const { base, snapshot } = start;
   const [baseBefore, snapshotBefore] = [before?.base.index ?? 0, before?.snapshot.index ?? 0];
-  assert(base.index >= baseBefore, `base ${base.index} goes back from ${baseBefore}`);
+  assert(base.index >= baseBefore, `log base decreased from ${baseBefore} to ${base.index}`);
   assert(snapshot.index >= snapshotBefore, `snapshot ${snapshot.index} after ${snapshotBefore}`);
-  assert(snapshot.index >= base.index, `snapshot ${snapshot.index} ends before ${base.index}`);
-  assert(snapshot.index <= lastIndex, `snapshot ${snapshot.index} ends after ${lastIndex}`);
+  assert(snapshot.index >= base.index, `snapshot ${snapshot.index} is before base ${base.index}`);
+  assert(snapshot.index <= lastIndex, `snapshot ${snapshot.index} is past log end ${lastIndex}`);
 }
 
-/** `termBefore` is the term of the entry that precedes `write`, or 0 if there is none. */
+/**
+ * Asserts that the terms in `write` are consistent with `termBefore`: the term of the preceding
+ * entry, or 0 if there is none.
+ */
 export function assertTermContinues(termBefore: number, write: LogWrite): void {
   const first = write.entries[0];
   if (first === undefined) {

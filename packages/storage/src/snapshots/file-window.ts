@@ -24,7 +24,8 @@ export class FileWindow {
   }
 
   /**
-   * Returns exactly `length` bytes, or undefined at end of file. They may share a larger buffer.
+   * Returns exactly `length` bytes, possibly as a view of a larger buffer, or undefined if the file
+   * ends first.
    */
   async read(length: number, at: number): Promise<Buffer | undefined> {
     if (at < this.#window.startsAt || at > endOf(this.#window)) await this.#moveTo(at);
@@ -56,7 +57,7 @@ export class FileWindow {
   async #advance(): Promise<void> {
     this.#window = await (this.#next ?? this.#readWindow(endOf(this.#window)));
     this.#next = this.#readWindow(endOf(this.#window));
-    // The read-ahead may never be awaited.
+    // Prevent an unhandled rejection if this read-ahead is never awaited.
     this.#next.catch(() => undefined);
   }
 

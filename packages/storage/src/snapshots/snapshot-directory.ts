@@ -147,7 +147,7 @@ export class SnapshotDirectory implements SnapshotStore {
     }
   }
 
-  /** Ignores errors: the next start deletes leftover files. */
+  /** Deletes a file. Ignores errors, because leftover files are deleted at the next startup. */
   async #remove(name: string): Promise<void> {
     await rm(join(this.#path, name), { recursive: true, force: true }).catch(() => undefined);
   }

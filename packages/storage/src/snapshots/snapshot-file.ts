@@ -27,7 +27,7 @@ export interface SnapshotFile extends LogPosition {
   readonly checksum: number;
 }
 
-/** Includes the checksum, so that different files at the same position have different names. */
+/** Returns `INDEX-TERM-CHECKSUM`. The checksum tells apart files with the same index and term. */
 export function snapshotFileName({ index, term, checksum }: SnapshotFile): string {
   return `${index}-${term}-${checksum.toString(16).padStart(8, '0')}`;
 }
@@ -40,7 +40,7 @@ export async function writeHeader(handle: FileHandle): Promise<void> {
   );
 }
 
-/** Returns undefined if the file has no snapshot header. */
+/** Reads the format version. Returns undefined if the file has no snapshot header. */
 export async function readFormat(file: FileWindow): Promise<number | undefined> {
   const header = await file.read(PARTS_AT, 0);
   if (header?.toString('latin1', 0, MAGIC.length) !== MAGIC) return undefined;
@@ -82,7 +82,10 @@ export async function readPartHeader(
   return { length, checksum: header.readUInt32BE(4), endsAt };
 }
 
-/** Returns undefined on a checksum mismatch. `before` is the previous part's checksum. */
+/**
+ * Reads a part, or undefined if it is truncated or corrupt. `before` is the previous part's
+ * checksum.
+ */
 export async function readPart(
   file: FileWindow,
   { length, checksum, endsAt }: PartHeader,

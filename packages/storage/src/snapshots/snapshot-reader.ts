@@ -22,7 +22,9 @@ export class SnapshotFileReader implements SnapshotReader {
   readonly #window: FileWindow;
   readonly #queue: SerialQueue = new SerialQueue();
   readonly #onClose: (reader: SnapshotFileReader) => void;
-  /** The part that comes next in the file, where it starts, and the checksum before it. */
+  /**
+   * The read position: the next part's number and file offset, and the previous part's checksum.
+   */
   #part = 0;
   #at: number = PARTS_AT;
   #checksum = 0;
@@ -141,8 +143,8 @@ export class SnapshotFileReader implements SnapshotReader {
 }
 
 /**
- * A new snapshot format would come with a new directory format, which is rejected earlier. An
- * unknown format here therefore means corruption.
+ * Reports an unknown snapshot format as corruption. It cannot come from a newer release, because
+ * that release's data directory format would already have been rejected.
  */
 function checkFormat(path: string, format: number | undefined): void {
   if (format !== SNAPSHOT_FORMAT) throw damaged(`${path} has an invalid snapshot header`);

@@ -58,5 +58,5 @@ export interface SnapshotReader {
   close(): void;
 }
 
-/** The size limit of a snapshot part, which must fit in one frame. More means a bug or damage. */
+/** The maximum size of a snapshot part, which must fit in one network frame. */
 export const PART_BYTES_MAX: number = 4 * 1024 * 1024;

@@ -42,7 +42,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
     return this.#checksum;
   }
 
-  /** Opens the file. Call it first. Later calls are queued, so they need not wait for it. */
+  /** Opens the file. Call this first. There is no need to await it: later calls are queued. */
   open(begin: () => Promise<UnfinishedFile>): Promise<StorageError | undefined> {
     return this.#attempt(async () => {
       this.#file = await begin();

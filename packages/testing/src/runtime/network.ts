@@ -26,7 +26,7 @@ export class Network {
     }
   }
 
-  /** Blocks one direction only. */
+  /** Blocks messages from `from` to `to`. The opposite direction is not affected. */
   cut(from: string, to: string): void {
     this.#cuts.add(`${from}>${to}`);
   }

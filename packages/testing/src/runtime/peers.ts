@@ -10,7 +10,8 @@ interface VirtualPeersOptions {
   readonly network: Network;
   readonly redialMs: number;
   /**
-   * Returns the server's handlers. They are fetched late because the transport is created first.
+   * Returns the server's handlers. This is a function because the transport is created before the
+   * server.
    */
   readonly handlers: () => PeerHandlers;
   /** Returns the transport that listens for this member, if any. */

@@ -18,7 +18,7 @@ export interface LoadedCertificates {
   readonly authorities: readonly X509Certificate[];
 }
 
-/** The message continues a sentence that starts with the name of the option or flag. */
+/** An invalid CA, certificate or key. The caller prefixes the message with the option's name. */
 export class CertificateError extends Error {
   override readonly name: string = 'CertificateError';
   readonly field: Field;
@@ -65,7 +65,7 @@ function readPem(field: Field, source: PemSource): string {
   if (source instanceof Uint8Array) return new TextDecoder().decode(source);
   if (typeof source !== 'string') throw new CertificateError(field, 'must be PEM data or a path');
   if (source.includes('-----BEGIN ')) return source;
-  // Omit the key's path from the error, because the value may be the key itself.
+  // A `key` value without a dot may be the private key itself, so keep it out of the error.
   const from = field === 'key' && !source.includes('.') ? '' : ` from ${source}`;
   return readPem(
     field,

@@ -8,7 +8,7 @@ export const NODE_UNIT = 'raftd-node';
 
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 
-/** Undefined unless the subject has exactly one common name. */
+/** The certificate's common name (CN), or undefined if it has none or several. */
 export function commonName({ subject }: Partial<PeerCertificate>): string | undefined {
   const name: unknown = subject?.CN;
   return typeof name === 'string' && name !== '' ? name : undefined;

@@ -13,7 +13,7 @@ export interface TlsDialerOptions {
   readonly context: () => SecureContext;
   /** The name that a server's certificate must have. Default: the dialed host. */
   readonly servername?: string | undefined;
-  /** Falls back to plain text at addresses that do not use TLS. Only for a migration. */
+  /** Falls back to plain text at addresses that do not use TLS. For use while migrating to TLS. */
   readonly optional?: boolean | undefined;
 }
 
