@@ -7,7 +7,7 @@ export interface HostPort {
   readonly port: number;
 }
 
-/** Node ids allow few characters because they appear in file names, logs and tables. */
+/** The character set is restricted because node ids appear in file names, logs and tables. */
 export const NODE_ID_PATTERN: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 
 /** The advice in the error message for an invalid node id. */

@@ -3,8 +3,8 @@ import type { LoadedCertificates } from '@raftd/transport';
 export const CERTIFICATE_WARN_MS: number = 30 * 24 * 3_600_000;
 
 /**
- * When the certificate stops being valid, in Unix ms: the earliest expiry in its chain, or the
- * expiry of the longest-lived trusted CA that issued it, if that comes first.
+ * Returns when the certificate stops being valid, in Unix ms: when any certificate in its chain
+ * expires, or when all trusted CAs that issued it have expired, whichever is first.
  */
 export function certificateExpiryMs({
   chain,

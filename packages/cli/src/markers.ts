@@ -6,8 +6,9 @@ import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
  * Marker files: small files in the data directory that record the state of a recovery. Each
- * `NAME.json` has one line of JSON and one with its CRC-32. `unfit` and `begun` name the data
- * directory id (incarnation) or cluster that they apply to, so outdated ones have no effect.
+ * `NAME.json` has one line of JSON and one with its CRC-32. `unfit.json` names a data directory id
+ * (incarnation) and `begun.json` names clusters, so neither file affects data that replaces the
+ * data it was written for.
  */
 export interface Markers {
   /** The data with this directory id is invalid and must not be served. */
@@ -25,17 +26,15 @@ export interface Markers {
 export interface Recovery {
   readonly cluster: string;
   readonly by: 'force-new-cluster' | 'restore';
-  /**
-   * The number above which new fencing tokens start, in decimal. `atMs` is the recovery's Unix
-   * time.
-   */
+  /** The number above which new fencing tokens start, in decimal. */
   readonly tokenBase: string;
+  /** When the recovery ran, in Unix ms. */
   readonly atMs: number;
   /** The id of the cluster that this one replaces, if recorded. */
   readonly supersedes?: string | undefined;
 }
 
-/** The number of recoveries to remember, because one can be interrupted and repeated. */
+/** How many recoveries `begun.json` keeps. An interrupted and repeated recovery adds several. */
 const RECOVERIES_KEPT = 8;
 
 /** The recovery that created this cluster on this node, if any. */
@@ -91,7 +90,7 @@ export function readMarker<T extends keyof Markers>(
   throw new StorageError('DATA_DAMAGED', message);
 }
 
-/** Removes the recovery files that refer to the node's earlier data. Called when a node joins. */
+/** Removes the marker files about the node's earlier data. Called when the node joins a cluster. */
 export function clearMarkers(directory: string): void {
   for (const name of ['unfit', 'begun'] as const) rmSync(pathOf(directory, name), { force: true });
 }

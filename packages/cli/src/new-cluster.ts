@@ -15,8 +15,8 @@ import { UsageError } from './usage-error.js';
 
 /**
  * Ends all leases, grants and sessions, and returns the number above which new fencing tokens
- * start. It is the highest of a value derived from the clock, `above`, and any token that a cluster
- * recovered earlier in `directory` may have issued.
+ * start. That number is the highest of three values: `above`, a value derived from the clock, and
+ * the highest token that may have been issued after an earlier recovery in `directory`.
  */
 export function resetForNewCluster(
   machine: Coordinator,
@@ -36,8 +36,8 @@ export function resetForNewCluster(
 }
 
 /**
- * An upper bound for the fencing tokens issued since a recovery. It relies on tokens growing more
- * slowly than `tokenBaseAt`, which derives a starting token from the clock.
+ * An upper bound for the fencing tokens issued since a recovery. It assumes that tokens grow more
+ * slowly than the clock-derived value that `tokenBaseAt` returns.
  */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();

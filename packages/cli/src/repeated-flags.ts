@@ -5,15 +5,16 @@ import { UsageError } from './usage-error.js';
 const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
 
 /**
- * Commander keeps the last value of a repeated flag. This reports every value dropped that way, and
- * makes parsing throw a `UsageError` for the flags in `CONDITIONS`.
+ * Commander keeps the last value of a repeated flag. Calls `onRepeated` when that drops a value.
+ * For the flags in `CONDITIONS`, parsing throws a `UsageError` instead.
  */
 export function watchRepeatedFlags(command: Command, onRepeated: (name: string) => void): void {
   for (const option of command.options) {
     const name = option.name();
     const values = new Set<string | null | undefined>();
     command.on(`option:${name}`, (value?: string | null) => {
-      // In `--reason $EMPTY --expect-token=7`, the second flag would become the reason's text.
+      // Reject a safety flag that was parsed as another flag's value. This happens in
+      // `--reason $EMPTY --expect-token=7` if `$EMPTY` expands to nothing.
       if (CONDITIONS.some((condition) => value?.split('=')[0] === `--${condition}`)) {
         throw new UsageError('INVALID_VALUE', `--${name} needs a value before ${value}`);
       }

@@ -12,7 +12,10 @@ export const STORAGE_EXITS: Readonly<Record<StorageErrorCode, number>> = {
   DISK_FAILED: EXIT.diskFailed,
 };
 
-/** Compares `error.name`, because importing the class would load LevelDB in every command. */
+/**
+ * Compares `error.name`, because importing `StorageError` for `instanceof` would load LevelDB in
+ * every command.
+ */
 export function isStorageError(error: unknown): error is StorageError {
   return error instanceof Error && error.name === 'StorageError';
 }

@@ -52,7 +52,7 @@ import { serializable } from './serializable.js';
 import { observeKey, observeRange } from './watches/observe-keys.js';
 
 export interface ListOptions extends CallOptions {
-  /** Default 1,000. */
+  /** The maximum number of results. Default: 1,000. */
   readonly limit?: number | undefined;
 }
 
@@ -104,8 +104,8 @@ export class Client {
   }
 
   /**
-   * Deletes up to 10,000 keys; `more` says that some are left. Warning: `{ prefix: '' }` and
-   * `{ start: '' }` match every key in the cluster.
+   * Deletes up to 10,000 keys; `more` in the result is true if matching keys remain. Warning:
+   * `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
    */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
     return kv.deleteRange(this.#core, keys, options);
@@ -144,8 +144,9 @@ export class Client {
   }
 
   /**
-   * Yields the record of a key, or all records of a range in key order: now and after every change.
-   * A reader that falls too far behind skips to the current state instead of getting COMPACTED.
+   * Yields the current record of a key, or all records of a range in key order, and yields again
+   * after every change. A reader that falls too far behind skips to the current state instead of
+   * getting COMPACTED.
    */
   observe(
     key: Bytes | { readonly key: Bytes },
@@ -168,8 +169,9 @@ export class Client {
   }
 
   /**
-   * Runs `job` at each tick of a cron expression, on one of the workers that call this with the
-   * same name. An interrupted tick is run again by the next leader. Resolves when `signal` aborts.
+   * Runs `job` on a cron schedule. Of all processes that call this with the same name, only the
+   * elected leader runs it. If a run is interrupted, the next leader repeats it. Resolves when
+   * `signal` aborts.
    */
   async schedule(name: string, options: ScheduleOptions, job: Job): Promise<void> {
     checkOptions(this.#core, shapes.SCHEDULE, options);
@@ -177,8 +179,8 @@ export class Client {
   }
 
   /**
-   * Spreads `count` shards evenly over the workers that call this with the same name, and runs
-   * `body` for each shard that this worker owns. Resolves when `signal` aborts.
+   * Spreads `count` shards evenly over the processes that call this with the same name, and runs
+   * `body` for each shard that this process owns. Resolves when `signal` aborts.
    */
   async shards(name: string, options: ShardOptions, body: ShardBody): Promise<void> {
     checkOptions(this.#core, shapes.SHARDS, options);
@@ -243,8 +245,8 @@ export class Client {
   }
 
   /**
-   * Records the token as the highest seen for a resource. Fails with FENCED unless the token's
-   * grant is current.
+   * Records the token as the highest seen for a resource. Fails with FENCED unless the token
+   * belongs to a current holder of the election.
    */
   async fenceAdvance(
     resource: string,
@@ -278,8 +280,8 @@ export class Client {
     const lease = kv.checkLeaseId('id', id);
     checkCall(options);
     this.#core.keepAlive.loseBefore(lease);
-    // Work under this lease may still be running, so do not claim to be the holder. The cluster
-    // then makes the next candidate wait.
+    // Revoke as a third party, not as the holder, so that the cluster makes the next candidate
+    // wait. Work under this lease may still be running.
     return revokeLease(this.#core, lease, options, 'anybody');
   }
 
@@ -302,8 +304,8 @@ export class Client {
   }
 
   /**
-   * Returns this client's grants, campaigns, renewals and losses. Queue positions are cached; a
-   * call refreshes them in the background, at most every 5 s.
+   * Returns metrics on this client's leaderships, locks, campaigns and leases. Queue positions are
+   * cached; calling this method refreshes them in the background, at most every 5 s.
    */
   metrics(): ClientMetrics {
     this.#queuePositions.renew();
@@ -348,9 +350,9 @@ export class Client {
   }
 
   /**
-   * Withdraws campaigns, waits up to `releaseTimeoutMs` for `run()` bodies, and disconnects.
-   * Pending calls reject with CLIENT_CLOSED. Grants held outside `run()` are left to expire, so
-   * resign them first.
+   * Withdraws campaigns, waits up to `releaseTimeoutMs` for `run()` callbacks, and disconnects.
+   * Pending calls reject with CLIENT_CLOSED. Leaderships and locks acquired without `run()` are
+   * left to expire, so release them first.
    */
   close(): Promise<void> {
     this.#closing ??= this.#core.close().then(this.#onClosed, this.#onClosed);

@@ -62,7 +62,10 @@ export type ConnectTarget =
 
 const CONNECT_TIMEOUT_MS = 10_000;
 
-/** Connects to a cluster, and resolves once a node answers. Default: `RAFTD_ENDPOINTS`. */
+/**
+ * Connects to a cluster, and resolves once a node answers. `target` defaults to the
+ * `RAFTD_ENDPOINTS` environment variable.
+ */
 export async function connect(
   target?: ConnectTarget | undefined,
   options: ConnectOptions = {},
@@ -74,7 +77,7 @@ export async function connect(
   }
   checkCall(options);
   const label = options.label ?? hostname();
-  // Also accept `tls` and `auth` next to `endpoints`. Ignoring them would connect insecurely.
+  // Accept `tls` and `auth` in the first argument too. Ignoring them would connect insecurely.
   const named: SecurityOptions & { endpoints: unknown } =
     typeof endpoints === 'object' && 'endpoints' in endpoints ? endpoints : { endpoints };
   const tls = options.tls || named.tls || tlsFrom(environment);
@@ -118,7 +121,7 @@ async function connected(
   return client;
 }
 
-/** Warns about options that were passed next to `endpoints`, where they have no effect. */
+/** Warns about options in the first argument of `connect()` that have no effect there. */
 function checkTarget(log: Logger, target: object, options: ConnectOptions): void {
   for (const [name, value] of Object.entries(target)) {
     if (name === 'endpoints' || value === undefined || value === Reflect.get(options, name))
@@ -127,7 +130,7 @@ function checkTarget(log: Logger, target: object, options: ConnectOptions): void
   }
 }
 
-/** Validates the option values now, so that they cannot fail later calls. */
+/** Validates the options when connecting, so that an invalid value does not fail a later call. */
 function checkValues(options: ConnectOptions): void {
   checkCall(options);
   const { label, waitingMax, pendingBytesMax } = options;

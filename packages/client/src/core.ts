@@ -37,7 +37,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly #closing = new AbortController();
   readonly #onHandshakeRefused = new Set<(error: RaftdError) => void>();
   readonly #connectionErrorListeners = new Set<() => void>();
-  /** The last TLS failure, and the addresses that have failed in any way since the first one. */
+  /** The last TLS error, and the addresses that failed for any reason since the first TLS error. */
   #tlsFailure: { readonly error: ErrorBody; readonly addresses: Set<string> } | undefined;
   #lastRequestId = 0;
   #lastWatchId = 0;
@@ -141,7 +141,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     return () => this.#tracked.delete(closable);
   }
 
-  /** Makes `close()` wait for this promise. Its result still goes to the caller. */
+  /** Makes `close()` wait for `asking`, and returns the same promise. */
   untilClosed<T>(asking: Promise<T>): Promise<T> {
     this.background(asking.catch(() => undefined));
     return asking;

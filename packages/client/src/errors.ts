@@ -116,7 +116,10 @@ export function clientClosed(inDoubt: boolean): RaftdError {
   });
 }
 
-/** Whether a command that failed with this error may have been applied. True for an abort. */
+/**
+ * Whether a command that failed with this error may have been applied. Also true for any error that
+ * is not a `RaftdError`, such as an abort.
+ */
 export function mayHaveHappened(error: unknown): boolean {
   return !(error instanceof RaftdError) || error.class === 'indeterminate';
 }

@@ -125,7 +125,7 @@ export class Metrics {
       if (waiting.election !== election || place === undefined) continue;
       const { campaignId } = place;
       const position = queue.find((one) => one.campaignId === campaignId)?.position;
-      // The campaign may have been granted or withdrawn since the query.
+      // A campaign that has won or was withdrawn is missing from `queue`.
       if (position !== undefined) waiting.place = { ...place, position, queueLength: queue.length };
     }
   }
@@ -162,7 +162,7 @@ export class Metrics {
       return { election, candidate, token, state, remainingMs };
     });
     return {
-      // Reading the state above may have revealed that a grant has expired.
+      // Omit grants that were found to have expired when their state was read.
       leaderships: leaderships.filter(({ state }) => HELD.includes(state)),
       campaigns: [...this.#waiting].map(({ election, candidate, sinceMs, place }) => ({
         election,

@@ -34,7 +34,7 @@ export function normalizeArguments(
   const words = [...args];
   // Handled here, because a global --version option would also match in `lock NAME node --version`.
   if (words[0] === '--version' || words[0] === '-V') words[0] = 'version';
-  // The value of --prefix is optional, and commander takes no optional value with a leading dash.
+  // Rewrite `--prefix -x` as `--prefix=-x`. Otherwise commander would read `-x` as a flag.
   const flags = commands.flatMap(({ options }) => options.map(({ long }) => long));
   for (let at = 0; at < words.length && words[at] !== '--'; at += 1) {
     const next = words[at + 1] ?? '';

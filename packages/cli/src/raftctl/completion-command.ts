@@ -3,7 +3,9 @@ import { Argument, type Command, type Option } from 'commander';
 import { outputTo } from './output.js';
 import type { GlobalOptions } from './session.js';
 
-/** Each script asks raftctl for the candidates, so that it stays valid after an upgrade. */
+/**
+ * The scripts run raftctl to get completions, so an installed script still works after upgrades.
+ */
 const SCRIPTS: Readonly<Record<string, string>> = {
   bash: `_raftctl() {
   local words line=\${COMP_LINE:0:COMP_POINT}

@@ -15,7 +15,7 @@ export interface ConnectionOptions {
 }
 
 /**
- * How long to wait before explaining a slow connection, and the time limit for finding the cause.
+ * The delay before raftctl looks for the cause of a slow connection. Also that search's timeout.
  */
 const PROBE_MS = 500;
 

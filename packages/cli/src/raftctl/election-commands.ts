@@ -29,7 +29,7 @@ export function addElectionCommands(program: Command, globals: () => GlobalOptio
   election
     .command('observe [NAME]')
     .description('print the leader now and at every change, until interrupted')
-    .option('--prefix [PREFIX]', 'match by prefix: PREFIX, or NAME if PREFIX is omitted')
+    .option('--prefix [PREFIX]', 'observe every election whose name has this prefix')
     .action((name: string | undefined, options: { prefix?: PrefixFlag }) => {
       const { key, prefix } = keyOrPrefix(name, options.prefix);
       return observe(key, prefix, globals());
@@ -45,7 +45,7 @@ export function addElectionCommands(program: Command, globals: () => GlobalOptio
   election
     .command('resign <NAME>')
     .description('make the current holder resign')
-    .option('--holder <ID>', 'only this holder, with the id shown by `election show`')
+    .option('--holder <ID>', 'id of the holder that resigns, as shown by `election show`')
     .action((name: string, options: { holder?: string }) => resign(name, options, globals()));
   addConfigureCommand(election, globals);
   addInterventionCommands(election, globals);

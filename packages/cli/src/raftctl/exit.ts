@@ -24,7 +24,7 @@ export function exitCodeOf(error: unknown): number {
   if (isStorageError(error)) return STORAGE_EXITS[error.code];
   if (!(error instanceof RaftdError)) return EXIT.internal;
   if (error.class === 'indeterminate') return EXIT.outcomeUnknown;
-  // `id` names a node whose disk is nearly full. Without it, the state quota was reached.
+  // QUOTA_EXCEEDED has an `id` if a node's disk is nearly full, and none for the state quota.
   if (error.code === 'QUOTA_EXCEEDED' && !('id' in error.details)) return EXIT.refused;
   // The request had no effect and may succeed later.
   if (error.retryable) return EXIT.unavailable;

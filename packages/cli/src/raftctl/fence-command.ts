@@ -15,7 +15,7 @@ export function addFenceCommand(program: Command, globals: () => GlobalOptions):
   fence
     .command('sql')
     .addArgument(new Argument('<DATABASE>', 'the SQL dialect').choices(['postgres']))
-    .description('print the SQL that installs the fence in a database; needs no cluster')
+    .description('print SQL that adds fencing token checks to a database; needs no cluster')
     .action(async () => {
       const { SCHEMA_SQL: sql } = await import('@raftd/fencing/postgres');
       const { stdout, output } = globals();

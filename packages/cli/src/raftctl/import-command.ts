@@ -30,11 +30,11 @@ export function addImportCommand(program: Command, globals: () => GlobalOptions)
     .requiredOption('--from <LIST>', 'etcd endpoints: [http[s]://]HOST:PORT,…')
     .option('--prefix <PREFIX>', 'copy only the keys with this prefix')
     .option('--overwrite', 'replace keys that exist with another value')
-    .option('--from-ca <FILE>', "CA of etcd's certificate")
+    .option('--from-ca <FILE>', 'CA certificate for verifying etcd')
     .option('--from-cert <FILE>', 'client certificate for etcd')
-    .option('--from-key <FILE>', 'private key of that certificate')
+    .option('--from-key <FILE>', 'private key for --from-cert')
     .option('--from-user <NAME>', 'etcd user')
-    .option('--from-password-file <FILE>', 'password of that user; - reads stdin')
+    .option('--from-password-file <FILE>', 'file with the password for --from-user; - reads stdin')
     .action((flags: ImportFlags) => importEtcd(globals(), flags));
 }
 

@@ -4,7 +4,7 @@ import type { ElectionHistory, ElectionRecord } from '@raftd/protocol';
 /** The election's state before the command, or undefined if it did not exist. */
 export type Found = Pick<ElectionRecord, 'holders' | 'paused'> | undefined;
 
-/** Describes the end of a leadership: how long the successor waits, or how long two may lead. */
+/** Reports that a leadership ended, and how long the successor waits or the old leader may work. */
 export function describeEnd(found: Found, { waitMs, overlapMs }: Intervened): string {
   if (overlapMs > 0) {
     return `the leadership ended, but its holder may keep working for up to ${overlapMs} ms`;

@@ -36,7 +36,7 @@ export function addInterventionCommands(election: Command, globals: () => Global
     .action((name: string, options: EvictOptions) => evict(name, options, globals()));
   election
     .command('transfer <NAME>')
-    .description('transfer leadership to a candidate; exit code 3 if it is not waiting')
+    .description('transfer leadership to a candidate; exit code 3 if the candidate is not queued')
     .requiredOption('--to <CANDIDATE>', 'candidate name, or holder id if the name is not unique')
     .option('--expect-token <TOKEN>', 'only if this fencing token is current', tokenArgument)
     .option(...REASON, '')

@@ -15,7 +15,7 @@ export function ttlMs(text: string): number {
 
 /** The `--grace` option, for commands that stay connected while they hold a lease. */
 export function graceOption(): Option {
-  const description = 'time from a lost connection to failover; must be less than --ttl';
+  const description = 'fail over this long after the connection is lost; less than --ttl';
   return new Option('--grace <DURATION>', description).argParser(graceMs);
 }
 

@@ -2,8 +2,8 @@ import { codeOfSignal, onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.
 import { readVersion } from '../version.js';
 
 // Install signal handlers before loading the commands. SIGUSR1 and SIGUSR2 are ignored. SIGQUIT
-// exits without a core dump, and in PID 1, which has no default signal actions, so does every stop
-// signal. A command that adds its own listener for a signal handles the exit itself.
+// exits without a core dump. PID 1 has no default signal actions, so there the handler exits on
+// every stop signal. A command that adds its own listener for a signal handles the exit itself.
 onSignals(USER_SIGNALS, () => undefined);
 onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
   if (process.listenerCount(signal) === 1) process.exit(codeOfSignal(signal));

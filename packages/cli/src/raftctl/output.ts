@@ -24,9 +24,7 @@ export interface Output {
   list(headings: readonly string[]): LongList;
 }
 
-/**
- * Creates the `Output` that prints all results, so that no control character reaches a terminal.
- */
+/** Creates the `Output` for a command's results. It escapes control characters on a terminal. */
 export function outputTo(sink: Sink, format: OutputFormat): Output {
   const json = (document: unknown): Promise<void> => sink.write(`${JSON.stringify(document)}\n`);
   const list = (headings: readonly string[]): LongList => new LongList(sink, format, headings);

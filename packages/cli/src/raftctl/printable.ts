@@ -1,7 +1,7 @@
 /** Terminal control characters and bidirectional overrides. */
 const CONTROLS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/** Escapes control characters as `\u001b`, because names and reasons come from other clients. */
+/** Escapes control characters in the form `\u001b`. Text from other clients may contain them. */
 export function printable(text: string): string {
   return text.replace(CONTROLS, escaped);
 }

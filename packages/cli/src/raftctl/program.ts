@@ -31,7 +31,7 @@ import type { StandardOutput } from './standard-output.js';
 
 const DEFAULT_ENDPOINTS = '127.0.0.1:7400';
 
-/** All commands of raftctl. Parsing throws instead of exiting. */
+/** Builds the raftctl command tree. On invalid arguments, it throws instead of exiting. */
 export function makeProgram(stdout: StandardOutput, version: () => string): Command {
   const command = new Command('raftctl')
     .description('command-line client for a raftd cluster')

@@ -11,7 +11,7 @@ export class Progress {
   readonly #totalBytes: number | undefined;
   #drawnAtMs = 0;
 
-  /** `totalBytes` is an estimate, if known. */
+  /** `totalBytes` is the estimated total size, or undefined if there is no estimate. */
   constructor(doing: string, totalBytes: number | undefined) {
     this.#doing = doing;
     this.#totalBytes = totalBytes;

@@ -23,8 +23,8 @@ interface RangeOptions extends ReadOptions {
 export function addRangeCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('range [START]')
-    .description('list all keys from START to --end, or with --prefix, in byte order')
-    .option('--prefix [PREFIX]', 'only keys that start with PREFIX (default: START)')
+    .description('list keys in byte order, from START to --end or by --prefix')
+    .option('--prefix [PREFIX]', 'list the keys with this prefix; also written START --prefix')
     .option('--end <KEY>', 'stop before KEY')
     .option('--limit <N>', 'list at most N keys', wholeNumber)
     .addOption(staleOption())

@@ -82,7 +82,7 @@ export function jsonElection(record: ElectionRecord): object {
   };
 }
 
-/** `permits` is null if there is no limit. */
+/** An election's settings as JSON. `permits` is null if the number of holders is unlimited. */
 export function jsonSettings({ permits, lockDelayMs, prefixes }: ElectionSettings): object {
   const bound = prefixes.map((prefix) => jsonBytes(bytesOf(prefix)));
   return { permits: permits === 0 ? null : permits, lockDelayMs, prefixes: bound };

@@ -9,7 +9,9 @@ import { allCommands, makeProgram } from './program.js';
 import { StandardOutput } from './standard-output.js';
 import { withHint } from './usage-hints.js';
 
-/** Runs `process.argv`. A failure prints to stderr and sets a documented exit code. */
+/**
+ * Runs the command in `process.argv`. A failure prints to stderr and sets a documented exit code.
+ */
 export async function runRaftctl(version: () => string): Promise<void> {
   const stdout = new StandardOutput();
   try {

@@ -23,7 +23,7 @@ export interface StreamSession extends Session {
   readonly signal: AbortSignal;
 }
 
-/** Connects, runs one command and always closes the client. A stop signal ends it at once. */
+/** Connects, runs one command and always closes the client. A stop signal ends the command. */
 export function withSession(
   options: GlobalOptions,
   use: (session: Session) => Promise<void>,
@@ -60,7 +60,8 @@ async function connected(
   const interrupt = new AbortController();
   const { signal } = interrupt;
   const unlisten = onSignals(STOP_SIGNALS, (name) => {
-    // A second signal exits at once, but a closing terminal may send SIGHUP twice.
+    // Stop listening, so that a second signal ends the process at once. Keep listening after
+    // SIGHUP, which a closing terminal may send twice.
     if (name !== 'SIGHUP') unlisten();
     interrupt.abort(new Interrupted(name));
   });

@@ -33,7 +33,8 @@ export class StandardOutput implements Sink {
     // Skip empty writes, which can fail on a full device.
     const isNeeded = chunk.length > 0 && !this.#isStuck && !this.readerLeft.aborted;
     if (!isNeeded) return Promise.resolve();
-    // Open lazily: opening a pipe makes it non-blocking, also for a CMD that inherits it.
+    // Open stdout only on first use: Node.js makes a pipe non-blocking when it opens it, which
+    // would affect a child process that inherits the pipe.
     const stream = (this.#stream ??= openStdout());
     return new Promise((resolve, reject) => {
       const onInterrupt = (): void => {

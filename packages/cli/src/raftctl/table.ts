@@ -62,7 +62,10 @@ function shownCell(cell: Cell): string {
 
 type WidthOf = (text: string) => number;
 
-/** Measures in terminal columns. Loads the Unicode tables only for text that is not ASCII. */
+/**
+ * Returns a function that measures text in terminal columns. Loads the Unicode tables only if a
+ * cell is not ASCII.
+ */
 async function widthFunction(rows: readonly (readonly string[])[]): Promise<WidthOf> {
   if (!rows.some((row) => row.some((text) => /[^ -~]/.test(text)))) return (text) => text.length;
   const { default: stringWidth } = await import('string-width');

@@ -1,4 +1,7 @@
-/** Patterns for `COMMAND error: …`, each with a hint. Most recognize etcdctl's syntax. */
+/**
+ * Hints for usage errors, mostly for etcdctl syntax. Each pattern is matched against the command
+ * name followed by the error message.
+ */
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [/unknown option '(-w|--write-out)/, 'use -o json or -o table'],
   [/unknown option '--keys-only/, "use raftctl range -o json | jq -r '.records[].key'"],
@@ -21,7 +24,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/unknown command 'timetolive'/, 'use raftctl lease show ID'],
 ];
 
-/** Adds the raftctl equivalent to a usage error from commander. */
+/** Appends the first matching hint, if any, to a usage error from commander. */
 export function withHint(command: string, error: string): string {
   const [, hint] = HINTS.find(([pattern]) => pattern.test(`${command} ${error}`)) ?? [];
   return hint === undefined ? error : `${error}hint: ${hint}\n`;

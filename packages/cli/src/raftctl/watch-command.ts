@@ -22,9 +22,9 @@ export function addWatchCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('watch [KEY]')
     .description('print every change of KEY, or of all keys with --prefix, until interrupted')
-    .option('--prefix [PREFIX]', 'all keys that start with PREFIX (default: KEY)')
+    .option('--prefix [PREFIX]', 'watch all keys with this prefix; also written KEY --prefix')
     .option('--from <REVISION>', 'start at this revision (default: the next)', wholeNumber)
-    .addOption(choiceOption('--only <CHANGE>', 'only these changes', ['put', 'delete']))
+    .addOption(choiceOption('--only <CHANGE>', 'print only this type of change', ['put', 'delete']))
     .option('--previous', 'include the previous value in JSON output', false)
     .option('--progress', 'also print the current revision when other keys change', false)
     .action((key: string | undefined, options: WatchOptions) => watch(key, options, globals()));

@@ -10,8 +10,8 @@ import { NodeCertificates } from './node-certificates.js';
 import { limitsFor, readResources } from './resources.js';
 
 /**
- * Returns the effective settings and any warnings. It opens no port and writes nothing, so it can
- * run beside the node.
+ * Returns the effective settings and any warnings. It opens no port and writes nothing, so it is
+ * safe while the node is running.
  *
  * @throws {UsageError}
  */

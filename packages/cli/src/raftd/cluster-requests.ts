@@ -23,7 +23,7 @@ interface Cluster {
   readonly tls: TlsSettings | undefined;
 }
 
-/** Retries until a leader answers, so that nodes can start in any order. */
+/** Runs `ask`, retrying on temporary errors, so that nodes can start in any order. */
 export async function requestWithRetries<T>(
   cluster: Cluster,
   log: Logger,
@@ -45,7 +45,7 @@ export async function requestWithRetries<T>(
   }
 }
 
-/** Makes one attempt, and returns undefined if the cluster is unavailable. */
+/** Runs `ask` once. Returns undefined if the cluster is unavailable. */
 export async function requestOnce<T>(
   cluster: Cluster,
   ask: (client: Client) => Promise<T>,

@@ -13,7 +13,7 @@ export interface ConfigFile {
   readonly repeated: readonly RepeatedKey[];
 }
 
-/** Reads JSON or YAML. `source` is the flag or variable that named it. @throws {UsageError} */
+/** Reads JSON or YAML. `source` is the flag or variable that gave `path`. @throws {UsageError} */
 export function readConfigFile(path: string, source: string): ConfigFile {
   if (path === '') throw new UsageError('CONFIG_UNREADABLE', `${source} is empty; name a file`);
   const { value: document, repeated } = parseFile(path, source);
@@ -69,9 +69,10 @@ function parseFile(path: string, source: string): ParsedDocument {
 }
 
 function parseYaml(text: string): ParsedDocument {
-  // Loaded on first use, because the library takes several megabytes in every node.
+  // The YAML library is loaded only when needed, because it uses several megabytes of memory.
   const { parseDocument } = createRequire(import.meta.url)('yaml') as typeof Yaml;
-  // Scalars stay strings, so that `id: 01` is not read as 1. Null is parsed, in order to reject it.
+  // Scalars stay strings, so that `id: 01` is not read as 1. The exception is null, which must be
+  // recognized so that it can be rejected.
   const document = parseDocument(text, { schema: 'failsafe', customTags: ['null'] });
   const [error] = [...document.errors, ...document.warnings];
   if (error?.code === 'MULTIPLE_DOCS') throw new Error('the file has more than one YAML document');

@@ -52,7 +52,10 @@ function assertDataValid(
   throw new NodeFault(unfit.code, unfit.message);
 }
 
-/** Checks the wall clock, from which a new cluster derives its first fencing token. */
+/**
+ * Throws if the wall clock is too far in the future to derive a new cluster's first fencing token
+ * from it.
+ */
 function assertClock(): void {
   const now = Date.now();
   if (now <= LAST_BEGINNING_MS) return;

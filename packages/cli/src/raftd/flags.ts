@@ -9,11 +9,14 @@ export interface Flags {
   readonly config: string | undefined;
   readonly checkConfig?: boolean;
   readonly repair: Repair;
-  /** Names of the flags that were given with different values. */
+  /** The flags that were given more than once, with different values. */
   readonly repeated: readonly string[];
 }
 
-/** Recovery actions. They are flags only, so that no file or variable repeats them by accident. */
+/**
+ * Recovery actions. They can be set only by flags, so that a config file or environment variable
+ * cannot repeat them at every start.
+ */
 export interface Repair {
   /** Joins as a new member if the data is unusable or the node was removed. */
   readonly rejoin: boolean;
@@ -45,7 +48,7 @@ export function makeCommand(version: string): Command {
   return new Command('raftd')
     .description('run one node of a raftd cluster')
     .version(version)
-    .option('--id <id>', 'name of this node; one of --peers')
+    .option('--id <id>', 'id of this node, as listed in --peers')
     .option('--peers <list>', 'all initial nodes, n1=HOST:PORT,n2=… (default: a single node)')
     .option('--listen <host:port>', 'address to bind (default: own entry in --peers)')
     .option('--advertise <host:port>', 'address for clients (default: own entry in --peers)')
@@ -57,7 +60,7 @@ export function makeCommand(version: string): Command {
       '--force-new-cluster',
       "after losing the majority, start a cluster from this node's data",
     )
-    .option('--fence-above <token>', 'with --force-new-cluster: issue tokens above this one')
+    .option('--fence-above <token>', 'with --force-new-cluster: start new tokens above this value')
     .option('--reads <mode>', 'how the leader confirms reads: quorum (default) or lease')
     .option('--heartbeat <duration>', 'time between heartbeats (default: 50ms)')
     .option('--election-timeout <duration>', 'minimum election timeout (default: 300ms)')
@@ -69,7 +72,7 @@ export function makeCommand(version: string): Command {
     .option('--etcd-api', 'serve the etcd v3 API (default)')
     .option('--no-etcd-api', 'do not serve the etcd API (in a config file, etcd-api: false)')
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')
-    .option('--tls-key <file>', 'private key of that certificate')
+    .option('--tls-key <file>', 'private key for --tls-cert')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
     .option('--tls-mode <mode>', 'required (default), or optional while moving a cluster to TLS')
     .option('--monitoring <mode>', 'serve /metrics, /status and the dashboard: on (default) or off')
@@ -83,7 +86,7 @@ export function makeCommand(version: string): Command {
     .configureOutput({ writeErr: () => undefined });
 }
 
-/** @throws {UsageError} unknown flag, missing value, stray argument; {HelpShown} after --help. */
+/** Throws `UsageError` for invalid arguments, and `HelpShown` after `--help` or `--version`. */
 export function parseFlags(args: readonly string[], version: string): Flags {
   const command = makeCommand(version);
   const repeated = new Set<string>();

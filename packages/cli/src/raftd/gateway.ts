@@ -18,7 +18,7 @@ import {
 } from '@raftd/transport';
 import type { StoredAuth } from './stored-auth.js';
 
-/** A request waits this long for the node to load its users. */
+/** The longest time that a request waits for the node to load its users and roles. */
 const LOAD_WAIT_MS = 3_000;
 const LOAD_POLL_MS = 50;
 
@@ -61,13 +61,13 @@ export function createGateway(
     isAuthEnabled,
     identify: async ({ address, authorization, certificate }) => {
       const auth = stored.auth ?? (await loaded(stored));
-      // Only a user's certificate logs a caller in here. A node's certificate counts as none.
+      // The HTTP and gRPC APIs accept only user certificates as a login, not node certificates.
       const remote = { address, user: remoteOf(address, certificate, isMember).user };
       let login = await logIn(
         remote,
         authorization ? credentialsOf(authorization, auth) : undefined,
       );
-      // Wrong credentials do not lock a client out while authentication is off.
+      // While authentication is off, ignore wrong credentials and log in without them.
       if ('code' in login && !isAuthEnabled() && server.hasState()) login = await logIn(remote);
       if ('code' in login) throw new RaftdError(login.code, login.message);
       return callerOf(remote, login);
@@ -76,8 +76,8 @@ export function createGateway(
 }
 
 /**
- * Parses an Authorization header. While authentication is off, ignores one that has neither an API
- * token nor a known user, because it may be meant for a proxy.
+ * Parses an Authorization header. While authentication is off, ignores a header that has neither an
+ * API token nor a known user, because it may be meant for a proxy.
  */
 function credentialsOf(authorization: string, auth: AuthTable): Credentials | undefined {
   const credentials = parseAuthorization(authorization);

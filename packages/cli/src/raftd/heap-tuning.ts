@@ -3,7 +3,7 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 const MIB = 1024 * 1024;
 
-/** The newest V8 version that is tuned. A later one might lack a flag and print an error. */
+/** Flags are set only up to this V8 version. A later one might lack a flag and print an error. */
 const V8_VERSION_MAX = 13;
 
 /** The minimum heap growth between full collections. V8's default allows up to 300%. */
@@ -31,13 +31,16 @@ export function tuneHeapForGrowth(storedBytes: () => number): void {
   };
 }
 
-/** Runs `load` with a small young generation, which would otherwise stay large in an idle node. */
+/**
+ * Runs `load` and then tunes V8's heap. The young generation may not grow during `load`, because an
+ * idle node would never shrink it again.
+ */
 export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
   const loaded = await load();
   setDefault('semi-space-growth-factor', 2);
-  // The same decoder code allocates both long-lived and short-lived objects. Turn pretenuring off,
-  // or V8 would allocate them all in the old generation.
+  // The same decoder code allocates both long-lived and short-lived objects. With pretenuring on,
+  // V8 would allocate them all in the old generation.
   setDefault('allocation-site-pretenuring', false);
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const roomMax = Math.min(EXTRA_ROOM_BYTES_MAX, memoryBytes / 32);

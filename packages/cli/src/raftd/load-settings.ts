@@ -13,7 +13,9 @@ export interface LoadedSettings {
   readonly warnings: readonly string[];
 }
 
-/** An unknown environment variable, or a setting's value that a repeated one overrides. */
+/**
+ * Input that is ignored: an unknown environment variable, or a repeated setting's earlier value.
+ */
 interface Ignored {
   readonly message: string;
   /** Whether ignoring this input may make the node start a new single-node cluster by mistake. */
@@ -22,8 +24,8 @@ interface Ignored {
 
 /**
  * Combines flags, environment and config file. An unknown variable or a repeated setting causes a
- * warning. It is an error if it may be why this node would start a separate single-node cluster,
- * which would grant the same locks as the intended cluster.
+ * warning. The warning becomes an error if the mistake may make this node start a separate
+ * single-node cluster, which would grant the same locks as the intended cluster.
  * @throws {UsageError}
  */
 export function loadSettings(flags: Flags, environment: Environment): LoadedSettings {
@@ -68,7 +70,8 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // A name that is not a setting is either --config or a node id in the map of peers.
+    // A repeated name that is not in `KEYS` is `--config` or a node id in `peers`. Either can
+    // change the list of peers.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

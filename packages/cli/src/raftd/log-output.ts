@@ -24,7 +24,7 @@ export class LogOutput {
   #fault: string | undefined;
   #retry: NodeJS.Timeout | undefined;
 
-  /** `fd` must not block: see `openStderr`. */
+  /** `fd` must be non-blocking, such as the descriptor that `openStderr` returns. */
   constructor(fd: number, waitingBytesMax: number = WAITING_BYTES_MAX) {
     this.#stream = destination({
       fd,
@@ -33,7 +33,7 @@ export class LogOutput {
       // The built-in retry would block the event loop.
       retryEAGAIN: () => false,
     });
-    // pino's own listener disables logging permanently after an EPIPE.
+    // Remove pino's error listener, which disables logging permanently after an EPIPE.
     this.#stream.removeAllListeners('error');
     this.#stream.on('error', (error: NodeJS.ErrnoException) => {
       this.#fault = error.code ?? error.message;
@@ -95,7 +95,7 @@ export function makeLogger(
   return log;
 }
 
-/** Keeps audit lines, which are warnings, at the log levels `error` and `fatal` too. */
+/** Makes `log` write audit events, which are warnings, even if the level is `error` or `fatal`. */
 function keepAuditLines(log: Logger): void {
   const audit = log.child({}, { level: 'warn' });
   log.warn = (details: { readonly event?: string }, message?: string): void => {
@@ -106,8 +106,8 @@ function keepAuditLines(log: Logger): void {
 
 /**
  * Returns a non-blocking descriptor for stderr. Pipes and terminals are reopened, because another
- * process can make a shared descriptor blocking. If reopening fails, as for a systemd socket, it
- * accesses `process.stderr`, so that Node.js makes the shared descriptor non-blocking.
+ * process can make a shared descriptor blocking. If reopening fails, as for a systemd socket, this
+ * function accesses `process.stderr`, so that Node.js makes the shared descriptor non-blocking.
  */
 export function openStderr(): number {
   const kind = fstatSync(STDERR);

@@ -20,7 +20,10 @@ import type { TlsSettings } from './tls-settings.js';
 const POLL_MS = 1_000;
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
 
-/** The node's certificate, key and trusted CAs. They are replaced only by a valid set. */
+/**
+ * The node's certificate, key and trusted CAs. A reload replaces them only if the new files are
+ * valid.
+ */
 export class NodeCertificates {
   readonly #id: string;
   readonly #files: TlsSettings;
@@ -80,8 +83,8 @@ export class NodeCertificates {
 }
 
 /**
- * Why peers would not trust this certificate, if there is a reason. It only gives an early error
- * message: OpenSSL verifies the chain on each connection.
+ * Returns why peers would not trust this certificate, or undefined. This check only reports
+ * mistakes early. OpenSSL verifies the chain on each connection.
  */
 function trustProblem(own: X509Certificate, loaded: LoadedCertificates): string | undefined {
   const { chain, authorities } = loaded;

@@ -38,7 +38,7 @@ import { closeStorage } from './storage.js';
 import { StoredAuth } from './stored-auth.js';
 import { clusterHash, systemClock, systemRandom, systemTimers } from '../system.js';
 
-/** How long to retry listening. At boot, the address or its DNS name may appear after raftd. */
+/** How long to retry listening. At boot, raftd may start before its address or DNS name exists. */
 const LISTEN_RETRY_FOR_MS = 30_000;
 const LISTEN_RETRY_EVERY_MS = 250;
 
@@ -85,7 +85,7 @@ async function assemble(
 ): Promise<RunningNode> {
   const machine = context.monitor?.machine ?? new Coordinator(CODECS);
   tuneHeapForGrowth(() => machine.state.keyBytes);
-  // No closure may refer to `entered`, or it would keep the whole loaded log in memory.
+  // Destructure `entered`: a closure that referred to it would keep the whole loaded log in memory.
   const { store, joined } = entered;
   const storedAuth: StoredAuth = new StoredAuth(
     { hasState: () => server.hasState() },
@@ -224,7 +224,10 @@ function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
   return limits;
 }
 
-/** Records a permanent data fault, so that the next start refuses the data too. */
+/**
+ * If `error` shows that the stored data is invalid, writes a marker file so that later starts
+ * refuse the data.
+ */
 function markInvalidData(settings: RaftdSettings, incarnation: string, error: Error): void {
   if (!(error instanceof NodeFault) || !isDataFault(error)) return;
   const { code, message } = error;

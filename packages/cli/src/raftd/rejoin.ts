@@ -7,8 +7,9 @@ import { otherNodes, type RaftdSettings } from './settings.js';
 import { closeStorage, openStorage } from './storage.js';
 
 /**
- * Implements `--rejoin`: moves unusable data aside, so that the node joins as a new member. It
- * first waits for a leader, because the data might be the last copy. It is safe to interrupt.
+ * Implements `--rejoin`: moves unusable data aside, so that the node joins as a new member. The
+ * data might be the last copy, so it is moved only once the cluster has a leader. The operation is
+ * safe to interrupt.
  */
 export async function archiveUnusableData(settings: RaftdSettings, log: Logger): Promise<void> {
   const endpoints = nodesToRejoin(settings);
@@ -48,7 +49,7 @@ async function whyUnusable(
     await closeStorage(storage.store);
     loaded = storage.loaded;
     unfit = readMarker(dataDirectory, 'unfit');
-    // Throws if the record of earlier recoveries is damaged, because start-up needs it.
+    // Read `begun.json` only to detect damage, which would make start-up fail later.
     readMarker(dataDirectory, 'begun');
   } catch (error) {
     if (error instanceof StorageError && error.code === 'DATA_DAMAGED') return error.message;

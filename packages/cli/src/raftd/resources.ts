@@ -52,7 +52,7 @@ export function writeBufferBytes(): number {
   return least(16 * MIB, memoryLimit() / 128);
 }
 
-/** Lowers the default limits so that the state, the log, buffers and sockets fit together. */
+/** Lowers the default limits to fit the process's heap, memory and open file limits. */
 export function limitsFor(
   settings: Pick<RaftdSettings, 'snapshotLogBytes' | 'stateQuotaBytes'>,
   { heapBytes, memoryBytes, openFiles }: Resources,

@@ -28,7 +28,7 @@ export interface RaftdSettings {
   readonly id: NodeId;
   /** All nodes in `--peers`, including this one. With `join`, the list has only this node. */
   readonly peers: readonly MemberAddress[];
-  /** Nodes of the cluster that this one joins. */
+  /** The endpoints of the existing cluster that this node joins. */
   readonly join: string | undefined;
   readonly repair: Repair;
   readonly listen: HostPort;
@@ -56,7 +56,10 @@ export interface RaftdSettings {
 const DEFAULT_ADDRESS = '127.0.0.1:7400';
 const DEFAULT_ID = 'n1';
 
-/** The limit for timing settings. Timers use multiples of them, and overflow above 2^31 ms. */
+/**
+ * The maximum for `--heartbeat` and `--election-timeout`. Timers use multiples of these values and
+ * overflow above 2^31 ms.
+ */
 const TIMING_MAX_MS = 3_600_000;
 
 const duration = z
@@ -64,7 +67,7 @@ const duration = z
   .refine((text) => (parseDurationMs(text) ?? Number.NaN) <= TIMING_MAX_MS, {
     error: ({ input }) =>
       /^\d+$/.test(String(input))
-        ? `has no unit; write ${String(input)}ms for milliseconds, or s, m, h`
+        ? `has no unit; write ${String(input)}ms for milliseconds, or use s, m or h`
         : `is not a duration from 1ms to 1h; ${DURATION_RULE}`,
   })
   .transform((text) => parseDurationMs(text) ?? 0);
@@ -205,7 +208,7 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
     );
   }
   if (peers.length % 2 === 0) {
-    warnings.push(`${peers.length} nodes survive no more failures than ${peers.length - 1}`);
+    warnings.push(`${peers.length} nodes tolerate no more failures than ${peers.length - 1} would`);
   }
   return warnings;
 }
@@ -242,7 +245,7 @@ function checkTimes({ heartbeatMs, electionTimeoutMs }: RaftdSettings): void {
   if (electionTimeoutMs >= 2 * heartbeatMs) return;
   const message =
     `--election-timeout: ${electionTimeoutMs}ms is below twice --heartbeat ${heartbeatMs}ms; ` +
-    'one late heartbeat would trigger an election, so use at least five heartbeats';
+    'one late heartbeat would trigger an election, so use at least 5 × --heartbeat';
   throw new UsageError('INVALID_VALUE', message);
 }
 

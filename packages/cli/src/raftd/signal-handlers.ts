@@ -6,7 +6,7 @@ import { onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 export interface SignalHandlers {
   onStop: (signal: NodeJS.Signals) => void;
   onIgnored: (signal: NodeJS.Signals) => void;
-  /** If set, SIGHUP calls it, unless the signal comes from a terminal that has closed. */
+  /** Called on SIGHUP, unless the signal was caused by the terminal closing. */
   onReload?: () => void;
 }
 

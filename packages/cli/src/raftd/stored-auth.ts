@@ -6,7 +6,8 @@ import type { EnteredCluster } from './enter-cluster.js';
 
 /**
  * The newest users and roles that a node has, including changes in its log that are not applied
- * yet. After a restart, those are applied only once a leader commits them, which needs a quorum.
+ * yet. Those changes are included because a restarted node cannot apply them until the cluster has
+ * a leader.
  */
 export class StoredAuth {
   readonly #server: Pick<Server, 'hasState'>;
@@ -30,7 +31,7 @@ export class StoredAuth {
     );
   }
 
-  /** Undefined while the node loads its snapshot, and until a new member has caught up. */
+  /** The users and roles. Undefined while the node loads its snapshot or, if new, catches up. */
   get auth(): AuthTable | undefined {
     const { appliedIndex, auth } = this.#machine.state;
     if (this.#server.hasState()) {

@@ -12,7 +12,7 @@ export function suggestion(word: string, known: readonly string[]): string {
   return best === undefined ? '' : ` (did you mean ${best}?)`;
 }
 
-/** Insertions, deletions and replacements that turn `source` into `target`. */
+/** The fewest insertions, deletions and replacements that turn `source` into `target`. */
 export function editDistance(source: string, target: string): number {
   let previous = Array.from({ length: target.length + 1 }, (_, column) => column);
   for (let row = 1; row <= source.length; row += 1) {

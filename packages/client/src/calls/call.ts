@@ -62,7 +62,7 @@ export class Call implements ReplySink {
   readonly bytes: number;
   readonly startedAtMs: number;
   readonly deadlineMs: number;
-  /** Makes one attempt only. The caller decides whether to retry. */
+  /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single: boolean;
   /** Pins the call to a connection, because a cursor exists only on the node that created it. */
   readonly via: Connection | undefined;
@@ -150,9 +150,9 @@ export class Call implements ReplySink {
   }
 
   /**
-   * How much of the session's limit on unanswered commands this call may use. Renewals and session
-   * closes are exempt. Other lease and election commands get half, which reserves the rest for
-   * releases.
+   * How much of the session's limit on unanswered commands this call may use. Lease renewals and
+   * session closes do not count. Key writes and releases may use all of it, and other lease and
+   * election commands only half.
    */
   get windowShare(): WindowShare {
     const { body, vital } = this;

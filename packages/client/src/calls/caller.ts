@@ -23,7 +23,7 @@ export interface SubmitOptions extends CallOptions {
    * renewals, releases and session maintenance.
    */
   readonly vital?: boolean;
-  /** Makes one attempt only. The caller decides whether to retry. */
+  /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single?: boolean;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive?: boolean;

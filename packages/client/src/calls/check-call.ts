@@ -14,7 +14,10 @@ export function checkCall(options: unknown): void {
   checkSignal((options as { readonly signal?: unknown }).signal);
 }
 
-/** Checks the signal's properties, because `instanceof` fails across JavaScript realms. */
+/**
+ * Throws unless `signal` is undefined or looks like an `AbortSignal`. `instanceof` is not used,
+ * because it fails across JavaScript realms.
+ */
 export function checkSignal(signal: unknown): void {
   if (signal === undefined) return;
   const { aborted, addEventListener } = (signal ?? {}) as Partial<AbortSignal>;
@@ -48,7 +51,7 @@ export function checkNamePrefix(prefix: unknown): void {
 export function foreignField(body: CallBody): string | undefined {
   if (body.type === 'command') return undefined;
   const asked = body.type === 'query' ? body.query : body.request;
-  // Only the gateway builds this query, from a request that it has validated.
+  // Needs no check: only the etcd gateway builds this query, from a validated request.
   if (asked.type === 'etcd-read') return undefined;
   const fields = asked.type === 'member-change' ? asked.change : asked;
   const values = fields as unknown as Readonly<Record<string, unknown>>;

@@ -29,7 +29,7 @@ export class ClusterTime {
   readonly #ports: CorePorts;
   readonly #source: WelcomeSource;
   #reported: TimeSample | undefined;
-  /** Sessions opened at or before this time have expired. */
+  /** The cluster would treat a session opened at or before this cluster time as already expired. */
   #spentMs = -1;
   #turn = 0;
   #cancelPause: Cancel | undefined;

@@ -134,7 +134,8 @@ export class Connection {
   }
 
   /**
-   * Send time of the last answered ping or renewal. The node still saw the connection open then.
+   * When the latest answered ping or lease renewal was sent. The reply proves that the node
+   * considered the connection open at that time.
    */
   get answeredAt(): Instant | undefined {
     return this.#answeredAt;
@@ -190,7 +191,10 @@ export class Connection {
     this.#closeIfDone();
   }
 
-  /** Keeps the connection open between the requests of a multi-part read, even after `retire`. */
+  /**
+   * Keeps the connection open, even after `retire()`, until the returned function is called. Used
+   * between the requests of a multi-part read.
+   */
   hold(): Cancel {
     this.#holders += 1;
     return () => {
@@ -205,7 +209,9 @@ export class Connection {
     this.#closeIfDone();
   }
 
-  /** Ends the watches so that they reopen elsewhere, but still accepts late replies. */
+  /**
+   * Ends this connection's watches, so that they reopen on another. Late replies are still read.
+   */
   abandon(error: ErrorBody): void {
     this.#abandoned = true;
     const watches = [...this.#watches.values()];
@@ -311,8 +317,8 @@ export class Connection {
   }
 
   /**
-   * Starts the inactivity timer. It compares the time of the last received frame when it fires, so
-   * it need not be reset for every frame.
+   * Starts the inactivity timer. The timer is not reset for every frame: when it fires, it checks
+   * how long ago the last frame arrived.
    */
   #armWatchdog(kind: 'silence' | 'probe', delayMs: number): void {
     this.#cancelWatchdog?.();

@@ -49,7 +49,10 @@ export function isAddress(text: string): boolean {
 
 interface Reached {
   readonly address: string;
-  /** The member's advertised address when it answered. The entry is ignored once that changes. */
+  /**
+   * The address that the member advertised when it answered. If it advertises another one later,
+   * this record is ignored.
+   */
   readonly advertised: string;
 }
 
@@ -64,8 +67,8 @@ export class Endpoints {
   readonly #lastDialFailed = new Set<string>();
   #leader: LeaderHint | undefined;
   /**
-   * Set when the known leader is unreachable or has stepped down. Other nodes' hints to it are then
-   * ignored.
+   * Set when the known leader is unreachable or has stepped down. Hints from other nodes that name
+   * the same leader and term are then ignored.
    */
   #leaderFailed = false;
   #lastFailed: string | undefined;
@@ -131,7 +134,9 @@ export class Endpoints {
     this.#lastDialFailed.add(address);
   }
 
-  /** Whether exactly one member has this address. Otherwise it may be a load balancer. */
+  /**
+   * Whether exactly one member advertises this address. Any other address may be a load balancer.
+   */
   isOfOneMember(address: string): boolean {
     return this.#members.filter((member) => member.address === address).length === 1;
   }
@@ -165,7 +170,7 @@ export class Endpoints {
     if (welcome.leader !== undefined) this.noteLeader(welcome.leader, welcome.nodeId);
   }
 
-  /** Records a leader hint from `source`. Returns whether the hint is worth following. */
+  /** Records a leader hint from `source`. Returns whether the client should follow the hint. */
   noteLeader(hint: LeaderHint, source: NodeId | undefined): boolean {
     const known = this.#leader;
     if (known !== undefined && hint.term < known.term) return false;

@@ -42,8 +42,8 @@ export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
 }
 
 /**
- * Whether the error rejects only this attempt, so that another attempt may still be applied. The
- * session caches all other state machine errors and returns them for every attempt.
+ * Whether the error rejects only this attempt, so that another attempt may still be applied. Any
+ * other state machine error is stored in the session, so every attempt gets the same error.
  */
 function isOfOneCopy({ code, details }: ErrorBody): boolean {
   if (code === 'SESSION_EXPIRED') return true;

@@ -1,11 +1,14 @@
 /**
- * How long most addresses must answer as another cluster before the client's cluster counts as
- * replaced. The delay tolerates brief DNS changes.
+ * The client's cluster counts as replaced once most known addresses have reported another cluster
+ * id for this long. The delay tolerates brief DNS changes.
  */
 const MOST_FOR_MS = 5_000;
-/** How long a single former member must answer as another cluster to count as a replacement. */
+/**
+ * The cluster also counts as replaced once one former member has reported another cluster id for
+ * this long, and no node of the client's cluster has answered meanwhile.
+ */
 const ONE_FOR_MS = 600_000;
-/** If two replies from an address are further apart than this, the delays above start again. */
+/** After a longer gap between an address's replies, `MOST_FOR_MS` and `ONE_FOR_MS` start again. */
 const GAP_MAX_MS = 60_000;
 
 export interface KnownAddresses {
@@ -16,8 +19,8 @@ export interface KnownAddresses {
 
 /**
  * Distinguishes a replaced cluster from an outage. The cluster counts as replaced if most known
- * addresses belong to another cluster, or if one former member does and no other has answered for a
- * long time.
+ * addresses belong to another cluster, or if one former member does and no node of the original
+ * cluster has answered for a long time.
  */
 export class Replacement {
   readonly #foreign = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();

@@ -99,7 +99,8 @@ export class Requests implements CallOwner, Caller {
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
     const answered = (): Promise<Answer> =>
       new Promise((resolve, reject) => {
-        // On Node.js 20, `{ ...options, resolve }` builds a new hidden class for every call.
+        // Not object spread, which is slow on Node.js 20: it builds a new hidden class on every
+        // call.
         this.start(body, Object.assign({}, options, { resolve, reject }));
       });
     return traced('command', () => this.#describe(body), answered);
@@ -173,7 +174,9 @@ export class Requests implements CallOwner, Caller {
     if (this.#waiting.size > 0 && this.#router.leader() === undefined) this.#router.need();
   }
 
-  /** Records a connection failure, and retries the calls of a silent connection elsewhere. */
+  /**
+   * Records a connection failure. If the connection is still open, retries its calls on another.
+   */
   connectionFailed(connection: Connection, error: ErrorBody): void {
     const durationMs = this.#ports.clock.monotonicMs() - connection.startedAtMs;
     const { code, message } = error;
@@ -354,7 +357,10 @@ export class Requests implements CallOwner, Caller {
     this.#onError(call, refusalBody(result.refusal), from);
   }
 
-  /** Records that the call's session is in use. Any command but a lease renewal also opens it. */
+  /**
+   * Records that a command of the call's session was applied. The first applied command opens the
+   * session in the cluster, unless it is a lease renewal.
+   */
   #noteApplied({ body, session, firstSentAt }: Call): void {
     if (session === undefined || firstSentAt === undefined) return;
     const opens = body.type === 'command' && body.command.type !== 'lease-renew';

@@ -32,7 +32,7 @@ export interface RouterEvents {
   wanted(): boolean;
 }
 
-/** The first retries are quick, because a Raft election takes a few hundred milliseconds. */
+/** The short backoff for the first attempts to find a leader. Raft elections end quickly. */
 const SEEK_OFTEN: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 100 };
 const SEEK_OFTEN_TIMES = 16;
 
@@ -49,7 +49,7 @@ const MEMBERS_EVERY_MS = 10_000;
 const DOUBTFUL_WAIT_MS = 100;
 const DOUBTFUL_WAIT_MIN_MS = 20;
 
-/** The least time between two attempts to reach the leader of one term through a relay. */
+/** The minimum time between requests to relay a connection to the leader, within one term. */
 const RELAY_EVERY_MS = 250;
 
 /** While no leader is found, a load balancer is dialed again this often, to reach another node. */
@@ -58,8 +58,9 @@ const REDIAL_EVERY_MS = 500;
 type Phase = 'idle' | 'seeking' | 'leader' | 'backing-off';
 
 /**
- * Finds the leader and keeps one connection per address. If a node names a leader that cannot be
- * reached directly, that node is asked to relay while the search continues.
+ * Finds the leader and keeps one connection per address. If a follower names a leader that the
+ * client cannot reach, the client asks that follower to relay a connection to the leader, and keeps
+ * trying to connect directly.
  */
 export class Router {
   readonly #ports: CorePorts;
@@ -69,7 +70,7 @@ export class Router {
   readonly #connections = new Map<string, Connection>();
   readonly #all = new Set<Connection>();
   #target: Connection | undefined;
-  /** The last follower that named the leader, until it has been asked to relay. */
+  /** The last follower that named the leader. Cleared when it is asked to relay a connection. */
   #referral: { readonly address: string; readonly leader: LeaderHint } | undefined;
   #lastRelay: { readonly term: number; readonly atMs: number } | undefined;
   #phase: Phase = 'idle';
@@ -77,7 +78,9 @@ export class Router {
   #redirects = 0;
   #cancelBackOff: Cancel | undefined;
   #membersAtMs = 0;
-  /** The id of the client's cluster. It is provisional until a node names a leader, then fixed. */
+  /**
+   * The id of the client's cluster. It can change until a node of that cluster reports a leader.
+   */
   #clusterId: string | undefined;
   #isLed = false;
   readonly #replacement = new Replacement();
@@ -173,8 +176,8 @@ export class Router {
   }
 
   /**
-   * Reconnects to a node to read the cluster time from its handshake. Tries the current node first
-   * if it has reported the time before.
+   * Reconnects to a node to read the cluster time from its handshake. The node in use is tried
+   * first, if its last handshake included the time.
    */
   welcomeAgain(turn: number): void {
     if (this.#closed) return;
@@ -198,7 +201,10 @@ export class Router {
     connection.retire();
   }
 
-  /** Stops open connections from keeping the process alive. New ones follow `options.idle`. */
+  /**
+   * Stops open connections from keeping the process alive. For later connections,
+   * `options.idle.ref` decides.
+   */
   unref(): void {
     for (const connection of this.#all) connection.unref();
   }
@@ -227,8 +233,8 @@ export class Router {
   }
 
   /**
-   * Selects the connection for new requests. If the previous one was relayed, it is closed after
-   * its last reply.
+   * Selects the connection for new requests. A previous, relayed connection closes after its last
+   * reply.
    */
   #setTarget(connection: Connection): void {
     const previous = this.#target;
@@ -334,8 +340,8 @@ export class Router {
   }
 
   /**
-   * Switches from a leaderless cluster to one with a leader. This is safe because only a leader
-   * could have accepted commands from this client.
+   * Switches to another cluster that has a leader, if the client has never seen a leader in its
+   * current cluster. This is safe because, without a leader, none of its commands were accepted.
    */
   #leaveCluster(newcomer: Connection, clusterId: string): void {
     this.#endpoints.forget();
@@ -408,7 +414,7 @@ export class Router {
   }
 
   #onSilent(connection: Connection): void {
-    // This includes connections that take no new requests, because they may still carry watches.
+    // Abandon the connection even if it takes no new requests, because it may still carry watches.
     if (!connection.abandoned) {
       this.#abandon(connection, `the node sent no answer for ${this.#options.silenceMs} ms`);
     }

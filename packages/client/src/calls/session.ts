@@ -9,8 +9,9 @@ import type { Instant } from '../instant.js';
 export const SESSION_WINDOW: number = 1_024;
 
 /**
- * The part of `SESSION_WINDOW` that a command may use. `half` leaves room for commands that release
- * grants and leases. `none` is for commands that the state machine does not deduplicate.
+ * The part of `SESSION_WINDOW` that a command may use. Commands with `half` leave the other half
+ * free for commands that release locks, leaderships and leases. `none` is for commands that the
+ * state machine does not deduplicate.
  */
 export type WindowShare = 'all' | 'half' | 'none';
 

@@ -21,7 +21,7 @@ export class Sessions {
    */
   acquire(lane: Lane, now: Instant): Session | undefined {
     const present = this.#present.get(lane);
-    // Check on every call, because the session may have expired while the machine was suspended.
+    // Check the session's age on every call: it may have expired while the machine was suspended.
     if (present !== undefined && !present.doubtful(now)) return present;
     const reported = this.#clusterTime.read(now);
     if (reported === undefined) return undefined;

@@ -3,7 +3,7 @@ import { invalidArgument, RaftdError } from '../errors.js';
 import { afterReading, TIMER_MAX_MS } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
-/** Limits how long a campaign waits for a grant. */
+/** Limits how long a campaign waits for the leadership or lock. */
 export interface WaitLimit {
   /** Aborts on the caller's signal, on client shutdown or at the timeout. */
   readonly signal: AbortSignal;
@@ -27,8 +27,8 @@ export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): voi
 }
 
 /**
- * A placeholder for waits without a timeout. It is never thrown, and is shared because creating an
- * error captures a stack trace.
+ * The `late` error for waits without a timeout. It is never thrown, and is shared because creating
+ * an error captures a stack trace.
  */
 const NEVER_LATE = new RaftdError('TIMEOUT', 'the wait has no timeout');
 
@@ -51,7 +51,7 @@ export function waitLimit(
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onCaller);
   const unlistenClosing = whenAborted(core.closing, onClosing);
-  // A timeout of 0 needs no timer: it waits for the first reply, however long that takes.
+  // A timeout of 0 needs no timer: the wait ends when the cluster replies to the campaign.
   const { timers } = core.ports;
   const cancel = timeoutMs ? afterReading(timers, timeoutMs, onLate, { ref: true }) : undefined;
   return {

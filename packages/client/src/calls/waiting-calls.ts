@@ -1,10 +1,12 @@
 import type { Call, Lane } from './call.js';
 
 /**
- * The queue names. `again` holds retries that already have a sequence number, and `query` and
- * `stale` hold requests without a session. The rest hold commands that need a sequence number:
- * `windowless` those exempt from the limit on unanswered commands, `vital` urgent ones, and `data`
- * and `control` all others.
+ * The queues, by the calls that they hold:
+ * - `again`: retries of commands that already have a sequence number
+ * - `query`, `stale`: requests that need no session
+ * - `windowless`: commands that are exempt from the limit on unanswered commands
+ * - `vital`: commands that are sent ahead of others, such as releases
+ * - `data`, `control`: all other commands
  */
 type Line = 'again' | 'query' | 'stale' | 'windowless' | 'vital' | Lane;
 

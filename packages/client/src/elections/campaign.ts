@@ -24,9 +24,9 @@ export interface CampaignOptions extends HealthOptions {
   /** A display name, which need not be unique. Default: the client's `label`. */
   readonly candidate?: string | undefined;
   /**
-   * Campaigns on this lease instead of a new one, so that many grants share its renewals. The grant
-   * then lasts until it is resigned or the lease ends. One lease allows at most 10,000 campaigns
-   * over its lifetime.
+   * Campaigns on this lease instead of a new one, so that many leaderships share its renewals. The
+   * leadership then lasts until it is resigned or the lease ends. One lease allows at most 10,000
+   * campaigns over its lifetime.
    */
   readonly onLease?: Lease | undefined;
   /** How long leadership lasts after the last renewal, from 500 ms to 24 h. Default: 10,000. */
@@ -38,7 +38,7 @@ export interface CampaignOptions extends HealthOptions {
    */
   readonly graceMs?: number | undefined;
   readonly metadata?: Metadata | undefined;
-  /** A higher priority queues first, but never ends a grant. From 0 (default) to 1,000,000. */
+  /** A higher priority queues first but preempts no leader. From 0 (default) to 1,000,000. */
   readonly priority?: number | undefined;
   /**
    * Called with the initial queue position (1 is next), and after a reconnect if the position has
@@ -46,8 +46,9 @@ export interface CampaignOptions extends HealthOptions {
    */
   readonly onQueued?: ((position: number) => void) | undefined;
   /**
-   * While renewals are not acknowledged: `pause` (default) lets `assertHeld()` throw the retryable
-   * LEADERSHIP_SUSPECT, `continue-fenced` lets it pass, `abort` gives leadership up at once.
+   * What to do while lease renewals are not acknowledged. With `pause` (default), `assertHeld()`
+   * throws the retryable LEADERSHIP_SUSPECT. With `continue-fenced`, it does not throw. With
+   * `abort`, the client gives up the leadership at once.
    */
   readonly onSuspect?: SuspectPolicy | undefined;
   /**
@@ -59,16 +60,16 @@ export interface CampaignOptions extends HealthOptions {
   /** Withdraws the campaign. If it has already won, the leadership's signal aborts. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * The maximum wait; 0 tries once. Default: none. The campaign is then withdrawn, which can take
-   * `releaseTimeoutMs` longer, and fails with TIMEOUT, or UNAVAILABLE if the cluster did not
-   * answer. The error is `indeterminate` if the withdrawal was not confirmed.
+   * The maximum wait; 0 tries once. Default: none. On timeout, the campaign is withdrawn, which can
+   * take `releaseTimeoutMs` longer. The call then fails with TIMEOUT, or UNAVAILABLE if the cluster
+   * did not answer. The error is `indeterminate` if the withdrawal was not confirmed.
    */
   readonly timeoutMs?: number | undefined;
 }
 
 /**
- * Internal options. `shared` requests a read lock. `reclaims` is a lost grant that `run()` asks to
- * get back after its callback has finished.
+ * Internal options. `shared` requests a read lock. `reclaims` is a leadership that the client
+ * considers lost, and that `run()` tries to regain after its callback has finished.
  */
 export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
@@ -81,7 +82,7 @@ const SUSPECT_POLICIES: ReadonlySet<SuspectPolicy> = new Set<SuspectPolicy>([
   'abort',
 ]);
 
-/** Validates the arguments. The cluster checks the limits that it can configure. */
+/** Validates a campaign's arguments. Limits that are cluster settings are left to the cluster. */
 export function checkCampaign(
   core: LeaseContext,
   election: string,
@@ -199,8 +200,8 @@ interface Line {
   /** Whether the current attempt is still waiting for its first reply. */
   isUnanswered: boolean;
   /**
-   * Withdrawals that the cluster has not confirmed, each with its pending request, or undefined if
-   * that request failed.
+   * Withdrawals that the cluster has not confirmed. Each value is the pending request, or undefined
+   * if the request failed.
    */
   readonly owed: Map<CandidacyName, Promise<void> | undefined>;
 }
@@ -305,7 +306,9 @@ function isOutage(error: unknown): boolean {
   return error.code === 'LEASE_NOT_FOUND' || error.retryable || error.class === 'indeterminate';
 }
 
-/** The backoff for a full queue is long, because each attempt costs four log entries. */
+/**
+ * The backoff after an election's queue was full. Long, because each try costs four log entries.
+ */
 const CROWDED: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
 
 /** Waits before a retry. Returns early if the signal aborts or the client closes. */

@@ -25,7 +25,7 @@ export interface CandidacyFacts {
   readonly priority: number;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
-  /** An earlier grant to get back. The client considers it lost, and its work has stopped. */
+  /** A lost leadership or lock to try to regain. The work that ran under it has stopped. */
   readonly reclaims: Grant | undefined;
 }
 
@@ -44,8 +44,8 @@ export interface CandidacyPorts {
 }
 
 /**
- * Follows one campaign until it is granted. Only the state machine can confirm the grant: in the
- * command's reply, a watch event or a renewal reply.
+ * Tracks one campaign until it wins. The client learns of the win from the command's reply, a watch
+ * event or a renewal reply.
  */
 export class Candidacy {
   readonly #core: LeaseContext;
@@ -105,7 +105,10 @@ export class Candidacy {
     return command(this.#core.requests, 'campaign', asked, { signal });
   }
 
-  /** Asks for the earlier grant back. Returns undefined if there is none or the cluster refuses. */
+  /**
+   * Tries to regain the lost grant in `reclaims`. Returns undefined if there is none or the cluster
+   * refuses.
+   */
   async #reclaim(signal: AbortSignal): Promise<Standing | undefined> {
     const { election, campaignId, reclaims } = this.#facts;
     if (reclaims === undefined) return undefined;
@@ -139,7 +142,7 @@ export class Candidacy {
         this.#onQueued?.(state.position);
         return this.#follow(((revision as number) + 1) as Revision);
       case 'absent':
-        // The campaign was withdrawn or its lease expired. Assume the more likely expiry.
+        // The campaign was withdrawn or its lease expired. Report an expiry, which is more likely.
         return this.#failAsLost('expired');
       default:
         return state satisfies never;
@@ -181,7 +184,8 @@ export class Candidacy {
   }
 
   #ask(): void {
-    // Once granted, renewal replies report the state, so only the watch is needed.
+    // After the campaign has won, skip the query and only reopen the watch: renewal replies report
+    // the grant's state.
     if (this.#over) return this.#follow(undefined);
     const { election, campaignId } = this.#facts;
     const asked = { type: 'campaign-show', election, campaignId } as const;

@@ -74,19 +74,22 @@ export class Election {
   }
 
   /**
-   * Ends the grant with `expectToken`. The next candidate leads once the holder confirms that it
-   * has stopped, or after the returned `waitMs`.
+   * Ends the leadership whose fencing token is `expectToken`. The next candidate leads once the
+   * holder confirms that it has stopped, or after the returned `waitMs`.
    */
   evict(options: EvictOptions): Promise<Intervened> {
     return checked(this.#core, shapes.EVICT, options, () => evict(this.#core, this.name, options));
   }
 
-  /** Ends the current grant and moves the named candidate to the front of the queue. */
+  /** Ends the current leadership and moves the named candidate to the front of the queue. */
   transfer(options: MoveOptions): Promise<Intervened> {
     return checked(this.#core, shapes.MOVE, options, () => move(this.#core, this.name, options));
   }
 
-  /** Ends the current grant and makes no more until `resume()`. The election need not exist yet. */
+  /**
+   * Ends the current leadership and elects no leader until `resume()`. The election need not exist
+   * yet.
+   */
   pause(options: InterventionOptions = {}): Promise<Intervened> {
     return checked(this.#core, shapes.PAUSE, options, () =>
       setPaused(this.#core, this.name, 'election-pause', options),
@@ -129,7 +132,7 @@ export class Election {
     );
   }
 
-  /** Ends a campaign or grant by its lease id and holder id, without a `Leadership` object. */
+  /** Ends a campaign or leadership by its lease id and holder id, without a `Leadership` object. */
   async withdraw(
     lease: string,
     holder: string,
@@ -143,8 +146,8 @@ export class Election {
     };
     checkCall(options);
     this.#core.keepAlive.loseBefore(name.lease);
-    // The grant's work may still be running, so do not claim to be the holder. The cluster then
-    // makes the next candidate wait.
+    // Withdraw as a third party, not as the holder, so that the cluster makes the next candidate
+    // wait. The holder's work may still be running.
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
   }
 }

@@ -40,7 +40,7 @@ export class Grant {
   readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;
-  /** The lease's latest renewal attempt number when the client learned of this grant. */
+  /** The number of the last renewal attempt made before the client learned of this grant. */
   readonly #knownAtAttempt: number;
   /** Created on first use, because an `AbortController` is expensive to allocate. */
   #controller: AbortController | undefined;
@@ -84,7 +84,10 @@ export class Grant {
     return this.#controller.signal;
   }
 
-  /** Sets the one callback that runs just before the signal aborts. */
+  /**
+   * Sets a callback to run just before `signal` aborts, or at once if the grant has ended. It
+   * replaces any earlier callback.
+   */
   whenEnded(callback: () => void): void {
     if (this.#check()) this.#onEnd = callback;
     else callback();
@@ -123,7 +126,9 @@ export class Grant {
     if (this.#end !== 'resigning' || !this.lease.check()) this.assertAlive();
   }
 
-  /** Aborts with the same reason as `signal`, once `assertWritable()` throws. */
+  /**
+   * A signal that aborts once guarded writes are no longer allowed. Its reason is that of `signal`.
+   */
   get writing(): AbortSignal {
     this.#check();
     this.#writing ??= new AbortController();
@@ -131,7 +136,7 @@ export class Grant {
     return this.#writing.signal;
   }
 
-  /** Whether the grant is held, renewals are unacknowledged, and the policy is to pause. */
+  /** Whether the grant is held, renewals are unacknowledged, and `onSuspect` is `pause`. */
   get isPaused(): boolean {
     return this.#check() && this.#onSuspect === 'pause' && this.#suspect.active;
   }
@@ -224,8 +229,8 @@ export class Grant {
   }
 
   /**
-   * Stops renewals without releasing the grant, because its work is still running. If the lease is
-   * shared with other grants, they are lost too.
+   * Stops renewals without releasing the grant. Used when the holder's work does not stop. If the
+   * lease is shared with other grants, they are lost too.
    */
   abandon(): void {
     this.stop('stuck', { renew: false });
@@ -286,8 +291,8 @@ export class Grant {
   #onGrants(grants: readonly LiveGrant[], attempt: number): void {
     const { campaignId, token } = this.facts;
     const mine = grants.find((live) => live.campaignId === campaignId && live.token === token);
-    // An earlier renewal may have been applied before the grant was made, so only a later one
-    // proves that the grant is gone.
+    // A renewal reply that omits the grant proves a loss only if the renewal was sent after the
+    // client learned of the grant. An earlier renewal may predate the grant.
     const isGone = mine === undefined && attempt > this.#knownAtAttempt;
     if (isGone || mine?.ending === true) this.lose('revoked');
   }

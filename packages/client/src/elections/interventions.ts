@@ -15,9 +15,12 @@ export interface InterventionOptions extends CallOptions {
 }
 
 export interface EvictOptions extends InterventionOptions {
-  /** The token of the grant to end. Fails with FENCED if that grant is not current. */
+  /** The fencing token of the holder to evict. The call fails with FENCED if it is not current. */
   readonly expectToken: bigint;
-  /** Elects the successor immediately, so both may act for `overlapMs`. Default: false. */
+  /**
+   * Elects the successor immediately, so that it may overlap with the old leader for up to the
+   * returned `overlapMs`. Default: false.
+   */
   readonly now?: boolean | undefined;
 }
 

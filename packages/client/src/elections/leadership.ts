@@ -106,7 +106,8 @@ export class Leadership {
   }
 
   /**
-   * The time that work has to stop, between `remainingMs` reaching 0 and the earliest lease expiry.
+   * The time allowed for stopping work: from when `remainingMs` reaches 0 until the lease can
+   * expire.
    */
   get stopBudgetMs(): number {
     const { grace, ttlMs } = this.#grant.lease;
@@ -121,7 +122,7 @@ export class Leadership {
   /**
    * Throws LEADERSHIP_LOST if the grant has ended. Throws the retryable LEADERSHIP_SUSPECT while
    * renewals fail (with `onSuspect: 'pause'`) or less than `minRemainingMs` is left. Throws
-   * INVALID_ARGUMENT if the TTL or grace period can never leave `minRemainingMs`.
+   * INVALID_ARGUMENT if `minRemainingMs` is too large ever to be met with this TTL or grace period.
    */
   assertHeld(minRemainingMs = 0): void {
     if (!(minRemainingMs >= 0)) throw invalidArgument('minRemainingMs', 'must be at least 0');
@@ -193,8 +194,9 @@ export class Leadership {
   /**
    * Gives up leadership, and resolves once the cluster confirms. Call it after work has stopped. It
    * is safe to call again. `timeoutMs` (default `releaseTimeoutMs`) and `signal` limit only the
-   * wait. It returns immediately if the grant is already lost. It also does so inside a `run()`
-   * callback with `onStuck: 'exit'`, where the grant is released when the callback finishes.
+   * wait. Resolves immediately if the leadership is already lost. Inside a `run()` callback with
+   * `onStuck: 'exit'`, it also resolves immediately, and the release happens when the callback
+   * finishes.
    */
   async resign(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -232,7 +234,7 @@ export class Leadership {
     } catch (error) {
       if (error instanceof RaftdError && error.code === 'FENCED') {
         this.#core.metrics.fencedWrites += 1;
-        // If another guard failed, this grant may still be current.
+        // Mark this grant as lost, unless the FENCED error may refer to another token in the write.
         const others = toGuards(given, ...places()).filter(
           (it) => it.election !== election || it.token !== token,
         );

@@ -19,7 +19,7 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
-  /** Takes a read lock, which does not overtake a waiting writer. Default: false. */
+  /** Takes a read lock. It queues behind any writer that is already waiting. Default: false. */
   readonly shared?: boolean | undefined;
   /** The maximum wait before failing with TIMEOUT; 0 tries once. Default: no limit. */
   readonly waitMs?: number | undefined;
@@ -33,7 +33,7 @@ export type LockBody<T> = (lock: HeldLock) => Promise<T> | T;
 
 /** An acquired lock. Once lost or released, it never becomes valid again. */
 export class HeldLock extends Leadership {
-  /** Releases the lock. It can be repeated, and releasing a lost lock is not an error. */
+  /** Releases the lock. Releasing it twice, or after it was lost, is not an error. */
   release(options: CallOptions = {}): Promise<void> {
     return this.resign(options);
   }

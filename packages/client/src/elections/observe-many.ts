@@ -9,7 +9,7 @@ import { type Sink, Subscription } from '../watches/subscription.js';
 const PAGE_ELECTIONS = 1_000;
 
 export interface ObserveManyOptions extends ObserveOptions {
-  /** Selects elections by name. Default: all. */
+  /** Observes only elections whose name starts with this prefix. Default: all elections. */
   readonly prefix?: string | undefined;
 }
 
@@ -29,7 +29,7 @@ export function observeMany(
 /** One page of the election list. */
 interface Page {
   readonly elections: readonly ElectionRecord[];
-  /** Undefined on the last page. */
+  /** The name of the page's last election, or undefined if no page follows. */
   readonly lastName: string | undefined;
   readonly revision: Revision;
 }
@@ -99,7 +99,7 @@ class ObservedElections implements Observed<readonly Page[]> {
 
   #listedAt(election: string): Revision {
     const page = this.#pages.find(({ lastName }) => lastName === undefined || election <= lastName);
-    if (page === undefined) throw new Error('assertion failed: the last page covers all the rest');
+    if (page === undefined) throw new Error('assertion failed: no listed page covers the election');
     return page.revision;
   }
 

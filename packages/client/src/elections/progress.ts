@@ -51,8 +51,8 @@ export class Progress<T> {
 
   /**
    * Commits a JSON value of up to 1 MiB. Await each call before the next. Fails with FENCED or
-   * LEADERSHIP_LOST if the grant has ended; the latter can be indeterminate. After CHECKPOINT_MOVED
-   * or an unknown outcome, call `resume()` again.
+   * LEADERSHIP_LOST if the leadership has ended. After an `indeterminate` LEADERSHIP_LOST, the
+   * write may still commit. After CHECKPOINT_MOVED or an unknown outcome, call `resume()` again.
    */
   async checkpoint(value: T, given: CheckpointOptions = {}): Promise<void> {
     checkCall(given);
@@ -62,7 +62,8 @@ export class Progress<T> {
     const key = checkpointKey(election);
     if (!Array.isArray(then)) throw invalidArgument('then', 'must be an array');
     if (then.length > OPERATIONS_MAX) throw limitExceeded('then', OPERATIONS_MAX, 'operations');
-    // The guard rejects earlier leaders. The comparison rejects this leader's own delayed calls.
+    // The fencing token keeps earlier leaders from writing. The revision comparison keeps a delayed
+    // call of this leader from overwriting a newer checkpoint.
     const operand = this.#revision;
     const asked: Txn = {
       compare: [{ key, target: 'mod-revision', operator: '=', operand }],

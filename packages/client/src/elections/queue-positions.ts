@@ -24,7 +24,7 @@ export class QueuePositions {
       const asked = { type: 'election-show', election } as const;
       query(requests, 'election-show', asked, { consistency: 'stale' }).then(
         (shown) => metrics.onQueue(election, shown.election?.queue ?? []),
-        // The next refresh tries again.
+        // Ignore a failed query. The next refresh repeats it.
         () => undefined,
       );
     }

@@ -58,7 +58,7 @@ async function runLoop(
   checkWork(core, options);
   /** A lost grant whose work has finished, and which the cluster may not have ended yet. */
   let reclaims: Grant | undefined;
-  /** Leaderships in a row that did not last for a TTL. */
+  /** The number of consecutive leaderships that were shorter than one TTL. */
   let shortLived = 0;
   try {
     for (let failures = 0; !options.signal?.aborted; ) {
@@ -100,7 +100,7 @@ async function runLoop(
 /** Whether the callback failed because leadership was lost or renewals went unacknowledged. */
 function isExcused(error: unknown, loss: LeadershipLostError | undefined): boolean {
   const inDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
-  // The outage that ended the lease also fails the body's pending calls.
+  // If an outage ended the lease, treat the callback's transient errors as part of that outage.
   const isOutage = (loss?.reason === 'expired' || loss?.reason === 'suspect') && isTransient(error);
   return inDoubt || isOutage || isEndedBy(loss, error);
 }

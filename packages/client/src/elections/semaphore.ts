@@ -94,7 +94,7 @@ export class Semaphore {
       }
     } catch (error) {
       if (error !== stop.late) throw error;
-      // The permit was never requested, so the timeout is a definite rejection.
+      // No permit was requested yet, so the error's class is `rejected`, not `indeterminate`.
       throw new RaftdError('TIMEOUT', stop.late.message, { class: 'rejected' });
     } finally {
       stop.unlink();

@@ -9,19 +9,23 @@ import { checkWait } from '../calls/wait-limit.js';
 import { whenAborted } from '../when-aborted.js';
 
 export interface WorkOptions extends KillSwitchOptions {
-  /** Tells the callback to stop. The lease is renewed until the callback has finished. */
+  /**
+   * Aborting this signal tells the callback to stop. The lease is renewed until the callback has
+   * finished.
+   */
   readonly signal?: AbortSignal | undefined;
   /**
-   * How long the callback may take to stop after its signal aborts. The call then rejects with
-   * LEADERSHIP_LOST (reason `stuck`) and the grant is left to expire. Default: 30,000.
+   * How long the callback may take to stop after its signal aborts. If it takes longer, the call
+   * rejects with LEADERSHIP_LOST (reason `stuck`) and the grant is left to expire. Default: 30,000.
    */
   readonly stuckAfterMs?: number | undefined;
 }
 
 export interface ReclaimOptions {
   /**
-   * After a process pause or an outage, asks for leadership back, with a new token and ahead of the
-   * queue. This works only if the cluster has not ended the old grant. Default: false.
+   * After a process pause or an outage, tries to regain the leadership ahead of other candidates,
+   * with a new token. This works only if the cluster has not yet ended the old leadership. Default:
+   * false.
    */
   readonly reclaim?: boolean | undefined;
 }
@@ -84,7 +88,8 @@ export async function work<T>(
 }
 
 /**
- * Whether the client gave up the grant on its own timeout, so that the cluster may still list it.
+ * Whether the client gave up the grant because renewals were not acknowledged. The cluster may then
+ * still consider the grant held.
  */
 function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
   return loss?.reason === 'expired' || loss?.reason === 'suspect';
@@ -123,7 +128,7 @@ function settled<T>(
   body: () => Promise<T> | T,
 ): Promise<Settled<T> | 'stuck'> {
   const { stuckAfterMs = STUCK_AFTER_MS } = options;
-  // `disarm` runs only when the callback finishes, so `onStuck: 'exit'` outlasts `stuckAfterMs`.
+  // `onStuck: 'exit'` stays in force until the callback finishes, even after `stuckAfterMs`.
   const disarm = armKillSwitch(core, grant, options);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;

@@ -34,12 +34,14 @@ export class Barrier {
   }
 
   /**
-   * Resolves when all parties were waiting at the same revision. Any of them may fail afterwards.
+   * Resolves once all parties are waiting at the barrier at the same time. A party can still fail
+   * after that.
    *
-   * After `timeoutMs`, this party either enters with the others or rejects with TIMEOUT without
-   * having been counted. Deciding that can take `releaseTimeoutMs` longer, and the error is
-   * `indeterminate` if it fails. To the others, an abort, a lost lease or closing the client looks
-   * like a crash. OUTCOME_UNKNOWN means that the barrier may have opened during a disconnection.
+   * After `timeoutMs`, this party withdraws and the call rejects with TIMEOUT, unless the barrier
+   * opens first. Withdrawing can take `releaseTimeoutMs` longer, and the error is `indeterminate`
+   * if the withdrawal is not confirmed. To the others, an abort, a lost lease or closing the client
+   * looks like a crash. OUTCOME_UNKNOWN means that the barrier may have opened during a
+   * disconnection.
    */
   async enter(options: EnterOptions = {}): Promise<Entered> {
     checkOptions(this.#core, shapes.JOIN, options);
@@ -145,7 +147,10 @@ interface Party {
 
 type States = Subscription<{ readonly parties: readonly Party[]; readonly hasGap: boolean }>;
 
-/** The error for missed barrier updates, during which the others may have entered and left. */
+/**
+ * The error for a gap in the barrier's updates. The other parties may have entered and left during
+ * the gap.
+ */
 function missed(barrier: string): RaftdError {
   const message = `barrier ${barrier} may have opened while this client was disconnected`;
   return new RaftdError('OUTCOME_UNKNOWN', message, { details: { barrier } });
@@ -190,14 +195,15 @@ export class Entered {
     this.#present = new Set(present.map(({ record }) => record.createRevision));
   }
 
-  /** Aborts when this party's lease is lost, so that the other parties may no longer count it. */
+  /** Aborts when this party's lease is lost. The other parties may then consider it gone. */
   get signal(): AbortSignal {
     return this.#membership.signal;
   }
 
   /**
    * Leaves, and resolves when all other parties have left or their leases have expired. That does
-   * not prove that they finished their work. `signal` cancels only the wait. It can be repeated.
+   * not prove that they finished their work. `signal` cancels only the wait. It is safe to call
+   * `leave()` again.
    */
   async leave(options: ObserveOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.SIGNAL, options);

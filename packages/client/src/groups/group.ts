@@ -21,7 +21,7 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface JoinOptions extends Omit<LeaseOptions, 'id'> {
-  /** Unique in the group, without a slash; default: random. */
+  /** The member id. It must be unique in the group and contain no slash. Default: random. */
   readonly id?: string | undefined;
   readonly metadata?: Metadata | undefined;
 }
@@ -35,7 +35,7 @@ export interface JoinWaitOptions extends JoinOptions {
 export type MemberBody = (membership: Membership, signal: AbortSignal) => Promise<void> | void;
 
 const ID_CHECK_EVERY_MS = 100;
-/** `run` logs a warning this often while its id is taken. */
+/** How often `run()` logs a warning while another member has the requested id. */
 const RUN_WAIT_MS = 30_000;
 
 /** A live member. Lists are sorted by `joinedAt`, which is unique. */
@@ -197,7 +197,7 @@ export class Membership {
     return this.#lease.signal;
   }
 
-  /** Keys and campaigns on this lease end with the membership. */
+  /** The membership's lease. Keys and campaigns that use it end with the membership. */
   get lease(): Lease {
     return this.#lease;
   }
@@ -207,7 +207,7 @@ export class Membership {
     return this.#lease.held;
   }
 
-  /** Leaves the group, and resolves once the cluster confirms. It can be repeated. */
+  /** Leaves the group, and resolves once the cluster confirms. It is safe to call again. */
   leave(): Promise<void> {
     return this.#lease.revoke();
   }

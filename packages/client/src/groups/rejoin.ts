@@ -36,7 +36,8 @@ export async function stayJoined<M extends Member>(
       hasStuckWork = loss === 'stuck' || (loss !== 'resigned' && isStuck(error));
       if (hasStuckWork || (loss === 'resigned' && !stop.aborted)) throw error;
     } finally {
-      // Revoking the lease would release grants whose work is still running.
+      // Leave, unless work is stuck: revoking the lease would release locks that the work still
+      // uses.
       if (!hasStuckWork && lossOf(membership) !== 'stuck') await membership[Symbol.asyncDispose]();
     }
   }

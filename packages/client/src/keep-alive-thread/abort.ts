@@ -7,8 +7,8 @@ import { Script } from 'node:vm';
  * if the runtime has no way to do so.
  *
  * Linux ignores a SIGKILL that PID 1 sends to itself, and in a worker `process.exit()` and
- * `process.abort()` do not end the process. A CPU trap does, even if the main thread is in a system
- * call. Nothing is printed, because writing to stderr can block.
+ * `process.abort()` do not end the process. A breakpoint instruction does end it, even if the main
+ * thread is in a system call. Nothing is printed, because writing to stderr can block.
  */
 export function prepareAbort(): (() => void) | undefined {
   try {
@@ -18,7 +18,8 @@ export function prepareAbort(): (() => void) | undefined {
     const abort = new Script('%AbortJS("")');
     return () => {
       trap.runInThisContext();
-      // Reached only if the program listens for SIGTRAP. V8's abort prints a stack trace first.
+      // Reached only if the program listens for SIGTRAP. Redirect stderr to /dev/null, because V8's
+      // abort prints a stack trace and that write could block.
       try {
         closeSync(2);
         openSync('/dev/null', 'w');

@@ -15,7 +15,8 @@ const CELLS = {
   /** Written by the main thread: `exitAfterMs` while `onStuck: 'exit'` applies, or NOTHING. */
   exitAfter: 4,
   /**
-   * Written by the main thread: when the last renewal acknowledged before the work began was sent.
+   * Written by the main thread when a `run()` callback starts: the send time of the last
+   * acknowledged renewal.
    */
   workSentAt: 5,
 } as const;

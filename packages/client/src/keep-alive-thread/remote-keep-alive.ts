@@ -83,7 +83,10 @@ export class RemoteKeepAlive implements Renewals {
     this.#own.loseAll(cause);
   }
 
-  /** Affects only leases that the main thread renews. The worker has its own connection. */
+  /**
+   * Handles a failed connection of the main thread. Leases that the keep-alive thread renews are
+   * not affected, because it has its own connection.
+   */
   connectionFailed(connection: Connection): void {
     this.#own.connectionFailed(connection);
   }

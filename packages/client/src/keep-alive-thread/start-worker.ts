@@ -5,7 +5,7 @@ import type { StartKeeper } from '../ports.js';
 
 export interface WorkerStart {
   readonly task: WorkerTask;
-  /** `uptimeMs()` at the zero of the main thread's monotonic clock. */
+  /** The value of `uptimeMs()` when the main thread's monotonic clock was 0. */
   readonly originMs: number;
 }
 
@@ -30,7 +30,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   };
   start().catch(end);
   return {
-    // There are no commands before the thread is ready, because `connect()` waits for it.
+    // `worker` is set before `post` is called, because `connect()` waits for the thread.
     post: (order: WorkerCommand) => worker?.postMessage(order),
     stop: () => {
       ended = true;

@@ -12,7 +12,9 @@ import type { Instant } from '../instant.js';
 
 export interface WorkerPorts extends ClientPorts {
   report(report: WorkerReport): void;
-  /** Ends the whole process, also if its main thread is blocked. Undefined if impossible. */
+  /**
+   * Ends the process even if the main thread is blocked. Undefined if the runtime cannot do that.
+   */
   readonly killProcess: (() => void) | undefined;
 }
 
@@ -156,7 +158,7 @@ class KeptLease extends HeldLease {
   }
 
   /**
-   * Whether the renewal may extend the lease deadline of a blocked main thread. It must not if the
+   * Whether the renewal may extend the lease deadline of a blocked main thread. False while the
    * grant is being revoked, because the next holder waits only until the previous deadline.
    */
   #extendsDeadline(result: RenewalResult): boolean {

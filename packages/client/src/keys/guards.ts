@@ -18,7 +18,10 @@ export interface GuardInput {
 }
 
 export interface Guarded {
-  /** All guards of a call must hold, wherever they are given. Otherwise it fails with FENCED. */
+  /**
+   * Fencing tokens that must all be current, or the call fails with FENCED. Guards given in
+   * different arguments of one call are combined.
+   */
   readonly guard?: GuardInput | readonly GuardInput[] | undefined;
   /** The same as `guard`. */
   readonly guards?: GuardInput | readonly GuardInput[] | undefined;

@@ -3,7 +3,10 @@ import { inspect, type InspectOptions } from 'node:util';
 import type { ByteString, KeyRecord, LeaseId, Revision } from '@raftd/protocol';
 import { keyBytes, textOf } from './keys.js';
 
-/** A record as JSON. A key or value that is not UTF-8 is in base64, and marked as such. */
+/**
+ * A record as JSON. A key or value that is not UTF-8 is base64-encoded, and `keyEncoding` or
+ * `valueEncoding` says so.
+ */
 export interface KeyValueJson {
   readonly key: string;
   readonly keyEncoding?: 'base64';

@@ -11,7 +11,7 @@ import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
 /** A key or a value. Strings are encoded as UTF-8. */
 export type Bytes = string | Uint8Array;
 
-/** Keys from `start` up to, not including, `end`; without `end` to the last key. */
+/** All keys with a prefix, or from `start` (inclusive) to `end` (exclusive; default: no limit). */
 export type KeyRange =
   | { readonly prefix: Bytes }
   | { readonly start: Bytes; readonly end?: Bytes | undefined };

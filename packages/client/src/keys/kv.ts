@@ -43,7 +43,7 @@ export interface PutResult {
   readonly revision: Revision;
   readonly version: number;
   /**
-   * Set only with `ifAbsent`. If false, nothing was written and `version` is the existing key's.
+   * With `ifAbsent`, whether the key was written. If not, `version` is that of the existing key.
    */
   readonly succeeded?: boolean;
 }
@@ -64,7 +64,8 @@ export function checkLeaseId(field: string, id: unknown): LeaseId {
 }
 
 /**
- * Returns the lease id. Throws for other values, because ignoring one would make the key permanent.
+ * Returns the id of `lease`, or undefined if it is undefined. Throws for an invalid value, because
+ * ignoring it would write a key that never expires.
  */
 export function toLeaseId(lease: LeaseRef | undefined): LeaseId | undefined {
   if (lease === undefined) return undefined;

@@ -15,7 +15,7 @@ export interface RangeOptions extends GetOptions {
 }
 
 export interface RangePage {
-  /** The same for all pages of a read. */
+  /** The revision at which the range was read. It is the same for all pages. */
   readonly revision: Revision;
   readonly records: readonly KeyValue[];
 }

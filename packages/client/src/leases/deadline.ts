@@ -11,7 +11,7 @@ export function holdMs(ttlMs: number): number {
   return (ttlMs * (1 - CLOCK_RATE_BOUND)) / (1 + CLOCK_RATE_BOUND) - marginMs;
 }
 
-/** How long before the lease may expire the work is told to stop. */
+/** The time allowed for stopping work. The signal aborts this long before the lease may expire. */
 export function stopBudgetMs(ttlMs: number): number {
   return Math.max(20, 0.1 * ttlMs);
 }
@@ -33,12 +33,17 @@ export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}: got ${spanMs}`);
 }
 
-/** The client's deadline for a lease. Only an acknowledged, more recent renewal extends it. */
+/**
+ * The client's deadline for a lease, counted from when the latest acknowledged renewal was sent.
+ */
 export class Deadline {
   readonly #ttlMs: number;
   #sent: Instant;
 
-  /** `sent` is when the lease was first requested. Retries return the first request's result. */
+  /**
+   * `sent` is when the lease was first requested, because the cluster may have applied that attempt
+   * even if a retry got the reply.
+   */
   constructor(ttlMs: number, sent: Instant) {
     this.#ttlMs = ttlMs;
     this.#sent = sent;

@@ -27,9 +27,9 @@ export function checkGrace(
 
 /**
  * Computes the additional deadline of a lease with `graceMs`. The cluster ends such a lease
- * `graceMs` after the connection of its last applied renewal closes. Any renewal since the last
- * acknowledged one may be that renewal, so the deadline counts from the last time at which all
- * their connections were known to be open.
+ * `graceMs` after the connection of its last applied renewal closes. The client cannot tell which
+ * unacknowledged renewals were applied. The deadline therefore counts from the last time at which
+ * the connections of the last acknowledged renewal and all later ones were known to be open.
  */
 export class Grace {
   readonly ms: number;
@@ -52,7 +52,10 @@ export class Grace {
     this.#sendings = this.#sendings.filter((one) => one.attempt >= attempt);
   }
 
-  /** The connections that must stay open. Includes undefined if one of them is unknown. */
+  /**
+   * The connections that must stay open to keep the lease. Includes undefined for an attempt whose
+   * connection is unknown.
+   */
   get connections(): ReadonlySet<Connection | undefined> {
     const sent = this.#sendings.filter(({ sending }) => sending.firstSentAt !== undefined);
     return new Set(sent.map(({ sending }) => sending.sentOver));

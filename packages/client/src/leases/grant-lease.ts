@@ -16,7 +16,10 @@ export interface GrantOptions extends CallOptions {
   readonly id?: LeaseId | undefined;
 }
 
-/** Creates a lease and starts renewing it. Revokes it if the reply comes too late (K-054). */
+/**
+ * Creates a lease and starts renewing it. If the reply arrives after the lease's local deadline,
+ * revokes the lease instead (K-054).
+ */
 export function grantLease(core: LeaseContext, options: GrantOptions): Promise<HeldLease> {
   return traced(
     'lease',
@@ -60,7 +63,8 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
       );
     });
   } catch (error) {
-    // Revoke only a random id. A caller that chose the id may still want the lease.
+    // Revoke the lease only if its id is random. A caller that chose the id may still want the
+    // lease.
     const sent = granting?.firstSentAt !== undefined;
     const isClosing = error === core.closing.reason;
     if (options.id === undefined && sent && (isClosing || mayHaveHappened(error))) {

@@ -59,7 +59,7 @@ export async function untilHealthy(
       { event: 'waiting_for_health', err: failure },
       'health check failed; waiting for it to pass before requesting a lease',
     );
-    // Abort now if the call has a timeout of 0, which means that it must not wait.
+    // `onQueued()` aborts the call if its timeout is 0, which means that it must not wait.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
     ended.throwIfAborted();

@@ -127,12 +127,12 @@ export class HeldLease {
     };
   }
 
-  /** Reads renewals from the keep-alive thread's shared memory from now on. */
+  /** Makes the lease's deadline include renewals that the keep-alive thread records in `memory`. */
   follow(memory: LeaseMemory): void {
     this.#memory = memory;
   }
 
-  /** Tells the keep-alive thread which grant depends on the lease; 0 for none. */
+  /** Tells the keep-alive thread the token of the grant that uses this lease, or 0 for no grant. */
   relyOn(token: bigint): void {
     this.#memory?.relyOn(token);
   }
@@ -149,7 +149,7 @@ export class HeldLease {
 
   /**
    * Handles a renewal result. The deadline moves only if the cluster applied the attempt. Returns
-   * true if another client's higher attempt number superseded it, so that it must be repeated.
+   * true if the renewal must be sent again because another client used a higher attempt number.
    */
   renewed(result: RenewalResult, sentAt: Instant): boolean {
     if (!this.check()) return false;
@@ -222,7 +222,10 @@ export class HeldLease {
     for (const listener of this.#listeners) listener.onChange?.();
   }
 
-  /** Sets a timer for the next state change. It restarts itself, so renewals need not reset it. */
+  /**
+   * Sets a timer for the next state change. The timer sets itself again when it fires, so renewals
+   * need not reset it.
+   */
   #arm(): void {
     const now = this.#now();
     const untilStopMs = this.#untilStopMs(now);
@@ -233,7 +236,8 @@ export class HeldLease {
   }
 
   readonly #onTimer = (): void => {
-    // Expire immediately, but read pending replies before reporting the lease as suspect.
+    // Report an expiry at once. Defer a report of `suspect`, so that a renewal reply that has
+    // already arrived is read first.
     if (!this.check()) return;
     if (this.suspect) this.#ports.timers.defer(() => this.#onSuspect());
     this.#arm();

@@ -58,7 +58,7 @@ interface Round {
 
 const JITTER = 0.1;
 
-/** The minimum wait before trying another node, so that a slow disk causes no leader search. */
+/** The minimum wait for a reply before trying another node. It allows for a leader's slow disk. */
 const SILENCE_MIN_MS = 300;
 
 /**
@@ -98,7 +98,7 @@ export class KeepAlive implements Renewals {
     this.#carrier ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
     const dueAtMs = sentAtMs + this.#jittered(lease.ttlMs / 4);
-    // Keep a timer that is already due. Otherwise a stream of new leases could postpone it forever.
+    // Only ever move the next renewal earlier, or a stream of new leases could postpone it forever.
     if (dueAtMs < this.#dueAtMs) this.#scheduleAt(dueAtMs);
     if (lease.grace !== undefined) this.#pings.add(lease);
   }
@@ -131,7 +131,7 @@ export class KeepAlive implements Renewals {
   }
 
   /**
-   * Does nothing. Only the keep-alive thread can exit the process while the main thread is blocked.
+   * Does nothing: without a keep-alive thread, the main thread alone enforces `onStuck: 'exit'`.
    */
   guard(): Cancel {
     return () => undefined;
@@ -168,7 +168,9 @@ export class KeepAlive implements Renewals {
     this.#send([...this.#leases.values()]);
   }
 
-  /** Returns the leases to renew now. Leases with long TTLs can skip renewal rounds. */
+  /**
+   * Returns the leases to renew now. Omits a lease that can wait until the next scheduled renewal.
+   */
   #due(): readonly HeldLease[] {
     const nextAtMs = this.#nowMs() + (this.#ttls.shortestMs / 4) * (1 + JITTER);
     return [...this.#leases.values()].filter(
@@ -258,7 +260,7 @@ export class KeepAlive implements Renewals {
     if (latest !== undefined && latest.unanswered > 0) {
       const timeoutMs = this.#ttls.shortestMs / 6;
       this.#path.suspect(Math.max(timeoutMs, SILENCE_MIN_MS));
-      // The last round is still queued, so a new one would not be sent any sooner.
+      // If the previous renewal has not been sent yet, wait: a new one would only queue behind it.
       if (latest.calls.some(({ firstSentAt }) => firstSentAt === undefined)) {
         this.#scheduleAt(this.#nowMs() + timeoutMs);
         return;

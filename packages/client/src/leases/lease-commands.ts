@@ -8,7 +8,7 @@ import { checkLeaseId } from '../keys/kv.js';
 
 export interface GrantOptions extends CallOptions {
   readonly ttlMs: number;
-  /** Default: random. */
+  /** The lease id. Default: a random id. */
   readonly id?: string | undefined;
 }
 
@@ -47,8 +47,8 @@ export async function renew(
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Send the renewal in the session for key writes. In the session that creates leases, it would
-  // make the lease's grace period depend on this connection.
+  // Use the client's `data` session. A renewal in the `control` session, which creates leases,
+  // would make the lease's grace period start when this connection closes.
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

@@ -2,8 +2,8 @@ import type { CorePorts } from '../timekeeper.js';
 import { HeldLease } from './held-lease.js';
 
 /**
- * One campaign's view of a lease that others use too. It follows the renewals of that lease with a
- * deadline of its own, so a grant that is evicted or resigned stops while the others continue.
+ * One campaign's view of a shared lease. The shared lease's renewals extend it, but it has its own
+ * deadline, so that one grant can end while the other grants on the lease continue.
  */
 export class LeaseShare extends HeldLease {
   readonly whole: HeldLease;

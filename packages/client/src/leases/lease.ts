@@ -14,7 +14,9 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 export interface LeaseOptions extends CallOptions, HealthOptions {
-  /** From 500 ms to 24 h, unless the cluster has other limits. Default: 10,000. */
+  /**
+   * The time to live: from 500 ms to 24 h, unless the cluster has other limits. Default: 10,000.
+   */
   readonly ttlMs?: number | undefined;
   /** Ends the lease this long after its connection closes. See `CampaignOptions.graceMs`. */
   readonly graceMs?: number | undefined;
@@ -26,7 +28,7 @@ export const TTL_DEFAULT_MS = 10_000;
 
 const internals = new WeakMap<Lease, { readonly core: LeaseContext; readonly held: HeldLease }>();
 
-/** Throws INVALID_ARGUMENT unless the lease is one of this client. */
+/** Returns the lease's internal state. Throws INVALID_ARGUMENT unless this client created it. */
 export function heldLeaseOf(core: LeaseContext, given: Lease): HeldLease {
   const found = internals.get(given);
   if (found?.core === core) return found.held;
@@ -77,7 +79,7 @@ export class Lease {
     return this.#held.remainingMs;
   }
 
-  /** Ends the lease, and resolves once the cluster confirms. It can be repeated after a failure. */
+  /** Ends the lease, and resolves once the cluster confirms. It is safe to retry on failure. */
   async revoke(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
     checkCall(options);

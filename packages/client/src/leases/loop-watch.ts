@@ -2,7 +2,7 @@ import type { HeldLease, LeaseListener } from './held-lease.js';
 import { TtlCounts } from './ttl-counts.js';
 import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 
-/** The number of timer ticks per TTL. */
+/** How many times per TTL the event loop is checked for a stall. */
 const TICKS = 20;
 
 /**

@@ -14,22 +14,28 @@ export interface CandidacyName {
 }
 
 export interface WithdrawResult {
-  /** With `ending`, guards already fail, and a successor waits up to `waitMs` for the holder. */
+  /** `ending`: the token is refused, and a successor waits up to `waitMs` for work to stop. */
   readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
   readonly waitMs: number;
 }
 
 /**
- * Who ends a grant. The holder confirms that its work has stopped, so a successor leads at once.
- * Otherwise the successor waits for that confirmation or for the lease to expire.
+ * Who ends a grant. A release by the `holder` confirms that its work has stopped, so a successor
+ * leads at once. After a release by `anybody` else, the successor waits for that confirmation or
+ * for the lease to expire.
  */
 export type Releaser = 'holder' | 'anybody';
 
-/** The cluster recognizes the holder by the session that created the lease. */
+/**
+ * The cluster treats a command as the holder's only if it comes from the session that created the
+ * lease, which is the `control` session.
+ */
 const COMMAND_OF = { holder: controlCommand, anybody: dataCommand } as const;
 
 export interface RevokedLease {
-  /** With `ending`, guards already fail, and a successor waits up to `waitMs` for the holder. */
+  /**
+   * `ending`: the lease's tokens are refused, and successors wait up to `waitMs` for work to stop.
+   */
   readonly outcome: 'revoked' | 'ending';
   readonly waitMs: number;
 }
@@ -91,8 +97,9 @@ export async function revoke(
 const WITHDRAW_AGAIN_MS = 250;
 
 /**
- * Cleans up after a withdrawal. A campaign's own lease is revoked. A shared lease would keep the
- * campaign alive, so a failed withdrawal is repeated for as long as that lease is renewed.
+ * Cleans up after a withdrawal. If the campaign has its own lease, revokes it. If the lease is
+ * shared, retries a failed withdrawal for as long as the lease is renewed, because the campaign
+ * would not expire.
  */
 export async function afterWithdrawal(
   core: CallContext,

@@ -53,7 +53,7 @@ export function ask(
 
 /**
  * Queries the members that have not answered, using a connected node as a relay. Skips members
- * whose address is known to be directly reachable, because their silence means they are down.
+ * whose address is known to be directly reachable, because a relay would not help: they are down.
  */
 export function askThroughRelays<T>(
   { endpoints, router }: OperatorContext,

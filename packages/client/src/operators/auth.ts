@@ -24,7 +24,10 @@ import { checkCredential } from '../security/options.js';
 
 export interface RolePermission {
   readonly access: Access;
-  /** A prefix of keys or election names; `''` matches all. Not for `monitor` and `admin`. */
+  /**
+   * A prefix of keys or election names; `''` matches all. Omit it for `monitor` and `admin`, and
+   * give it for every other access.
+   */
   readonly prefix?: string | undefined;
 }
 
@@ -52,7 +55,8 @@ export interface NewUser {
 }
 
 /**
- * Retries of FEATURE_UNAVAILABLE, which a new cluster returns until it has enabled user commands.
+ * How many times to try a command that fails with FEATURE_UNAVAILABLE. A new cluster returns that
+ * error until it has enabled the commands for users and roles.
  */
 const LEVEL_ATTEMPTS = 20;
 const LEVEL_RETRY_MS = 100;
@@ -232,7 +236,8 @@ function stored(permissions: Permissions): readonly Permission[] {
       if (prefix) throw invalidArgument('prefix', `is not allowed with ${access}`);
       return { access, prefix: '' };
     }
-    // A forgotten prefix must not grant everything.
+    // Require an explicit prefix, so that omitting it by mistake does not grant access to
+    // everything.
     if (typeof prefix !== 'string') throw invalidArgument('prefix', `is required with ${access}`);
     checkText('prefix', prefix);
     return { access, prefix: isOfKeys(access) ? utf8ByteString(prefix) : prefix };

@@ -34,7 +34,7 @@ export interface NewMember {
 export interface JoiningNode extends NewMember {
   /** The random id of the node's data directory. */
   readonly incarnation: string;
-  /** True if the node was a member with a data directory that has been discarded. */
+  /** True if the node was a member before and has discarded its old data directory. */
   readonly rejoin?: boolean | undefined;
 }
 
@@ -70,7 +70,10 @@ export class Members {
     return this.#change({ type: 'add', ...toMember(member), replaces }, options);
   }
 
-  /** Fails with QUORUM_AT_RISK if too few other members are reachable, unless `force` is set. */
+  /**
+   * Removes a member. Fails with QUORUM_AT_RISK if too few other members are reachable, unless
+   * `force` is set.
+   */
   async remove(
     id: string,
     options: CallOptions & { readonly force?: boolean | undefined } = {},
@@ -88,7 +91,7 @@ export class Members {
     return this.#change({ type: 'promote', id: checkName('id', id) as NodeId }, options);
   }
 
-  /** The request that `raftd --join` sends for its own node. */
+  /** Asks the cluster to admit a node that is starting. `raftd --join` calls this. */
   async join(node: JoiningNode, options: CallOptions = {}): Promise<MemberList> {
     checkOptions(this.#core, shapes.CALL, options);
     checkObject('member', node);

@@ -43,7 +43,7 @@ const REMEDIES = {
   http: 'The node refused the request for /status. Correct the cause shown, and run doctor again.',
   fsync: 'Move --data-dir to a faster disk, or to one that other programs do not use.',
   'event loop': 'Give the node more CPU, or raise --election-timeout.',
-  clock: 'Run NTP on the node and on this machine. Schedules and certificates need wall time.',
+  clock: 'Run NTP on the node and on this machine. Schedules and certificates use the clock.',
   version: 'Finish the upgrade. New features stay off until all nodes support them.',
   quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
   disk: 'Free disk space. Writes stop when any voter has no room for a snapshot.',

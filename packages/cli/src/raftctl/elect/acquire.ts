@@ -20,8 +20,8 @@ export interface AcquireOptions {
 }
 
 /**
- * Waits for the leadership or lock. `stop` cancels only the wait: once acquired, the lease is still
- * renewed while the command shuts down.
+ * Waits for the leadership or lock. `stop` cancels only the wait. After the wait, the lease is
+ * renewed even if `stop` aborts, so that the command can shut down safely.
  */
 export async function acquire(
   client: Client,
@@ -43,7 +43,9 @@ export async function acquire(
   }
 }
 
-/** Like `acquire`, but for restarts: it retries through outages until `--wait` expires. */
+/**
+ * Calls `acquire` before a restart of CMD. Retries during a cluster outage until `--wait` expires.
+ */
 export async function acquireAgain(
   client: Client,
   name: string,

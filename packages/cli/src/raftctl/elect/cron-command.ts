@@ -9,7 +9,7 @@ import type { CronOptions } from './cron.js';
 export function addCronCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('cron <NAME> <EXPR> <CMD...>')
-    .description('run a job on a schedule; only one instance runs it at each scheduled time (tick)')
+    .description('run a job on a schedule; only one instance runs it at each scheduled time')
     .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
     .option('--timezone <ZONE>', 'IANA time zone of EXPR', 'UTC')
     .addOption(
@@ -39,8 +39,9 @@ const MISSED: readonly string[] = ['skip', 'latest', 'all'];
 
 const HELP = `
 Quote EXPR. It has five fields, or six with seconds first, or is a name such as
-@daily. A completed tick never runs again. If CMD is interrupted, the next leader
-runs that tick again.
+@daily. A completed run is never repeated. If CMD is interrupted, the next
+leader runs it again for the same scheduled time.
 
-CMD runs as under "elect", and also gets RAFTD_SCHEDULED_AT, RAFTD_ATTEMPT and
-RAFTD_IDEMPOTENCY_KEY. A stop signal ends CMD, and raftctl exits with code 0.`;
+CMD runs in the same way as with "raftctl elect", and also gets
+RAFTD_SCHEDULED_AT, RAFTD_ATTEMPT and RAFTD_IDEMPOTENCY_KEY. A stop signal ends
+CMD, and raftctl exits with code 0.`;

@@ -70,7 +70,7 @@ async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): P
       },
     );
     if (lost) await tick.leadership.resign();
-    if (tick.signal.aborted) report(tick, 'interrupted; the next leader runs this tick again');
+    if (tick.signal.aborted) report(tick, 'interrupted; the next leader repeats this run');
     tick.signal.throwIfAborted();
     if (code !== 0) throw new Error(`CMD exited with code ${code}`);
   };

@@ -27,7 +27,7 @@ export function addHoldOptions(command: Command): Command {
       ).default('never'),
     )
     .addOption(
-      choiceOption('--on-lost <HOW>', 'first signal for CMD when the grant is lost', [
+      choiceOption('--on-lost <HOW>', 'first signal to CMD if the leadership or lock is lost', [
         'term',
         'kill',
       ]).default('term'),
@@ -37,8 +37,9 @@ export function addHoldOptions(command: Command): Command {
 }
 
 const HELP = `
---restart on-lost restarts CMD after a lost grant, on-failure also after a
-non-zero exit, and always after any exit. Each run gets a new token.
+With --restart, "on-lost" restarts CMD after the grant (the leadership or lock)
+is lost, "on-failure" also after a non-zero exit, and "always" after any exit.
+Each run gets a new fencing token.
 
 CMD gets RAFTD_TOKEN, RAFTD_ELECTION and RAFTD_HOLDER in its environment.
 SIGTERM, SIGINT, SIGHUP and SIGQUIT stop CMD and release the grant. SIGUSR1,

@@ -31,7 +31,10 @@ export function hold(
   );
 }
 
-/** Connects, handles stop signals and maps outages to an exit code, for commands that run CMD. */
+/**
+ * The shared setup of `elect`, `lock` and `cron`: connects, handles stop signals, and converts a
+ * cluster outage to an exit code.
+ */
 export async function supervise(
   command: readonly string[],
   globals: GlobalOptions,
@@ -57,14 +60,16 @@ export async function supervise(
   }
 }
 
-/** Without `--`, raftctl would consume options that are meant for CMD. */
+/**
+ * Throws unless `--` precedes CMD. Otherwise raftctl would parse options that are meant for CMD.
+ */
 function assertSeparated(command: readonly string[]): void {
   const at = process.argv.indexOf('--');
   if (at !== -1 && process.argv.length - at - 1 === command.length) return;
   throw new ExitError(EXIT.usage, 'put -- before the command: NAME [OPTIONS] -- CMD…');
 }
 
-/** The error codes of a campaign that cannot reach the cluster. */
+/** Errors that mean the cluster was unreachable while waiting for the leadership or lock. */
 const OUT_OF_REACH: ReadonlySet<string> = new Set(['UNAVAILABLE', 'OUTCOME_UNKNOWN', 'LEASE_LOST']);
 
 /**

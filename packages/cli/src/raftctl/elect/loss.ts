@@ -7,7 +7,8 @@ const LOOKUP_TIMEOUT_MS = 1_000;
 const POLL_MS = 50;
 
 /**
- * Describes why the leadership or lock was lost. If it was revoked, the history gives the cause.
+ * Describes why the leadership or lock was lost. For a revocation, looks up the cause in the
+ * election history.
  */
 export async function describeLoss(
   client: Client,

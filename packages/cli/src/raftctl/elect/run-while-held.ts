@@ -8,11 +8,11 @@ import { ExitError } from '../exit.js';
 
 /** The time from a stop signal until the command gets SIGKILL, unless the lease expires first. */
 const STOP_GRACE_MS = 10_000;
-/** How long after SIGKILL is due raftctl waits for the watchdog before it kills CMD itself. */
+/** If the watchdog process is this late in killing CMD, raftctl kills CMD itself. */
 const WATCHDOG_SLACK_MS = 50;
 /**
- * How many times per `--grace` period the watchdog process is sent the deadline for stopping CMD. A
- * timer is needed because ping replies extend the deadline without an event.
+ * How many times per `--grace` period raftctl sends the watchdog process the deadline for stopping
+ * CMD. A timer is needed because the client can extend the lease without emitting an event.
  */
 const UPDATES_PER_GRACE = 8;
 
@@ -103,8 +103,8 @@ function forwardSignals(watchdog: Watchdog): () => void {
 }
 
 /**
- * When the watchdog must stop CMD. The clocks are read before the lease's remaining time, so that a
- * process pause in between can only make the deadline earlier.
+ * Computes when the watchdog must stop CMD. Reads the clocks first and the lease's remaining time
+ * second, so that a process pause in between can only make the deadline earlier.
  */
 function deadlineOf(leadership: Leadership, killAfterMs: number): ChildDeadline {
   const monotonicNowMs = monotonicMs();

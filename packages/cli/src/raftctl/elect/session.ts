@@ -7,7 +7,10 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:f
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
 
-/** Signals every process in the Unix session. Returns the groups that it may not signal. */
+/**
+ * Signals every process in the Unix session. Returns the process groups for which permission was
+ * denied.
+ */
 export function signalSession(session: number, signal: NodeJS.Signals): readonly number[] {
   const groups = new Set([session, ...runningGroups(session)]);
   return [...groups].filter((group) => !signalGroup(group, signal));
@@ -54,7 +57,7 @@ export function sessionStartedWith(
   return undefined;
 }
 
-/** Returns false if permission is denied. */
+/** Signals a process group. Returns false if permission is denied. */
 function signalGroup(group: number, signal: NodeJS.Signals): boolean {
   try {
     process.kill(-group, signal);
@@ -103,19 +106,21 @@ interface Stat {
   readonly isRunning: boolean;
 }
 
-/** The index of the thread count among the fields after the process name. */
+/** The index of the thread count in /proc/PID/stat, counting from the field after the name. */
 const THREADS = 17;
 /** A buffer for /proc/PID/stat, large enough for a 64-byte process name and fifty numbers. */
 const statBytes = Buffer.alloc(2_048);
 
-/** Returns undefined if the process has exited. */
+/**
+ * Reads /proc/PID/stat. Returns undefined if that fails, as it does after the process has exited.
+ */
 function statOf(pid: string): Stat | undefined {
   let file: number | undefined;
   try {
     // Reusing one buffer is several times faster than `readFileSync`.
     file = openSync(`/proc/${pid}/stat`, 'r');
     const stat = statBytes.toString('latin1', 0, readSync(file, statBytes));
-    // pid (name) state ppid pgrp session …: the name may hold blanks and parentheses.
+    // The format is `pid (name) state ppid pgrp session …`. The name can contain spaces and `)`.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ', THREADS + 1);
     const [state, , group, session] = fields;
     // If only the main thread has exited, the process shows as a zombie but is still running.

@@ -9,7 +9,7 @@ import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './wa
 // Replaces the command line, so that `pkill -9 -f raftctl` does not match the watchdog.
 process.title = 'lease-watchdog';
 
-// raftctl handles signals. The watchdog must keep running for as long as the child does.
+// raftctl handles signals. The watchdog ignores them, because it must run as long as the command.
 onSignals([...STOP_SIGNALS, ...USER_SIGNALS, 'SIGTSTP'], () => undefined);
 
 let child: WatchedCommand | undefined;

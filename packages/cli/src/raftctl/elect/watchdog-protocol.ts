@@ -6,8 +6,8 @@ export interface ChildCommand {
 }
 
 /**
- * When to stop the child, by whichever clock gets there first. The monotonic clock is shared by all
- * processes of a host, but may stop during a suspend.
+ * When to stop the command: as soon as the monotonic clock or the wall clock reaches its deadline.
+ * The monotonic clock is shared by all processes of a host, but may stop during a suspend.
  */
 export interface ChildDeadline {
   /** When to send SIGTERM. */
@@ -22,7 +22,7 @@ export type ToWatchdog =
   | { readonly type: 'run'; readonly command: ChildCommand; readonly deadline: ChildDeadline }
   | { readonly type: 'deadline'; readonly deadline: ChildDeadline }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
-  /** Stops the child now, with SIGKILL after `graceMs` or at the deadline. */
+  /** Sends the command SIGTERM now, and SIGKILL after `graceMs` or at the deadline. */
   | { readonly type: 'end'; readonly graceMs: number };
 
 export type FromWatchdog =
@@ -31,9 +31,9 @@ export type FromWatchdog =
   /** Reports the command's Unix session, so that raftctl can kill it if the watchdog dies. */
   | { readonly type: 'started'; readonly session: number }
   | { readonly type: 'failed'; readonly message: string }
-  /** Permission to signal this group was denied. */
+  /** The watchdog was not permitted to signal this process group. */
   | { readonly type: 'refused'; readonly processGroup: number }
-  /** All processes of the session have exited. */
+  /** All of the command's processes have exited. */
   | {
       readonly type: 'ended';
       readonly code: number | null;

@@ -4,7 +4,7 @@ import { isSessionAlive, killSession, signalSession } from './session.js';
 import { type ChildCommand, type ChildDeadline, monotonicMs } from './watchdog-protocol.js';
 
 const POLL_MS = 10;
-/** Waits this multiple of a /proc scan's duration between scans, to limit CPU use. */
+/** To limit CPU use, the pause after a scan of /proc is this many times as long as the scan. */
 const REST = 4;
 
 export interface WatchedEnd {
@@ -46,8 +46,9 @@ export class WatchedCommand {
     });
     this.#child.once('exit', (code, signal) => {
       this.#exit = { code, signal };
-      // Kill any processes that the command left behind. If it is already being stopped, they keep
-      // the time until SIGKILL, because a wrapper shell may exit before its child has finished.
+      // Kill any processes that the command left behind. If a stop is already in progress, wait for
+      // its scheduled SIGKILL instead, because a wrapper shell may exit before its child has
+      // finished.
       if (!this.#isEnding) this.end(0);
     });
     if (this.session !== undefined) this.#watch();
@@ -128,7 +129,7 @@ export class WatchedCommand {
   }
 }
 
-/** The time since the deadline, by whichever clock is further ahead. */
+/** The time since the deadline on the monotonic clock or the wall clock, whichever is greater. */
 export function lateBy(due: ChildDeadline): number {
   return Math.max(monotonicMs() - due.termAtMonotonicMs, Date.now() - due.termAtWallMs);
 }

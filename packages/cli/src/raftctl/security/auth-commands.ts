@@ -21,7 +21,7 @@ export function addAuthCommands(program: Command, globals: () => GlobalOptions):
     );
   auth
     .command('enable')
-    .description('require a login; a new user named by your certificate becomes an admin')
+    .description("require a login; if your certificate's user does not exist, add it as an admin")
     .action(() =>
       changeAuth(globals(), (it) => it.enable(), { enabled: true }, 'authentication is on'),
     );

@@ -6,7 +6,7 @@ import type { GlobalOptions } from '../session.js';
 import type * as CertFiles from './cert-files.js';
 
 const DAYS_MAX = 3_650;
-const HOST_HELP = 'a further DNS name or IP address that clients use (repeatable)';
+const HOST_HELP = 'an additional DNS name or IP address that clients use (repeatable)';
 
 export function addCertCommands(program: Command, globals: () => GlobalOptions): void {
   const cert = program.command('cert').description('create TLS certificates; needs no cluster');

@@ -8,14 +8,17 @@ import { ExitError } from '../exit.js';
 const FLAGS = [
   ['--tls-ca <FILE>', 'RAFTD_TLS_CA', 'use TLS, and trust these CAs'],
   ['--tls-cert <FILE>', 'RAFTD_TLS_CERT', 'log in with this client certificate'],
-  ['--tls-key <FILE>', 'RAFTD_TLS_KEY', 'private key of that certificate'],
+  ['--tls-key <FILE>', 'RAFTD_TLS_KEY', 'private key for --tls-cert'],
   ['--tls-server-name <NAME>', 'RAFTD_TLS_SERVER_NAME', 'name to expect in node certificates'],
   ['--api-token-file <FILE>', 'RAFTD_API_TOKEN_FILE', 'log in with the API token in this file'],
   ['--user <NAME>', 'RAFTD_USER', 'log in as this user, with a password'],
-  ['--password-file <FILE>', 'RAFTD_PASSWORD_FILE', 'file with that password'],
+  ['--password-file <FILE>', 'RAFTD_PASSWORD_FILE', 'file with the password for --user'],
 ] as const;
 
-/** The flags set the environment variables that `connect()` reads. No flag takes a secret. */
+/**
+ * Adds the credential flags, which set the environment variables that `connect()` reads. Secrets
+ * are passed as file paths, never as flag values.
+ */
 export function addCredentialFlags(program: Command): void {
   const given: Record<string, string> = {};
   for (const [flags, variable, description] of FLAGS) {
@@ -39,7 +42,7 @@ export function addCredentialFlags(program: Command): void {
 export function passCredentialsOption(): Option {
   return new Option(
     '--pass-credentials',
-    "let CMD log in as raftctl's user, through its environment",
+    "pass raftctl's credentials to CMD in environment variables",
   );
 }
 

@@ -48,7 +48,7 @@ export function addRoleCommands(program: Command, globals: () => GlobalOptions):
   roles
     .command('remove <ROLE>')
     .aliases(['rm', 'delete'])
-    .description('remove a role, also from its users')
+    .description('delete a role and revoke it from all users')
     .action((role: string) =>
       changeAuth(globals(), (auth) => auth.removeRole(role), { role }, `removed role ${role}`),
     );

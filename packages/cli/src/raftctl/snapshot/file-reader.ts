@@ -40,7 +40,7 @@ export class BackupReader {
     }
   }
 
-  /** How much of the file was read. */
+  /** The number of bytes read so far. */
   get position(): number {
     return this.#position;
   }

@@ -42,7 +42,10 @@ export async function writeBackup(
   }
 }
 
-/** Resolves symbolic links, and refuses devices and pipes, which the rename would replace. */
+/**
+ * Resolves symbolic links in the backup's path. Throws if the path exists but is not a regular
+ * file, because renaming the backup to it would replace a device or pipe.
+ */
 async function placeOf(name: string): Promise<{ file: string; isTaken: boolean }> {
   try {
     const found = await lstat(name).catch((error: NodeJS.ErrnoException) => {

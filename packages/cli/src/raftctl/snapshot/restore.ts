@@ -150,7 +150,10 @@ function reportArchived(directory: string, path: string): void {
   process.stderr.write(`raftctl: moved the existing data of ${directory} to ${path}\n`);
 }
 
-/** Resolves the node id, peers and data directory as raftd does, so that both use the same path. */
+/**
+ * Resolves the node id, peers and data directory by raftd's rules, so that raftd finds the restored
+ * data.
+ */
 function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): Target {
   const given = [
     ['id', id],
@@ -161,7 +164,7 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const path = config ?? (process.env['RAFTD_CONFIG'] || undefined);
   const file = path === undefined ? undefined : readConfigFile(path, '--config');
   const sourced = new Map(collectSettings(flags, process.env, file));
-  // `--peers` overrides `join`, which remains in the config of a node that once joined a cluster.
+  // With `--peers`, ignore any `join` setting left over from when the node joined a cluster.
   if (peers !== undefined) sourced.delete('join');
   // Ignore TLS settings: a restore opens no connection, and RAFTD_TLS_* may be meant for raftctl.
   for (const [key, { value, source }] of sourced) {
@@ -172,7 +175,7 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const [first] = settings.peers;
   const self = settings.peers.find((member) => member.id === settings.id);
   if (self === undefined || first === undefined || settings.join !== undefined) {
-    const message = '--peers is missing: a node that joins gets the state from its cluster';
+    const message = 'restore needs --peers; a node that uses --join needs no restore';
     throw new UsageError('INVALID_VALUE', message);
   }
   const directory = settings.dataDirectory;

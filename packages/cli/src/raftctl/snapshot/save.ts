@@ -42,12 +42,12 @@ async function saveFrom(client: Client, file: string): Promise<Saved> {
   }
 }
 
-/** Whether a backup contains the hashes of passwords and tokens. */
+/** Whether the cluster has users, in which case a backup may contain password and token hashes. */
 async function hasUsers(client: Client): Promise<boolean> {
   try {
     return (await client.auth.status()).users.length > 0;
   } catch (error) {
-    // Assume that there are users, unless the node is too old to support them.
+    // If the request fails, assume that there are users, unless the node does not support them.
     return !(error instanceof RaftdError && error.code === 'UNKNOWN_REQUEST');
   }
 }
