@@ -89,8 +89,11 @@ function separateBundles(root: string): Plugin {
   };
 }
 
-/** ASCII loads faster. esbuild escapes other characters, except in regular expressions. */
-function toAscii(source: string): string {
+/**
+ * ASCII loads faster and takes half the memory. esbuild escapes other characters, except in
+ * comments and regular expressions.
+ */
+export function toAscii(source: string): string {
   const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return source.replace(/[\u0080-\uffff]/g, escape);
 }

@@ -1,6 +1,7 @@
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import { keepModuleUrls } from './bundle-raftctl.js';
+import { keepModuleUrls, toAscii } from './bundle-raftctl.js';
 
 const EXTERNAL_LIBRARIES: Plugin = {
   name: 'external-libraries',
@@ -17,7 +18,7 @@ const EXTERNAL_LIBRARIES: Plugin = {
  */
 export async function bundleRaftd(root: string): Promise<void> {
   const directory = join(root, 'packages/cli/dist/raftd');
-  await build({
+  const { outputFiles } = await build({
     bundle: true,
     platform: 'node',
     format: 'cjs',
@@ -25,8 +26,10 @@ export async function bundleRaftd(root: string): Promise<void> {
     absWorkingDir: root,
     entryPoints: [join(directory, 'main.js')],
     outfile: join(directory, 'main.cjs'),
+    write: false,
     banner: { js: '"use strict";' },
     logOverride: { 'empty-import-meta': 'error' },
     plugins: [EXTERNAL_LIBRARIES, keepModuleUrls(directory)],
   });
+  for (const { path, text } of outputFiles) writeFileSync(path, toAscii(text));
 }
