@@ -48,7 +48,7 @@ export async function measureLargeState({ figures, measureMs }: Context): Promis
   await using system = await startRaftd();
   await using load = new LoadGenerator(system);
   const add = (row: string, value: number): void => figures.add('resources', row, 'raftd', value);
-  const small = await load.run(PUT_MANY, { warmupMs: 4 * measureMs, measureMs: 4 * measureMs });
+  const small = await load.run(PUT_MANY, { warmupMs: 12 * measureMs, measureMs: 20 * measureMs });
   add(RESOURCES.smallCost, small.cpuMicros);
   // Long enough to include a snapshot of the large state.
   const timing = { warmupMs: 0, measureMs: 20 * measureMs };
