@@ -104,7 +104,7 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ['client_grants', 'Grants held.', () => read().leaderships.length],
     ['client_campaigns', 'Campaigns that are waiting.', () => read().campaigns.length],
     ['client_grants_acquired_total', 'Grants won.', () => read().acquired],
-    ['client_grants_ended_total', 'Grants lost or resigned.', ended, 'reason'],
+    ['client_grants_ended_total', 'Leaderships and locks lost or released.', ended, 'reason'],
     ['client_renewals_total', 'Renewals acknowledged.', () => read().renewals.acknowledged],
     ['client_renewals_missed_total', 'Renewals missed.', () => read().renewals.missed],
     ['client_renewal_round_trip_seconds', 'Round-trip time of the latest renewal.', roundTrip],

@@ -40,8 +40,8 @@ export class Fence extends SqlFence {
     await this.install();
     return await withConnection(this.#db, async (connection) => {
       // This read only decides between a shared and an exclusive row lock. Inside the transaction,
-      // it would start the snapshot too early, and `work` would miss the previous leader's last
-      // writes.
+      // it would create MySQL's read snapshot too early, and `work` would miss the previous lock
+      // holder's last writes.
       const shared =
         grant !== undefined && !this.admit(grant, await readMaximum(connection, grant.lock));
       let raised = false;

@@ -41,7 +41,7 @@ export class Watchdog {
     } catch (error) {
       this.#process = undefined;
       const fact = `cannot start the watchdog of CMD: ${(error as Error).message}`;
-      throw new ExitError(EXIT.internal, `${fact}; after an upgrade, restart raftctl`);
+      throw new ExitError(EXIT.internal, `${fact}; if raftctl was upgraded, restart it`);
     }
   }
 
@@ -59,7 +59,9 @@ export class Watchdog {
       // Use `close`, not `exit`: if the watchdog dies while it spawns a command, `close` is emitted
       // only after that command has started.
       started.once('close', (code, signal) => {
-        reject(new Error(`it exited with ${signal ?? code}`));
+        reject(
+          new Error(`the watchdog exited with ${signal ? `signal ${signal}` : `code ${code}`}`),
+        );
         if (this.#process === started) void this.#ended();
       });
     });
