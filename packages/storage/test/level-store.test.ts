@@ -232,7 +232,7 @@ describe('invalid use throws', () => {
     ['a cut at 0', suffix(0, 0, 2), /truncateFrom 0, but 0/],
     ['an older term at the end', addition(4, 4, 1), /term 1 of 4 after 2/],
     ['a wrong last index', { ...addition(4, 4, 2), lastIndex: 5 as LogIndex }, /lastIndex 5/],
-    ['a wrong last term', { ...addition(4, 4, 2), lastTerm: 1 as Term }, /lastTerm 1/],
+    ['a wrong last term', { ...addition(4, 4, 2), lastTerm: 1 as Term }, /lastTerm is 1/],
     ['a term above the hard state', addition(4, 4, 3), /above term 2/],
     ['a hard state that goes back', suffix(4, 4, 1), /term decreased to 1/],
     [
