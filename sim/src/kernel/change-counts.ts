@@ -27,7 +27,7 @@ export class ChangeCounts implements WorldObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: Record<Change, number>;
   readonly #booted = new Set<NodeId>();
-  /** By node: which configuration was in force when it was last seen. */
+  /** The log index of each node's active configuration at its previous step. */
   readonly #inForce = new Map<NodeId, number>();
   readonly #called = new Set<NodeId>();
   readonly #handingOver = new Set<NodeId>();

@@ -16,8 +16,8 @@ export class TrueClock {
 const TIMER_GRAIN_MS = 1 / 1024;
 
 /**
- * A node's monotonic clock: its own rate and its own zero. A rate of 1.01 is a clock that gains
- * one per cent. A reboot moves the zero and leaves the rate.
+ * A node's monotonic clock, with its own rate and offset. A rate of 1.01 runs 1% fast. A reboot
+ * changes the offset but not the rate.
  */
 export class NodeClock {
   readonly #time: TrueClock;
@@ -30,17 +30,17 @@ export class NodeClock {
     this.#offsetMs = offsetMs;
   }
 
-  /** What the node reads. */
+  /** The time that the node reads. */
   get nowMs(): number {
     return this.elapsedMs + this.#offsetMs;
   }
 
-  /** The node's own count of milliseconds since the world began; reboots do not touch it. */
+  /** The time since the simulation started, at this clock's rate. Reboots do not reset it. */
   get elapsedMs(): number {
     return this.#time.nowMs * this.#rate;
   }
 
-  /** The true time at which this clock shows `localMs`, or a timer's grain later. */
+  /** Returns the true time at which this clock shows `localMs`, rounded up to a timer tick. */
   trueMsAt(localMs: number): number {
     const exactMs = (localMs - this.#offsetMs) / this.#rate;
     return (Math.floor(exactMs / TIMER_GRAIN_MS) + 1) * TIMER_GRAIN_MS;

@@ -2,7 +2,7 @@ import type { Entry, HardState, LogIndex, LogStart, NodeId } from '@raftd/raft';
 import type { CoreView } from './core-view.js';
 import type { LogMirror } from './log-mirror.js';
 
-/** The durable side of a node; it can be read while the node is down. */
+/** A node's durable state. It can be read while the node is down. */
 export interface DiskProbe {
   readonly hardState: HardState;
   /** Undefined if the log was never compacted. */
@@ -11,7 +11,7 @@ export interface DiskProbe {
   entryAt(index: LogIndex): Entry | undefined;
 }
 
-/** What a checker may know about one node. */
+/** The state of one node that checkers can read. */
 export interface NodeProbe {
   readonly id: NodeId;
   readonly disk: DiskProbe;
@@ -21,7 +21,7 @@ export interface NodeProbe {
   readonly view: CoreView | undefined;
   /** The last observed in-memory log. It is kept while the node is down. */
   readonly log: LogMirror;
-  /** Milliseconds by the node's own clock since the world began, reboots or not. */
+  /** The time since the simulation started, on the node's clock. Reboots do not reset it. */
   readonly elapsedMs: number;
   /** Whether this node would serve a lease read right now, by its own clock. */
   leaseHeld(): boolean;

@@ -1,8 +1,8 @@
 import type { Configuration, LogIndex } from '@raftd/raft';
 
 /**
- * Hash of a log up to an entry: equal hashes stand for equal prefixes, payloads included, which
- * makes log matching a comparison of two numbers.
+ * The hash of a log prefix, including payloads. Equal hashes mean equal prefixes, so a log matching
+ * check compares two numbers.
  */
 export type ChainHash = number;
 
@@ -27,7 +27,7 @@ export class CommittedLog {
     return this.#terms.length;
   }
 
-  /** The hash of all that is committed. */
+  /** The hash of the whole committed log. */
   get lastChain(): ChainHash {
     return this.#chains.at(-1) ?? EMPTY_CHAIN;
   }
@@ -40,7 +40,7 @@ export class CommittedLog {
     return index === 0 ? EMPTY_CHAIN : (this.#chains[index - 1] ?? UNKNOWN_CHAIN);
   }
 
-  /** In the order of the log. */
+  /** The committed configurations, in log order. */
   get configurations(): readonly ConfigurationAt[] {
     return this.#configurations;
   }

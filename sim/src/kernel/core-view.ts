@@ -18,7 +18,7 @@ export interface ProgressView {
   readonly inflightBytes: number;
   /** The last index of the oldest append in flight, if any. */
   readonly oldestInflight: LogIndex | undefined;
-  /** It needs a snapshot: appends pause. */
+  /** Whether the follower needs a snapshot, which pauses appends to it. */
   readonly isFetching: boolean;
 }
 
@@ -38,31 +38,31 @@ export interface CoreView {
   /** The active configuration. */
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
-  /** Configurations that are kept beside the one in force. */
+  /** The number of superseded configurations that the core still keeps. */
   readonly formerConfigurations: number;
   /** The size of the entries kept before the snapshot index. */
   readonly tailBytes: number;
-  /** How large the log may grow at present. */
+  /** The current limit on the log size. */
   readonly logBytesMax: number;
-  /** On the node's own clock; undefined where no election timer runs. */
+  /** The deadline on the node's own clock, or undefined if no election timer is running. */
   readonly electionDeadlineMs: number | undefined;
   /** The target of the leadership transfer in progress, if any. */
   readonly transferTo: NodeId | undefined;
   readonly pendingReads: number;
   /** The id of this process's last registered read, or 0. */
   readonly lastReadId: number;
-  /** Confirmed, and not yet handed over with a `Ready`. */
+  /** Reads that are confirmed but not yet returned in a `Ready`. */
   readonly confirmedReads: readonly ConfirmedRead[];
   /** The leader lease time left after the last input, or undefined without a lease. */
   readonly leaseLeftMs: number | undefined;
-  /** Messages that wait for a write. */
+  /** The number of messages that wait for a write to complete. */
   readonly heldMessages: number;
   entryAt(index: LogIndex): Entry | undefined;
-  /** Only a leader has progress; it has none about itself. */
+  /** Returns undefined unless this node is the leader and `peer` is another member. */
   progressOf(peer: NodeId): ProgressView | undefined;
 }
 
-/** The part of a view that is worth comparing before and after one input. */
+/** The fields of a view that are compared before and after each input. */
 export interface CoreSnapshot {
   readonly term: Term;
   readonly votedFor: NodeId | undefined;

@@ -24,7 +24,7 @@ export class CoreWatch {
     this.#last = snapshotOf(this.view);
   }
 
-  /** Right before an input. */
+  /** Call this just before an input. It returns the current state. */
   before(): CoreSnapshot {
     return this.#look();
   }

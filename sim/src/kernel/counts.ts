@@ -55,7 +55,7 @@ export function emptyTally(): Tally {
 export class Counts implements WorldObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: Tally;
-  /** What was committed already; a leader that restarted commits it once more. */
+  /** Keeps entries from being counted twice when a restarted leader commits them again. */
   #highestCommit = 0;
 
   constructor(cluster: ClusterProbe, tally: Tally) {

@@ -10,17 +10,17 @@ import type {
 import { NO_TERM } from '@raftd/raft';
 import type { ChainHash } from './committed-log.js';
 
-/** What survives a power cut. */
+/** The state that survives a power failure. */
 export interface Durable {
   readonly hardState: HardState;
   /** Undefined if the log was never compacted. */
   readonly start: LogStart | undefined;
   readonly entries: readonly Entry[];
-  /** Undefined until one was saved. */
+  /** Undefined until the cluster identity is saved. */
   readonly identity: ClusterIdentity | undefined;
 }
 
-/** One synced batch: all of it lands, or nothing. */
+/** One synced batch, which is written atomically. */
 export type DiskWrite =
   | { readonly type: 'log'; readonly write: LogWrite }
   | { readonly type: 'identity'; readonly identity: ClusterIdentity };
@@ -39,7 +39,7 @@ interface PendingWrite {
 
 const EMPTY_HARD_STATE: HardState = { term: NO_TERM, votedFor: undefined, promiseMs: 0 };
 
-/** Completed writes that a disk which lies about its cache may still lose. */
+/** With `lies`, a crash loses up to this many of the most recently completed writes. */
 const LYING_CACHE_WRITES = 3;
 
 /**
@@ -57,12 +57,12 @@ export class SimulatedDisk {
   readonly #cache: DiskWrite[] = [];
   readonly #lies: boolean;
 
-  /** A lying disk acknowledges before anything is safe: a planted fault for the checkers. */
+  /** With `lies`, the disk acknowledges writes before they are durable, to test the checkers. */
   constructor(options: { readonly lies: boolean } = { lies: false }) {
     this.#lies = options.lies;
   }
 
-  /** What is durable now. A live view: read it, never keep it. */
+  /** The current durable state. Do not keep the result, because later writes modify it. */
   get durable(): Durable {
     return {
       hardState: this.#hardState,
@@ -97,7 +97,7 @@ export class SimulatedDisk {
     this.#files = [...this.#files.filter((one) => !isSamePlace(one.snapshot, file.snapshot)), file];
   }
 
-  /** Undefined: never written, or removed for a newer one. */
+  /** Returns undefined if the snapshot was never written or a newer one has replaced it. */
   fileOf(snapshot: Snapshot): SnapshotFile | undefined {
     return this.#files.find((file) => isSamePlace(file.snapshot, snapshot));
   }
@@ -114,7 +114,7 @@ export class SimulatedDisk {
     this.#pending.push({ content, dueMs, done });
   }
 
-  /** Completes the oldest write: it is durable, and its owner is told. */
+  /** Completes the oldest pending write and calls its callback. */
   completeNext(): void {
     const pending = this.#pending.shift();
     if (pending === undefined) return;
@@ -156,7 +156,7 @@ export class SimulatedDisk {
     this.#cache.length = 0;
   }
 
-  /** Damage: one bit of the payload of an entry, or of its cluster time where it has none. */
+  /** Corrupts an entry: flips one payload bit, or changes the timestamp if the payload is empty. */
   flipBit(index: LogIndex): void {
     const entry = this.entryAt(index);
     if (entry === undefined) throw new Error(`no entry ${index} to damage`);
@@ -167,17 +167,17 @@ export class SimulatedDisk {
     this.#entries[index - this.#baseIndex - 1] = { ...entry, payload, clusterTimeMs };
   }
 
-  /** Damage: what the last write added to the log is gone. */
+  /** Simulates a lost write by removing the entries from `index` on. */
   loseFrom(index: LogIndex): void {
     this.#cutFrom(index);
   }
 
-  /** Damage for planted faults: the hard state comes back altered. */
+  /** Changes the stored hard state, to inject a driver fault. */
   alterHardState(change: Partial<HardState>): void {
     this.#hardState = { ...this.#hardState, ...change };
   }
 
-  /** Damage for planted faults: the last entry is gone, without a trace. */
+  /** Silently removes the last entry, to inject a driver fault. */
   loseLastEntry(): void {
     this.#entries.pop();
   }

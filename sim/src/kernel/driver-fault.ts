@@ -1,20 +1,20 @@
 /** Deliberate violations of the driver contract. The tests must detect each one. */
 export type DriverFault =
-  /** The disk acknowledges what a crash can still lose (fsync off). */
+  /** The disk acknowledges writes before they are durable, as if fsync were off. */
   | 'lying-disk'
-  /** Grants and acknowledgements leave beside the write, not behind it. */
+  /** Votes and acknowledgements are sent before the write that they depend on completes. */
   | 'messages-before-write'
-  /** The core hears of a completion before there is one. */
+  /** The driver calls `persisted` before the write has completed. */
   | 'persisted-early'
   /** A restart keeps the term and forgets the vote. */
   | 'vote-forgotten'
   /** A restart forgets the last entry. */
   | 'tail-forgotten'
-  /** A restart forgets what it had promised to a leader. */
+  /** A restart forgets the node's promise not to vote during a leader lease. */
   | 'promise-forgotten'
   /** Committed entries are applied a second time. */
   | 'applied-twice'
   /** Reads are answered before a quorum confirmed them. */
   | 'read-unconfirmed'
-  /** Reads of a lease are answered without asking whether it still holds. */
+  /** Lease reads are served without checking that the leader lease is still valid. */
   | 'lease-unchecked';

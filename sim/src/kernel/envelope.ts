@@ -8,7 +8,7 @@ import {
 } from '@raftd/raft';
 import type { RaftNode } from './node.js';
 
-/** What a node says of itself when a connection is made. */
+/** The identity that a node sends in the connection handshake. */
 interface Hello {
   readonly id: NodeId;
   readonly incarnation: string;
@@ -21,7 +21,7 @@ export interface Envelope {
   readonly message: Message;
   /** The actual sender, which may differ from the one in the message. */
   readonly from: Hello;
-  /** The connected receiver, or undefined if there is no connection. */
+  /** The receiver's incarnation, or undefined if there is no connection. */
   readonly to: string | undefined;
 }
 

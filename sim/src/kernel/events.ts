@@ -12,15 +12,15 @@ export type Cause =
   | { readonly type: 'propose' }
   | { readonly type: 'read' }
   | { readonly type: 'persisted' }
-  /** Nothing came in: it settles what its own last input led to, as a leader its members. */
+  /** No input: `ready()` itself changed the state, as when a leader changes its configuration. */
   | { readonly type: 'ready' }
   | { readonly type: 'change' }
   | { readonly type: 'transfer' }
   | { readonly type: 'step-down' }
   | { readonly type: 'peer-down' }
-  /** A snapshot of its own is durable. */
+  /** A snapshot that the node took has become durable. */
   | { readonly type: 'compact'; readonly snapshot: Snapshot }
-  /** One that it has fetched is. */
+  /** A snapshot that the node fetched has become durable. */
   | { readonly type: 'install'; readonly snapshot: Snapshot }
   | { readonly type: 'restored'; readonly snapshot: Snapshot };
 
@@ -32,11 +32,11 @@ export interface Stepped {
   readonly before: CoreSnapshot | undefined;
   readonly after: CoreSnapshot;
   readonly view: CoreView;
-  /** How the log in memory differs from the one seen last. */
+  /** The change to the in-memory log since the previous step. */
   readonly log: LogChange;
 }
 
-/** A message left its node; the disk is as the checkers find it now. */
+/** A node sent a message. Checkers see the sender's disk as it was at that moment. */
 export interface Sent {
   readonly type: 'sent';
   readonly message: Message;
@@ -73,7 +73,7 @@ export interface WriteStarted {
   readonly write: LogWrite;
 }
 
-/** The disk says that the write is durable. A frozen node hears of it later. */
+/** The disk reported a write as durable. A frozen node is notified when it resumes. */
 export interface WriteDone {
   readonly type: 'write-done';
   readonly node: NodeId;
@@ -112,7 +112,7 @@ export interface SnapshotTaken {
   readonly type: 'snapshot-taken';
   readonly node: NodeId;
   readonly snapshot: Snapshot;
-  /** The machine as it was at that index. */
+  /** The hash of the state machine at the snapshot's index. */
   readonly state: ChainHash;
 }
 
@@ -198,7 +198,7 @@ export type WorldEvent =
   | Restored
   | Emptied;
 
-/** Sees everything that happens, right after it happened. */
+/** An observer is called synchronously after each event. */
 export interface WorldObserver {
   observe(event: WorldEvent): void;
 }

@@ -8,7 +8,7 @@ interface Chore {
 export class FileTasks {
   #under: readonly Chore[] = [];
 
-  /** True time at which the next one is done; undefined: nothing is under way. */
+  /** The true time at which the next operation completes, or undefined if none is pending. */
   get nextDueMs(): number | undefined {
     return this.#under[0]?.dueMs;
   }

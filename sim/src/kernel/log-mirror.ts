@@ -28,15 +28,15 @@ export interface LogChange {
   /** How many entries the truncation removed. */
   readonly removed: number;
   /**
-   * First index that was not there before; lastIndex + 1 when nothing was added. Entries up to the
-   * base of the log are in its snapshot, and were never in the log.
+   * The first new index, or lastIndex + 1 if nothing was added. New entries up to the log's base
+   * came in a snapshot and cannot be read from the log.
    */
   readonly appendedFrom: LogIndex;
-  /** The log begins with a snapshot of entries that it did not have. */
+  /** Whether the log now starts from a snapshot that covers entries it did not have. */
   readonly isReplaced: boolean;
 }
 
-/** What a mirror reads of a log. */
+/** The fields of a core view that a mirror reads. */
 export type LogView = Pick<CoreView, 'lastIndex' | 'commitIndex' | 'base' | 'entryAt'>;
 
 /** A copy of a log's terms, chain hashes and configurations, including compacted entries. */
@@ -44,9 +44,9 @@ export class LogMirror {
   readonly #committed: CommittedLog;
   readonly #terms: number[] = [];
   readonly #chains: ChainHash[] = [];
-  /** In the order of the log; the first is what the cluster was formed with. */
+  /** The configurations in log order, starting with the cluster's initial one. */
   readonly #configurations: ConfigurationAt[];
-  /** What `follow` answers while nothing changes. */
+  /** The cached result of `follow` for an unchanged log. */
   #unchanged: LogChange = unchangedAfter(0);
 
   constructor(
@@ -76,12 +76,12 @@ export class LogMirror {
     return index === 0 ? EMPTY_CHAIN : this.#chains[index - 1];
   }
 
-  /** In force: the last one in the log, committed or not (§4.1). */
+  /** The active configuration: the last one in the log, committed or not (§4.1). */
   get configuration(): ConfigurationAt {
     return this.#configurations.at(-1) as ConfigurationAt;
   }
 
-  /** The one in force at `index`, and all that came after it. */
+  /** Returns the configuration that is active at `index`, and all later ones. */
   configurationsFrom(index: number): readonly ConfigurationAt[] {
     if (this.configuration.index <= index) return this.#configurations.slice(-1);
     const first = this.#configurations.findLastIndex((one) => one.index <= index);
@@ -96,13 +96,13 @@ export class LogMirror {
     return this.#configurations.slice(this.configuration.index > commitIndex ? -2 : -1);
   }
 
-  /** Whether this log has all that any node of the cluster ever committed. */
+  /** Whether this log contains every entry that any node has committed. */
   get hasAllCommitted(): boolean {
     const { lastIndex, lastChain } = this.#committed;
     return this.chainAt(lastIndex as LogIndex) === lastChain;
   }
 
-  /** Follows the log of `view`. Cost: what changed, not the length of the log. */
+  /** Updates the mirror from `view`. The cost depends on the change, not on the log length. */
   follow(view: LogView): LogChange {
     const change = this.#isAsSeen(view) ? this.#unchanged : this.#change(view);
     this.#noteCommitted(view.commitIndex);
@@ -189,7 +189,7 @@ export class LogMirror {
   }
 }
 
-/** The term at `index`: known at the base too. */
+/** Returns the term at `index`, which may be the log's base. */
 function termIn(view: LogView, index: number): number | undefined {
   return index === view.base.index ? view.base.term : view.entryAt(index as LogIndex)?.term;
 }

@@ -1,7 +1,7 @@
 import type { WorldProfile } from './profile.js';
 import { RandomStream } from './random.js';
 
-/** What the world does to one message on one link. */
+/** Whether the network loses, delays or duplicates one message. */
 export interface MessageFate {
   readonly lost: boolean;
   readonly arrivesMs: number;
@@ -15,7 +15,7 @@ export interface MessageFate {
  */
 export class NetworkConditions {
   readonly #profile: WorldProfile;
-  /** By link, when its latest message arrives. */
+  /** The arrival time of the latest message on each link. */
   readonly #arrivalsMs = new Map<string, number>();
   readonly #streams = new Map<string, RandomStream>();
   #calm = false;
@@ -24,7 +24,7 @@ export class NetworkConditions {
     this.#profile = profile;
   }
 
-  /** From now on messages are neither lost, doubled nor slow, and disks work as usual. */
+  /** Stops message loss, long delays, and the duplication of messages and fetched snapshots. */
   becomeCalm(): void {
     this.#calm = true;
   }

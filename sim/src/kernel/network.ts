@@ -1,23 +1,23 @@
-/** One copy of a message on its way. */
+/** One copy of a message in flight. */
 export interface Packet<Body> {
   readonly id: number;
   readonly from: string;
   readonly to: string;
   readonly body: Body;
-  /** True time at which it arrives unless a command delivers it before. */
+  /** The true time of arrival, unless a schedule command delivers the packet earlier. */
   readonly dueMs: number;
-  /** How this copy came to be: replays may be from before a restart. */
+  /** The kind of copy. A replayed packet may date from before a restart. */
   readonly copy: PacketCopy;
 }
 
 export type PacketCopy = 'original' | 'duplicate' | 'replay';
 
-/** What happens to a packet that reaches a cut link: lost, or kept until the link is whole. */
+/** Whether a cut link drops packets or holds them until it is repaired. */
 export type CutMode = 'drop' | 'hold';
 
-/** Packets under way at once; beyond it the latest to arrive is lost, as in a full buffer. */
+/** Above this many packets in flight, the one due last is dropped, as by a full buffer. */
 const IN_FLIGHT_MAX = 512;
-/** Old packets kept for replay. */
+/** The number of recent packets kept for replay. */
 const REPLAY_MAX = 64;
 
 /** Messages in flight, ordered by arrival. The caller supplies latency, loss and duplication. */
@@ -60,21 +60,21 @@ export class Network<Body> {
     return this.#inFlight.splice(nth % this.#inFlight.length, 1)[0];
   }
 
-  /** Takes what has arrived by `nowMs`, one at a time, in order. */
+  /** Removes and returns the earliest packet if it is due by `nowMs`. */
   takeDue(nowMs: number): Packet<Body> | undefined {
     const first = this.#inFlight[0];
     if (first === undefined || first.dueMs > nowMs) return undefined;
     return this.#inFlight.shift();
   }
 
-  /** Sends a second copy of the n-th packet under way. */
+  /** Sends a second copy of the n-th packet in flight. */
   duplicate(nth: number, dueMs: number): void {
     const packet = this.#inFlight[nth % Math.max(1, this.#inFlight.length)];
     if (packet === undefined) return;
     this.send(packet.from, packet.to, packet.body, dueMs, 'duplicate');
   }
 
-  /** Sends the n-th of the last packets ever sent again, whatever became of it. */
+  /** Resends the n-th of the recently sent packets, whether or not it was delivered. */
   replay(nth: number, dueMs: number): void {
     const packet = this.#sent[nth % Math.max(1, this.#sent.length)];
     if (packet === undefined) return;
@@ -90,7 +90,7 @@ export class Network<Body> {
     return this.#cuts.get(`${from}>${to}`);
   }
 
-  /** Keeps a packet that met a cut in hold mode until the network is healed. */
+  /** Keeps a packet that reached a link cut in `hold` mode until `heal` is called. */
   hold(packet: Packet<Body>): void {
     this.#held.push(packet);
   }

@@ -17,7 +17,7 @@ export class NodeReads {
     this.#around = around;
   }
 
-  /** `floorIndex`: what was committed anywhere when it was asked. */
+  /** `floorIndex` is the highest commit index on any node when the read began. */
   register(readId: number, floorIndex: LogIndex): void {
     this.#floors.set(readId, floorIndex);
   }

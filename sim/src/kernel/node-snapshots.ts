@@ -14,9 +14,9 @@ export interface FileInput {
 export interface SnapshotDependencies {
   readonly node: NodeId;
   readonly disk: SimulatedDisk;
-  /** True time at which a file begun now is written, fetched or read. */
+  /** Returns the true time at which a snapshot write, fetch or restore started now completes. */
   snapshotDueMs(): number;
-  /** Whether what was fetched comes once more, later. */
+  /** Decides whether a fetched snapshot is delivered a second time later. */
   isFetchedTwice(): boolean;
   /** Requests a snapshot from another node. Returns undefined on failure. */
   fetch(wanted: SnapshotFetch): SnapshotFile | undefined;
@@ -60,7 +60,7 @@ export class NodeSnapshots {
     });
   }
 
-  /** One at a time: what is offered meanwhile is offered again. */
+  /** Fetches one snapshot at a time. Other offers are ignored, because the leader repeats them. */
   fetch(wanted: SnapshotFetch): void {
     if (this.#isFetching) return;
     this.#isFetching = true;

@@ -21,10 +21,10 @@ import type { LogMirror } from './log-mirror.js';
 import { NodeReads } from './node-reads.js';
 import { type FileInput, NodeSnapshots, type SnapshotDependencies } from './node-snapshots.js';
 
-/** Everything that can reach a node; what reaches a frozen one waits. */
+/** An input to a node. A frozen node queues its inputs until it resumes. */
 export type Input =
   | { readonly type: 'message'; readonly message: Message }
-  /** Without `clusterTimeMs` time goes on by a millisecond. */
+  /** `clusterTimeMs` defaults to the last entry's timestamp plus 1 ms. */
   | {
       readonly type: 'propose';
       readonly payload: Uint8Array;
@@ -40,12 +40,12 @@ export type Input =
 type Order = Extract<Input, { readonly type: 'change' | 'transfer' | 'step-down' }>;
 
 export interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
-  /** What the cluster was formed with. */
+  /** The cluster's initial configuration. */
   readonly founding: Configuration;
   readonly clock: NodeClock;
   readonly faults: ReadonlySet<DriverFault>;
   trueMs(): number;
-  /** True time at which a write begun now completes. */
+  /** Returns the true time at which a write started now completes. */
   writeDueMs(): number;
   send(message: Message): void;
   createCore(loaded: LoadedState, life: number): Raft;
@@ -57,7 +57,7 @@ export interface NodeIdentity {
   readonly log: LogMirror;
 }
 
-/** Inputs a frozen node keeps for later, as its socket buffers would. */
+/** The number of inputs that a frozen node queues, which models its socket buffers. */
 const INBOX_MAX = 128;
 /** More consecutive `Ready` values than this indicate an endless loop. */
 const READY_MAX = 100;
@@ -66,7 +66,7 @@ const READY_MAX = 100;
 export class RaftNode implements NodeProbe {
   readonly id: NodeId;
   readonly #around: NodeDependencies;
-  /** By incarnation: what was on disks that are lost. */
+  /** The contents of the node's wiped disks, by incarnation. */
   readonly #formerDisks = new Map<string, SimulatedDisk>();
   #identity: NodeIdentity;
   #core: Raft | undefined;
@@ -191,14 +191,14 @@ export class RaftNode implements NodeProbe {
     this.#around.observe({ type: 'emptied', node: this.id, incarnation });
   }
 
-  /** SIGSTOP: time passes, nothing is handled. */
+  /** Simulates SIGSTOP: the node handles no input while its clock keeps running. */
   freeze(): void {
     if (this.#core === undefined || this.isFrozen) return;
     this.#frozenAtMs = this.#around.trueMs();
     this.#around.observe({ type: 'frozen', node: this.id });
   }
 
-  /** SIGCONT: what waited is handled; a loop may see its timers or its sockets first. */
+  /** Simulates SIGCONT. As in a real event loop, either timers or queued inputs may run first. */
   thaw(options: { readonly timersFirst: boolean }): void {
     if (this.#frozenAtMs === undefined) return;
     const frozenMs = this.#around.trueMs() - this.#frozenAtMs;
@@ -227,7 +227,7 @@ export class RaftNode implements NodeProbe {
     if (snapshot !== undefined && !this.isFrozen) this.#snapshots.take(snapshot);
   }
 
-  /** Hands an input over. A node that is down never sees it. */
+  /** Delivers an input. It is dropped if the node is down, and queued if the node is frozen. */
   give(input: Input): void {
     if (this.#core === undefined) return;
     if (this.isFrozen) {
@@ -275,7 +275,7 @@ export class RaftNode implements NodeProbe {
     this.#setTimer(core);
   }
 
-  /** Carries out every Ready, in the order the contract names. */
+  /** Processes each pending `Ready` in the order that the driver contract requires. */
   #drain(core: Raft, watch: CoreWatch): void {
     for (let count = 0; ; count += 1) {
       const before = watch.before();
@@ -352,7 +352,7 @@ export class RaftNode implements NodeProbe {
     });
   }
 
-  /** What an operator asks of a leader. */
+  /** Passes an operator's request to the core. */
   #obey(order: Order): void {
     this.#turn({ type: order.type }, (core, nowMs) => {
       if (order.type === 'step-down') {
@@ -376,7 +376,7 @@ export class RaftNode implements NodeProbe {
     });
   }
 
-  /** Cluster time goes on from the last stamp in the log, as the real driver's does. */
+  /** Continues cluster time from the last timestamp in the log, as the real driver does. */
   #nextClusterTimeMs(): number {
     const { view } = this;
     const last = view?.entryAt(view.lastIndex) ?? view?.snapshot;
@@ -401,7 +401,7 @@ export class RaftNode implements NodeProbe {
     if (!accepted) this.#answer(kind, floorIndex, { type: 'refused' });
   }
 
-  /** The lease is read again after the reply was built, as the contract asks. */
+  /** Checks the lease again after building the reply, as the driver contract requires. */
   #leaseRead(): ReadOutcome {
     if (this.#around.faults.has('lease-unchecked') && this.view?.role === 'leader') {
       return this.#served(this.view.commitIndex);
@@ -430,7 +430,7 @@ export class RaftNode implements NodeProbe {
       this.#wakeDueMs = undefined;
       return;
     }
-    // A real timer fires at most once a millisecond; this also ends a deadline that never moves.
+    // A real timer fires at most once per ms. This also avoids an endless loop on a stuck deadline.
     this.#wakeDueMs = Math.max(this.#around.clock.trueMsAt(deadlineMs), this.#wokenAtMs + 1);
   }
 

@@ -3,13 +3,13 @@ import type { TrueClock } from './clock.js';
 /** The timer resolution, which keeps rounding from firing a timer early. */
 const TIMER_GRAIN_MS = 1 / 1024;
 
-/** Wall time at the world's beginning, ms since 1970. */
+/** The wall time at the start of the simulation, in milliseconds since 1970. */
 const EPOCH_MS = 1_767_225_600_000;
 
 export interface ProcessClockOptions {
   /** 1.01 runs 1% fast. It applies to both clocks of the host. */
   readonly rate: number;
-  /** What the monotonic clock shows when the world begins. */
+  /** The value of the monotonic clock at the start of the simulation. */
   readonly bootOffsetMs: number;
   readonly wallOffsetMs: number;
 }
@@ -28,33 +28,32 @@ export class ProcessClock {
     this.#wallOffsetMs = options.wallOffsetMs;
   }
 
-  /** Never goes back. */
   monotonicMs(): number {
     return this.elapsedMs + this.#monotonicOffsetMs;
   }
 
-  /** Milliseconds since 1970, as this machine believes. */
+  /** Returns this host's wall time, in milliseconds since 1970. */
   wallMs(): number {
     return EPOCH_MS + this.elapsedMs + this.#wallOffsetMs;
   }
 
-  /** The machine's own count of milliseconds since the world began; nothing steps it. */
+  /** The time since the simulation started, at this host's rate. It ignores jumps and reboots. */
   get elapsedMs(): number {
     return this.#time.nowMs * this.#rate;
   }
 
-  /** The true time at which `delayMs` from now have passed on this machine, or a grain later. */
+  /** Returns the true time at which `delayMs` has passed on this host, rounded up to a tick. */
   trueMsAfter(delayMs: number): number {
     const exactMs = this.#time.nowMs + Math.max(0, delayMs) / this.#rate;
     return (Math.floor(exactMs / TIMER_GRAIN_MS) + 1) * TIMER_GRAIN_MS;
   }
 
-  /** An administrator or NTP steps the wall clock, forward or back. */
+  /** Steps the wall clock forward or back, as an administrator or NTP would. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
   }
 
-  /** A reboot: the monotonic clock begins anew. */
+  /** Restarts the monotonic clock at `bootOffsetMs`. */
   reboot(bootOffsetMs: number): void {
     this.#monotonicOffsetMs = bootOffsetMs - this.elapsedMs;
   }

@@ -1,7 +1,7 @@
 import type { EventQueue, Booking } from './event-queue.js';
 import type { ProcessClock } from './process-clock.js';
 
-/** Inputs a frozen process keeps for later, as its socket buffers would; further ones are lost. */
+/** A frozen process queues this many inputs, as its socket buffers would, and drops the rest. */
 const INBOX_MAX = 4_096;
 
 /**
@@ -27,7 +27,7 @@ export class SimProcess {
     this.#afterRun = afterRun;
   }
 
-  /** Counts starts. */
+  /** The number of times that the process has started. */
   get life(): number {
     return this.#life;
   }
@@ -56,14 +56,14 @@ export class SimProcess {
     this.#inbox = [];
   }
 
-  /** An input from outside: handled now, at the thaw, or never. */
+  /** Handles an external input. It is queued if the process is frozen and dropped if it is down. */
   deliver(input: () => void): void {
     if (!this.#isUp) return;
     if (!this.isFrozen) this.#run(input);
     else if (this.#inbox.length < INBOX_MAX) this.#inbox.push(input);
   }
 
-  /** A timer on this process's own clock; returns its cancel. */
+  /** Sets a timer on this process's clock. Returns a function that cancels the timer. */
   after(delayMs: number, callback: () => void): () => void {
     let cancelled = false;
     const booking = this.#schedule(this.clock.trueMsAfter(delayMs), () => {

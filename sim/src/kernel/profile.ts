@@ -3,14 +3,14 @@
  * probabilities are percentages.
  */
 export interface WorldProfile {
-  /** Keys every small decision: latencies, losses, election time-outs. */
+  /** The RNG seed for latencies, message losses and election timeouts. */
   readonly seed: number;
   readonly nodeCount: number;
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   readonly leaseReads: boolean;
   readonly latencyMs: readonly [low: number, high: number];
-  /** Chance that a message takes up to `slowMs` instead. */
+  /** The probability that a message takes up to `slowMs` longer than the maximum latency. */
   readonly slowPercent: number;
   readonly slowMs: number;
   /** Whether a link keeps the order of its messages, as a connection does. */
@@ -18,24 +18,24 @@ export interface WorldProfile {
   readonly lossPercent: number;
   readonly duplicatePercent: number;
   readonly writeMs: readonly [low: number, high: number];
-  /** How far a clock's rate may be off, as a fraction; the core is told the same. */
+  /** The maximum clock drift rate, as a fraction. The cores are configured with the same bound. */
   readonly clockRateBound: number;
   /**
-   * How far each node's clock is off, by position, from −1 (slow by the whole bound) to 1; nodes
-   * without one keep true time. More than 1 is a clock that breaks the assumption of leases.
+   * Each node's clock drift as a fraction of the bound, from −1 (slowest) to 1 (fastest). Nodes
+   * without a value do not drift. Values outside this range break the assumption behind leases.
    */
   readonly clockSkews: readonly number[];
   readonly appendBytesMax: number;
   readonly inflightMessagesMax: number;
-  /** Machines beside those that form the cluster: they start when they are first told to. */
+  /** The number of extra nodes outside the initial configuration. They start only on command. */
   readonly spareCount: number;
-  /** How long it takes to write a snapshot, to fetch one and to restore a machine from it. */
+  /** The time needed to write, fetch or restore a snapshot. */
   readonly snapshotMs: readonly [low: number, high: number];
-  /** What a log keeps of the entries that a snapshot holds. */
+  /** The bytes of entries that the log keeps although a snapshot covers them. */
   readonly logTailBytesMax: number;
 }
 
-/** A calm local network of three: tests change what they care about. */
+/** Three nodes on a fault-free local network. Tests override the fields that they need. */
 export const CALM_PROFILE: WorldProfile = {
   seed: 1,
   nodeCount: 3,

@@ -1,11 +1,11 @@
 import type { Configuration, NodeId } from '@raftd/raft';
 
-// Independent of Raft's own quorum functions, which these check.
+// These functions do not use the Raft package's quorum code, because they check it.
 
 /** The voter sets. A joint configuration has two, and needs a majority of each (§4.3). */
 export type Halves = readonly (readonly NodeId[])[];
 
-/** A configuration never changes, and is asked for its halves at every commit. */
+/** Caches the voter sets, which every commit check needs. Configurations are immutable. */
 const KNOWN = new WeakMap<Configuration, Halves>();
 
 export function halvesOf(configuration: Configuration): Halves {
@@ -29,15 +29,15 @@ export function isVoterOf(configuration: Configuration, id: NodeId): boolean {
   return halvesOf(configuration).some((half) => half.includes(id));
 }
 
-/** More than half of each half. */
+/** Whether `has` is true for a majority of each voter set. */
 export function isQuorumOf(configuration: Configuration, has: (id: NodeId) => boolean): boolean {
   return halvesOf(configuration).every((half) => half.filter(has).length * 2 > half.length);
 }
 
-/** Whether any quorum of one shares a voter with any quorum of the other (§4.1). */
+/** Whether every quorum of `one` intersects every quorum of `other` (§4.1). */
 export function alwaysMeet(one: Configuration, other: Configuration): boolean {
   const voters = [...new Set([...halvesOf(one), ...halvesOf(other)].flat())];
-  // Each way to give every voter to one of the two sides; clusters are small.
+  // Try every split of the voters into two sides. Clusters are small enough for that.
   for (let sides = 0; sides < 2 ** voters.length; sides += 1) {
     const isHere = (id: NodeId): boolean => ((sides >> voters.indexOf(id)) & 1) === 1;
     if (isQuorumOf(one, isHere) && isQuorumOf(other, (id) => !isHere(id))) return false;

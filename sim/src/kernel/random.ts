@@ -1,6 +1,6 @@
 /**
- * Randomness by key: every small decision is `hash(seed, stream, counter)`, so that removing one
- * command of a schedule leaves the other decisions as they were and shrinking works.
+ * Each random number is `hash(seed, stream, counter)`. Removing a command from a schedule therefore
+ * leaves the other RNG streams unchanged, which shrinking relies on.
  */
 
 const UINT32 = 0x1_0000_0000;
@@ -14,7 +14,7 @@ function hashName(name: string): number {
   return hash >>> 0;
 }
 
-/** The finalizer of MurmurHash3: each input bit reaches each output bit. */
+/** The MurmurHash3 finalizer. Each input bit affects every output bit. */
 function avalanche(word: number): number {
   let hash = word;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
@@ -22,7 +22,7 @@ function avalanche(word: number): number {
   return (hash ^ (hash >>> 16)) >>> 0;
 }
 
-/** One named sequence of draws. The n-th draw depends on seed, name and n alone. */
+/** A named RNG stream. Its n-th number depends only on the seed, the name and n. */
 export class RandomStream {
   readonly #base: number;
   #counter = 0;

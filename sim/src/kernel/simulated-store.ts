@@ -1,9 +1,9 @@
 import type { ClusterIdentity, Entry, HardState, LogWrite } from '@raftd/raft';
 import type { DiskWrite, SimulatedDisk } from './disk.js';
 
-/** What the store held when it was opened. */
+/** The contents of the store when it was opened. */
 export interface SimulatedContent {
-  /** Belongs to the disk: another disk, another incarnation. */
+  /** Identifies the disk. A node with a new disk has a new incarnation. */
   readonly incarnation: string;
   readonly cluster: ClusterIdentity | undefined;
   readonly hardState: HardState;
@@ -12,7 +12,7 @@ export interface SimulatedContent {
 
 type Done<Failure> = (error: Failure | undefined) => void;
 
-/** True time at which a write that nothing else completes would be due: never. */
+/** The due time of the store's writes, which complete through `later` and never by timer. */
 const NEVER_MS = Number.POSITIVE_INFINITY;
 
 /**
@@ -22,7 +22,7 @@ const NEVER_MS = Number.POSITIVE_INFINITY;
 export class SimulatedStore<Failure extends Error = Error> {
   readonly #disk: SimulatedDisk;
   readonly #incarnation: string;
-  /** Runs the completion of a write, some time after the call that asked for it returned. */
+  /** Schedules a write's completion to run after the current call has returned. */
   readonly #later: (complete: () => void) => void;
   #failure: Failure | undefined;
   #failNext: Failure | undefined;
@@ -39,7 +39,7 @@ export class SimulatedStore<Failure extends Error = Error> {
     this.#later = options.later;
   }
 
-  /** What is durable: what a node starts from. */
+  /** Returns the durable state that a node starts from. */
   load(): SimulatedContent {
     const { hardState, entries, identity } = this.#disk.durable;
     return {
@@ -58,7 +58,7 @@ export class SimulatedStore<Failure extends Error = Error> {
     this.#submit({ type: 'identity', identity }, done);
   }
 
-  /** The next write fails with this, and nothing works from then on. */
+  /** Makes the next write and all later ones fail with this error. */
   failNext(failure: Failure): void {
     this.#failNext = failure;
   }

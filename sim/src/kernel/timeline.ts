@@ -2,7 +2,7 @@ import type { TrueClock } from './clock.js';
 
 /** A source of timed events, such as the network, a disk or a timer. */
 export interface TimedSource {
-  /** True time of what comes next here; undefined when nothing does. */
+  /** Returns the true time of this source's next event, or undefined if it has none. */
   nextDueMs(): number | undefined;
   runDue(): void;
 }

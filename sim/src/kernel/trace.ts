@@ -21,7 +21,7 @@ export class Trace implements WorldObserver {
     return this.#lines;
   }
 
-  /** The last `count` lines, for a failure's page. */
+  /** Returns the last `count` lines, for a failure report. */
   tail(count: number): string {
     return this.#lines.slice(-count).join('\n');
   }

@@ -38,7 +38,7 @@ export interface WorldOptions {
   readonly tamper?: (message: Message) => Message;
 }
 
-/** Largest offset between two nodes' monotonic clocks: they count from their own boots. */
+/** The largest offset between two nodes' monotonic clocks, each of which counts from its boot. */
 const BOOT_OFFSET_MS = 100_000;
 
 /**
@@ -47,7 +47,7 @@ const BOOT_OFFSET_MS = 100_000;
  */
 export class World implements ClusterProbe {
   readonly profile: WorldProfile;
-  /** Those that form the cluster, and then the spare ones. */
+  /** The initial members, followed by the spare nodes. */
   readonly nodes: readonly RaftNode[];
   readonly network: Network<Envelope> = new Network();
   readonly #clock = new TrueClock();
@@ -105,7 +105,7 @@ export class World implements ClusterProbe {
     return this.#clock.nowMs;
   }
 
-  /** The highest commit index that any node ever reached: what a new read must not miss. */
+  /** The highest commit index that any node has reached. A new read must cover it. */
   get highestCommit(): LogIndex {
     return this.#highestCommit;
   }
@@ -119,7 +119,7 @@ export class World implements ClusterProbe {
   /** The node at a position, modulo the node count. */
   nth(position: number): RaftNode {
     const found = this.nodes[position % this.nodes.length];
-    if (found === undefined) throw new Error('a world without nodes');
+    if (found === undefined) throw new Error('the simulated cluster has no nodes');
     return found;
   }
 
@@ -137,7 +137,7 @@ export class World implements ClusterProbe {
     this.#observers.push(observer);
   }
 
-  /** Boots those that form the cluster. */
+  /** Boots the initial members, but not the spare nodes. */
   start(): void {
     for (const node of this.nodes.slice(0, this.profile.nodeCount)) node.boot();
   }
@@ -146,7 +146,7 @@ export class World implements ClusterProbe {
     runUntil(this.#clock, this.#sources, this.trueMs + ms);
   }
 
-  /** Delivers the n-th message under way now, before all others. */
+  /** Delivers the n-th message in flight immediately, ahead of all others. */
   deliver(nth: number): void {
     const packet = this.network.take(nth);
     if (packet !== undefined) this.#arrive(packet);
@@ -165,7 +165,7 @@ export class World implements ClusterProbe {
     this.network.replay(nth, this.trueMs + delayMs);
   }
 
-  /** Offers one command of `bytes` bytes, different from all others, to a node. */
+  /** Proposes a unique command of `bytes` bytes, at least 4, to a node. */
   propose(node: RaftNode, bytes: number): void {
     this.#proposals += 1;
     const payload = new Uint8Array(Math.max(4, bytes));
@@ -241,7 +241,7 @@ export class World implements ClusterProbe {
     this.#observe({ type: 'rewired', cuts: [`${from.id}>${to.id} ${mode}`] });
   }
 
-  /** Both directions between one side and the other. */
+  /** Cuts all links between the two sides, in both directions. */
   partition(isOnThisSide: (node: RaftNode) => boolean, mode: CutMode): void {
     const cuts: string[] = [];
     for (const from of this.nodes) {
@@ -264,7 +264,7 @@ export class World implements ClusterProbe {
     this.#weather.becomeCalm();
   }
 
-  /** Whether those that still have the disks they became members with are a quorum. */
+  /** Whether the members that have not lost their disks form a quorum without the `lost` nodes. */
   #isAlive(configuration: Configuration, lost: readonly RaftNode[]): boolean {
     const left = configuration.members.filter(({ id, incarnation }) => {
       return this.node(id).incarnation === incarnation && !lost.some((node) => node.id === id);
@@ -276,7 +276,7 @@ export class World implements ClusterProbe {
     return this.nodes.find((node) => node.id === id);
   }
 
-  /** `disks`: how many the machine has had. */
+  /** `disks` is the number of disks that the node has had, including the current one. */
   #identityOf(id: NodeId, disks: number): NodeIdentity {
     const log = new LogMirror(this.#founding, this.#committed);
     return { incarnation: incarnationOf(id, disks), log };
@@ -322,7 +322,7 @@ export class World implements ClusterProbe {
     return Math.floor(this.#weather.stream(`boot/${id}`).between(0, BOOT_OFFSET_MS));
   }
 
-  /** Fetches a whole snapshot from another node, or nothing. */
+  /** Returns another node's snapshot in one piece, or undefined if the fetch fails. */
   #fetch(id: NodeId, { from, snapshot }: SnapshotFetch): SnapshotFile | undefined {
     const isCut = [this.network.cutOf(from, id), this.network.cutOf(id, from)].some(Boolean);
     const sender = this.#find(from);
