@@ -46,7 +46,7 @@ describe('a history file', () => {
         'register: 4 operations in 1 partition: not linearizable',
         'in register, the first operation that cannot be placed:',
         '  #5 c2 [4, 5] read() → 1',
-        'after the longest order without it, number 1 (2 long):',
+        'longest valid order 1 before it (2 operations):',
         '  #2 c1 [0, 1] write(1) → ok',
         '  #4 c1 [2, 3] write(2) → ok',
         '  state: the register holds 2',
@@ -241,7 +241,7 @@ describe('a file that cannot be read is refused with its line, its field and the
       file(HEAD, '{"process":"a","operation":"read","call":0,"result":{"value":1}}'),
       2,
       'result',
-      'has no return',
+      'is not allowed without a return time',
     ],
     [
       file(HEAD, '{"process":"a","operation":"read","call":0,"return":1}'),
@@ -321,7 +321,7 @@ describe('a file that cannot be read is refused with its line, its field and the
       oneGetTold([{ operation: 'put' }]),
       2,
       'result.results[0].operation',
-      'is put, and that of the step is get',
+      'is put, but the step is a get',
     ],
     [
       file(

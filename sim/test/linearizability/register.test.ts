@@ -146,9 +146,9 @@ describe('what cannot be a history is refused as a mistake of the caller', () =>
 
   it.each([
     ['an id twice', [operation, operation], 'operation 0 appears twice'],
-    ['an id below 0', [{ ...operation, id: -1 }], 'operation -1: ids start at 0'],
+    ['an id below 0', [{ ...operation, id: -1 }], 'operation -1: the id must be'],
     ['no time of call', [{ ...operation, callMs: Number.NaN }], 'has no valid call time'],
-    ['a return before the call', [{ ...operation, returnMs: 0 }], 'returns before it is called'],
+    ['a return before the call', [{ ...operation, returnMs: 0 }], 'is before its call'],
     ['a return without an output', [{ ...operation, output: undefined }], 'no output'],
     ['an output without a return', [{ ...operation, returnMs: undefined }], 'no return'],
   ])('%s', (_, history, message) => {

@@ -37,9 +37,9 @@ interface Asked {
 }
 
 /**
- * I14 for transactions and range deletes, which have no unique value in the log: each was applied
- * as requested and answered as applied. I15 checks the result itself. Calls with equal requests and
- * replies are interchangeable.
+ * I14 for transactions and range deletes, which have no unique value in the log. Each successful
+ * call must match an entry with the same request and result. I15 checks the result itself. Calls
+ * with equal requests and replies are interchangeable.
  */
 export class AnswersAsApplied implements StormChecker, EntryReader {
   readonly ids = ['I14'] as const;

@@ -1,7 +1,7 @@
 import type { Changes, CommandResult, LeaseId, LoggedCommand } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 
-/** One entry as the first node applied it; all others must do the same. */
+/** An entry as the first node applied it. All other nodes must apply it in the same way. */
 export interface CanonicalEntry {
   readonly index: number;
   /** The node that applied it first, and when. */
@@ -13,7 +13,7 @@ export interface CanonicalEntry {
   readonly payload: Uint8Array;
   /** Undefined if the entry only advances time. */
   readonly logged: LoggedCommand | undefined;
-  /** An earlier entry ran the same (session, sequence): this one only repeats its answer. */
+  /** Whether an earlier entry ran the same session and sequence, so this one repeats its reply. */
   readonly isRepeat: boolean;
   /** The first reply, if this is a repeated request. */
   readonly firstResult: CommandResult | undefined;

@@ -163,7 +163,7 @@ export class CanonicalLog implements StormChecker {
     if (!isSameBytes(known.payload, event.payload) || known.stampMs !== event.clusterTimeMs) {
       const first = `${known.node} applied ${describeEntry(known)} (${at(known.appliedAtMs)})`;
       const other = describeCommand(readCommand(event.payload));
-      const second = `${node} ${other}, stamped ${event.clusterTimeMs} ms`;
+      const second = `${node} applied ${other}, stamped ${event.clusterTimeMs} ms`;
       this.#broken('I7', `at index ${index} ${first}, and ${second}`);
       return;
     }

@@ -6,7 +6,7 @@ export interface HistoryProbe {
   readonly trueMs: number;
 }
 
-/** Throws `InvariantBroken` from `observe` at the moment it sees a fault, or from `finish`. */
+/** A checker throws `InvariantBroken` from `observe` at the first violation, or from `finish`. */
 export interface StormChecker extends StormObserver {
   /** The invariants that it checks. */
   readonly ids: readonly InvariantId[];
@@ -14,7 +14,7 @@ export interface StormChecker extends StormObserver {
   readonly wants: readonly StormEvent['type'][];
   /** Whether a watch still lacks events after the healthy nodes have converged. */
   isUnshown?(): boolean;
-  /** After the last event of the run. */
+  /** Called after the last event of the run. */
   finish(): void;
 }
 

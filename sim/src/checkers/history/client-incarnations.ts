@@ -4,7 +4,7 @@ import type { StormEvent } from '../../harnesses/storm/events.js';
 export class ClientIncarnations {
   readonly #frozen = new Set<string>();
   readonly #dead = new Set<string>();
-  /** How often each client was frozen, across restarts. */
+  /** The number of times that each client was frozen, across restarts. */
   readonly #freezes = new Map<string, number>();
 
   follow(event: StormEvent): void {

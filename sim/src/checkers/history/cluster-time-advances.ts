@@ -43,7 +43,7 @@ export function clusterTimeAdvances({ profile, probe, broken }: HistoryContext):
     if (gainedMs >= slowest * passedMs - ROUNDING_MS) return;
     const between = `between proposals of ${next.node} at ${at(first.atMs)} and ${at(next.atMs)}`;
     const gained = `cluster time advanced only ${gainedMs} ms`;
-    broken('L7', `${between}, none of them late, ${gained}, in ${passedMs.toFixed(1)} ms`);
+    broken('L7', `${between}, with no stall, ${gained} in ${passedMs.toFixed(1)} ms`);
   };
 
   return {

@@ -27,7 +27,7 @@ interface Append {
 export function clusterTimeTrue(context: HistoryContext): StormChecker & EntryReader {
   const { profile, probe, broken } = context;
   const rate = 1 + CLOCK_RATE_BOUND * Math.max(0, ...profile.nodeSkews);
-  /** What leaders appended and nobody has applied yet, by index. */
+  /** Entries that leaders have appended and no node has applied yet, by index. */
   const appended = new Map<number, Append[]>();
   let lowest: { readonly phi: number; readonly index: number; readonly atMs: number } | undefined;
   let appliedIndex = 0;
@@ -68,8 +68,7 @@ export function clusterTimeTrue(context: HistoryContext): StormChecker & EntryRe
       const [proposed, ...others] = candidates.filter(
         ({ stampMs, payload }) => stampMs === entry.stampMs && isSameBytes(payload, entry.payload),
       );
-      // Two leaders proposed identical entries. Using the wrong one's time could give a false
-      // alarm.
+      // If two leaders proposed identical entries, the wrong one's time could cause a false alarm.
       if (proposed === undefined || others.length > 0) return;
       checkStamp(entry, proposed.atMs);
     },

@@ -5,7 +5,7 @@ import { type ElectionState, type ElectionTable, leaderOf } from './election-tab
 /** An election's state from one entry until its next change. */
 interface Past {
   readonly index: number;
-  /** Leader, holders, queue and pause as one text. */
+  /** The leader, holders, queue and pause flag, encoded as a string for comparison. */
   readonly shape: string;
 }
 
@@ -30,7 +30,10 @@ export class ElectionHistory {
     }
   }
 
-  /** With `one`, the query named that election. Otherwise it returned the first page of all. */
+  /**
+   * Whether a query result matches the state after entry `fromIndex` or a later one. `one` is the
+   * election that the query named, or undefined if it listed the first page of all elections.
+   */
   stood(
     { elections, more }: { readonly elections: readonly SeenElection[]; readonly more: boolean },
     one: string | undefined,
@@ -47,7 +50,7 @@ export class ElectionHistory {
     );
   }
 
-  /** The first index, and each later one at which one of the elections changed. */
+  /** Returns `fromIndex` and each later index at which one of the elections changed. */
   #moments(names: readonly string[], fromIndex: number): readonly number[] {
     const moments = [fromIndex];
     for (const name of names) {

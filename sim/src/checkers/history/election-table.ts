@@ -18,7 +18,7 @@ interface Candidacy {
   readonly shared: boolean;
 }
 
-/** For changes without a campaign before them, which only tests make. */
+/** The fallback for a change that no campaign command preceded, which happens only in tests. */
 const UNKNOWN: Candidacy = { candidate: '', metadata: '' as ByteString, shared: false };
 
 export interface GrantState extends Candidacy {
@@ -33,7 +33,7 @@ export interface GrantState extends Candidacy {
   readonly grantedAtMs: number;
   /** The cluster time of that entry. */
   readonly grantedAtClusterMs: number;
-  /** Guards refuse it, its successor still waits. */
+  /** Whether the grant is ending: guards reject its token, but the next candidate still waits. */
   isEnding: boolean;
   ended: GrantEnd | undefined;
 }
@@ -48,7 +48,7 @@ export interface GrantEnd {
 
 export interface WaitingState {
   readonly campaignId: CampaignId;
-  /** Undefined only if the log does not tell. */
+  /** Undefined if the entry that queued the candidate was not its own campaign command. */
   readonly lease: LeaseId | undefined;
   readonly ordinal: number;
   readonly shared: boolean;
@@ -56,11 +56,11 @@ export interface WaitingState {
 
 export interface ElectionState {
   readonly name: string;
-  /** The current ones by token, oldest first: one, or several that share. */
+  /** The current grants by token, oldest first: one exclusive grant or several shared ones. */
   readonly grants: Map<bigint, GrantState>;
   /** In arrival order, except for candidates that an operator moved to the front. */
   readonly queue: Map<CampaignId, WaitingState>;
-  /** The last grant ever. */
+  /** The most recent grant, even if it has ended. */
   newest: GrantState | undefined;
   /** The limit on shared holders, or 0 for none. */
   permits: number;
@@ -68,7 +68,7 @@ export interface ElectionState {
   isPaused: boolean;
   /** The cluster time at which the current lock delay began. */
   delayedSinceMs: number | undefined;
-  /** The last entry that was required to fill any free slot. */
+  /** The index of the last entry that had to grant any free slot to a waiting candidate. */
   settledBy: number;
 }
 
@@ -100,12 +100,12 @@ export class ElectionTable {
     return this.#elections.values();
   }
 
-  /** Every grant ever, by its token. */
+  /** Looks up a grant by its token, even if it has ended. */
   grantOf(token: bigint): GrantState | undefined {
     return this.#grants.get(token);
   }
 
-  /** Every grant ever, oldest first. */
+  /** Returns all grants, including ended ones, oldest first. */
   grants(): IterableIterator<GrantState> {
     return this.#grants.values();
   }

@@ -14,7 +14,7 @@ interface Asked {
   readonly client: string;
   readonly operation: number;
   readonly call: Call;
-  /** Names of what it would write. */
+  /** The `writeName` of each write that the call would make. */
   readonly writes: readonly string[];
   /** The rejection that the client received, if any. */
   denied: string | undefined;
@@ -70,7 +70,7 @@ export class ExactlyOnce implements StormChecker, EntryReader {
     for (const event of entry.changes?.events ?? NO_EVENTS) {
       if (event.type !== 'put') continue;
       const version = this.#context.log.keys.current(event.record.key);
-      // A transaction may delete what it has put: then nothing was written.
+      // If a transaction deletes a key that it has put, the put does not count as a write.
       if (version?.record !== undefined) this.#onWritten(version);
     }
   }

@@ -16,7 +16,7 @@ import { at } from './sentence.js';
 type Command = LoggedCommand['command'];
 type FenceAdvance = Extract<Command, { readonly type: 'fence-advance' }>;
 
-/** A write as its client asked for it. */
+/** A write as the client requested it. */
 interface AskedWrite {
   readonly client: string;
   readonly operation: number;
@@ -172,7 +172,7 @@ function writesOf(call: Call): readonly { readonly key: string; readonly value: 
   }
 }
 
-/** What a command may write, in either arm of a transaction. */
+/** Returns the puts that a command may run, from both branches of a transaction. */
 function putsOf(command: Command): readonly Put[] {
   if (command.type === 'put') return [command];
   if (command.type !== 'txn') return [];

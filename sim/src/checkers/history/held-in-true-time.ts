@@ -15,10 +15,12 @@ interface Handle {
 
 /**
  * L4: once any node applies a newer grant, no handle with an older token passes `assertHeld()`. For
- * shared grants, no ended grant passes, and never more than the permits. After a forced eviction,
- * the old holder may continue for the rest of its lease. A lost handle never passes again.
- * Frozen clients are checked when they resume. Checking changes a handle, so it is checked only
- * when it must be lost. Resource writes are no evidence, because they arrive late.
+ * shared grants, no ended grant passes, and no more handles pass than there are permits. After a
+ * forced eviction, the old holder may continue for the rest of its lease. A lost handle never
+ * passes again.
+ * Frozen clients are checked when they resume. Calling `isHeld()` can change a handle, so the
+ * checker calls it only when the handle should be lost. Resource writes do not show that a handle
+ * is held, because they can arrive late.
  */
 export class HeldInTrueTime implements StormChecker, EntryReader {
   readonly ids = ['L4'] as const;

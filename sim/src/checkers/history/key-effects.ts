@@ -52,7 +52,7 @@ export function isEveryTrue(table: KeyTable, compares: readonly Compare[]): bool
   return compares.every((compare) => isTrue(table, compare));
 }
 
-/** The keys as they would be in the middle of an entry. */
+/** The state of the keys while an entry is being applied. */
 class Draft {
   readonly events: ChangeEvent[] = [];
   readonly #table: KeyTable;

@@ -8,7 +8,7 @@ import {
 } from '@raftd/protocol';
 import type { CanonicalEntry } from './canonical-entry.js';
 
-/** A key from one revision on, until its next version. */
+/** A key's state from one revision until its next change. */
 export interface KeyVersion {
   readonly key: ByteString;
   readonly revision: number;
@@ -18,7 +18,7 @@ export interface KeyVersion {
   readonly value: string;
   /** Why the key was deleted. */
   readonly reason: EndReason | undefined;
-  /** Index and true time (first apply) of the entry that made it. */
+  /** The index of the entry that created this version. `appliedAtMs` is its first apply. */
   readonly index: number;
   readonly appliedAtMs: number;
 }
@@ -30,7 +30,7 @@ export class KeyTable {
   readonly #changes: Changes[] = [];
   readonly #keys: ByteString[] = [];
 
-  /** 0 before the first change. */
+  /** The latest revision, or 0 before the first change. */
   get lastRevision(): number {
     return this.#changes.at(-1)?.revision ?? 0;
   }
@@ -48,7 +48,7 @@ export class KeyTable {
     return this.#versions.get(key)?.at(-1);
   }
 
-  /** The version in which a value was written to a key first. */
+  /** Returns the first version of a key that has this value. */
   written(key: ByteString, value: string): KeyVersion | undefined {
     return this.#written.get(key)?.get(value);
   }
@@ -63,7 +63,7 @@ export class KeyTable {
     return undefined;
   }
 
-  /** Every key that ever was in [start, end), in byte order. */
+  /** Returns every key in [start, end) that has ever existed, in byte order. */
   keysIn(start: string, end: string | undefined): readonly ByteString[] {
     return this.#keys.filter((key) => key >= start && (end === undefined || key < end));
   }

@@ -30,10 +30,10 @@ interface Returned {
   readonly answer: Answer;
 }
 
-/** Parts of one call get ids of their own, apart from all ids of calls. */
+/** Part n of a split call has the id n * PART + the call's id, which no other call has. */
 const PART = 1_000_000;
 
-/** The call that an operation of the history is, or is a part of. */
+/** Returns the id of the client call that a history operation came from. */
 export function callOf(id: number): number {
   return id % PART;
 }
@@ -99,7 +99,7 @@ export class KvHistory {
     const claimed = new Set<number>();
     for (const { returned } of this.#calls.values()) {
       const answer = returned?.answer;
-      // An answer that deleted nothing names the revision that it saw.
+      // If nothing was deleted, the reply has the revision that it read, not one that it created.
       if (answer?.type === 'deleted' && answer.deleted > 0) claimed.add(answer.revision);
     }
     return claimed;
@@ -312,7 +312,7 @@ function deletedKeys(call: Call): DeletedKeys | undefined {
   return { start: utf8ByteString(call.start), end: utf8ByteString(call.end) };
 }
 
-/** One operation writes all of its values, or none. */
+/** Returns the call's first write. Calls are atomic, so it shows whether all writes happened. */
 function firstWrite(call: Call): Write | undefined {
   if (call.type === 'put') return call;
   return call.type === 'transact' ? call.writes[0] : undefined;

@@ -28,7 +28,7 @@ export function leaseFrees({
 }: HistoryContext): StormChecker & EntryReader {
   const slackMs = SLACK_TIMEOUTS * profile.electionTimeoutMs + 2 * profile.slowMs;
   const slowestRate = 1 - CLOCK_RATE_BOUND * Math.max(0, ...profile.nodeSkews.map((one) => -one));
-  /** The first entry of liveness mode: cluster time, and true time. */
+  /** The cluster time and true time of the first entry in the liveness phase. */
   let since: Since | undefined;
   let isLiveness = false;
   const checkKeys = keysOfEnded({ log, broken });

@@ -33,9 +33,9 @@ interface SeenLeases {
 
 /** The state of every lease after each entry. */
 export class LeaseHistory {
-  /** In the order in which they were granted, as lists show them. */
+  /** The leases in the order they were granted, which is also the order of list results. */
   readonly #leases = new Map<string, LeasePast>();
-  /** Entries that changed any lease. */
+  /** The indexes of the entries that changed any lease. */
   readonly #moments: number[] = [];
 
   follow({ index, logged, changes }: CanonicalEntry, leases: LeaseTable): void {
@@ -73,7 +73,10 @@ export class LeaseHistory {
     this.#moments.push(index);
   }
 
-  /** With `one`, the query named that lease. Otherwise it returned the first page of all. */
+  /**
+   * Whether a query result matches the state at some point in `window`. `one` is the lease that the
+   * query named, or undefined if it listed the first page of all leases.
+   */
   stood(seen: SeenLeases, one: string | undefined, window: QueryWindow): boolean {
     const { fromIndex } = window;
     const moments = [fromIndex];

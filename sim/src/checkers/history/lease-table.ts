@@ -18,7 +18,7 @@ export interface LeaseState {
   isEnding: boolean;
   /** The lease's campaigns that hold a grant. */
   readonly grants: Set<CampaignId>;
-  /** Index and true time (first apply) of the entry that moved the expiry last. */
+  /** The index of the last entry that set the expiry. `movedAtMs` is its first apply. */
   movedBy: number;
   movedAtMs: number;
 }

@@ -48,7 +48,7 @@ export function leasesKept(context: HistoryContext): StormChecker & EntryReader 
 
 const NO_EVENTS = [] as const;
 
-/** The lease whose end this change shows. */
+/** Returns the lease whose expiry caused this event, if any. */
 function leaseThatLost({ log }: HistoryContext, event: ChangeEvent): LeaseId | undefined {
   switch (event.type) {
     case 'ended':
@@ -72,8 +72,8 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
     broken('L6', `${what}, which the entry does not list`);
   } else if (named.renewals !== lease.renewals) {
     const seen = `as proposed by a leader that had seen ${named.renewals} renewals`;
-    const since = `it was renewed by entry ${lease.movedBy} since (${at(lease.movedAtMs)})`;
-    broken('L6', `${what} ${seen}; ${since}, ${lease.renewals} times in all`);
+    const since = `entry ${lease.movedBy} has since renewed it (${at(lease.movedAtMs)})`;
+    broken('L6', `${what} ${seen}; ${since}, for a total of ${lease.renewals} renewals`);
   } else if (entry.clusterTimeMs < lease.expiresAtMs) {
     const leftMs = lease.expiresAtMs - entry.clusterTimeMs;
     broken('L7', `${what} with ${leftMs} ms of cluster time left`);

@@ -60,9 +60,9 @@ const STRANGER = 'stranger';
  */
 export class LockHistory {
   readonly #context: HistoryContext;
-  /** Campaigns under way, by client: when each was called. */
+  /** The call time of each pending campaign, by client and operation. */
   readonly #campaigns = new Map<string, Map<number, number>>();
-  /** The campaigns that were answered last, by client: their wins are told right after. */
+  /** Each client's most recently answered campaigns. Their wins are reported right afterwards. */
   readonly #answered = new Map<string, Answered>();
   readonly #won: Won[] = [];
   readonly #asked = new Map<number, Asked>();
@@ -200,10 +200,10 @@ export class LockHistory {
   }
 }
 
-/** Names of calls that may end in leadership. */
+/** The names of the calls that may result in a grant. */
 const CAMPAIGNS: ReadonlySet<string> = new Set(['campaign', 'run', 'acquire']);
 
-/** Only the holder can end a grant that is neither ending nor expired. */
+/** Whether the grant counts as released by its holder: it neither was `ending` nor expired. */
 function isOwnWord({ isEnding, ended }: GrantState): boolean {
   return ended !== undefined && !isEnding && ended.reason !== 'lease-expired';
 }

@@ -18,7 +18,7 @@ interface Standing {
 interface Observation {
   readonly client: string;
   readonly election: string;
-  /** The state when the observer opened. Its first item must be this or a later one. */
+  /** The position of the state when the observer opened. Its first item must not be older. */
   readonly openedAt: number;
   /** The observer's possible positions in the list of states. Undefined before its first item. */
   places: readonly number[] | undefined;

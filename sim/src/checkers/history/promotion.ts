@@ -11,7 +11,7 @@ import { at } from './sentence.js';
  * There are no grants out of turn, or during a pause or lock delay.
  */
 export function promotion({ log, broken }: HistoryContext): StormChecker & EntryReader {
-  /** Cluster time left after `entry`: only candidates whose lease has some are granted. */
+  /** Returns the cluster time left on a lease after `entry`. A grant requires a positive value. */
   const timeLeftMs = (entry: CanonicalEntry, { lease }: Pick<WaitingState, 'lease'>): number => {
     const state = lease === undefined ? undefined : log.leases.get(lease);
     return state === undefined ? 0 : state.expiresAtMs - entry.clusterTimeMs;
@@ -41,7 +41,7 @@ export function promotion({ log, broken }: HistoryContext): StormChecker & Entry
     if (election.isPaused) broken('C5', `${what} while it was paused`);
     const { delayedSinceMs: sinceMs, lockDelayMs } = election;
     if (sinceMs !== undefined) {
-      const early = `${entry.clusterTimeMs - sinceMs} ms after a holder that did not release it`;
+      const early = `${entry.clusterTimeMs - sinceMs} ms after a grant ended without a release`;
       broken('C5', `${what}, ${early}: the lock delay is ${lockDelayMs} ms`);
     }
     const leftMs = timeLeftMs(entry, grant);

@@ -1,4 +1,4 @@
-/** Structural equality of plain data, arrays and bytes; cheap where parts are the same object. */
+/** Compares plain data, arrays and bytes by content. Identical objects are not traversed. */
 export function isSameContent(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (typeof one !== 'object' || typeof other !== 'object') return false;

@@ -88,8 +88,8 @@ export class StopBudget implements StormChecker, EntryReader {
     const hadMs = appliedAtMs - endedAtMs;
     if (hadMs >= neededMs) return;
     const passed = `${election} passed from token ${won.token} to ${token} at ${at(appliedAtMs)}`;
-    const late = `${won.client} was told to stop only ${hadMs.toFixed(1)} ms before`;
-    this.#context.broken('L4', `${passed}; ${late}, it needs ${neededMs.toFixed(1)} ms`);
+    const late = `${won.client} was told to stop only ${hadMs.toFixed(1)} ms earlier`;
+    this.#context.broken('L4', `${passed}; ${late}, but needs ${neededMs.toFixed(1)} ms`);
   }
 }
 

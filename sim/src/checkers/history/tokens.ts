@@ -18,7 +18,7 @@ export function tokensIncrease({ broken }: HistoryContext): StormChecker & Entry
     if (last !== undefined && token <= last.token) {
       const before = `entry ${last.index} had already granted token ${last.token}`;
       const now = `entry ${entry.index} granted token ${token} (${at(entry.appliedAtMs)})`;
-      broken('L1', `${now}, ${before}`);
+      broken('L1', `${now}, but ${before}`);
     }
     const earlier = tokenOf.get(campaignId);
     if (earlier !== undefined) {

@@ -39,7 +39,7 @@ export const acknowledgedDurable: CreateInvariant = (history) => {
       if (durableTerm !== wanted.term) {
         throw broken(message, `its durable entry has term ${durableTerm}, not ${wanted.term}`);
       }
-      // The log in memory may have moved on to a later leader's since the write.
+      // A later leader may have overwritten the in-memory entry since the write.
       if (log.termAt(message.matchIndex) !== durableTerm) return;
       if (wanted.chain !== log.chainAt(message.matchIndex)) {
         throw broken(message, 'the leader has a different entry at that index');

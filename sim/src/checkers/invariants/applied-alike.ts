@@ -31,7 +31,7 @@ export function appliedAlike(): Invariant {
       } else if (known !== chain) {
         throw new InvariantBroken(
           'S13',
-          `${node} applied ${entry.index}/${entry.term}, another node a different entry`,
+          `${node} applied ${entry.index}/${entry.term}, but another node applied something else`,
         );
       }
     },

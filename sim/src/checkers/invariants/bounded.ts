@@ -7,7 +7,7 @@ import { InvariantBroken } from './invariant.js';
 export interface Bounds {
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;
-  /** One message may exceed the window, so that a large entry can move at all. */
+  /** One message may exceed the window. Otherwise a large entry could never be sent. */
   readonly appendBytesMax: number;
   readonly pendingReadsMax: number;
   readonly logTailBytesMax: number;

@@ -130,7 +130,7 @@ export class Checkers implements WorldObserver {
 
 type HandlerName = Exclude<keyof Invariant, 'id' | 'restsOnClocks'>;
 
-/** The events that some invariant may be about. */
+/** The event types that an invariant can handle. */
 const HANDLED = [
   'stepped',
   'sent',
@@ -146,7 +146,7 @@ const HANDLED = [
 
 type Handled = (typeof HANDLED)[number];
 
-/** Hands one event to the handler that wants it. */
+/** Calls the invariant's handler for this event, if it has one. */
 export function inform(invariant: Invariant, event: WorldEvent, cluster: ClusterProbe): void {
   switch (event.type) {
     case 'stepped':

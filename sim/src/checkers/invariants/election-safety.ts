@@ -1,7 +1,7 @@
 import type { CreateInvariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S10: over the whole run at most one node ever leads a term (Election Safety, §3.4). */
+/** S10: at most one node leads each term during the whole run (Election Safety, §3.4). */
 export const electionSafety: CreateInvariant = ({ leaders }) => ({
   id: 'S10',
   onStepped: ({ node, after }) => {

@@ -39,11 +39,11 @@ export interface CommittedEntry {
   readonly index: LogIndex;
   readonly term: Term;
   readonly chain: ChainHash;
-  /** The term of the node that reported it first: the term it was committed in. */
+  /** The term in which the entry was committed: that of the first node to report it. */
   readonly committedIn: Term;
 }
 
-/** History that several checkers read; it outlives every restart. */
+/** History that several checkers share. It survives node restarts. */
 export interface History {
   /** Position i holds index i + 1. */
   readonly committed: CommittedEntry[];
@@ -55,8 +55,8 @@ export function emptyHistory(): History {
 }
 
 /**
- * One checker: handlers for the events it cares about, and whatever history it needs of its own.
- * A handler throws `InvariantBroken`. The cluster is read, never changed.
+ * A checker for one invariant. It has handlers for the events that it needs and may keep its own
+ * history. A handler throws `InvariantBroken` on a violation and never modifies the cluster.
  */
 export interface Invariant {
   readonly id: InvariantId;

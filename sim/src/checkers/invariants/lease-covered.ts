@@ -8,7 +8,7 @@ import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 import { RoundsSent } from './rounds-sent.js';
 
-/** Slack for rounding on the way between true time and a node's clock. */
+/** The tolerance for rounding errors in converting between true time and a node's clock. */
 const ROUNDING_MS = 0.01;
 
 /** Inputs that do not update the Raft node's time. */
@@ -20,7 +20,7 @@ interface Cover {
   readonly promisedUntilMs: Map<NodeId, number>;
   /** The configurations that a candidate may be using. */
   configurations: readonly ConfigurationAt[];
-  /** Before this nobody else can have been elected. */
+  /** No other node can be elected before this time. */
   untilMs: number;
 }
 

@@ -22,7 +22,7 @@ export const leaseExclusive: CreateInvariant = ({ leaders }) => {
       if (after.term >= latestTerm || !cluster.node(node).leaseHeld()) return;
       throw new InvariantBroken(
         'S24',
-        `${node} holds its lease of term ${after.term}, term ${latestTerm} has a leader`,
+        `${node} holds its lease of term ${after.term}, but term ${latestTerm} has a leader`,
       );
     },
   };

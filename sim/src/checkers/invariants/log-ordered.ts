@@ -19,7 +19,7 @@ export function logOrdered(): Invariant {
       if (after.appliedIndex > after.commitIndex) {
         throw new InvariantBroken(
           'S6',
-          `${node} has applied ${after.appliedIndex} and committed ${after.commitIndex}`,
+          `${node} applied ${after.appliedIndex} but committed only ${after.commitIndex}`,
         );
       }
       const { base, snapshot } = view;
@@ -27,7 +27,7 @@ export function logOrdered(): Invariant {
         const held = snapshot?.index ?? 0;
         throw new InvariantBroken(
           'S6',
-          `${node} lacks ${base.index}, its snapshot ends at ${held}`,
+          `${node} compacted its log to ${base.index}, but its snapshot ends at ${held}`,
         );
       }
       const from = Math.max(log.appendedFrom, base.index + 1);
@@ -43,7 +43,7 @@ export function logOrdered(): Invariant {
       if ((previous?.term ?? 0) > after.term) {
         throw new InvariantBroken(
           'S6',
-          `${node} is in term ${after.term}, its last entry has term ${previous?.term ?? 0}`,
+          `${node} is in term ${after.term}, but its last entry has term ${previous?.term ?? 0}`,
         );
       }
     },

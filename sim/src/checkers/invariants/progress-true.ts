@@ -47,7 +47,7 @@ export const progressTrue: CreateInvariant = (history) => {
   };
 };
 
-/** A peer's incarnation changes only with the configuration. */
+/** Resets the progress of peers with a new incarnation, which requires a new configuration. */
 function forgetStrangers(known: Known, { node }: Stepped, cluster: ClusterProbe): void {
   const { index, configuration } = cluster.node(node).log.configuration;
   if (known.configurationIndex === index) return;
@@ -85,7 +85,7 @@ function assertDurable(event: Stepped, cluster: ClusterProbe, peer: Peer): void 
   const durable = durableTermAt(disk, match, peer.history);
   const own = cluster.node(event.node).log.termAt(match);
   if (durable !== undefined && durable === own) return;
-  throw broken(event, peer.id, `is ${match}/${own ?? 0}, the disk has term ${durable ?? 0} there`);
+  throw broken(event, peer.id, `is ${match}/${own ?? 0}, but its disk has term ${durable ?? 0}`);
 }
 
 function broken(event: Stepped, peer: NodeId, fact: string): InvariantBroken {

@@ -5,7 +5,7 @@ import { InvariantBroken } from './invariant.js';
 
 type Round = Pick<Heartbeat, 'term' | 'round'>;
 
-/** Slack for rounding on the way between true time and a node's clock. */
+/** The tolerance for rounding errors in converting between true time and a node's clock. */
 const ROUNDING_MS = 0.01;
 
 interface Promised {
@@ -17,7 +17,7 @@ interface Promised {
 interface Voter {
   /** When the voter first handled each heartbeat, by leader and round. */
   readonly askedAt: Map<string, number>;
-  /** By leader; the time is on the voter's own clock, restarts or not. */
+  /** The promise to each leader. Times are on the voter's clock and continue across restarts. */
   readonly promises: Map<NodeId, Promised>;
   /** The latest term in which the voter saw each node lead. */
   readonly heard: Map<NodeId, Term>;
@@ -108,7 +108,7 @@ function assertFree(
   for (const [leader, { term, untilMs }] of promises) {
     if (leader === voted || untilMs <= elapsedMs + ROUNDING_MS) continue;
     if (votedForLeaderOf > term) continue;
-    const promise = `promised to ${leader} for ${untilMs - elapsedMs} ms more`;
+    const promise = `but its promise to ${leader} lasts another ${untilMs - elapsedMs} ms`;
     const sentence = `${node} voted for ${voted} in term ${after.term}, ${promise}`;
     throw new InvariantBroken('S25', sentence);
   }

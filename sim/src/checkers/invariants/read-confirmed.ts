@@ -10,7 +10,7 @@ import { RoundsSent } from './rounds-sent.js';
 /** The reads of one leadership term. Time is the total number of Raft steps. */
 interface Reads {
   lastReadId: number;
-  /** By read: when it was registered. */
+  /** The step at which each read was registered, by read id. */
   readonly registeredAt: Map<number, number>;
   /** For each voter, the send time of the latest round that it answered. */
   readonly answeredFrom: Map<NodeId, number>;

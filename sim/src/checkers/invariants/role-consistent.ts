@@ -3,7 +3,7 @@ import { isVoterOf } from '../../kernel/quorums.js';
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** A node wins only as a candidate, and loses leadership only to become a follower. */
+/** The allowed role changes. Only a candidate becomes leader, and a leader only a follower. */
 const SUCCESSORS: Readonly<Record<Role, readonly Role[]>> = {
   follower: ['follower', 'pre-candidate', 'candidate'],
   'pre-candidate': ['pre-candidate', 'follower', 'candidate'],

@@ -7,7 +7,7 @@ import { InvariantBroken } from './invariant.js';
  * rewritten (R-014). Entries covered by a new snapshot may always be removed.
  */
 export function truncationJustified(): Invariant {
-  /** Lowest index removed from memory since the last write began. */
+  /** For each node, the lowest index removed from memory since its last write began. */
   const lowest = new Map<string, number>();
   return {
     id: 'S9',

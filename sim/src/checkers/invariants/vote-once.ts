@@ -7,7 +7,7 @@ import { InvariantBroken } from './invariant.js';
  * messages, with a campaign as a self-vote.
  */
 export function voteOnce(): Invariant {
-  /** By voter, then by term. */
+  /** The candidate that each voter voted for in each term. */
   const votes = new Map<NodeId, Map<Term, NodeId>>();
 
   function cast(voter: NodeId, term: Term, candidate: NodeId): void {

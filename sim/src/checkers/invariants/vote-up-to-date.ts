@@ -14,10 +14,10 @@ export function voteUpToDate(): Invariant {
       const lastTerm = cluster.node(node).log.termAt(after.lastIndex) ?? 0;
       if (request.lastTerm > lastTerm) return;
       if (request.lastTerm === lastTerm && request.lastIndex >= after.lastIndex) return;
-      const candidate = `${request.from} with ${request.lastIndex}/${request.lastTerm}`;
+      const candidate = `${request.from} (last entry ${request.lastIndex}/${request.lastTerm})`;
       throw new InvariantBroken(
         'S17',
-        `${node} with ${after.lastIndex}/${lastTerm} voted for ${candidate}`,
+        `${node} has entry ${after.lastIndex}/${lastTerm} but voted for ${candidate}`,
       );
     },
   };

@@ -98,7 +98,8 @@ function checkHistory(history: History<unknown, unknown>): void {
   const ids = new Set<number>();
   for (const { id, callMs, returnMs, output } of history) {
     const name = `operation ${id}`;
-    if (!Number.isSafeInteger(id) || id < 0) throw new RangeError(`${name}: ids start at 0`);
+    if (!Number.isSafeInteger(id) || id < 0)
+      throw new RangeError(`${name}: the id must be a non-negative integer`);
     if (ids.has(id)) throw new RangeError(`${name} appears twice`);
     ids.add(id);
     if (!Number.isFinite(callMs)) throw new RangeError(`${name} has no valid call time`);
@@ -107,7 +108,7 @@ function checkHistory(history: History<unknown, unknown>): void {
     }
     if (returnMs === undefined) continue;
     if (!(returnMs >= callMs && returnMs < Infinity)) {
-      throw new RangeError(`${name} returns before it is called, or never`);
+      throw new RangeError(`${name} has a return time that is before its call or not finite`);
     }
   }
 }

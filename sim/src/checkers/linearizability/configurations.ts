@@ -4,13 +4,13 @@ import { mix } from './hash.js';
 export interface Configuration<State> {
   /** The XOR of `bitKey` over the placed operations with known outcomes. */
   readonly placedHash: number;
-  /** Bit n: known outcome n, by time of call, is placed. */
+  /** Bit n is set if the n-th operation with a known outcome, in call order, is linearized. */
   readonly placed: Int32Array;
   /** All words below this one are fully set. */
   readonly lowWord: number;
   /** All words above this one are zero. */
   readonly highWord: number;
-  /** Bit n: unknown outcome n has taken effect. */
+  /** Bit n is set if the n-th operation with an unknown outcome has taken effect. */
   readonly taken: Int32Array;
   readonly state: State;
 }

@@ -58,7 +58,7 @@ function hintOf({ input, output }: LockOperation): Hint | undefined {
   return output.type === 'acquire' ? { rank: output.token } : undefined;
 }
 
-/** Guarded writes ask whether the grant is current; the lock stays as it is. */
+/** Guarded writes count as reads, because they check the grant without changing the lock. */
 function isLockRead(_input: LockInput, output: LockOutput): boolean {
   switch (output.type) {
     case 'busy':

@@ -1,4 +1,4 @@
-/** Folds a word into a hash; cheap, and each bit of either reaches the high half. */
+/** Mixes a word into a hash cheaply. Every bit of both inputs affects the high 16 bits. */
 export function mix(hash: number, word: number): number {
   const mixed = Math.imul(hash ^ word, 0x9e3779b1);
   return mixed ^ (mixed >>> 15);

@@ -1,7 +1,7 @@
 import type { HistoryFileLimits } from './history-file.js';
 import type { Value } from './value.js';
 
-/** Why a history file cannot be read: its line, counted from 1, and the field that is wrong. */
+/** An error in a history file. It names the line, counted from 1, and the invalid field. */
 export class HistoryFileError extends Error {
   override readonly name: string = 'HistoryFileError';
   readonly line: number;
@@ -16,7 +16,7 @@ export class HistoryFileError extends Error {
   }
 }
 
-/** Equal JSON becomes the same value: the models compare by identity. */
+/** Interns JSON values, because the models compare values by identity. */
 export class ValuePool {
   readonly #objects = new Map<string, object>();
 
@@ -147,7 +147,7 @@ export class Fields {
     return new Fields(json, { line, path, limits, values: this.#values });
   }
 
-  /** Two values that are written differently must not be read as one. */
+  /** Rejects deep nesting, and inexact numbers because different ones could compare equal. */
   #demandComparable(field: string, json: unknown, depth: number): void {
     if (typeof json === 'number') {
       const isExact = Number.isSafeInteger(json) || !Number.isInteger(json);

@@ -10,7 +10,7 @@ import type { Value } from './value.js';
 export const HISTORY_FORMAT = 'raftd-history';
 export const HISTORY_VERSION = 1;
 
-/** Operations have the number of their line as id. */
+/** A parsed history file. Each operation's id is its line number. */
 export type HistoryFile =
   | {
       readonly model: 'register';
@@ -24,7 +24,7 @@ export interface HistoryFileLimits {
   readonly lineCharsMax: number;
   /** The length of a process name or key. */
   readonly nameCharsMax: number;
-  /** Comparisons or steps of one transaction. */
+  /** The number of comparisons or steps in one list of a transaction. */
   readonly txnStepsMax: number;
   /** The nesting depth of a value. */
   readonly valueDepthMax: number;

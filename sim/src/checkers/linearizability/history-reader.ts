@@ -70,7 +70,7 @@ function parse(content: string, line: number): unknown {
   }
 }
 
-/** Reads the common fields. `output` reads the result. */
+/** Reads the fields that all operations have. `toOutput` reads the result. */
 function toOperation<Input, Output>(
   fields: Fields,
   input: Input,
@@ -81,7 +81,8 @@ function toOperation<Input, Output>(
   const returnMs = fields.optionalTime('return');
   if (returnMs !== undefined && returnMs < callMs) fields.fail('return', 'is before the call');
   const output = returnMs === undefined ? undefined : toOutput(input, fields);
-  if (returnMs === undefined && fields.has('result')) fields.fail('result', 'has no return');
+  if (returnMs === undefined && fields.has('result'))
+    fields.fail('result', 'is not allowed without a return time');
   fields.end();
   return { id: fields.line, process, callMs, returnMs, input, output };
 }
@@ -180,7 +181,7 @@ function toTxnOutput(input: KvTxn, result: Fields): KvOutput {
   const results = steps.map((step, at) => {
     const type = step.oneOf('operation', ACTIONS);
     const wanted = asked[at]?.type;
-    if (type !== wanted) step.fail('operation', `is ${type}, and that of the step is ${wanted}`);
+    if (type !== wanted) step.fail('operation', `is ${type}, but the step is a ${wanted}`);
     const shown = toResult(type, step);
     step.end();
     return shown;

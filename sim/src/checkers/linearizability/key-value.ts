@@ -48,7 +48,7 @@ function toPartition({ keys, operations }: Component): Partition<KvInput, KvOutp
   };
 }
 
-/** A read of unknown outcome proves nothing. */
+/** Filters out reads with an unknown outcome, which do not constrain the history. */
 function mayChange(operation: KvOperation): boolean {
   if (operation.output !== undefined) return true;
   return possibleActions(operation).some(({ type }) => type !== 'get');

@@ -21,7 +21,7 @@ export function conflictBetween(
 }
 
 interface Step {
-  /** An unknown outcome gets the return that other replies prove, if any. */
+  /** If its outcome is unknown, the operation has the return that other replies imply, if any. */
   readonly operation: KvOperation;
   /** The index of its group of keys. */
   readonly part: number;
@@ -29,7 +29,7 @@ interface Step {
   readonly isChange: boolean | undefined;
   /** The revision that it wrote or read. */
   readonly revision: number | undefined;
-  /** Changes that it shows, by revision. */
+  /** The revisions of the changes that its reply or comparisons refer to. */
   readonly shown: readonly number[];
   /** A lower bound on the store's revision after the operation. */
   readonly reached: number;
@@ -64,7 +64,7 @@ function revisionsShown(operation: KvOperation): readonly number[] {
   return shown;
 }
 
-/** A comparison that held with a revision above the operand. */
+/** Returns the lower bound on the revision that successful `>` comparisons imply. */
 function leastCompared({ input, output }: KvOperation): number {
   let least = 0;
   if (input.type !== 'txn' || output?.type !== 'txn' || !output.succeeded) return least;
@@ -75,7 +75,7 @@ function leastCompared({ input, output }: KvOperation): number {
   return least;
 }
 
-/** Keys of different parts are in no transaction together. */
+/** Finds a revision that two key groups share: a conflict, as no transaction spans groups. */
 function sharedRevision(steps: readonly Step[]): Conflict<KvInput, KvOutput> | undefined {
   const firstOf = new Map<number, Step>();
   for (const step of steps) {

@@ -52,7 +52,7 @@ function rootOf(parents: Map<string, string>, key: string): string {
     root = parent;
     parent = parents.get(root);
   }
-  // The path is flattened: long chains of keys are walked once.
+  // Path compression: a long chain of keys is walked only once.
   for (let at = key; at !== root; ) {
     const parent = parents.get(at) ?? root;
     parents.set(at, root);

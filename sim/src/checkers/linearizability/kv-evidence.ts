@@ -19,7 +19,7 @@ interface ValueEvidence {
 /** What the replies in a partition reveal about each value of each key. */
 export class Evidence {
   readonly #values = new Map<string, Map<Value, ValueEvidence>>();
-  /** Keys whose values are compared by order: then any value may matter. */
+  /** Keys whose values are compared with `<` or `>`, so that any value may affect a result. */
   readonly #ordered = new Set<string>();
 
   constructor(operations: readonly KvOperation[]) {

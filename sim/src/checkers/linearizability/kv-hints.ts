@@ -26,7 +26,7 @@ export function isKvRead(input: KvInput, output: KvOutput): boolean {
   });
 }
 
-/** Returns undefined if the reply does not show it. */
+/** Whether the operation changed a key, or undefined if the reply does not say. */
 export function isChange(operation: KvOperation): boolean | undefined {
   const { output } = operation;
   switch (output?.type) {

@@ -23,7 +23,7 @@ export type KvAction = KvPut | KvGet | KvDelete;
 
 export type KvOperator = '=' | '!=' | '<' | '>';
 
-/** A missing key has version and revisions 0; it equals no value and differs from every one. */
+/** A missing key has version and revisions 0. Of the value comparisons, only `!=` holds for it. */
 export type KvCompare =
   | {
       readonly key: string;
@@ -38,7 +38,7 @@ export type KvCompare =
       readonly operand: number;
     };
 
-/** All of `then` if every comparison holds, otherwise all of `else`: one revision either way. */
+/** Runs `then` if every comparison holds, and `else` otherwise. All changes share one revision. */
 export interface KvTxn {
   readonly type: 'txn';
   readonly compare: readonly KvCompare[];
@@ -54,7 +54,7 @@ export interface KvVanish {
   readonly put: KvPut;
 }
 
-/** Whatever is undefined was not recorded and is not checked. */
+/** A record in a reply. Undefined fields were not recorded and are not checked. */
 export interface KvRecordShown {
   readonly value: Value;
   readonly version?: number | undefined;
@@ -67,13 +67,13 @@ export type KvActionOutput =
   | { readonly type: 'get'; readonly record: KvRecordShown | undefined }
   | { readonly type: 'delete'; readonly deleted?: number | undefined };
 
-/** `revision`: of the change, or of the state that answered if nothing changed. */
+/** `revision` is the revision of the change, or the revision that was read if nothing changed. */
 export type KvOutput = (
   | KvActionOutput
   | {
       readonly type: 'txn';
       readonly succeeded: boolean;
-      /** One for each action that was done, in order. */
+      /** One result for each action that ran, in order. */
       readonly results?: readonly KvActionOutput[] | undefined;
     }
 ) & { readonly revision?: number | undefined };

@@ -4,7 +4,7 @@ import { anyBut, coversRange, exactly, isExact, isWithin, NEVER, rangeOf } from 
 import type { Value } from './value.js';
 import { UNSEEN } from './value.js';
 
-/** A key that is not there has version 0. */
+/** The model's state of one key. A missing key has version 0. */
 export interface KvRecord {
   readonly value: Value;
   readonly version: number;
@@ -49,7 +49,7 @@ export function isShownAs(record: KvRecord, { value, version }: KvRecordShown): 
   return version === undefined || version === record.version;
 }
 
-/** Returns undefined if the result cannot be determined. */
+/** Evaluates a comparison. Returns undefined if the result depends on an uncertain revision. */
 export function holds(record: KvRecord, compare: KvCompare): boolean | undefined {
   const { operator, operand } = compare;
   switch (compare.target) {

@@ -5,16 +5,16 @@ import type { RevisionRange } from './kv-revisions.js';
 import { isExact } from './kv-revisions.js';
 import { describeValue, hashValue } from './value.js';
 
-/** The keys of one partition, and where each has its record. */
+/** Maps each key of a partition to its index in `records`. */
 export type KvSlots = ReadonlyMap<string, number>;
 
 export interface KvState {
   readonly slots: KvSlots;
   /** One per key. */
   readonly records: readonly KvRecord[];
-  /** At least this revision has been reached. */
+  /** A lower bound on the store's revision. */
   readonly revision: number;
-  /** How many changes there were. */
+  /** The number of changes so far. */
   readonly changes: number;
   /** Whether versions and revisions are tracked. False if no reply shows any. */
   readonly counts: boolean;

@@ -84,7 +84,7 @@ function isAnswerTo(actions: readonly KvAction[], results: Told['results']): boo
   return true;
 }
 
-/** A delete after a put of the same transaction changes something, but so did the put. */
+/** Checks deletes against the state before the step. An earlier put is already a change. */
 function isChange(draft: KvDraft, actions: readonly KvAction[]): boolean {
   for (const action of actions) {
     if (action.type === 'put') return true;
@@ -163,7 +163,7 @@ function oneFails(draft: KvDraft, { compare }: KvTxn, choice: number): boolean {
   return true;
 }
 
-/** Each key that is bound to a lease may vanish with it. */
+/** Returns the spontaneous operation that deletes the `choice`-th leased key with its lease. */
 export function vanishingOf(
   state: KvState,
   choice: number,

@@ -15,7 +15,7 @@ export interface Acquire {
 
 export type LockInput =
   | Acquire
-  /** By the owner, or by somebody else. Without a token: whatever `owner` holds. */
+  /** A release by the owner or another client. Without a token, it means the grant of `owner`. */
   | {
       readonly type: 'release';
       readonly lock: string;
@@ -39,14 +39,14 @@ export interface Expire {
 
 export type LockOutput =
   | { readonly type: 'acquire'; readonly token: number }
-  /** Not acquired: somebody held it. */
+  /** The acquire failed because the lock was held. */
   | { readonly type: 'busy' }
   /**
-   * `released`: free from now on. `ending`: somebody else's word; writes are refused from now on
-   * and the lock is free once the lease has ended. `not-held`: the grant was not current.
+   * `released`: the lock is now free. `ending`: another client revoked the grant, so writes are
+   * refused and the lock is free once the lease ends. `not-held`: the grant was not current.
    */
   | { readonly type: 'release'; readonly outcome: 'released' | 'ending' | 'not-held' }
-  /** `current`: the token that is; undefined: none, or not recorded. */
+  /** `current` is the current token, or undefined if there is none or it was not recorded. */
   | {
       readonly type: 'write';
       readonly accepted: boolean;

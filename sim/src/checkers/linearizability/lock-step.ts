@@ -66,7 +66,7 @@ function release(
   }
 }
 
-/** The end of the lease and the release that finds it due may be one entry of the log. */
+/** Accepts a release just after an expiry, because one log entry may contain both. */
 function releasedLate(state: LockState, token: number | undefined): LockState | undefined {
   const { ranOut, lastToken } = state;
   if (ranOut === 'no') return undefined;
@@ -128,7 +128,7 @@ function mayBe({ lastToken }: LockState, grant: LockGrant, token: number): boole
   return grant.token === undefined ? token >= lastToken : grant.token === token;
 }
 
-/** An answer shows the token of a grant whose acquire was never answered. */
+/** Records a token that a reply reveals for a grant whose acquire has an unknown outcome. */
 function learn(state: LockState, grant: LockGrant, token: number | undefined): LockState {
   if (token === undefined || grant.token !== undefined) return state;
   return { ...state, grant: { ...grant, token }, lastToken: token };

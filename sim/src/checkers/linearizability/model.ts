@@ -7,8 +7,8 @@ import type { History, Operation } from './operation.js';
 export interface Model<State extends object | string | number, Input, Output, Added = never> {
   readonly name: string;
   /**
-   * The parts that can be judged each on its own (P-compositionality): the history is linearizable
-   * exactly if every part is. Unknown outcomes that change nothing are best left out here.
+   * Splits a history into parts that can be checked separately (P-compositionality): the history is
+   * linearizable if and only if every part is. Should omit unknown outcomes that change nothing.
    */
   partition(history: History<Input, Output>): readonly Partition<Input, Output>[];
   /**
@@ -43,7 +43,7 @@ export interface Model<State extends object | string | number, Input, Output, Ad
   covers(state: State, other: State): boolean;
   /** The approximate size of a state, for memory and work limits. Default: 1. */
   words?(state: State): number;
-  /** 32 bits; the same for a state and one that it covers. */
+  /** A 32-bit hash, which must be equal for a state and any state that it covers. */
   hash(state: State): number;
   describe(input: Input | Added, output: Output | undefined): string;
   describeState(state: State): string;
@@ -59,7 +59,7 @@ export interface Conflict<Input, Output> {
 
 export interface Spontaneous<State, Added> {
   readonly state: State;
-  /** True time, ms. */
+  /** The earliest true time at which the operation may happen. */
   readonly fromMs: number;
   /** Shown in failure reports. */
   readonly input: Added;
@@ -68,7 +68,7 @@ export interface Spontaneous<State, Added> {
 export interface Partition<Input, Output> {
   /** The keys or the lock, for failure reports. */
   readonly name: string;
-  /** Any order. */
+  /** The operations, in any order. */
   readonly operations: History<Input, Output>;
   /** One ordering hint per operation. Hints speed up the search and never change the verdict. */
   readonly hints?: readonly (Hint | undefined)[] | undefined;

@@ -9,7 +9,7 @@ export interface Operation<Input, Output> {
    */
   readonly returnMs: number | undefined;
   readonly input: Input;
-  /** Undefined exactly when `returnMs` is. */
+  /** Undefined if and only if `returnMs` is undefined. */
   readonly output: Output | undefined;
 }
 

@@ -57,8 +57,8 @@ export function describeVerdict<State extends object | string | number, Input, O
     case 'undecided':
       return [
         `undecided: ${verdict.steps} steps were not enough for ${verdict.partition}`,
-        'Nothing is proved either way. Record a shorter history, give each write a value of its',
-        'own, keep unknown outcomes few and transactions to few keys, and try again.',
+        'Nothing is proved either way. Try again with a shorter history, a unique value for',
+        'each write, fewer unknown outcomes, and fewer keys in each transaction.',
       ].join('\n');
     case 'not-linearizable':
       return ['not linearizable', ...evidence(model, verdict)].join('\n');
@@ -82,8 +82,8 @@ function evidence<State extends object | string | number, Input, Output, Added>(
   ];
   verdict.longestPrefixes.forEach((prefix, at) => {
     const skipped = Math.max(0, prefix.length - SHOWN);
-    lines.push(`after the longest order without it, number ${at + 1} (${prefix.length} long):`);
-    if (skipped > 0) lines.push(`  … ${skipped} before`);
+    lines.push(`longest valid order ${at + 1} before it (${counted(prefix.length, 'operation')}):`);
+    if (skipped > 0) lines.push(`  … ${skipped} earlier`);
     lines.push(...prefix.slice(skipped).map((operation) => `  ${line(operation)}`));
     lines.push(`  state: ${verdict.states[at] ?? ''}`);
   });

@@ -65,7 +65,7 @@ export class Search<State extends object | string | number, Input, Output, Added
   #placedHash = 0;
   #placedCount = 0;
   #highWord = 0;
-  /** What to try next: an entry of the timeline, an unknown outcome, a choice of either. */
+  /** The next move to try: a timeline entry or an unknown outcome, and one of its model choices. */
   #entry: number;
   #candidate: number = UNASKED;
   #choice = 0;
@@ -106,13 +106,13 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#entry = this.#timeline.next[HEAD] as number;
   }
 
-  /** In steps. */
+  /** The work done so far, measured in steps. */
   get work(): number {
     const read = this.steps * this.#stateWords + this.#seen.compared + this.#passed;
     return Math.max(this.steps, read / WORK_PER_STEP);
   }
 
-  /** Failed paths that get exactly as far as `record` are kept in `prefixes`. */
+  /** Runs the search. Failed paths that end exactly at `record` are saved in `prefixes`. */
   run(record?: Reach): SearchEnd {
     while (this.#placedCount < this.#known.length) {
       if (this.#isSpent()) return 'spent';
@@ -133,7 +133,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return this.work >= stepsMax || this.#seen.wordsUsed > cacheWordsMax;
   }
 
-  /** Ends on the first return left if there is no operation to place before it. */
+  /** Places an operation with a known outcome. If none fits, `#entry` stops at the first return. */
   #placeKnown(): boolean {
     const { isCall, owner, next } = this.#timeline;
     for (; isCall[this.#entry] === 1; this.#entry = next[this.#entry] as number) {
@@ -259,7 +259,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return true;
   }
 
-  /** Places the operation, or takes it out. */
+  /** Places the operation if it is not placed, and removes it otherwise. */
   #toggle(step: number): void {
     if (step < 0) {
       if (step !== UNASKED_STEP) this.#unknowns.flip(~step);

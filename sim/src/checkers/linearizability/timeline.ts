@@ -4,9 +4,9 @@ import type { History, Operation } from './operation.js';
 export const HEAD = 0;
 
 /**
- * The known outcomes of a partition as a doubly linked list of call and return entries in order of
- * time (entry 0 is the head), from which a linearized operation is lifted and to which it returns.
- * Operations are numbered by time of call. After G. Lowe, "Testing for linearizability" (2017).
+ * A doubly linked list of the calls and returns of operations with known outcomes, in time order.
+ * Entry 0 is the head. The search unlinks an operation to linearize it and relinks it to backtrack.
+ * Operations are numbered by call time. Based on G. Lowe, "Testing for linearizability" (2017).
  */
 export class Timeline {
   readonly size: number;

@@ -3,7 +3,7 @@ import type { History } from './operation.js';
 
 const NONE = -1;
 
-/** The unknown outcomes of a partition by time of call: each may take effect once, or never. */
+/** The operations with unknown outcomes, sorted by call time. Each takes effect at most once. */
 export class Unknowns {
   readonly size: number;
   readonly callMs: Float64Array;

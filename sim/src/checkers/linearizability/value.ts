@@ -6,7 +6,7 @@ import { hashNumber, hashText } from './hash.js';
  */
 export type Value = string | number | boolean | null | object;
 
-/** Good enough to tell most states apart; objects are left to `===`. */
+/** A cheap hash that separates most states. All objects hash alike and are compared with `===`. */
 export function hashValue(value: Value): number {
   switch (typeof value) {
     case 'string':
@@ -21,8 +21,8 @@ export function hashValue(value: Value): number {
 }
 
 export function describeValue(value: Value): string {
-  return value === UNSEEN ? '(a value that nobody saw)' : JSON.stringify(value);
+  return value === UNSEEN ? '(a value that was never read)' : JSON.stringify(value);
 }
 
-/** Stands for all values of unknown writes that no answer shows and no comparison names. */
+/** Replaces the value of a write with an unknown outcome if no reply or comparison uses it. */
 export const UNSEEN: object = Object.freeze({ toJSON: () => undefined });

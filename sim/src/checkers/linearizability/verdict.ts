@@ -6,7 +6,7 @@ export type Verdict<Input = unknown, Output = unknown> =
   | {
       readonly type: 'undecided';
       readonly partition: string;
-      /** Spent on this partition. */
+      /** The number of steps spent on this partition. */
       readonly steps: number;
     };
 
@@ -23,19 +23,19 @@ export interface NotLinearizable<Input = unknown, Output = unknown> {
    * operations have the process `cluster` and a negative id.
    */
   readonly longestPrefixes: readonly (readonly Operation<Input, Output>[])[];
-  /** The state after each of them, in words. */
+  /** A description of the state after each prefix. */
   readonly states: readonly string[];
   readonly steps: number;
 }
 
-/** All bounds are counts, never time: a verdict is the same on every machine. */
+/** The limits are counts and not durations, so a verdict is the same on every machine. */
 export interface CheckLimits {
   /**
    * Model steps, or equivalent work, per partition before the verdict is `undecided`. The total
    * limit is 20 times this.
    */
   readonly stepsMax: number;
-  /** 32-bit words of cached configurations in one partition; beyond: `undecided`. */
+  /** The cache size per partition, in 32-bit words, above which the verdict is `undecided`. */
   readonly cacheWordsMax: number;
   readonly prefixesMax: number;
 }
