@@ -11,7 +11,7 @@ export interface Range {
   readonly max: number;
 }
 
-/** A parser for commander: whole numbers within the range, both ends included. */
+/** Returns a commander argument parser for integers in the inclusive range. */
 export function wholeNumber(name: string, { min, max }: Range): (text: string) => number {
   return (text) => {
     if (!/^[0-9]{1,15}$/.test(text)) {
@@ -21,7 +21,7 @@ export function wholeNumber(name: string, { min, max }: Range): (text: string) =
   };
 }
 
-/** As `wholeNumber`, fractions allowed. */
+/** Like `wholeNumber`, but allows fractions. */
 export function decimal(name: string, range: Range): (text: string) => number {
   return (text) => {
     if (!/^[0-9]{1,15}(?:\.[0-9]+)?$/.test(text)) {
@@ -39,7 +39,7 @@ export function parseSeed(text: string): number {
   return seed;
 }
 
-/** Whether this was meant as a seed rather than as the name of a file. */
+/** Whether an argument is a seed and not a file name. */
 export function looksLikeSeed(text: string): boolean {
   return SEED.test(text);
 }

@@ -78,7 +78,7 @@ function hashOf(known: ReadonlyMap<string, Shape>): number {
   return hash >>> 0;
 }
 
-/** Linux counts the time that each thread was on a processor. */
+/** Returns this thread's CPU time from the Linux scheduler, or undefined on other systems. */
 function threadCpuMs(): number | undefined {
   try {
     const [nanoseconds] = readFileSync('/proc/thread-self/schedstat', 'utf8').split(' ');

@@ -8,13 +8,13 @@ export interface Dependencies {
   readonly engine: StormEngine;
   readonly terminal: Terminal;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** The command line, for running it once more in a process with a planted bug. */
+  /** The command-line arguments, used to rerun the command in a process with a mutant loaded. */
   readonly args: readonly string[];
-  /** Takes the exit code of the command that ran. */
+  /** Receives the command's exit code. */
   readonly finish: (code: number) => void;
 }
 
-/** Set in a process whose code has a planted bug, to its id. */
+/** The environment variable that holds the id of the mutant loaded in this process, if any. */
 export const BUG_VARIABLE = 'RAFTD_SIM_BUG';
 
 export function plantedBug({ environment }: Dependencies): string | undefined {

@@ -11,7 +11,7 @@ export interface DeterminismRequest {
   readonly seeds: number;
 }
 
-/** Runs each seed twice and compares everything that happened. Resolves to the exit code. */
+/** Runs each seed twice and compares the events. Resolves to the exit code. */
 export async function runDeterminism(
   { first, seeds }: DeterminismRequest,
   engine: StormEngine,

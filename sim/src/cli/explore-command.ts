@@ -8,7 +8,7 @@ import type { Terminal } from './terminal.js';
 
 export interface ExploreRequest {
   readonly scopes: readonly ScopeName[];
-  /** Larger bounds: hours rather than minutes. */
+  /** Uses larger bounds, which take hours instead of minutes. */
   readonly large: boolean;
   readonly cores: number;
   readonly json: boolean;

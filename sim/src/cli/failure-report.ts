@@ -54,7 +54,7 @@ export function describeFailure(report: FailureReport, paint: Colors): string {
 function repeatOfFile(file: string, bug: string, paint: Colors): readonly string[] {
   return [
     `  shrunk   ${paint.strong(`npm run sim -- replay ${file}${bug} --trace`)}`,
-    `  drawn    ${paint.strong(`npm run sim -- replay ${file}${bug} --html failure.html`)}`,
+    `  diagram  ${paint.strong(`npm run sim -- replay ${file}${bug} --html failure.html`)}`,
   ];
 }
 

@@ -10,7 +10,10 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from './usage-error.js';
 
-/** Reads only regular files, as a pipe might never end. @throws {UsageError} `FILE_UNREADABLE` */
+/**
+ * Reads a text file. Rejects anything but a regular file, because a pipe might never end.
+ * @throws {UsageError} `FILE_UNREADABLE`
+ */
 export function readText(path: string): string {
   let isFile: boolean;
   try {
@@ -46,7 +49,7 @@ function makeDirectory(path: string): void {
   mkdirSync(path);
 }
 
-/** Makes the directory too. @throws {UsageError} `FILE_UNWRITABLE` */
+/** Writes a file and creates its directory if needed. @throws {UsageError} `FILE_UNWRITABLE` */
 export function writeText(path: string, text: string): void {
   try {
     makeDirectory(dirname(resolve(path)));

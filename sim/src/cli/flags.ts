@@ -5,7 +5,7 @@ import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 import { decimal, oneOf, parseSeed, wholeNumber } from './arguments.js';
 import type { Range } from './arguments.js';
 
-// Options that several commands have.
+// Options that several commands share.
 
 export const SEEDS_MAX = 10_000_000;
 const CORES_MAX = 256;

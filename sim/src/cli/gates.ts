@@ -67,7 +67,7 @@ export const GATES: readonly Gate[] = [
   {
     name: 'speed',
     isTimed: true,
-    // In a short run half of the time is spent on code that is not compiled yet.
+    // A short run spends half of its time in code that the JIT has not compiled yet.
     fromSeeds: 2000,
     measure: (totals) => onReferenceCore(totals).speed,
     unit: 'times real time on the reference core',
@@ -87,7 +87,7 @@ export function onReferenceCore({ clusterHours, cpuSeconds, yardstickMs }: Storm
 /** In a run with this many seeds, each expected situation must occur. */
 export const SOMETIMES_FROM_SEEDS = 2000;
 
-/** The gates that apply to a run of this size, each with what was measured. */
+/** Measures and evaluates the gates that apply to a run of this size. */
 export function judgeGates(totals: StormTotals): readonly GateVerdict[] {
   return GATES.filter((gate) => totals.seeds >= gate.fromSeeds).map((gate) => {
     const measured = gate.measure(totals);

@@ -10,7 +10,7 @@ Try:
   npm run sim -- planted --bug M01             show how one mutant is detected
   npm run sim -- check-history FILE            check a history for linearizability
 
-A failure prints a report and a replay command. Exit codes: 0 success, 1 failed gate, wrong count,
-missed mutant or undecided history, 2 usage error, 127 assertion or crash, 128 liveness failure,
-129 invariant violation.
+A failure prints a report and a replay command. Exit codes: 0 success, 1 failed gate, wrong state
+count, missed mutant or undecided history, 2 usage error, 127 assertion or crash, 128 liveness
+failure, 129 invariant violation.
 `;

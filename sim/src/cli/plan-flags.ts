@@ -1,6 +1,6 @@
 import type { PlanOptions } from '../harnesses/replay/engine.js';
 
-/** The arguments of `storm` that draw the same plan from the same seed. */
+/** Returns the `storm` flags that generate the same plan from the same seed. */
 export function planFlags(plan: PlanOptions): readonly string[] {
   const { faults, without, stormMs, nodeCount, clientCount } = plan;
   return [

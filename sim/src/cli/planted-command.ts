@@ -33,7 +33,7 @@ export interface PlantedRequest {
   readonly table: boolean;
   readonly cores: number;
   readonly json: boolean;
-  /** A time limit. The first mutant to run depends on the commit. */
+  /** A time limit. With it, `turn`, which comes from the default seed, selects the first mutant. */
   readonly minutes: number | undefined;
   readonly turn: number;
 }
@@ -144,7 +144,7 @@ function bugNamed(id: string): Mutant {
   throw new UsageError('UNKNOWN_NAME', `--bug ${id}: expected one of ${ids}`);
 }
 
-/** `M27 found by S13, 15 seeds`. */
+/** Formats a progress line, such as `M27 found by S13, 15`. */
 function inShort(outcome: BugOutcome): string {
   if (!outcome.found) return `${outcome.id} MISSED`;
   return `${outcome.id} found by ${checkersOf(outcome).join(', ')}, ${effortOf(outcome)}`;
@@ -173,7 +173,7 @@ function describeReport(report: PlantedReport, { paint }: Terminal): string {
   ].join('\n');
 }
 
-/** Median seeds, or the states a search went through. */
+/** Formats the median number of seeds, or the number of states that `explore` visited. */
 function effortOf(outcome: BugOutcome): string {
   const seeds = medianSeeds(outcome);
   if (seeds !== undefined) return String(seeds);

@@ -1,6 +1,6 @@
 import type { Sometimes } from '../harnesses/storm/sometimes/sometimes.js';
 
-/** Keys in the output of `storm --json` do not change when a situation is renamed. */
+/** Maps renamed situations to their old names, so that the keys of `storm --json` stay stable. */
 const RELEASED_KEYS: Readonly<Partial<Record<Sometimes, string>>> = {
   'candidate hears from a leader of the same term': 'candidate meets a leader of its own term',
   'leader sees a term at least two higher': 'leader meets a term two above its own',

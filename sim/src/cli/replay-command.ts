@@ -23,7 +23,7 @@ export interface ReplayRequest {
   /** A seed, or a file that holds a plan. */
   readonly source: string;
   readonly trace: boolean;
-  /** Draws the run into this file. */
+  /** The file to write the sequence diagram to. */
   readonly html: string | undefined;
   /** How many of the last events are drawn. */
   readonly events: number;

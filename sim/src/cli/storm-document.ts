@@ -13,7 +13,7 @@ export interface StormDocument {
   readonly faults: number;
   readonly operations: number;
   readonly events: number;
-  /** Simulated time over CPU time. */
+  /** Simulated time divided by CPU time. */
   readonly speed: number;
   readonly yardstickMs: number | undefined;
   readonly firstSeed: string;

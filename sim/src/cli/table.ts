@@ -1,6 +1,6 @@
 export type Cell = string | number;
 
-/** Columns as wide as their widest cell, two spaces apart; numbers to the right. */
+/** Formats rows as aligned columns, two spaces apart. Numbers are right-aligned. */
 export function table(rows: readonly (readonly Cell[])[]): readonly string[] {
   const columns = Math.max(0, ...rows.map((row) => row.length));
   const widths = Array.from({ length: columns }, (_, column) =>
@@ -17,14 +17,14 @@ export function table(rows: readonly (readonly Cell[])[]): readonly string[] {
   );
 }
 
-/** Adds thousands separators from 10,000 on. Small numbers keep one decimal. */
+/** Adds thousands separators. Fractions keep two decimals below 10, and one below 100. */
 export function showNumber(value: number): string {
   if (!Number.isFinite(value)) return '-';
   if (Number.isInteger(value) || Math.abs(value) >= 100) return groupDigits(Math.round(value));
   return value.toFixed(Math.abs(value) < 10 ? 2 : 1);
 }
 
-/** `▇▇▇▇▇` as long as the share, which is from 0 to 1. */
+/** Draws a bar such as `▇▇▇▇▇` that fills `share` (0 to 1) of `width`. */
 export function bar(share: number, width: number): string {
   return '▇'.repeat(Math.round(share * width));
 }

@@ -1,7 +1,7 @@
 import type { Colors } from './colors.js';
 import { colorsFor, PLAIN } from './colors.js';
 
-/** Where commands print: results on stdout, progress on stderr. */
+/** The output of a command: results go to stdout, and progress goes to stderr. */
 export interface Terminal {
   readonly paint: Colors;
   print(text: string): void;

@@ -1,4 +1,4 @@
-/** Which rule of the command line, or of a file it names, was broken. */
+/** The kind of error in the command line or in a file that it names. */
 export type UsageErrorCode =
   | 'INVALID_NUMBER'
   | 'INVALID_SEED'
@@ -11,7 +11,7 @@ export type UsageErrorCode =
   | 'FILE_UNWRITABLE'
   | 'INVALID_FILE';
 
-/** Exit code 2. The message names the argument, what it was, and the limit. */
+/** Makes the CLI exit with code 2. The message names the argument, its value and the limit. */
 export class UsageError extends Error {
   readonly code: UsageErrorCode;
 

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 
-/** What a worker is sent, and what it sends back. */
+/** A message to a worker thread, which replies with a `PoolResult` that has the same index. */
 export interface PoolJob<Job> {
   readonly index: number;
   readonly job: Job;
@@ -16,7 +16,7 @@ export interface PoolOptions<Job, Result> {
   readonly worker: URL;
   readonly workerData?: unknown;
   readonly cores: number;
-  /** The job of each index from 0 on; undefined ends the run. */
+  /** Returns the job at each index, starting at 0. Returning undefined ends the run. */
   readonly jobAt: (index: number) => Job | undefined;
   /** Called in job order. Return false to stop the run. */
   readonly onResult: (result: Result, index: number) => boolean;
@@ -47,7 +47,7 @@ const ROOM = { maxYoungGenerationSizeMb: 64 };
 class SimulatedClientPool<Job, Result> {
   readonly #options: PoolOptions<Job, Result>;
   readonly #members = new Set<Member<Job>>();
-  /** Results that came before those of earlier jobs. */
+  /** Buffers results that arrive before those of earlier jobs. */
   readonly #early = new Map<number, Result>();
   #nextJob = 0;
   #nextResult = 0;

@@ -4,7 +4,7 @@ import type { DetectionResult } from './orders.js';
 import type { BugOutcome } from './outcome.js';
 import { hunt, inParallel, ordersFor, type PlantedOptions } from './run.js';
 
-/** What was switched off: a kind of fault, or a checker. */
+/** The fault kind or checker that an ablation disables. */
 export type Ablated =
   | { readonly type: 'fault'; readonly kind: NonNullable<Mutant['needs']> }
   | { readonly type: 'checker'; readonly id: string };
@@ -14,7 +14,7 @@ export interface AblationOutcome {
   readonly bug: string;
   /** Seeds needed to detect the mutant with everything enabled, or undefined if it was missed. */
   readonly seedsWith: number | undefined;
-  /** What detected the mutant with the fault kind or checker disabled, if anything. */
+  /** The checker that still failed with the feature disabled, or why the child process failed. */
   readonly noticedBy: string | undefined;
   /** Whether the mutant is detected only with the fault kind or checker enabled. */
   readonly survived: boolean;

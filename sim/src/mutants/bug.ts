@@ -10,7 +10,7 @@ export const SEED_BUDGET: Readonly<Record<BugClass, number>> = { a: 100, b: 2_00
 
 /** A text replacement in a source file. */
 export interface Edit {
-  /** From the root of the repository: `packages/raft/src/commit.ts`. */
+  /** The path from the repository root, such as `packages/raft/src/commit.ts`. */
   readonly file: string;
   /** The text to replace. It must occur exactly once in the file. */
   readonly anchor: string;
@@ -26,15 +26,15 @@ export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount'
 /** A realistic bug that is planted at load time to test the checkers. */
 export interface Mutant {
   readonly id: string;
-  /** What the code does wrong, as the end of the sentence "the code …". */
+  /** A description of the bug that completes the sentence "the code …". */
   readonly title: string;
-  /** Issues of other systems that had it. */
+  /** Reports of the same bug in other systems. */
   readonly seenIn?: string;
   readonly class: BugClass;
   readonly edits: readonly Edit[];
   /** One of these checkers must fail. A crash, a timeout or another checker does not count. */
   readonly caughtBy: readonly string[];
-  /** Each of these must find it. */
+  /** The harnesses to run. Each of them must detect the mutant. */
   readonly by: readonly Detector[];
   /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
   readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };

@@ -12,7 +12,7 @@ import type { Patch } from './patch.js';
 const WORKER = new URL('../../dist/mutants/worker.js', import.meta.url);
 const REGISTER = new URL('../../dist/mutants/register.js', import.meta.url);
 
-/** A seed that takes this long hangs: the planted bug made an endless loop, say. */
+/** The timeout of one seed. A mutant may cause an endless loop, for example. */
 const SEED_MAX_MS = 120_000;
 
 /** The timeout of an exhaustive search, which reports no progress. */

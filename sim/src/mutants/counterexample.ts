@@ -21,7 +21,7 @@ const COURSE: readonly RegExp[] = [
   /^then the code threw: /,
 ];
 
-/** How long a counterexample of explore is. */
+/** The length of a counterexample that `explore` found. */
 export interface CounterexampleLength {
   /** The total number of steps. */
   readonly steps: number;

@@ -16,13 +16,13 @@ interface Noticed {
   readonly sentence: string;
 }
 
-/** Election timeouts within which a core must have a leader; see liveness.property.test.ts. */
+/** A healthy quorum must elect a leader within this many timeouts (liveness.property.test.ts). */
 const TIMEOUTS_MAX = 40;
 
 /** The number of trace lines shown before a failure. */
 const STORY_LINES = 30;
 
-/** How often a failing run is repeated. */
+/** The number of extra runs that must reproduce a failure. */
 const MORE_TIMES = 2;
 
 /** Runs schedules of bare cores or of permission changes until the mutant is detected. */
@@ -73,7 +73,7 @@ function lookCloser(
   }
   if (orders.by.includes('permissions')) return { isRepeatable };
   const { lines } = retell(scheduleOf(seed, orders));
-  return { isRepeatable, trace: [`seed ${seed}, its end:`, ...lines.slice(-STORY_LINES)] };
+  return { isRepeatable, trace: [`last events of seed ${seed}:`, ...lines.slice(-STORY_LINES)] };
 }
 
 /** Checks liveness only for liveness bugs, because it doubles the run time. */

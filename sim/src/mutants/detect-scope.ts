@@ -3,7 +3,7 @@ import type { Detector } from './bug.js';
 import type { DetectionRequest, DetectionResult } from './orders.js';
 import { isCatch } from './orders.js';
 
-/** The exhaustive search of one scope, up to its first violation: a shortest one. */
+/** Searches one scope breadth-first and stops at the first, and thus shortest, counterexample. */
 export function detectByScope(
   hunt: Detector,
   search: () => Exploration,

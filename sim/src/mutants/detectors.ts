@@ -3,12 +3,12 @@ import type { Exploration } from '../harnesses/explore/scope.js';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import { planStorm, runStorm } from '../harnesses/storm/index.js';
 
-/** A bug may make a scope endless. */
+/** Limits the search, because a mutant may make a scope's state space infinite. */
 const STATES_MAX = 4_000_000;
 
 export const STORMS: StormEngine = { plan: planStorm, run: runStorm };
 
-/** Returns the search of a scope at its default size. */
+/** Searches a scope at its default size. */
 export function searchOf(scope: string): Exploration {
   const name = SCOPE_NAMES.find((known) => known === scope);
   if (name === undefined) throw new RangeError(`no scope is called ${scope}`);

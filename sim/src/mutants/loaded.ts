@@ -5,7 +5,7 @@ export function loadedMark(): string {
   return `\n(globalThis[Symbol.for('${NAME}')] ??= new Set()).add(import.meta.url);\n`;
 }
 
-/** The planted modules that this process has loaded, by URL. */
+/** Returns the URLs of the mutated modules that this process has loaded. */
 export function loadedModules(): ReadonlySet<string> {
   const global = globalThis as unknown as Readonly<Record<symbol, unknown>>;
   const loaded = global[Symbol.for(NAME)];

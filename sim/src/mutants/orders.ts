@@ -9,20 +9,20 @@ export interface SeedRange {
 
 /** The task of a child process that has a mutant loaded. */
 export interface DetectionRequest {
-  /** The planted modules: each must have been loaded, or nothing was proved. */
+  /** The URLs of the mutated modules. The run fails unless all of them were loaded. */
   readonly urls: readonly string[];
   /** With `any`, every failure counts, including a crash. Ablations use this. */
   readonly caughtBy: readonly string[] | 'any';
   readonly by: readonly Detector[];
-  /** For storms and schedules; the search of a scope has no seeds. */
+  /** The seed ranges to try. `explore` uses no seeds. */
   readonly ranges: readonly SeedRange[];
   readonly world: BugWorld;
   readonly directed?: Mutant['directed'];
   readonly faults?: readonly FaultKind[] | undefined;
-  /** For the ablations: a kind of fault, or a checker, that is switched off. */
+  /** The fault kinds that an ablation disables. `except` lists the checkers that it disables. */
   readonly without?: readonly FaultKind[] | undefined;
   readonly except?: readonly string[] | undefined;
-  /** The failure of the first range is also made as small as it can be. */
+  /** Whether to shrink the failing plan of the first range. */
   readonly shrink?: boolean | undefined;
 }
 
@@ -30,11 +30,11 @@ export interface DetectionRequest {
 export interface DetectionResult {
   readonly hunt: Detector;
   readonly found: boolean;
-  /** Seeds tried, the one that found it included; states visited, for a search. */
+  /** The number of seeds tried, including the failing one, or of states that `explore` visited. */
   readonly tried: number;
   /** The first seed of the range; undefined for a search. */
   readonly first: number | undefined;
-  /** The seed that found it. */
+  /** The seed that detected the mutant. */
   readonly seed: number | undefined;
   readonly checker: string | undefined;
   readonly sentence: string | undefined;
@@ -52,11 +52,11 @@ export interface DetectionResult {
 export interface ShrunkSchedule {
   readonly commandsBefore: number;
   readonly commandsAfter: number;
-  /** What is left, in order: operations of clients and faults. */
+  /** The remaining client operations and faults, in order. */
   readonly commands: readonly string[];
   readonly runs: number;
   readonly cpuSeconds: number;
-  /** Leaving out any one command more makes the failure go away. */
+  /** Whether removing any one of the remaining commands makes the failure disappear. */
   readonly isMinimal: boolean;
   /** Whether three runs of the shrunk plan were identical. */
   readonly isRepeatable: boolean;

@@ -2,12 +2,12 @@ import type { BugClass } from './bug.js';
 import type { DetectionResult, OtherCatch } from './orders.js';
 import { usesSeeds } from './orders.js';
 
-/** What became of one planted bug. */
+/** The result of running one mutant. */
 export interface BugOutcome {
   readonly id: string;
   readonly title: string;
   readonly class: BugClass;
-  /** Where it was planted: source files. */
+  /** The source files that the mutant changes. */
   readonly files: readonly string[];
   /** Whether every attempt detected it. */
   readonly found: boolean;

@@ -1,2 +1,2 @@
-/** Environment variable that names the file with the modules to plant (a `Patch` as JSON). */
+/** The environment variable that names the JSON file with the mutated modules (a `Patch`). */
 export const PATCH_VARIABLE = 'RAFTD_PLANTED_PATCH';

@@ -4,14 +4,14 @@ import type { Edit, Mutant } from './bug.js';
 import { loadedMark } from './loaded.js';
 import { AnchorLost, plant } from './plant.js';
 
-/** From the sources as from the build, the root is three levels up. */
+/** The repository root, which is three levels up from both `src/mutants` and `dist/mutants`. */
 const ROOT = new URL('../../../', import.meta.url);
 
-/** Modules to be loaded in place of what is on disk: URL → JavaScript. */
+/** The URL and JavaScript source of each module to load instead of the file on disk. */
 export type Patch = readonly (readonly [url: string, source: string])[];
 
 /**
- * Builds the modules that a bug changes, from their present sources.
+ * Builds the modules that a mutant changes from their current sources.
  * @throws {AnchorLost}
  * @throws {SyntaxError} naming the file.
  */

@@ -9,7 +9,7 @@ export class AnchorLost extends Error {
 }
 
 /**
- * The source with the mistakes in it.
+ * Returns the source with the edits applied.
  * @throws {AnchorLost}
  */
 export function plant(source: string, edits: readonly Edit[]): string {

@@ -3,8 +3,8 @@ import { register } from 'node:module';
 import { PATCH_VARIABLE } from './patch-variable.js';
 import type { Patch } from './patch.js';
 
-// Preloaded with `--import`: from here on the planted modules are loaded in place of the real ones.
+// Preloaded with `--import`. It registers a loader hook that substitutes the mutated modules.
 const file = process.env[PATCH_VARIABLE];
-if (file === undefined) throw new Error(`${PATCH_VARIABLE} names no file`);
+if (file === undefined) throw new Error(`${PATCH_VARIABLE} is not set`);
 const data = JSON.parse(readFileSync(file, 'utf8')) as Patch;
 register('./hooks.js', { parentURL: import.meta.url, data });

@@ -5,7 +5,7 @@ import type { StormPlan } from '../harnesses/storm/plan.js';
 /** The checker id for a run that threw an exception. */
 const CRASH = 'crash';
 
-/** How often a failing run is repeated. */
+/** The number of extra runs that must reproduce a failure. */
 const MORE_TIMES = 2;
 
 export interface Ended {

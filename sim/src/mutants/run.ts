@@ -12,41 +12,44 @@ import type { Patch } from './patch.js';
 import { isUnplantable, patchOf } from './patch.js';
 
 export interface PlantedOptions {
-  /** Of these classes only; default: all. */
+  /** The mutant classes to run. Default: all. */
   readonly classes?: readonly BugClass[] | undefined;
-  /** These ids only; default: all of the classes. */
+  /** The mutant ids to run. Default: all mutants of the selected classes. */
   readonly bugs?: readonly string[] | undefined;
-  /** Where the seeds begin; default 1. */
+  /** The first seed of the first range. Default: 1. */
   readonly firstSeed?: number | undefined;
-  /** Disjoint ranges of seeds, in each of which it must be found; default 3 (a) or 1 (b, c). */
+  /**
+   * The number of disjoint seed ranges, each of which must detect the mutant. Default: 3 for class
+   * a, otherwise 1.
+   */
   readonly ranges?: number | undefined;
-  /** Seeds a range; default: the budget of the bug's class. */
+  /** The number of seeds per range. Default: the seed budget of the mutant's class. */
   readonly seedsMax?: number | undefined;
-  /** Length of a storm where the bug asks for none; default 12,000 ms. */
+  /** The storm duration, unless the mutant sets its own. Default: 12,000 ms. */
   readonly stormMs?: number | undefined;
-  /** Makes the failure of the first range small; default false. */
+  /** Whether to shrink the failing plan of the first range. Default: false. */
   readonly shrink?: boolean | undefined;
-  /** Child processes at once; default: one a core. */
+  /** The number of concurrent child processes. Default: one per core. */
   readonly cores?: number | undefined;
-  /** Called as each bug is done, in no order. */
+  /** Called as each mutant finishes, in any order. */
   readonly onOutcome?: ((outcome: BugOutcome) => void) | undefined;
-  /** Once true, no further one is planted; default: never. */
+  /** Once this returns true, no more mutants are started. Default: no time limit. */
   readonly isTimeUp?: (() => boolean) | undefined;
   /**
    * The starting offset in the list, so that time-limited runs cover different mutants. Default 0.
    */
   readonly turn?: number | undefined;
-  /** What is planted; default: the catalogue. */
+  /** The mutants to choose from. Default: `CATALOGUE`. */
   readonly catalogue?: readonly Mutant[] | undefined;
 }
 
 export interface PlantedReport {
-  /** How many were planted. */
+  /** The number of mutants that ran. */
   readonly bugs: number;
   readonly found: number;
-  /** Ids, in the order of the catalogue from the first turn on. */
+  /** The ids of the undetected mutants, in catalogue order starting at `turn`. */
   readonly missed: readonly string[];
-  /** In the same order. */
+  /** The outcomes of all mutants that ran, in the same order. */
   readonly outcomes: readonly BugOutcome[];
 }
 
@@ -89,7 +92,7 @@ function inTurn(options: PlantedOptions): readonly Mutant[] {
   return [...bugs.slice(first), ...bugs.slice(0, first)];
 }
 
-/** @throws if a bug is asked for that is not in the catalogue. */
+/** @throws if a requested mutant is not in the catalogue. */
 function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): readonly Mutant[] {
   for (const id of bugs ?? []) {
     if (!catalogue.some((bug) => bug.id === id)) throw new RangeError(`no bug is called ${id}`);
@@ -99,7 +102,7 @@ function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): reado
   );
 }
 
-/** The world of a bug's storms, as the options that plan it. */
+/** Returns the options that generate the plans of a mutant's storms. */
 export function worldOf(bug: Mutant, stormMs: number = STORM_MS): PlanOptions {
   const world = { stormMs, ...bug.world };
   return bug.faults === undefined ? world : { ...world, faults: bug.faults };

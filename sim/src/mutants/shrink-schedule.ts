@@ -31,7 +31,7 @@ export async function shrinkSchedule(
   };
 }
 
-/** `crash`, `operate put`. */
+/** Formats a command by its type, such as `crash` or `operate put`. */
 function shown({ command }: TimedCommand): string {
   return command.type === 'operate' ? `operate ${command.operation.type}` : command.type;
 }

@@ -6,12 +6,12 @@ import type { BugOutcome } from './outcome.js';
 import type { PlantedOptions } from './run.js';
 import { runPlanted } from './run.js';
 
-/** A shrunk schedule beside a shortest counterexample of the same bug. */
+/** Compares a mutant's shrunk plan with its shortest counterexample. */
 export interface ShrinkRow {
   readonly bug: string;
   readonly seed: number;
   readonly commandsBefore: number;
-  /** What is left of the schedule. */
+  /** The commands that remain after shrinking. */
   readonly commands: readonly string[];
   readonly isMinimal: boolean;
   readonly cpuSeconds: number;
@@ -20,7 +20,7 @@ export interface ShrinkRow {
   /** The length of the counterexample. */
   readonly steps: number;
   readonly decisions: number;
-  /** Commands left for each decision. */
+  /** The number of remaining commands per injected event (`decisions`) of the counterexample. */
   readonly ratio: number;
 }
 

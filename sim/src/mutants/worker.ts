@@ -46,7 +46,8 @@ async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerato
 function assertPlanted(urls: readonly string[]): void {
   const loaded = loadedModules();
   const missing = urls.filter((url) => !loaded.has(url));
-  if (missing.length > 0) throw new Error(`never loaded: ${missing.join(', ')}`);
+  if (missing.length > 0)
+    throw new Error(`mutated modules were never loaded: ${missing.join(', ')}`);
 }
 
 function tell(message: DetectionMessage): void {

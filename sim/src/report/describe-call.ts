@@ -13,7 +13,7 @@ import type {
   SeenStep,
 } from '../harnesses/storm/events.js';
 
-/** `put k3 = 17, guarded`. */
+/** Formats a call, such as `put k3 = 17, guarded by token 101 of e0`. */
 export function describeCall(call: Call): string {
   switch (call.type) {
     case 'get':
@@ -102,7 +102,7 @@ export function describeOutcome(outcome: OperationReturned['outcome']): string {
   return describeAnswer(outcome.answer);
 }
 
-/** `k3 = 17 v2 at r9`. */
+/** Formats a record with its version and revision, such as `k3 = 17 v2 at r9`. */
 export function describeRecord(record: SeenRecord | undefined): string {
   if (record === undefined) return 'not found';
   const { key, value, version, modRevision } = record;
@@ -144,7 +144,7 @@ function describeList(items: readonly string[], more: boolean): string {
   return more ? `${list}; and more` : list;
 }
 
-/** `e0 led by c1 with token 101, ending; 2 wait`. */
+/** Formats an election, such as `e0 led by c1 with token 101, ending; 2 waiting`. */
 export function describeElection(shown: SeenElection): string {
   const { election, leader, holders, queue, paused } = shown;
   const pause = paused ? '; paused' : '';

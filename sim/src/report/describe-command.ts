@@ -85,7 +85,7 @@ function showField(name: string, field: unknown, show: ShowNumber): string {
   return `[${field.map((it) => showField(name, it, show)).join(' ')}]`;
 }
 
-/** The nodes whose bit is set: `n1 n3 against the others`. */
+/** Formats the nodes whose bit is set, such as `n1 n3 partitioned from the others`. */
 function maskOf(mask: number, size: WorldSize): string {
   const names: string[] = [];
   for (let position = 0; position < Math.min(32, machineCountOf(size)); position += 1) {

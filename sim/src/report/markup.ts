@@ -1,4 +1,4 @@
-/** One element; attributes are escaped, the content is markup already. */
+/** Renders one element. Attribute values are escaped, but `content` must already be markup. */
 export function tag(
   name: string,
   attributes: Readonly<Record<string, string | number>>,

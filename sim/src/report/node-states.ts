@@ -6,7 +6,7 @@ import { DOWN_MARK, FROZEN_MARK, ROLE_MARKS } from './marks.js';
 /** The node state shown in a trace line or tooltip. */
 export interface NodeState {
   readonly mark: string;
-  /** `leader`, `down`. */
+  /** The Raft role, or `down`. */
   readonly role: string;
   readonly term: number;
   readonly logFirst: number;

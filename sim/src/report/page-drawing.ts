@@ -151,7 +151,7 @@ function isTold({ kind, changes, words }: DrawnEvent): boolean {
   return kind === 'state' && changes.some((it) => it.startsWith('role') || it.startsWith('term'));
 }
 
-/** Where the run ended, with the reason beside it. */
+/** Draws a line at the end of the run, labelled with the verdict. */
 function drawEnd({ width, height, labelsX }: Layout, verdict: string | undefined): string {
   const y = height - 24;
   const name = verdict === undefined ? 'passed' : 'failed';

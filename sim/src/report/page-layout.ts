@@ -7,7 +7,7 @@ export interface Layout {
   /** Where the labels begin, right of all lanes. */
   readonly labelsX: number;
   x(lane: string): number;
-  /** Events before the window lie above the page's edge, those after below. */
+  /** Events before or after the drawn range are placed at the top or bottom edge. */
   y(index: number): number;
 }
 

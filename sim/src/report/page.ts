@@ -99,7 +99,7 @@ function drawEnding({ sentence }: StormFailure, { events }: Picture): string {
     .slice(-EVENTS_OF_ENDING)
     .map(({ atMs, lane, words }) => `${atMs.toFixed(3).padStart(12)}  ${lane.padEnd(4)}${words}`);
   const verdict = tag('b', {}, escapeText(`${' '.repeat(10)}✗   ${sentence}`));
-  const title = tag('p', {}, 'how it ended');
+  const title = tag('p', {}, 'last events before the failure');
   return title + tag('pre', { id: 'ending' }, [escapeText(lines.join('\n')), verdict].join('\n'));
 }
 

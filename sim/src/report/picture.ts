@@ -69,10 +69,10 @@ export interface Picture {
   readonly events: readonly DrawnEvent[];
   readonly arrows: readonly Arrow[];
   readonly spans: readonly Span[];
-  /** Events of the whole run. */
+  /** The number of events in the whole run, excluding those in `eventsLeftOut`. */
   readonly eventsInAll: number;
   /** The number of omitted heartbeats and steps that changed nothing. */
   readonly eventsLeftOut: number;
-  /** Heartbeats were kept. */
+  /** Whether heartbeats were recorded. */
   readonly hasHeartbeats: boolean;
 }

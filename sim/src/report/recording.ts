@@ -29,7 +29,7 @@ export interface RecordingOptions {
   readonly heartbeats: boolean;
 }
 
-/** Keeps what a drawing of the last events of a run needs. */
+/** Records the last events of a run for the sequence diagram. */
 export class Recording implements StormObserver {
   readonly #cluster: ClusterProbe;
   readonly #options: RecordingOptions;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@raftd/raft';
 import type { StormEvent } from '../harnesses/storm/events.js';
 
-/** Where something happened. */
+/** The node or client that an event belongs to, or `world` for global events. */
 export type Where =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'client'; readonly client: string }

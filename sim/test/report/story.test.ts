@@ -100,7 +100,7 @@ describe('the drawing of a run', () => {
   it('says why it failed where it ended, and what came before at the top', async () => {
     const page = await drawPlan(engine, plan, { events: 3_000, heartbeats: false });
     const [top = '', drawing = ''] = page.split('<svg');
-    expect(top).toMatch(/how it ended.*1400\.000 +(n1)? *--- thaw n1.*✗ +Term 2 has &lt;two&gt;/s);
+    expect(top).toMatch(/last events.*1400\.000 +(n1)? *--- thaw n1.*✗ +Term 2 has &lt;two&gt;/s);
     expect(drawing).toContain('>✗ Term 2 has &lt;two&gt; leaders.<');
   });
 
