@@ -3,7 +3,7 @@ import { CALM_PROFILE } from '../../kernel/profile.js';
 
 export type DirectedSchedule = 'late-acknowledgement' | 'equal-timing' | 'needless-snapshot';
 
-/** Situations of bare Raft cores that random schedules almost never reach. */
+/** Scenarios for Raft cores alone that random schedules almost never reach. */
 export const DIRECTED_SCHEDULES: Readonly<Record<DirectedSchedule, (seed: number) => Schedule>> = {
   'late-acknowledgement': lateAcknowledgement,
   'equal-timing': equalTiming,

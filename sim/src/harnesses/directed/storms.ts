@@ -12,7 +12,7 @@ export type DirectedStorm =
   | 'grant-between-renewals'
   | 'stop-during-write';
 
-/** Situations of servers and clients that random storms almost never reach. */
+/** Scenarios for servers and clients that random storms almost never reach. */
 export const DIRECTED_STORMS: Readonly<Record<DirectedStorm, (seed: number) => StormPlan>> = {
   'resent-lease-grant': resentLeaseGrant,
   'short-event-window': shortEventWindow,
@@ -23,7 +23,7 @@ export const DIRECTED_STORMS: Readonly<Record<DirectedStorm, (seed: number) => S
 
 type Step = readonly [atMs: number, command: StormCommand];
 
-/** Holds the election without doing any work, and does not stop when in doubt. */
+/** Holds the election almost without working, and continues while its leadership is suspect. */
 const LEAD = {
   type: 'lead',
   election: 0,
@@ -67,8 +67,9 @@ function shortEventWindow(seed: number): StormPlan {
 }
 
 /**
- * A client holds a grant with a grace through a follower, which then loses its link to the leader.
- * If only the leader sees the connection close, the client must still stop within the grace.
+ * A client holds a grant with a grace period through a follower, which then loses its link to the
+ * leader. If only the leader sees the connection close, the client must still stop within the grace
+ * period.
  */
 function isolatedRelay(seed: number): StormPlan {
   const random = new RandomStream(seed, 'directed');
@@ -81,8 +82,8 @@ function isolatedRelay(seed: number): StormPlan {
 }
 
 /**
- * A queued client is granted long after its last renewal, and is disconnected before the next one.
- * It must count its TTL from that renewal, and stop before its rival is elected.
+ * A queued client wins long after its last renewal, and is disconnected before the next one. It
+ * must count its TTL from that renewal, and stop before its rival is elected.
  */
 function grantBetweenRenewals(seed: number): StormPlan {
   const random = new RandomStream(seed, 'directed');

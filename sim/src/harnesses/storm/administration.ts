@@ -5,7 +5,7 @@ type Unnumbered<Request> = Request extends { readonly requestId: number }
   ? Omit<Request, 'requestId'>
   : never;
 
-/** What operators, and nodes that want to join, ask of a leader. */
+/** A request that an operator or a joining node sends to the leader. */
 export type AdminRequest = Unnumbered<
   Extract<ClientRequest, { readonly type: 'member-change' | 'transfer' | 'state-check' }>
 >;

@@ -24,15 +24,15 @@ import { StormNode } from './node/storm-node.js';
 import type { StormPlan } from './plan.js';
 import { machineCountOf, type StormProfile } from './profile.js';
 
-/** What observers may know of the cluster, beside the events. */
+/** The cluster state that observers can read in addition to the events. */
 export interface StormProbe extends ClusterProbe {
   /** The last configuration committed on any node. */
   readonly configuration: Configuration;
   /** The state machine of a node that is up. */
   machineOf(node: NodeId): Coordinator | undefined;
-  /** Its process runs, and is not frozen. */
+  /** Whether the node's process is running and not frozen. */
   isAwake(node: NodeId): boolean;
-  /** The link from one to the other loses everything. */
+  /** Whether the link from `from` to `to` drops all messages. */
   isCut(from: NodeId, to: NodeId): boolean;
 }
 
@@ -42,9 +42,9 @@ export interface StormClusterOptions {
   readonly administrators: () => Administrators;
   /** Receives every event. Never throws. */
   readonly observe: (event: StormEvent) => void;
-  /** Something happened that no fault explains. */
+  /** Reports a failure that no injected fault explains. */
   readonly onDefect: (sentence: string) => void;
-  /** A rule about single nodes does not hold. */
+  /** Reports a violation of a single-node invariant. */
   readonly onBroken: (rule: NodeRule, sentence: string) => void;
   readonly driverFaults?: readonly DriverFault[];
   readonly createCore?: CreateCore | undefined;
@@ -53,7 +53,7 @@ export interface StormClusterOptions {
 
 type Ambush = Pick<Extract<StormCommand, { type: 'crash-mid-change' }>, 'landed' | 'afterMs'>;
 
-/** All machines of a storm and the network between them. */
+/** All hosts of a storm and the network between them. */
 export class StormCluster implements StormProbe, Listeners {
   readonly agenda: EventQueue;
   readonly nodes: readonly StormNode[];
@@ -108,7 +108,7 @@ export class StormCluster implements StormProbe, Listeners {
     return this.agenda.nowMs;
   }
 
-  /** One per host, by position. */
+  /** The address of each host, by position. */
   get addresses(): readonly string[] {
     return this.nodes.map(({ id }) => addressOf(id));
   }
@@ -168,7 +168,7 @@ export class StormCluster implements StormProbe, Listeners {
   /** The node at a position, modulo the node count. */
   nth(position: number): StormNode {
     const node = this.nodes[position % this.nodes.length];
-    if (node === undefined) throw new Error('a storm without nodes');
+    if (node === undefined) throw new Error('the storm has no nodes');
     return node;
   }
 
@@ -211,7 +211,7 @@ export class StormCluster implements StormProbe, Listeners {
     this.#observe(event);
   };
 
-  /** Called from inside Raft, so the crash is deferred. */
+  /** Schedules the requested crash. It is deferred because this method runs inside a Raft call. */
   #spring({ landed, afterMs }: Ambush, { node, after, view }: Stepped): void {
     if (after.role !== 'leader' || !isJoint(view.configuration)) return;
     this.#ambush = undefined;

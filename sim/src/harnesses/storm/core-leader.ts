@@ -10,7 +10,7 @@ export interface CoreMember {
   readonly commitTerm: number | undefined;
 }
 
-/** What the core had committed at a moment, and the latest term that it knew of. */
+/** The highest commit index and term in the repaired quorum at one point in time. */
 export interface CoreProgress {
   readonly commitIndex: number;
   readonly term: number;
@@ -24,8 +24,9 @@ export function progressOf(core: readonly CoreMember[]): CoreProgress {
 }
 
 /**
- * Returns the leader that all healthy nodes follow. It must have their highest term and committed
- * entries from the time of repair, and an entry of its own term. This excludes a deposed leader.
+ * Returns the leader that all healthy nodes follow. Its term and commit index must be at least
+ * those in `before`, and it must have committed an entry of its own term. This excludes a deposed
+ * leader.
  */
 export function leaderOfCore(
   core: readonly CoreMember[],

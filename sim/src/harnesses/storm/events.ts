@@ -4,7 +4,7 @@ import type { WorldEvent } from '../../kernel/events.js';
 import type { StormCommand } from './command.js';
 import type { FaultKind } from './fault-kind.js';
 
-/** The machine of one node applied one entry. `payload` empty: time only. */
+/** A node's state machine applied an entry. An empty `payload` only advances cluster time. */
 export interface MachineApplied {
   readonly type: 'machine-applied';
   readonly node: NodeId;
@@ -22,7 +22,7 @@ export interface StateSeen {
   readonly type: 'state-seen';
   readonly node: NodeId;
   readonly index: number;
-  /** The checksum of its snapshot. */
+  /** The checksum of a snapshot of that state. */
   readonly checksum: number;
 }
 
@@ -44,14 +44,14 @@ export interface NodeEnded {
   readonly message: string;
 }
 
-/** A start that was refused: damaged data, an unknown identity. */
+/** A node refused to start, for example because its data is damaged. */
 export interface NodeRefused {
   readonly type: 'node-refused';
   readonly node: NodeId;
   readonly code: string;
 }
 
-/** A start that found only the beginning of a batch, and cut it off. */
+/** A starting node found a partly written batch and truncated it. */
 export interface TailCut {
   readonly type: 'tail-cut';
   readonly node: NodeId;
@@ -85,12 +85,12 @@ export interface Commanded {
 export type PhaseChanged =
   | { readonly type: 'phase'; readonly phase: 'storm' }
   | { readonly type: 'phase'; readonly phase: 'liveness'; readonly core: readonly NodeId[] }
-  /** The core is equal: what is in the log now, every open watch must be shown. */
+  /** The repaired quorum has converged. Every open watch must now deliver all logged events. */
   | { readonly type: 'phase'; readonly phase: 'converged' }
-  /** And by now it was. */
+  /** The watches have delivered those events, or their time to do so is over. */
   | { readonly type: 'phase'; readonly phase: 'all-shown' };
 
-/** A call of the client library began. Ids count from 1 over the whole run. */
+/** A client library call started. Operation ids count from 1 across the whole run. */
 export interface OperationInvoked {
   readonly type: 'operation-invoked';
   readonly client: string;
@@ -98,7 +98,7 @@ export interface OperationInvoked {
   readonly call: Call;
 }
 
-/** What was called, as the checkers need it. Values are text and name the operation. */
+/** A call, as the checkers see it. Each written value is the operation id as a string. */
 export type Call =
   | { readonly type: 'get'; readonly key: string; readonly stale: boolean }
   | {
@@ -110,7 +110,7 @@ export type Call =
       readonly lease?: string | undefined;
     }
   | { readonly type: 'delete'; readonly key: string }
-  /** Its reads come before its writes. */
+  /** A transaction whose reads run before its writes. */
   | {
       readonly type: 'transact';
       readonly compares: readonly { readonly key: string; readonly version: number }[];
@@ -119,7 +119,7 @@ export type Call =
     }
   | { readonly type: 'range'; readonly start: string; readonly end: string }
   | { readonly type: 'delete-range'; readonly start: string; readonly end: string }
-  /** Whatever the language of transactions has. */
+  /** An arbitrary transaction, which may use any comparison and any step. */
   | {
       readonly type: 'odd-transaction';
       readonly compares: readonly AskedCompare[];
@@ -127,18 +127,18 @@ export type Call =
       readonly otherwise: readonly AskedStep[];
       readonly guarded: GuardSeen | undefined;
     }
-  /** `resource` is to be raised to the token. */
+  /** Raises the fence of `resource` to the token. */
   | { readonly type: 'fence-advance'; readonly resource: string; readonly guarded: GuardSeen }
-  /** How far the leaders before have come. */
+  /** Reads the last checkpoint, to continue the work of earlier leaders. */
   | { readonly type: 'resume'; readonly by: GuardSeen }
   | {
       readonly type: 'checkpoint';
       readonly value: CheckpointSeen;
       readonly guarded: GuardSeen;
     }
-  /** Elections and leases as the cluster knows them. */
+  /** Queries the cluster's elections or leases. */
   | { readonly type: 'look'; readonly at: StateQuery; readonly stale: boolean }
-  /** Everything else of the library: its class and code are what is checked. */
+  /** Any other library call. Only its error class and code are checked. */
   | { readonly type: 'other'; readonly name: string };
 
 export type AskedOperator = '=' | '!=' | '<' | '>';
@@ -157,7 +157,7 @@ export type AskedCompare =
       readonly operand: number;
     };
 
-/** One step of an arm of a transaction. */
+/** One step in a branch of a transaction. */
 export type AskedStep =
   | {
       readonly type: 'put';
@@ -181,7 +181,7 @@ export type StateQuery =
   | { readonly type: 'lease'; readonly lease: string }
   | { readonly type: 'leases' };
 
-/** The grant in whose name a client writes. */
+/** The grant that guards a write. */
 export interface GuardSeen {
   readonly election: string;
   readonly token: bigint;
@@ -214,13 +214,13 @@ export interface SeenElection {
         readonly ending: boolean;
         readonly candidate: string;
         readonly metadata: ByteString;
-        /** Cluster time. */
+        /** The cluster time of the grant. */
         readonly grantedAtMs: number;
       }
     | undefined;
-  /** Whoever leads, or all who share it: oldest first. */
+  /** The leader, or all holders of a shared lock, oldest first. */
   readonly holders: readonly { readonly token: bigint; readonly ending: boolean }[];
-  /** Campaigns, in order. */
+  /** The ids of the waiting campaigns, in queue order. */
   readonly queue: readonly string[];
   readonly paused: boolean;
 }
@@ -228,11 +228,11 @@ export interface SeenElection {
 export interface SeenLease {
   readonly lease: string;
   readonly ttlMs: number;
-  /** Cluster time. */
+  /** The remaining TTL, in cluster time. */
   readonly remainingMs: number;
   readonly attempt: number;
   readonly ending: boolean;
-  /** Campaigns that lead on it. */
+  /** The ids of the campaigns that hold a grant under this lease. */
   readonly grants: readonly string[];
 }
 
@@ -251,10 +251,10 @@ export type Answer =
       readonly type: 'transacted';
       readonly revision: number;
       readonly succeeded: boolean;
-      /** Of the reads, in order; empty unless it succeeded. */
+      /** The results of the reads, in order. Empty unless the transaction succeeded. */
       readonly records: readonly (SeenRecord | undefined)[];
     }
-  /** Of an odd transaction: of the arm that was done, step by step. */
+  /** The result of an arbitrary transaction, with one item per step of the branch that ran. */
   | {
       readonly type: 'steps';
       readonly revision: number;
@@ -262,7 +262,7 @@ export type Answer =
       readonly steps: readonly SeenStep[];
     }
   | { readonly type: 'page'; readonly revision: number; readonly records: readonly SeenRecord[] }
-  /** Of a look at one: that one, or none. `more`: these are the first of a longer list. */
+  /** A query for one election or lease returns at most one item. `more` marks a truncated list. */
   | {
       readonly type: 'elections';
       readonly elections: readonly SeenElection[];
@@ -287,7 +287,7 @@ export interface OperationReturned {
       };
 }
 
-/** A client won; `isHeld` asks the real `assertHeld()` of its handle, on the client's clocks. */
+/** A client won an election. `isHeld` calls the real `assertHeld()`, on the client's clocks. */
 export interface LeadershipWon {
   readonly type: 'leadership-won';
   readonly client: string;
@@ -301,7 +301,7 @@ export interface LeadershipWon {
   readonly isHeld: () => boolean;
 }
 
-/** The client knows that it is over. */
+/** A client noticed that its leadership has ended. */
 export interface LeadershipEnded {
   readonly type: 'leadership-ended';
   readonly client: string;
@@ -310,24 +310,24 @@ export interface LeadershipEnded {
   readonly reason: string;
 }
 
-/** One write to a resource outside the cluster, which guards itself by the highest token seen. */
+/** A write to an external resource, which rejects tokens below the highest that it has seen. */
 export interface ResourceWrite {
   readonly type: 'resource-write';
   readonly client: string;
   readonly election: string;
   readonly token: bigint;
   readonly accepted: boolean;
-  /** `assertHeld()` passed right before. */
+  /** Whether `assertHeld()` passed right before the write was sent. */
   readonly asked: boolean;
 }
 
-/** Some watch of a client asked a node for changes that it does not keep any more. */
+/** One of a client's watches requested changes that the node has already discarded. */
 export interface WatchCompacted {
   readonly type: 'watch-compacted';
   readonly client: string;
 }
 
-/** A watch or an observation of a client, from its opening to its end. Ids count from 1. */
+/** An event in the life of a key watch or an election observer. Watch ids count from 1. */
 export type WatchSeen =
   | {
       readonly type: 'watch-opened';
@@ -338,12 +338,12 @@ export type WatchSeen =
             readonly type: 'keys';
             readonly start: string;
             readonly end: string;
-            /** The first revision that it asked for; undefined: whatever comes next. */
+            /** The first revision requested. If undefined, the watch starts at the next change. */
             readonly fromRevision: number | undefined;
           }
         | { readonly type: 'election'; readonly election: string };
     }
-  /** A watch of keys was accepted: the first revision that it shows. Told once. */
+  /** A node accepted a key watch, which starts at `fromRevision`. Reported once per watch. */
   | { readonly type: 'watch-stands'; readonly watch: number; readonly fromRevision: number }
   | {
       readonly type: 'watch-event';
@@ -356,7 +356,7 @@ export type WatchSeen =
             readonly key: string;
             readonly reason: string;
           }
-        /** An election's leader, or vacant. */
+        /** The token of the election's leader, or undefined if there is no leader. */
         | { readonly type: 'leader'; readonly token: bigint | undefined };
     }
   | { readonly type: 'watch-closed'; readonly watch: number; readonly code: string | undefined };
@@ -382,7 +382,7 @@ export type StormEvent =
   | WatchCompacted
   | WatchSeen;
 
-/** Sees everything that happens in a storm, right after it happened. */
+/** Receives each event of a storm right after it occurs. */
 export interface StormObserver {
   /** The event types to receive. Default: all. */
   readonly wants?: readonly StormEvent['type'][];

@@ -6,6 +6,6 @@ export interface StormFailure {
   readonly checker: string;
   /** The failure message. */
   readonly sentence: string;
-  /** True time at which it was found. */
+  /** The true time at which the failure was detected. */
   readonly atMs: number;
 }

@@ -7,7 +7,7 @@ export interface NodeListener {
   readonly node: NodeId;
   /** Whatever reaches the node goes through `process.deliver`: a frozen one answers later. */
   readonly process: SimProcess;
-  /** A connection came up. Called, like the handlers it gives back, inside the process. */
+  /** Accepts a new connection. This method and the returned handlers run inside the process. */
   accept(connection: ClientConnection): ClientHandlers;
   /** Calls back when the process exits. Returns a function that cancels this. */
   onDown(callback: () => void): () => void;

@@ -32,7 +32,7 @@ export interface LivenessRun {
   readonly plan: LivenessPlan;
   readonly advance: Advance;
   readonly leaderChanges: () => number;
-  /** Some open watch lacks something that was in the log when the core had converged. */
+  /** Whether an open watch has yet to deliver an event that was logged before convergence. */
   readonly isUnshown: () => boolean;
   /** Reports how many election timeouts the repaired quorum needed to elect a leader. */
   readonly elected: (elections: number) => void;
@@ -64,7 +64,8 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   const open = (): string => `calls are still pending: ${run.crew.pending().join(', ')}`;
   if (!(await waitFor(run, SETTLE_MS, settled, open))) return;
   const isSettled = (): boolean => hasSettled(cluster, core);
-  const unsettled = (): string => `the members are still ${describe(cluster.configuration)}`;
+  const unsettled = (): string =>
+    `the membership has not settled: ${describe(cluster.configuration)}`;
   if (!(await waitFor(run, CONVERGE_MS, isSettled, unsettled))) return;
   const isEqual = (): boolean => isConverged(votersOf(cluster, core));
   if (!(await waitFor(run, CONVERGE_MS, isEqual, 'the healthy nodes do not converge'))) return;
@@ -104,7 +105,7 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
     CONVERGE_MS,
     isQuiet,
     'admin requests are still pending',
-    'the storm was over',
+    'the fault phase ended',
   );
 }
 
@@ -173,7 +174,7 @@ function describe({ members }: Configuration): string {
   return members.map(({ id, incarnation, role }) => `${incarnation || id} (${role})`).join(', ');
 }
 
-/** All of the core have applied the whole of one log. */
+/** Whether all given nodes have the same log and have applied all of it. */
 function isConverged([first, ...others]: readonly StormNode[]): boolean {
   if (first?.view === undefined) return false;
   const { lastIndex, term } = first.view;

@@ -4,8 +4,8 @@ import type { StormCluster } from './cluster.js';
 import type { StormNode } from './node/storm-node.js';
 
 /**
- * Every configuration that may be in force from now on: the last one that was committed, and those
- * after it in the log of anybody who could lead.
+ * Returns every configuration that may still take effect: the last committed one, and any later one
+ * in the log of a node that could become leader.
  */
 export function possibleConfigurations(cluster: StormCluster): readonly Configuration[] {
   const found = new Map<number, Configuration>();

@@ -23,7 +23,7 @@ export function performOnMembers(cluster: StormCluster, command: MembershipComma
     case 'transfer': {
       const to = command.to === undefined ? undefined : cluster.resolve(command.to)?.id;
       cluster.onFault('transfer');
-      ask(cluster, `transfer to ${to ?? 'anybody'}`, { type: 'transfer', to });
+      ask(cluster, `transfer to ${to ?? 'any voter'}`, { type: 'transfer', to });
       return;
     }
     case 'check-states':
@@ -49,7 +49,7 @@ function join(cluster: StormCluster, { node: target, replaces }: JoinCommand): v
   const [lost = replaced.id] = lostVoters(cluster);
   const { id } = node;
   const change = { type: 'add', id, address: addressOf(id), replaces: lost } as const;
-  changeMembers(cluster, `add ${id} in the place of ${lost}`, change, () => {
+  changeMembers(cluster, `add ${id} to replace ${lost}`, change, () => {
     if (!node.isUp) node.join();
   });
 }

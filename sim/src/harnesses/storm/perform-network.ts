@@ -46,7 +46,7 @@ export function performOnNetwork(cluster: StormCluster, command: NetworkCommand)
   }
 }
 
-/** Every link of a node to others, in one direction or both. */
+/** Returns the links between a node and all other nodes, in one direction or both. */
 export function aroundOf(
   cluster: StormCluster,
   node: StormNode | undefined,

@@ -89,7 +89,7 @@ type DiskCommandType =
   | 'wipe';
 type DiskCommand = Extract<StormCommand, { readonly type: DiskCommandType }>;
 
-/** Failed, slow and full writes are counted when they happen: the disk tells. */
+/** The disk itself reports failed, slow and ENOSPC writes as faults when they occur. */
 function performOnDisk(cluster: StormCluster, command: DiskCommand): void {
   const node = cluster.resolve(command.node);
   if (node === undefined) return;

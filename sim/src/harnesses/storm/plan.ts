@@ -4,11 +4,11 @@ import type { StormProfile } from './profile.js';
 /** The permanent fault of a node outside the repaired quorum. */
 export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
-/** Liveness mode: after the storm `core` is healed, and everything else stays broken. */
+/** The liveness phase repairs the nodes in `core` and leaves the others faulty. */
 export interface LivenessPlan {
-  /** Positions of nodes; a majority of the cluster, none of them wiped or corrupted. */
+  /** The positions of the nodes to repair: a majority, with no wiped or corrupted node. */
   readonly core: readonly number[];
-  /** Every node outside the core. */
+  /** The permanent fault of each node outside `core`. */
   readonly broken: readonly { readonly node: number; readonly how: LastingBreakage }[];
 }
 
@@ -20,8 +20,8 @@ export interface StormPlan {
   readonly version: 1;
   readonly seed: number;
   readonly profile: StormProfile;
-  /** In order of time. */
+  /** Sorted by time. */
   readonly commands: readonly TimedCommand[];
-  /** Undefined: the run ends with the storm (what shrinking of a safety failure does). */
+  /** If undefined, the run has no liveness phase. Shrinking a safety failure removes it. */
   readonly liveness: LivenessPlan | undefined;
 }

@@ -8,7 +8,7 @@ import type { FaultKind } from './fault-kind.js';
  * are true milliseconds, and probabilities are percentages.
  */
 export interface StormProfile {
-  /** Those that form the cluster: 1 to 7, even sizes too. */
+  /** The number of initial members, from 1 to 7, including even numbers. */
   readonly nodeCount: number;
   /** Additional hosts for new members. Default: 0. */
   readonly spareCount?: number;
@@ -24,10 +24,10 @@ export interface StormProfile {
   readonly electionTimeoutMs: number;
   readonly reads: 'quorum' | 'lease';
   readonly latencyMs: readonly [low: number, high: number];
-  /** `delay`: chance that a message takes up to `slowMs` instead. */
+  /** With the `delay` fault, the chance that a message takes up to `slowMs` longer. */
   readonly slowPercent: number;
   readonly slowMs: number;
-  /** Peer messages: without `reorder` a link keeps their order, as a connection does. */
+  /** The chance that a peer message is lost. Without `reorder`, a link keeps the message order. */
   readonly lossPercent: number;
   readonly duplicatePercent: number;
   /** How long a synced write takes. */
@@ -40,7 +40,7 @@ export interface StormProfile {
    */
   readonly nodeSkews: readonly number[];
   readonly clientSkews: readonly number[];
-  /** Frames cross the codec as bytes, as in production; false: the objects themselves, faster. */
+  /** Whether frames are encoded and decoded as in production. Passing the objects is faster. */
   readonly encoded: boolean;
   /** Gives all nodes the same election timeouts, to cause split votes. */
   readonly equalTimeouts: boolean;
@@ -55,7 +55,7 @@ export interface StormProfile {
 
 /** Snapshot sizes in bytes, small enough for a storm's short log. */
 export interface SnapshotProfile {
-  /** A snapshot is made once the log has grown by as much as the state takes, within these. */
+  /** A node takes a snapshot once its log has grown by the state size, clamped to this range. */
   readonly logBytesMin: number;
   readonly logBytesMax: number;
   readonly partBytesMax: number;
@@ -64,9 +64,9 @@ export interface SnapshotProfile {
 }
 
 export interface TightLimits {
-  /** The cluster is initialized with these. */
+  /** The settings with which the cluster is initialized. */
   readonly settings: Partial<Settings>;
-  /** Every core runs with these. */
+  /** The limits of every Raft core. */
   readonly core: Partial<RaftLimits>;
 }
 

@@ -34,7 +34,7 @@ export class Recorder {
     return this.#faults;
   }
 
-  /** Elections won, the first one not counted. */
+  /** The number of Raft elections won after the first one. */
   get leaderChanges(): number {
     return Math.max(0, this.#victories - 1);
   }
@@ -75,7 +75,7 @@ export class Recorder {
     }
   }
 
-  /** What was thrown, by a checker or by the code itself. Only the first counts. */
+  /** Records an exception from a checker or the code under test. Only the first failure is kept. */
   caught(error: unknown): void {
     if (error instanceof InvariantBroken) this.fail(error.invariant, error.message);
     else this.fail('assertion', sentenceOf(error));

@@ -5,17 +5,17 @@ import type { StormFailure } from './failure.js';
 export interface StormResult {
   readonly seed: number;
   readonly failure: StormFailure | undefined;
-  /** Simulated true time, storm and liveness mode together. */
+  /** The simulated true time of the fault phase and the liveness phase together. */
   readonly simulatedMs: number;
   /** The number of events run. */
   readonly events: number;
   readonly leaderChanges: number;
-  /** From the heal to a leader of the healthy core, in election time-outs. */
+  /** The time from the repair until the repaired quorum had a leader, in election timeouts. */
   readonly recoveryElections: number | undefined;
   readonly operations: number;
   readonly faults: Readonly<Record<FaultKind, number>>;
   /** How often each counted situation occurred, by name. */
   readonly sometimes: Readonly<Record<string, number>>;
-  /** Hash over every event and its time: equal runs have equal hashes. */
+  /** A hash of every event and its time. Equal runs have equal hashes. */
   readonly traceHash: number;
 }

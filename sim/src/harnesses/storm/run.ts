@@ -28,11 +28,11 @@ export interface StormOptions {
   readonly observers?: ((cluster: StormProbe) => readonly StormObserver[]) | undefined;
   /** Checkers to leave out, by id. */
   readonly except?: readonly string[] | undefined;
-  /** Resolves when all promise work of the clients is done; rejects with what is unhandled. */
+  /** Resolves once the clients' ready promises have settled. Rejects on an unhandled rejection. */
   readonly drain?: (() => Promise<void>) | undefined;
   /** Creates the clients. Default: the real library. */
   readonly crew?: CreateClientPool | undefined;
-  /** Drivers and cores that are broken on purpose. */
+  /** Deliberate bugs in the driver or the Raft core, for testing the checkers. */
   readonly driverFaults?: readonly DriverFault[] | undefined;
   readonly createCore?: CreateCore | undefined;
   /** Changes a node's options at each start. */

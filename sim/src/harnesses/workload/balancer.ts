@@ -12,12 +12,12 @@ export class Balancer {
     this.#random = random;
   }
 
-  /** From now on, health checks pass for these nodes only. */
+  /** Restricts routing to these nodes, as if all others failed their health checks. */
   keep(healthy: readonly string[]): void {
     this.#backends = healthy;
   }
 
-  /** The node that a dial reaches. Undefined for any other address: a firewall drops the dial. */
+  /** Picks a node. Returns undefined for any other address, as if a firewall dropped the dial. */
   route(address: string): string | undefined {
     if (address !== BALANCER_ADDRESS) return undefined;
     return this.#backends[Math.floor(this.#random.next() * this.#backends.length)];

@@ -1,7 +1,7 @@
 import { RaftdError } from '@raftd/client';
 import type { Answer, Call, StormEvent, WatchSeen } from '../storm/events.js';
 
-/** The reason of every abort that a workload makes on purpose. */
+/** The abort reason that the workload uses when it cancels a call on purpose. */
 export class Stopped extends Error {
   override readonly name: string = 'Stopped';
 
@@ -10,7 +10,7 @@ export class Stopped extends Error {
   }
 }
 
-/** One numbering for all operations of a run, one for all watches. */
+/** Assigns operation ids and watch ids that are unique within a run. */
 export class Numbering {
   #operations = 0;
   #watches = 0;
@@ -70,7 +70,7 @@ export class CallLog {
     return { ok: true, value };
   }
 
-  /** A call of which only class and code are checked. */
+  /** Records a call for which only the error class and code are checked. */
   other<Value>(name: string, act: (operation: number) => Promise<Value>): Promise<Outcome<Value>> {
     return this.record(
       () => ({ type: 'other', name }),

@@ -12,7 +12,7 @@ import { bytesUp, type Carriage, type Carried, carryUp, readDown } from './frame
 import type { OneWay, Parcel } from './one-way.js';
 import { type Reader, SocketBuffer } from './socket-buffer.js';
 
-/** The other side sends nothing more. */
+/** Marks the end of the stream, like a TCP FIN. */
 export const END = 'end';
 
 export type Up = Carried<ClientToServerFrame> | typeof END;
@@ -62,7 +62,7 @@ export class ClientEnd implements Wire {
     this.#options.onClosing();
   }
 
-  /** The other side agreed to a close, or took too long. */
+  /** Called when the server confirms a close, or when the wait for it times out. */
   closed(): void {
     this.#finish(errorBody('CLIENT_CLOSED', 'the connection was closed by this side'));
   }

@@ -24,7 +24,7 @@ const BOOT_OFFSET_MAX_MS = 1_000_000;
 const WALL_OFFSET_MAX_MS = 5_000;
 
 export interface ClientHostOptions {
-  /** From 0: the first is c1. */
+  /** The zero-based position. Client 0 is named c1. */
   readonly position: number;
   readonly dependencies: PoolDependencies;
   readonly carriage: Carriage;
@@ -32,7 +32,7 @@ export interface ClientHostOptions {
   readonly resources: Resources;
 }
 
-/** The machine of one client: a clock, links to every node, and one process at a time. */
+/** The host of one client: a clock, links to every node, and one process at a time. */
 export class ClientHost {
   readonly name: string;
   readonly plan: StormPlan;

@@ -82,7 +82,7 @@ export class ClientIncarnation implements Worker {
     this.#connected.catch((error: unknown) => this.#host.crash(error));
   }
 
-  /** kill -9. */
+  /** Simulates `kill -9`. */
   end(): void {
     this.#isOver = true;
     this.#running.clear();

@@ -15,11 +15,11 @@ import { Resources } from './resource.js';
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 
 export interface PoolOptions {
-  /** Tests freeze what client and server share. */
+  /** Receives each frame that is passed by reference. Tests use it to freeze the object. */
   readonly inspect?: ((frame: object) => void) | undefined;
 }
 
-/** All clients of a storm: the real library in processes that freeze, die and lose the network. */
+/** All clients of a storm. They run the real library, and can be frozen, killed or cut off. */
 export class SimulatedClientPool implements ClientPool {
   readonly resources: Resources = new Resources();
   readonly #dependencies: PoolDependencies;

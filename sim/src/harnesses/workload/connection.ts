@@ -92,7 +92,7 @@ export class Connection {
     this.#down.release(resentAfterMs);
   }
 
-  /** Both sides are told that the connection is gone; what was on its way is lost. */
+  /** Resets the connection and notifies both sides. Data in flight is lost. */
   reset(): void {
     const { way, up, down } = this.#options;
     this.#up.break();
@@ -106,7 +106,7 @@ export class Connection {
     this.#server?.fail();
   }
 
-  /** Pings are missed, on both sides. */
+  /** Closes both ends as if their pings had timed out. */
   timeOut(): void {
     this.#client.fail('ETIMEDOUT');
     this.#server?.fail();

@@ -86,7 +86,7 @@ export class Duplex implements Way {
     return this.#connections.size > 0;
   }
 
-  /** The other side gives up on a client that has not answered pings. */
+  /** Closes all connections as if their pings had timed out. */
   timeOut(): void {
     for (const connection of [...this.#connections]) connection.timeOut();
   }

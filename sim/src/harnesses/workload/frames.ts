@@ -11,13 +11,13 @@ import {
   type ServerToClientFrame,
 } from '@raftd/protocol';
 
-/** A frame under way: bytes as in production, or the object itself. */
+/** A frame in flight: encoded bytes as in production, or the object itself. */
 export type Carried<Frame> = Frame | Uint8Array;
 
 /** How frames travel: through the codec, or by reference, which is faster. */
 export interface Carriage {
   readonly encoded: boolean;
-  /** Tests freeze what both sides share. */
+  /** Receives each frame that is passed by reference. Tests use it to freeze the object. */
   readonly inspect?: ((frame: object) => void) | undefined;
 }
 

@@ -2,7 +2,7 @@ import { type Leadership, RaftdError } from '@raftd/client';
 import type { HostServices } from './host-services.js';
 import type { Holding } from './worker.js';
 
-/** Whether the process is still the one that won. */
+/** The process run that won the grant. `isOver` is true once it has been killed. */
 interface Life {
   readonly isOver: boolean;
 }

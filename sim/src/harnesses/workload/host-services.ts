@@ -5,7 +5,7 @@ import type { SimProcess } from '../../kernel/process.js';
 import type { Numbering } from './call-log.js';
 import type { Resources } from './resource.js';
 
-/** What a client process uses of its host. */
+/** The host services that a client process uses. */
 export interface HostServices {
   readonly name: string;
   readonly plan: StormPlan;

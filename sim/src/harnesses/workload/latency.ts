@@ -12,7 +12,7 @@ export class Latency {
     this.#stream = new RandomStream(seed, way);
   }
 
-  /** From now on nothing is slower than usual. */
+  /** Stops the `delay` fault on this link. */
   becomeCalm(): void {
     this.#isCalm = true;
   }

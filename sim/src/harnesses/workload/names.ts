@@ -36,7 +36,7 @@ export function leasedKeysFrom(key: number): NamedRange {
   return { start: leasedKeyName(key), end: EVERYTHING.end };
 }
 
-/** From one key up to, not including, another. Names are in byte order up to `k9`. */
+/** The plain keys from `from` up to but excluding `to`. Names sort numerically only up to `k9`. */
 export function keysBetween(from: number, to: number): NamedRange {
   const low = Math.min(from, to);
   const high = Math.max(from + 1, to);

@@ -32,7 +32,7 @@ export class OneWay<Item> {
     this.#arrive = arrive;
   }
 
-  /** Sent and not yet read by the other side's process. */
+  /** The number of bytes that were sent but that the receiving process has not read yet. */
   get unreadBytes(): number {
     return this.#unreadBytes;
   }

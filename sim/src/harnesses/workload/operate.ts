@@ -17,7 +17,7 @@ import { watch } from './operations/watch.js';
 import { deleteKey, deleteRange, put } from './operations/write.js';
 import type { Worker } from './worker.js';
 
-/** Carries out one operation with the real library, until it is settled. */
+/** Runs one operation with the real client library, and resolves when it has finished. */
 export async function operate(worker: Worker, operation: ClientOperation): Promise<void> {
   switch (operation.type) {
     case 'get':

@@ -4,11 +4,11 @@
  */
 export type ClientOperation =
   | { readonly type: 'get'; readonly key: number; readonly stale: boolean }
-  /** Of a key that lives as long as a lease. */
+  /** Reads a key that `put-leased` writes. */
   | { readonly type: 'get-leased'; readonly key: number; readonly stale: boolean }
   | { readonly type: 'put'; readonly key: number }
   | { readonly type: 'delete'; readonly key: number }
-  /** Reads, then writes if the version is still that one. */
+  /** Reads a key, then writes it if its version has not changed. */
   | { readonly type: 'compare-and-put'; readonly key: number }
   /** Reads and writes several keys at one revision. */
   | {
@@ -18,7 +18,7 @@ export type ClientOperation =
     }
   | { readonly type: 'range' }
   | { readonly type: 'delete-range'; readonly from: number; readonly to: number }
-  /** A key that lives as long as a lease of its own, which is revoked or left to expire. */
+  /** Puts a key under a new lease, which is later revoked or left to expire. */
   | {
       readonly type: 'put-leased';
       readonly key: number;
@@ -26,16 +26,16 @@ export type ClientOperation =
       readonly holdMs: number;
       readonly end: 'revoke' | 'abandon';
     }
-  /** Takes such a key from its lease, by somebody to whom the lease is nothing. */
+  /** Detaches a leased key from its lease, by an overwrite or delete from any client. */
   | {
       readonly type: 'unbind';
       readonly key: number;
       readonly by: 'put' | 'delete' | 'delete-range' | 'transact';
     }
   /**
-   * Campaigns, and while it leads: `assertHeld()`, a guarded write and a write to the outside
-   * resource with its token, every `workEveryMs`, for `holdMs`; then as `end` says. `careless`
-   * workers write to the resource without asking first: what the token alone must catch.
+   * Campaigns, leads for `holdMs`, and then resigns or abandons the grant. Every `workEveryMs`, it
+   * calls `assertHeld()`, makes a guarded write and writes to the external resource with its token.
+   * A `careless` worker skips `assertHeld()`, so only the fencing token can stop it.
    */
   | {
       readonly type: 'lead';
@@ -48,7 +48,7 @@ export type ClientOperation =
       readonly waitMs: number | undefined;
       readonly end: 'resign' | 'abandon';
     }
-  /** The same through `election.run`. */
+  /** Like `lead`, but uses `election.run`. */
   | {
       readonly type: 'run';
       readonly election: number;
@@ -57,7 +57,7 @@ export type ClientOperation =
       readonly holdMs: number;
       readonly workEveryMs: number;
     }
-  /** A lock, held alone; with permits beside others: so many, or with 0 any number. */
+  /** Acquires a lock: exclusive without `permits`, shared if 0, and otherwise a semaphore. */
   | {
       readonly type: 'acquire';
       readonly election: number;
@@ -70,8 +70,9 @@ export type ClientOperation =
       readonly end: 'release' | 'abandon';
     }
   /**
-   * An operator ends the grant that he sees, for the next in line or for the last, and may not want
-   * to wait; pauses the election for a while; or sets its lock delay, or how many may share it.
+   * An operator command. `evict` ends the current grant, and `transfer` passes it to the last
+   * candidate in the queue; with `now`, they do not wait for the holder. `pause` pauses the
+   * election for `forMs`. `lock-delay` and `permits` change those settings.
    */
   | {
       readonly type: 'intervene';
@@ -79,14 +80,14 @@ export type ClientOperation =
       readonly by: 'evict' | 'transfer' | 'pause' | 'lock-delay' | 'permits';
       readonly now: boolean;
       readonly forMs: number;
-      /** 0: any number. */
+      /** 0 means no limit. */
       readonly permits: number;
     }
   | { readonly type: 'resume-election'; readonly election: number }
   | { readonly type: 'show-election'; readonly election: number }
   | { readonly type: 'observe'; readonly election: number; readonly forMs: number }
   | { readonly type: 'watch'; readonly from: number; readonly to: number; readonly forMs: number }
-  /** A stranger ends the current grant of an election: by its lease, or by its campaign. */
+  /** A non-owner ends an election's current grant, by revoking its lease or withdrawing it. */
   | { readonly type: 'end-grant'; readonly election: number; readonly by: 'revoke' | 'withdraw' }
   | { readonly type: 'fence-advance'; readonly election: number; readonly resource: number };
 

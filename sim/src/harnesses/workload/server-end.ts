@@ -9,7 +9,7 @@ import { SocketBuffer } from './socket-buffer.js';
 /** The kernel's send buffer size. Data beyond it counts as buffered by the process. */
 const KERNEL_BYTES = 64 * 1024;
 
-/** How long the other side may take to answer a close, as the transport has it. */
+/** How long the client may take to confirm a close. The real transport uses the same value. */
 const CLOSE_TIMEOUT_MS = 1_000;
 
 export interface ServerEndOptions {
@@ -66,7 +66,7 @@ export class ServerEnd implements ClientConnection {
     if (this.#state !== 'closed') this.#buffer.arrive(parcel);
   }
 
-  /** The connection broke, or its client was silent for too long. */
+  /** Called when the connection breaks or the client has been silent for too long. */
   fail(): void {
     if (this.#state === 'closed') return;
     this.#buffer.clear();

@@ -1,6 +1,6 @@
 import type { Parcel } from './one-way.js';
 
-/** The process that reads. */
+/** The process that reads from a socket. */
 export interface Reader {
   readonly isFrozen: boolean;
   deliver(input: () => void): void;
@@ -30,7 +30,7 @@ export class SocketBuffer<Item> {
     this.#waiting = [];
   }
 
-  /** All that is here is read in one turn, as from a socket. */
+  /** Reads all buffered data in one turn, as from a real socket. */
   readonly #drain = (): void => {
     this.#isRung = false;
     const waiting = this.#waiting;

@@ -3,14 +3,14 @@ import type { RandomStream } from '../../kernel/random.js';
 import type { CallLog } from './call-log.js';
 import type { SubscriptionType } from './operation.js';
 
-/** A leadership that a client has won, as its worker handles it. */
+/** A leadership that a client has won, as the worker uses it. */
 export interface Holding {
   readonly leadership: Leadership;
   /** Whether the external resource has refused the token, which stops even a careless worker. */
   readonly isFenced: boolean;
   /**
-   * Sends a write to the outside resource, which arrives later. `asked`: the worker asked
-   * `assertHeld()` right before.
+   * Sends a write to the external resource, where it arrives later. `asked` says whether
+   * `assertHeld()` passed right before.
    */
   write(asked: boolean): void;
 }
@@ -23,7 +23,7 @@ export interface Worker {
   readonly dice: RandomStream;
   /** The highest revision that this process has seen. */
   revisionSeen: number;
-  /** The client's own clock. */
+  /** Reads the client's own monotonic clock. */
   nowMs(): number;
   /** Whether the fault phase is over, so that operations should finish. */
   readonly isWindingDown: boolean;
@@ -38,8 +38,8 @@ export interface Worker {
   afterWatching(kind: SubscriptionType, ms: number, callback: () => void): () => void;
   /** Records a won leadership or permit, and later its end. */
   hold(leadership: Leadership, permits?: number): Holding;
-  /** Leaderships held as far as this client knows, oldest first. */
+  /** The leaderships that this client believes it holds, oldest first. */
   readonly holdings: readonly Holding[];
-  /** A second client of the same process. */
+  /** Connects a second client in the same process. */
   connect(): Promise<Client>;
 }

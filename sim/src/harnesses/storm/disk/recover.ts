@@ -1,19 +1,19 @@
 import type { ClusterIdentity, Entry, HardState } from '@raftd/raft';
 import type { DiskWrite } from '../../../kernel/disk.js';
 
-/** What a data directory holds when it is opened, as the real storage would find it. */
+/** The contents of a data directory at startup, as the real storage would find them. */
 export interface DiskImage {
   readonly incarnation: string;
   readonly cluster: ClusterIdentity | undefined;
   readonly hardState: HardState;
   readonly entries: readonly Entry[];
-  /** Number of the last batch in the log, by the seal that ends it. */
+  /** The number of the last batch in the log, according to the seal record that ends it. */
   readonly sealedBatch: number;
   /** The number of the last acknowledged batch, according to the mark file. */
   readonly markedBatch: number;
   /** A partly written batch, which recovery discards. */
   readonly torn: DiskWrite | undefined;
-  /** The first record whose checksum is wrong; 0 is the record of the owner. */
+  /** The first record with a wrong checksum. 0 is the owner record. */
   readonly damagedIndex: number | undefined;
 }
 

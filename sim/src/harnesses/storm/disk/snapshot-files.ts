@@ -138,8 +138,8 @@ class Writer implements SnapshotWriter {
     { synced, done }: { readonly synced: boolean; readonly done: Done },
     act: () => void,
   ): void {
-    if (this.#isOver) throw new Error('a snapshot writer that is finished, aborted or replaced');
-    if (this.#isBusy) throw new Error('one call of a snapshot writer in flight at a time');
+    if (this.#isOver) throw new Error('the snapshot writer is finished, aborted or replaced');
+    if (this.#isBusy) throw new Error('the snapshot writer already has a call in flight');
     this.#isBusy = true;
     const land = (): void => {
       if (!this.#isOver) act();
@@ -173,13 +173,13 @@ class Reader implements SnapshotReader {
   }
 
   skipTo(part: number): void {
-    if (part < this.#next) throw new Error(`part ${part} was passed already`);
+    if (part < this.#next) throw new Error(`cannot skip back to part ${part}`);
     this.#next = part;
   }
 
   next(done: (error: Error | undefined, part: Uint8Array | undefined) => void): void {
-    if (this.#isClosed) throw new Error('a read of a snapshot after close');
-    if (this.#isBusy) throw new Error('one call of a snapshot reader in flight at a time');
+    if (this.#isClosed) throw new Error('the snapshot reader is closed');
+    if (this.#isBusy) throw new Error('the snapshot reader already has a call in flight');
     this.#isBusy = true;
     const at = this.#next;
     this.#next += 1;

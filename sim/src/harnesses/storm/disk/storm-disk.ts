@@ -22,7 +22,7 @@ import { SnapshotDirectory } from './snapshot-directory.js';
 export interface StormDiskOptions {
   readonly id: NodeId;
   readonly agenda: EventQueue;
-  /** Decides how long each write takes, and what a failed one left behind. */
+  /** Determines how long each write takes, and whether a failed write reaches the disk. */
   readonly draws: RandomStream;
   /** Like `draws`, for snapshot files. */
   readonly fileDraws: RandomStream;
@@ -38,21 +38,21 @@ interface PendingWrite {
   readonly booking: Booking;
 }
 
-/** Something that is done to a file beside the log. */
+/** An operation on a file other than the log. */
 export interface FileOperation {
-  /** It waits for the disk, not only for the operating system. */
+  /** Whether the operation waits for the disk, and not only for the page cache. */
   readonly synced: boolean;
   readonly land: () => void;
 }
 
-/** How long the operating system takes over a part of a file, ms. */
+/** The duration of a file operation that does not wait for the disk. */
 const CACHED_MS: readonly [low: number, high: number] = [0.02, 0.3];
 
 /** Free space values above and below what a node requires. */
 const EMPTY_BYTES = 1e12;
 const CROWDED_BYTES = 1e6;
 
-/** What a power cut did to the write in flight. */
+/** The effect of a crash on the write in flight. */
 export interface DiskLoss {
   readonly lostWrites: number;
   /** The write that reached the disk without being acknowledged. */
@@ -67,18 +67,18 @@ const FAILED_YET_LANDED_PERCENT = 50;
  * slow, full, failing, corrupted or wiped.
  */
 export class StormDisk implements DiskProbe {
-  /** Files of snapshots. */
+  /** The snapshot files. */
   readonly shelf: SnapshotDirectory = new SnapshotDirectory();
   readonly #options: StormDiskOptions;
   #content: SimulatedDisk;
   /** The acknowledged contents before the disk was damaged or wiped, kept for the checkers. */
   #former: SimulatedDisk | undefined;
-  /** How many times this machine got an empty disk. */
+  /** The number of disks that this host has had. Each wipe adds one. */
   #generation = 1;
   #sealedBatch = 0;
   #markedBatch = 0;
   #torn: DiskWrite | undefined;
-  /** Where the entries of the last batch begin. */
+  /** The index of the first entry of the last batch. */
   #lastBatchFrom: LogIndex = NO_INDEX;
   #damagedIndex: number | undefined;
   #pending: PendingWrite | undefined;
@@ -93,7 +93,7 @@ export class StormDisk implements DiskProbe {
     this.#content = this.#empty();
   }
 
-  // ---- what checkers read ----
+  // ---- state that the checkers read ----
 
   get hardState(): HardState {
     return (this.#former ?? this.#content).hardState;
@@ -151,9 +151,9 @@ export class StormDisk implements DiskProbe {
     return this.#pending !== undefined;
   }
 
-  // ---- what a process does ----
+  // ---- operations of the process ----
 
-  /** Opens the data directory as the real storage does, with what that cuts off. */
+  /** Opens the data directory and recovers it as the real storage does, dropping a torn batch. */
   open(): Recovered {
     const { hardState, entries, identity } = this.#content.durable;
     const recovered = recover({
@@ -172,7 +172,7 @@ export class StormDisk implements DiskProbe {
     return recovered;
   }
 
-  /** One synced batch. `done` exactly once and later, unless the power is cut before. */
+  /** Writes one synced batch. Calls `done` once, asynchronously, unless the node crashes first. */
   write(content: DiskWrite, done: (error: DiskFault | undefined) => void): void {
     if (this.#pending !== undefined) throw new Error('one write in flight at a time');
     const { agenda, draws, writeMs } = this.#options;
@@ -184,7 +184,10 @@ export class StormDisk implements DiskProbe {
     this.#pending = { content, done, booking };
   }
 
-  /** `done` once and later, unless the power is cut before. Several may be under way. */
+  /**
+   * Runs a file operation, possibly concurrently with others. Calls `done` once, asynchronously,
+   * unless the node crashes first.
+   */
   runFile({ synced, land }: FileOperation, done: (error: DiskFault | undefined) => void): void {
     const { agenda, fileDraws, writeMs } = this.#options;
     const [low, high] = synced ? writeMs : CACHED_MS;
@@ -219,7 +222,7 @@ export class StormDisk implements DiskProbe {
     return { lostWrites, landed: hasLanded ? pending.content : undefined };
   }
 
-  /** The write in flight fails, or else the next one. */
+  /** Fails the write in flight, or else the next one. */
   failWrite(): void {
     this.#failsNext = true;
   }
@@ -289,7 +292,7 @@ export class StormDisk implements DiskProbe {
     return former;
   }
 
-  /** Another disk, empty, in the same machine. */
+  /** Replaces the disk with an empty one. */
   wipe(): void {
     this.#former ??= this.#content;
     this.#content = this.#empty();
@@ -382,7 +385,7 @@ export class StormDisk implements DiskProbe {
   }
 }
 
-/** Where the entries that a write adds begin; behind the end of the log if it adds none. */
+/** Returns the index of a write's first entry, or the index after the log if it has no entries. */
 function firstIndexOf(content: DiskWrite, lastIndex: number): LogIndex {
   const first = content.type === 'log' ? content.write.entries[0]?.index : undefined;
   return first ?? ((lastIndex + 1) as LogIndex);

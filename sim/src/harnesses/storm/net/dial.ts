@@ -7,7 +7,7 @@ import { PeerConnection } from './peer-connection.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
 
-/** As the transport redials: full jitter over a bound that doubles up to the cap. */
+/** The redial backoff of the real transport: full jitter, with a bound that doubles up to a cap. */
 const REDIAL_FLOOR_MS = 50;
 const REDIAL_CAP_MS = 1_000;
 

@@ -1,10 +1,10 @@
 import type { ErrorBody, PeerHello } from '@raftd/protocol';
 import type { PeerHandlers } from '@raftd/server';
 
-/** The listening side of one connection between nodes: open until either side lets go of it. */
+/** The accepting side of a peer connection. It stays open until either side closes it. */
 export interface InboundHandler {
   readonly hello: PeerHello;
-  /** The start count of the process that owns it. */
+  /** The number of the process run that accepted the connection. */
   readonly life: number;
   isOpen: boolean;
   /** Tells the dialing side that the connection closed, with an error if it was rejected. */

@@ -10,7 +10,7 @@ import { SnapshotConnection } from './snapshot-connection.js';
 import type { Wire } from './wire.js';
 
 export interface IncarnationDependencies extends PeerNetworkOptions {
-  /** Both ways between this machine and that address; undefined: there is no such machine. */
+  /** Returns the wires to and from an address, or undefined if no host has that address. */
   readonly wiresTo: (address: string) => { readonly there: Wire; readonly back: Wire } | undefined;
   /** Whether random faults have stopped. */
   readonly isCalm: () => boolean;

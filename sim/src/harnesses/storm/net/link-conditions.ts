@@ -2,15 +2,15 @@ import type { RandomStream } from '../../../kernel/random.js';
 import type { FaultKind } from '../fault-kind.js';
 import type { StormProfile } from '../profile.js';
 
-/** What becomes of one frame; times are from its departure. */
+/** The outcome for one frame. Delays are measured from the time of sending. */
 export interface FrameFate {
   isLost: boolean;
   delayMs: number;
-  /** When a second copy arrives; undefined: there is none. */
+  /** The delay of a duplicate after the original, or undefined if there is no duplicate. */
   copyDelayMs: number | undefined;
 }
 
-/** What the profile says of every link, once for all. */
+/** The settings from the storm profile that apply to every link. */
 export interface LinkProfile {
   readonly lowMs: number;
   readonly highMs: number;
@@ -42,7 +42,7 @@ export class LinkConditions {
   readonly #climate: LinkProfile;
   readonly #draws: RandomStream;
   readonly #onFault: (kind: FaultKind) => void;
-  /** Reused: the caller reads it at once. */
+  /** Reused for every frame, because the caller reads it immediately. */
   readonly #fate: FrameFate = { isLost: false, delayMs: 0, copyDelayMs: undefined };
   #isCalm = false;
 

@@ -19,12 +19,12 @@ export class Links {
     return this.#cuts[from * this.#count + to] === 1;
   }
 
-  /** True if that changed anything. */
+  /** Returns false if the link was already cut. */
   cut(from: number, to: number): boolean {
     return this.#set(from, to, 1);
   }
 
-  /** True if that changed anything. */
+  /** Returns false if the link was not cut. */
   mend(from: number, to: number): boolean {
     return this.#set(from, to, 0);
   }

@@ -10,7 +10,7 @@ export function messagesAcross(messages: readonly Message[]): readonly Message[]
   throw new Error('peer messages fail an encode/decode round trip');
 }
 
-/** As the other side reads the bytes. */
+/** Encodes and decodes a hello, as a real connection would. */
 export function helloAcross(hello: PeerHello): PeerHello {
   const decoded = decodePeerFrame(encodePeerFrame(hello), DEFAULT_WIRE_LIMITS);
   if (decoded.ok && decoded.value.type === 'peer-hello') return decoded.value;

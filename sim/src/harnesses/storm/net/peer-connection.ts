@@ -21,7 +21,7 @@ export interface PeerConnectionOptions {
   readonly onClosed: (error: ErrorBody) => void;
 }
 
-/** One connection that a node dials to another, from the first packet to its end. */
+/** One outbound peer connection, from the handshake until it closes. */
 export class PeerConnection {
   readonly #options: PeerConnectionOptions;
   readonly #life: number;
@@ -36,7 +36,7 @@ export class PeerConnection {
     const { from, handlers, there, lane } = options;
     this.#life = from.process.life;
     this.#cancelTimeout = from.process.after(HANDSHAKE_MS, () => {
-      if (!this.#isOpen) this.#end(errorBody('UNAVAILABLE', 'nobody answers'));
+      if (!this.#isOpen) this.#end(errorBody('UNAVAILABLE', 'the handshake timed out'));
     });
     const hello = this.#cross(handlers.hello(there.to.id, lane));
     there.carry(() => {
@@ -55,7 +55,7 @@ export class PeerConnection {
     });
   }
 
-  /** The other side knows nothing of this connection, or not any more. */
+  /** Simulates a reset from a peer that does not know, or no longer knows, this connection. */
   readonly reset = (): void => {
     this.#answer(() => {
       this.#end(errorBody('UNAVAILABLE', 'the connection was reset'));
@@ -114,7 +114,7 @@ export class PeerConnection {
     this.#end(error);
   }
 
-  /** Called within the other process. */
+  /** Runs inside the remote process when that process closes the connection. */
   #closed(error: ErrorBody | undefined): void {
     if (error === undefined) this.reset();
     else {

@@ -14,7 +14,7 @@ export class PeerNetwork {
   readonly relays: RelayNetwork;
   readonly #options: PeerNetworkOptions;
   readonly #ends: readonly PeerEnd[];
-  /** By sender, then by receiver. */
+  /** Indexed by sender, then by receiver. */
   readonly #wires: readonly (readonly Wire[])[];
   #isCalm = false;
 

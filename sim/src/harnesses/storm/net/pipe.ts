@@ -4,7 +4,7 @@ import type { Wire } from './wire.js';
 /** The approximate TCP retransmission interval on a cut link. */
 const RESENT_MS = 250;
 
-/** Without an answer for so long a connection is given up, ms. */
+/** A connection breaks after this long without an answer. */
 const SILENCE_MS = 10_000;
 
 /** One direction of a TCP connection: data arrives once and in order until it closes. */

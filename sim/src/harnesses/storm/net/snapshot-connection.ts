@@ -12,9 +12,9 @@ import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
 /** The faults that affect snapshot parts in flight. */
 export interface PartsConditions {
   readonly draws: RandomStream;
-  /** Chance of each part to be the last that its connection carries. */
+  /** The chance, per part, that the connection breaks instead of delivering the part. */
   readonly breakPercent: number;
-  /** Chance of each part to arrive with another byte in it: the checksum of TCP is a weak one. */
+  /** The chance, per part, that one byte is corrupted. The TCP checksum can miss such errors. */
   readonly alterPercent: number;
   readonly onFault: (kind: FaultKind) => void;
 }
@@ -23,7 +23,7 @@ export interface SnapshotConnectionOptions
   extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
   readonly agenda: EventQueue;
   readonly fetch: SnapshotFetchOptions;
-  /** The owner sends no more than so many bytes ahead of what was taken. */
+  /** The maximum number of unacknowledged bytes that the sender may have in flight. */
   readonly windowBytes: number;
   readonly weather: PartsConditions;
 }
@@ -70,7 +70,7 @@ export class SnapshotConnection implements PartsWay {
     this.#hangUp();
   }
 
-  // ---- from the owner ----
+  // ---- called by the sender ----
 
   carryPart(part: number, bytes: Uint8Array): void {
     const { agenda, weather } = this.#options;
@@ -105,7 +105,7 @@ export class SnapshotConnection implements PartsWay {
     });
   }
 
-  // ---- the fetcher ----
+  // ---- the receiver ----
 
   #ask(inbound: InboundHandler): void {
     const { from, there, fetch, windowBytes } = this.#options;
@@ -165,7 +165,7 @@ export class SnapshotConnection implements PartsWay {
     });
   }
 
-  /** Both sides hear that the connection is gone; what was on its way is lost. */
+  /** Breaks the connection and notifies both sides. Data in flight is lost. */
   readonly #break = (): void => {
     this.#toOwner.break();
     this.#toFetcher.break();

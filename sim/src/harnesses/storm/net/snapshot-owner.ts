@@ -49,7 +49,7 @@ export class SnapshotOwner implements SnapshotStream {
     else this.#onClosed = callback;
   }
 
-  /** One more part is written at the other side. */
+  /** Called when the receiver has written another part. */
   onTaken(): void {
     this.#inside(() => {
       this.#underWay.shift();
@@ -57,7 +57,7 @@ export class SnapshotOwner implements SnapshotStream {
     });
   }
 
-  /** The connection is gone. */
+  /** Called when the connection closes. */
   onHungUp(): void {
     this.#inside(() => {
       if (this.#isClosed) return;

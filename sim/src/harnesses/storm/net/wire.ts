@@ -11,24 +11,24 @@ import type { Links } from './links.js';
 import { messagesAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
 
-/** What every wire of a storm shares. */
+/** The dependencies that all wires of a storm share. */
 export interface WireDependencies {
   readonly agenda: EventQueue;
   readonly links: Links;
-  /** Frames cross the codec as bytes. */
+  /** Whether frames are encoded and decoded. */
   readonly encoded: boolean;
   observe(event: StormEvent): void;
 }
 
-/** Appends may be large and must not hold up the rest: they have a lane of their own (R-085). */
+/** Appends have their own lane, because large ones must not delay other messages (R-085). */
 type Lane = 0 | 1;
 
-/** All messages of one turn for one peer and lane: they leave together. */
+/** The messages that one simulation event sends to one peer on one lane. They travel together. */
 interface Frame {
-  /** The turn they left in: what is sent later opens another frame. */
+  /** The number of the event that sent the frame. A later event starts a new frame. */
   readonly turn: number;
   readonly messages: Message[];
-  /** Where the connection ends. */
+  /** The receiving end of the connection. */
   readonly inbound: InboundHandler;
   readonly onReset: (inbound: InboundHandler) => void;
 }
@@ -42,7 +42,7 @@ export class Wire {
   readonly #around: WireDependencies;
   readonly #weather: LinkConditions;
   readonly #onReorder: () => void;
-  /** By lane: the frame of this turn, and when the latest one arrives. */
+  /** For each lane, the current frame and the latest arrival time so far. */
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
   readonly #latestMs: [number, number] = [0, 0];
 
@@ -70,7 +70,7 @@ export class Wire {
     return this.#around.links.isCut(this.#from.position, this.to.position);
   }
 
-  /** How long the next packet takes. */
+  /** Draws the latency of the next packet. */
   latencyMs(): number {
     return this.#weather.latencyMs();
   }
@@ -84,8 +84,8 @@ export class Wire {
   }
 
   /**
-   * Sends one message over the connection that ends at `inbound`. `onReset`: the other side knows
-   * nothing of the connection any more.
+   * Sends one message over the connection that ends at `inbound`. Calls `onReset` if the receiver
+   * no longer knows the connection.
    */
   send(
     message: Message,
@@ -118,7 +118,7 @@ export class Wire {
     });
   }
 
-  /** A message for which there is no connection. */
+  /** Reports a message as lost. */
   lose(message: Message, reason: Lost['reason']): void {
     this.#around.observe({ type: 'lost', message, reason });
   }
@@ -173,7 +173,7 @@ export class Wire {
     for (const message of frame.messages) this.lose(message, reason);
   }
 
-  /** Undefined: the process that accepted the connection is gone, or has closed it. */
+  /** Returns undefined if the process that accepted the connection has exited or closed it. */
   #handlersOf(inbound: InboundHandler): PeerHandlers | undefined {
     const { process, peerSide } = this.to;
     return inbound.isOpen && process.life === inbound.life ? peerSide?.handlers : undefined;

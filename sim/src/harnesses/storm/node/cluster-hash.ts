@@ -1,4 +1,4 @@
-/** Salts of the four words of a hash: any that differ. */
+/** One salt for each 32-bit word of the hash. Any distinct values would work. */
 const SALTS = [0x811c9dc5, 0x9e3779b9, 0x85ebca6b, 0xc2b2ae35] as const;
 
 /** A non-cryptographic 128-bit hash in hexadecimal. */

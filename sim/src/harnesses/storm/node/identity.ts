@@ -1,6 +1,6 @@
 import type { Configuration, ConfigurationMember, NodeId } from '@raftd/raft';
 
-/** Where clients find a node. */
+/** Returns the network address of a node. */
 export function addressOf(id: NodeId): string {
   return `${id}:7400`;
 }

@@ -34,7 +34,7 @@ export interface NodeDependencies {
   readonly agenda: EventQueue;
   readonly seed: number;
   readonly profile: StormProfile;
-  /** Those that form the cluster, by position. */
+  /** The initial members, by position. */
   readonly founding: Configuration;
   readonly driverFaults: ReadonlySet<DriverFault>;
   readonly createCore: CreateCore;
@@ -50,8 +50,8 @@ export interface NodeDependencies {
   highestCommit(): LogIndex;
   observe(event: StormEvent): void;
   onFault(kind: FaultKind): void;
-  /** Something happened that no fault of the world explains. */
+  /** Reports a failure that no injected fault explains. */
   onDefect(sentence: string): void;
-  /** A rule about single nodes does not hold. */
+  /** Reports a violation of a single-node invariant. */
   onBroken(rule: NodeRule, sentence: string): void;
 }

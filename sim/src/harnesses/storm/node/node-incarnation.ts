@@ -106,13 +106,12 @@ export class NodeIncarnation implements NodeListener {
     return this.#leaseHeld();
   }
 
-  /** The first turn of the process. */
   start(): void {
     this.#server.start();
     this.#dials.start();
   }
 
-  /** `done` once it has nothing more to do. */
+  /** Stops the server gracefully and calls `done` when it has finished. */
   stop(done: () => void): void {
     this.#server.stop(done);
   }
@@ -170,7 +169,7 @@ export class NodeIncarnation implements NodeListener {
       },
       createRaft: (options, loaded, nowMs) => {
         const { createCore, nodeOptions } = this.#around;
-        // An operator may have named others than those that formed the cluster.
+        // With changed options, the node may list members other than the initial ones.
         if (nodeOptions !== undefined) this.#host.log.foundedBy(loaded.configuration);
         return this.#watched(createCore(options, loaded, nowMs));
       },

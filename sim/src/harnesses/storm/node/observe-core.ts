@@ -5,10 +5,10 @@ import type { ReadKind, ReadOutcome, WorldEvent } from '../../../kernel/events.j
 
 export interface CoreDependencies {
   readonly node: NodeId;
-  /** The highest commit index any node ever reached: what a new read must not miss. */
+  /** The highest commit index that any node has reached. A new read must include it. */
   highestCommit(): LogIndex;
   observe(event: WorldEvent): void;
-  /** What the machine is now. */
+  /** Returns a hash that identifies the state machine's current state. */
   machineState(): ChainHash;
 }
 
@@ -66,7 +66,7 @@ const PROPOSE = { type: 'propose' } as const;
 const PERSISTED = { type: 'persisted' } as const;
 const READ = { type: 'read' } as const;
 
-/** What operators ask of a leader, and what it does of its own accord. */
+/** Wraps membership changes, leadership transfers and step-downs. */
 function observeOrders(core: Raft, watch: CoreWatch, { node, observe }: CoreDependencies): void {
   const changeConfiguration = core.changeConfiguration.bind(core);
   const transferLeadership = core.transferLeadership.bind(core);
@@ -160,7 +160,7 @@ function observeReads(core: Raft, watch: CoreWatch, around: CoreDependencies): v
     answer('quorum', floorIndex, outcome);
   }
 
-  /** Since the last `ready` the replica applied what it was handed, and then served these. */
+  /** Reports the confirmed reads that the replica has served since the last `ready` call. */
   function serve(): void {
     const waiting: ConfirmedRead[] = [];
     for (const read of confirmed) {

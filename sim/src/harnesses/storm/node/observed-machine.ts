@@ -16,7 +16,7 @@ import { checksum } from '../checksum.js';
 import type { StormEvent } from '../events.js';
 import { SlicedRestore, SlicedSnapshot } from './sliced-state.js';
 
-/** The whole state is looked at only so often: it costs more than applying one entry. */
+/** The invariant check reads the whole state, so it runs only once per this many entries. */
 const CHECK_EVERY = 64;
 
 export interface MachineDependencies {
@@ -149,7 +149,10 @@ export class ObservedMachine implements StateMachine {
 
 const NONE: readonly LeaseId[] = [];
 
-/** The end of a lease that nobody used changes nothing that a watch could show. */
+/**
+ * Returns the leases that an expiry entry named and that no longer exist. This needs a query,
+ * because the expiry of an unused lease produces no change event.
+ */
 export function leasesGone(
   machine: Pick<Coordinator, 'query'>,
   payload: Uint8Array,

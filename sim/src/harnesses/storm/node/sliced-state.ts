@@ -41,7 +41,7 @@ export class SlicedSnapshot implements StateSnapshot {
   }
 }
 
-/** Puts the parts together again. */
+/** Reassembles the slices into the original snapshot parts. */
 export class SlicedRestore implements StateRestore {
   readonly #whole: StateRestore;
   #slices: Uint8Array[] = [];

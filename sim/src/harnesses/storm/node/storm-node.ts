@@ -18,9 +18,9 @@ import type { NodeDependencies } from './node-dependencies.js';
 import { addressOf } from './identity.js';
 import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
 
-/** Largest offset between two machines' monotonic clocks: they count from their own boots. */
+/** The largest offset between the monotonic clocks of two hosts, which count from their boot. */
 const BOOT_OFFSET_MS = 100_000;
-/** How far two machines' wall clocks are apart at first. */
+/** The largest initial offset of a host's wall clock from true time. */
 const WALL_OFFSET_MS = 500;
 
 /** Why a node cannot restart with its current identity. */
@@ -37,20 +37,20 @@ const DOOMS: ReadonlyMap<string, Doom> = new Map([
 type Entry =
   | { readonly type: 'peers' }
   | { readonly type: 'join'; readonly rejoin: boolean }
-  /** A machine that nobody has started yet. */
+  /** A spare host that has not been started yet. */
   | { readonly type: 'spare' };
 
-/** One machine of the cluster: its disk and clock outlive the processes that run on it. */
+/** One host of the cluster. Its disk and clock outlive the processes that run on it. */
 export class StormNode implements NodeProbe, IncarnationHost {
   readonly id: NodeId;
   readonly position: number;
   readonly process: SimProcess;
   readonly disk: StormDisk;
-  /** Its clocks run fast or slow. */
+  /** Whether its clocks run fast or slow. */
   readonly isSkewed: boolean;
   readonly #around: NodeDependencies;
   readonly #draws: RandomStream;
-  /** By incarnation: what was on disks that are gone. */
+  /** The contents of replaced disks, by incarnation. */
   readonly #formerDisks = new Map<string, DiskProbe>();
   #log: LogMirror;
   #entry: Entry;
@@ -62,7 +62,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
   /** Whether a start was requested during shutdown. */
   #isAwaited = false;
   #wasPoweredOff = false;
-  /** Set if the disk was wiped since the last run. */
+  /** The previous incarnation, if the disk was wiped since the last run. */
   #wiped: string | undefined;
   #doom: Doom = 'none';
   #frozenAtMs = 0;
@@ -80,7 +80,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     const skew = profile.nodeSkews[position] ?? 0;
     this.isSkewed = skew !== 0;
     const clock = new ProcessClock(agenda.clock, {
-      // The core is told the same bound: at skew 1 the clock is off by all of it.
+      // Raft assumes the same drift bound, so a skew of 1 is the largest drift that it allows.
       rate: 1 + CLOCK_RATE_BOUND * skew,
       bootOffsetMs: this.#bootOffsetMs(),
       wallOffsetMs: this.#draws.between(-WALL_OFFSET_MS, WALL_OFFSET_MS),
@@ -97,7 +97,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     });
   }
 
-  // ---- what others may know ----
+  // ---- read-only state ----
 
   get peerSide(): PeerSide | undefined {
     return this.#life?.peerSide;
@@ -111,7 +111,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.disk.incarnation;
   }
 
-  /** An emptied disk is probed as it was, until somebody writes to the new one. */
+  /** Returns an incarnation's disk. A wiped disk shows its old data until the next log write. */
   diskOf(incarnation: string): DiskProbe {
     return this.#formerDisks.get(incarnation) ?? this.disk;
   }
@@ -136,7 +136,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.process.isUp;
   }
 
-  /** It refused to start, or was refused, and nothing can change that. */
+  /** Whether the node can never start again with its current data and identity. */
   get isDoomed(): boolean {
     return this.#doom !== 'none';
   }
@@ -147,7 +147,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.#wiped !== undefined || this.isDoomed || isDamaged || hasDamagedSnapshot;
   }
 
-  /** Nobody has started it yet. */
+  /** Whether this is a spare host that has not been started yet. */
   get isSpare(): boolean {
     return this.#entry.type === 'spare';
   }
@@ -169,7 +169,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     // A node that has `--join` and an empty disk joins again.
     if (this.#wiped !== undefined && this.#entry.type === 'join') this.#beginNewLife();
     if (this.disk.isFull) {
-      // LevelDB makes files when it opens.
+      // LevelDB creates files when it opens, so it cannot start on a full disk.
       const message = 'ENOSPC: the data directory cannot be opened';
       this.#around.onFault('disk-full');
       this.#around.observe({ type: 'node-ended', node: this.id, code: 'DISK_FULL', message });
@@ -224,7 +224,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     this.process.deliver(() => {
       life.stop(() => {
         if (this.#life !== life) return;
-        const message = 'it was told to';
+        const message = 'stopped on request';
         this.#around.observe({ type: 'node-ended', node: this.id, code: 'STOPPED', message });
         const isAwaited = this.#isAwaited;
         this.#end('nothing');
@@ -234,7 +234,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return true;
   }
 
-  /** Power cut. */
+  /** Simulates a power failure. */
   crash(landed: Landed): boolean {
     if (!this.isUp) return false;
     this.#wasPoweredOff = true;
@@ -315,7 +315,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     const request = { type: 'member-change', change } as const;
     this.#joining = this.#around.administrators().askFrom(this, request, (answer) => {
       this.#joining = undefined;
-      if (answer.type !== 'members') throw new Error(`${id} was answered ${answer.type}`);
+      if (answer.type !== 'members') throw new Error(`${id}: unexpected reply ${answer.type}`);
       const { cluster } = answer;
       const { life } = this.process;
       this.disk.write({ type: 'identity', identity: cluster }, (error) => {

@@ -2,7 +2,7 @@ import type { ClientTarget } from '../command.js';
 import { hasUnboundedClocks } from '../unbounded-clocks.js';
 import type { Episode, Script } from './episode.js';
 
-/** Workers that freeze, die, lose the network, or have their clocks set. */
+/** Client faults: freezes, kills, network failures and clock jumps. */
 export const CLIENT_EPISODES: readonly Episode[] = [
   { weight: 4, needs: ['freeze-client'], write: freezeClient },
   { weight: 3, needs: ['client-death'], write: killClient },
@@ -67,7 +67,7 @@ function resetClient(script: Script): void {
   }
 }
 
-/** From a second to hours, in both directions, and sometimes back again. */
+/** Moves the wall clock forward or back by 100 ms to an hour, and sometimes undoes the jump. */
 function jumpClock(script: Script): void {
   const client = target(script);
   const sign = script.dice.pick([-1, 1]);

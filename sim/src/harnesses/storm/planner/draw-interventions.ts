@@ -64,7 +64,7 @@ export function drawInterventions(
 
 const ANY: readonly number[] = [0, 1, 2, SHARED_LOCK, SEMAPHORE];
 
-/** The election that somebody asked for shortly before. */
+/** Returns the election that this command campaigns for, if it ran shortly before `nowMs`. */
 function wantedIn({ atMs, command }: TimedCommand, nowMs: number): number | undefined {
   if (atMs > nowMs || atMs < nowMs - HEARD_MS || command.type !== 'operate') return undefined;
   const { operation } = command;

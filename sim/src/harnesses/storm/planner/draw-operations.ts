@@ -8,13 +8,13 @@ const STRANGERS_PERCENT = 25;
 
 /** Few keys and elections, to cause contention. */
 const KEYS = 8;
-/** Transactions stay among the first keys: their histories are searched as one. */
+/** Transactions use only this many keys, because their histories must be searched together. */
 const TXN_KEYS = 3;
 const ELECTIONS = 3;
 
-/** Mean time between two operations of the whole world, ms, within a busy stretch. */
+/** The mean time between two operations, across all clients, in a busy period. */
 const BUSY_GAP_MS = 60;
-/** Between two stretches the rate is drawn anew. */
+/** The maximum length of a period. Each period has its own random rate and operation mix. */
 const STRETCH_MS = 9_000;
 
 /** Reads of leased keys, locks and operator commands are generated separately. */
@@ -23,7 +23,7 @@ type Kind = Exclude<
   'get-leased' | 'unbind' | 'acquire' | 'intervene' | 'resume-election'
 >;
 
-/** Stretches of plain reading and writing: many operations, and no lease need live. */
+/** The mix for periods of plain reads and writes, which need no leases. */
 const KEY_KINDS: readonly Weighted<Kind>[] = [
   [40, 'get'],
   [24, 'put'],
@@ -35,7 +35,7 @@ const KEY_KINDS: readonly Weighted<Kind>[] = [
   [0.7, 'watch'],
 ];
 
-/** Stretches in which workers compete. */
+/** The mix for periods in which workers also compete for elections. */
 const LEASE_KINDS: readonly Weighted<Kind>[] = [
   [24, 'get'],
   [20, 'put'],

@@ -5,9 +5,9 @@ import { drawSnapshots, drawTightLimits } from './draw-limits.js';
 
 /** Fixed settings of a plan. All others are random. */
 export interface PlanOptions {
-  /** Length of the storm, ms; default drawn from 20 to 48 s. */
+  /** The duration of the fault phase. Default: random, from 20 to 48 s. */
   readonly stormMs?: number | undefined;
-  /** Exactly these fault kinds exist; default: a drawn subset. */
+  /** The fault kinds to enable. Default: a random subset. */
   readonly faults?: readonly FaultKind[] | undefined;
   /** Fault kinds to exclude. Other random choices are not affected. */
   readonly without?: readonly FaultKind[] | undefined;
@@ -48,7 +48,7 @@ const PRESENCE: Readonly<Record<FaultKind, number>> = {
   'graceful-stop': 35,
 };
 
-/** Cluster sizes, each in at least 8 % of seeds; three is what most people run. */
+/** Weighted cluster sizes. Each occurs in at least 8% of seeds, and three is the most common. */
 const SIZES = [
   [8, 1],
   [9, 2],
@@ -131,7 +131,7 @@ function drawFaults(seed: number, options: PlanOptions): readonly FaultKind[] {
   return chosen.filter((kind) => options.without?.includes(kind) !== true);
 }
 
-/** Mostly within the bound, to its edges; now and then a clock that breaks every assumption. */
+/** Draws clock skews, usually within the drift bound or at its limits, but sometimes far beyond. */
 function drawSkews(dice: Rng, count: number): readonly number[] {
   const isWild = dice.percent(15);
   return Array.from({ length: count }, () => {

@@ -19,7 +19,7 @@ export class Script {
     this.#atMs = atMs;
   }
 
-  /** The present moment of the episode. */
+  /** The time at which the next command will run. */
   get atMs(): number {
     return this.#atMs;
   }
@@ -32,7 +32,7 @@ export class Script {
     this.#atMs += ms;
   }
 
-  /** Waits some election time-outs. */
+  /** Waits between `low` and `high` election timeouts. */
   waitElections(low: number, high: number): void {
     this.wait(this.profile.electionTimeoutMs * this.dice.between(low, high));
   }

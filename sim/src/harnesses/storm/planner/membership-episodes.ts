@@ -20,7 +20,7 @@ export const MEMBERSHIP_EPISODES: readonly Episode[] = [
   { weight: 1, needs: ['graceful-stop'], write: rollingRestart },
 ];
 
-/** A machine beside those that formed the cluster, if there is any. */
+/** Picks a spare host, or any node if there are no spares. */
 function newcomer(script: Script): number {
   const { profile, machineCount } = script;
   const isThere = machineCount > profile.nodeCount;

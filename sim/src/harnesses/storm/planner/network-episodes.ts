@@ -34,7 +34,7 @@ function staleLeader(script: Script): void {
   script.do({ type: 'heal' });
 }
 
-/** One direction only: what a firewall rule or a dying switch does. */
+/** Cuts a node's links in one direction only, as a firewall rule or a failing switch can. */
 function silence(script: Script): void {
   const node = script.target();
   if (script.dice.percent(50)) script.do({ type: 'mute', node });
@@ -43,7 +43,7 @@ function silence(script: Script): void {
   script.do({ type: 'heal' });
 }
 
-/** The leader reaches one follower alone: entries without a majority, the shape of Figure 8. */
+/** The leader reaches only one follower, so its entries lack a majority (Raft paper, Figure 8). */
 function fewFollowers(script: Script): void {
   const spared = script.anyNode();
   for (let node = 0; node < script.machineCount; node += 1) {
@@ -58,7 +58,7 @@ function fewFollowers(script: Script): void {
   script.do({ type: 'heal' });
 }
 
-/** Links clog one node after the other and clear in another order (FoundationDB's swizzle). */
+/** Isolates nodes one by one and reconnects them in another order (FoundationDB's swizzle). */
 function swizzle(script: Script): void {
   const { machineCount } = script;
   const clogged = script.dice.shuffled(machineCount).slice(0, script.dice.whole(1, machineCount));

@@ -43,7 +43,7 @@ function drawVictims(seed: number, { nodeCount, faults }: StormProfile): readonl
   return dice.shuffled(nodeCount).slice(0, Math.floor((nodeCount - 1) / 2));
 }
 
-/** Sorting is stable: what was planned first for a moment happens first. */
+/** The sort is stable, so commands with equal times run in the order in which they were planned. */
 function inOrderOfTime(commands: readonly TimedCommand[]): readonly TimedCommand[] {
   return commands.toSorted((one, other) => one.atMs - other.atMs);
 }

@@ -11,17 +11,17 @@ export class Rng {
     this.#stream = new RandomStream(seed, `plan/${theme}`);
   }
 
-  /** True with the given chance in per cent. */
+  /** Returns true with a probability of `chance` percent. */
   percent(chance: number): boolean {
     return this.#stream.percent(chance);
   }
 
-  /** Anything in [low, high). */
+  /** A number in [low, high). */
   between(low: number, high: number): number {
     return this.#stream.between(low, high);
   }
 
-  /** A whole number from `low` to `high`, both included. */
+  /** An integer from `low` to `high`, inclusive. */
   whole(low: number, high: number): number {
     return low + Math.floor(this.#stream.next() * (high - low + 1));
   }
@@ -48,7 +48,7 @@ export class Rng {
     throw new Error('nothing to choose from');
   }
 
-  /** The numbers below `count` in a drawn order. */
+  /** The integers from 0 to `count - 1`, in random order. */
   shuffled(count: number): number[] {
     const order = Array.from({ length: count }, (_, at) => at);
     for (let at = count - 1; at > 0; at -= 1) {

@@ -6,7 +6,7 @@ import { halvesOf } from '../../../kernel/quorums.js';
 import type { StormEvent, StormObserver } from '../events.js';
 import type { SometimesTally } from './sometimes.js';
 
-/** Counts what happens between the cores: elections, replication, crashes and reads. */
+/** Counts Raft-level situations: elections, replication, crashes and reads. */
 export class CoreSometimes implements StormObserver {
   readonly wants = [
     'stepped',
@@ -20,7 +20,7 @@ export class CoreSometimes implements StormObserver {
   readonly #cluster: ClusterProbe;
   readonly #tally: SometimesTally;
   readonly #down = new Set<NodeId>();
-  /** Terms in which a vote was refused because another candidate of the term has it. */
+  /** Terms in which a node refused a vote because it had voted for another candidate. */
   readonly #shared = new Set<Term>();
   readonly #won = new Set<Term>();
   #highestCommit = 0;
@@ -110,7 +110,7 @@ export class CoreSometimes implements StormObserver {
         request.lastTerm === lastTerm
           ? request.lastIndex < after.lastIndex
           : request.lastTerm < lastTerm;
-      // A vote may be withheld from whoever is up to date, too.
+      // A node may also refuse an up-to-date candidate, so the logs must be compared.
       if (isBehind) this.#tally.count('vote refused because the candidate log is behind');
     } else if (after.votedFor !== request.from) this.#shared.add(after.term);
   }
@@ -158,7 +158,7 @@ export class CoreSometimes implements StormObserver {
   #onCrashed({ node, lostWrites, landedWrites }: Crashed): void {
     if (lostWrites > 0) this.#tally.count('unsynced write lost');
     if (landedWrites > 0) this.#tally.count('crash between persist and send');
-    // A node that runs has no view either until it belongs to a cluster.
+    // Track crashes explicitly, because a running node also has no view until it joins a cluster.
     this.#down.add(node);
     const [voters = []] = halvesOf(this.#cluster.node(node).log.configuration.configuration);
     if (voters.every((id) => this.#down.has(id))) this.#tally.count('all nodes down at once');

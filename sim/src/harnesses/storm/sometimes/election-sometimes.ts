@@ -14,7 +14,7 @@ const GRANTING: Readonly<Partial<Record<string, Sometimes>>> = {
 export class ElectionSometimes implements StormObserver {
   readonly wants = ['machine-applied', 'operation-invoked', 'operation-returned'] as const;
   readonly #tally: SometimesTally;
-  /** How many share each election. */
+  /** The tokens of the current shared grants, by election. */
   readonly #sharing = new Map<string, Set<bigint>>();
   #appliedIndex = 0;
   /** The token under which each checkpoint was written. */

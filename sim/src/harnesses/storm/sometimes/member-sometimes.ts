@@ -12,7 +12,7 @@ export class MemberSometimes implements StormObserver {
   readonly #tally: SometimesTally;
   /** The index of each node's active configuration. */
   readonly #configurations = new Map<NodeId, number>();
-  /** Who led when it was last seen, and whether it had a change of members under way. */
+  /** For each leader, whether a membership change was in progress at its last step. */
   readonly #changing = new Map<NodeId, boolean>();
 
   constructor(cluster: StormProbe, tally: SometimesTally) {
@@ -65,7 +65,7 @@ export class MemberSometimes implements StormObserver {
     }
   }
 
-  /** A leader has brought another configuration. */
+  /** Called when a leader appends a new configuration. */
   #onChange({ node, view }: Stepped): void {
     const { log } = this.#cluster.node(node);
     const [former] = log.configurationsFrom(view.configurationIndex - 1);

@@ -12,7 +12,7 @@ export function isMajorityInTouch(cluster: StormProbe): boolean {
   });
 }
 
-/** Somebody leads, as far as it knows, and all its links are cut in exactly one direction. */
+/** Whether a node considers itself leader while all its links are cut in one direction only. */
 export function isLeaderCutOneWay(cluster: StormProbe): boolean {
   return cluster.nodes.some(({ id, view }) => {
     if (view?.role !== 'leader') return false;

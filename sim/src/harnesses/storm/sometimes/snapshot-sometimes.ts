@@ -3,7 +3,7 @@ import type { Stepped } from '../../../kernel/events.js';
 import type { MachineApplied, SnapshotFetched, StormEvent, StormObserver } from '../events.js';
 import type { SometimesTally } from './sometimes.js';
 
-/** Counts what happens to snapshots, and to the tokens in them. */
+/** Counts snapshot situations, and grants that follow a restore. */
 export class SnapshotSometimes implements StormObserver {
   readonly wants = [
     'write-done',
@@ -14,7 +14,7 @@ export class SnapshotSometimes implements StormObserver {
     'machine-applied',
   ] as const;
   readonly #tally: SometimesTally;
-  /** The downloads in progress. */
+  /** The downloads in progress, from receiver to sender. */
   readonly #fetching = new Map<NodeId, NodeId>();
   /** Nodes that restored a snapshot and have issued no grant since. */
   readonly #restored = new Set<NodeId>();

@@ -43,7 +43,7 @@ export const SOMETIMES = [
   'removed node exits',
   'node rejoins with an empty disk',
   'replica states compared',
-  // hand-overs
+  // leadership transfers
   'leadership transfer completed',
   'leadership transfer failed',
   'leader transfers leadership on shutdown',

@@ -21,7 +21,7 @@ export async function acquire(worker: Worker, operation: Acquire): Promise<void>
   const permits = operation.permits === 0 ? undefined : (operation.permits ?? 1);
   await work(worker, worker.hold(held, permits), { ...operation, resource: isAlone });
   const released = operation.end === 'release' && (await release(worker, held));
-  if (!released) stop.abort(new Stopped('the worker walked away'));
+  if (!released) stop.abort(new Stopped('the worker abandoned the lock'));
 }
 
 function askFor(worker: Worker, operation: Acquire, signal: AbortSignal): Promise<HeldLock> {

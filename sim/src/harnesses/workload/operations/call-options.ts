@@ -18,7 +18,7 @@ export function callOptions(worker: Worker): CallOptions {
   }
   const controller = new AbortController();
   worker.afterRest(worker.dice.between(...ABORTED_MS), () => {
-    controller.abort(new Stopped('the caller changed its mind'));
+    controller.abort(new Stopped('the caller aborted the call'));
   });
   return { signal: controller.signal };
 }

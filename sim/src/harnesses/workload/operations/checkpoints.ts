@@ -19,7 +19,7 @@ export class Checkpoints {
     this.#holding = holding;
   }
 
-  /** At most one is under way at a time. */
+  /** Starts writing a checkpoint, unless one is already in progress. */
   write(): void {
     if (this.#isBusy) return;
     this.#isBusy = true;

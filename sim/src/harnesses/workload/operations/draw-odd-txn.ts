@@ -3,16 +3,16 @@ import type { AskedCompare, AskedStep } from '../../storm/events.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import { keyName, oddKeyName } from '../names.js';
 
-/** Its puts have no value yet. */
+/** An arbitrary transaction. The values of its puts are filled in later. */
 export interface OddTxn {
   readonly compares: readonly AskedCompare[];
   readonly then: readonly AskedStep[];
   readonly otherwise: readonly AskedStep[];
 }
 
-/** What is known when it is drawn. */
+/** The information available when a transaction is generated. */
 export interface Known {
-  /** A recently read key, or undefined if it was missing or the read failed. */
+  /** A recently read key. `record` is undefined if the key was missing or the read failed. */
   readonly key: string;
   readonly record: KeyValue | undefined;
   /** A lease of this client. */
@@ -33,7 +33,7 @@ const LEASED_PERCENT = 30;
 const PLAIN_PERCENT = 60;
 const NUMBER_MAX = 1_000;
 
-/** What a transaction asks about: mostly a plain key, for these have been changed many times. */
+/** Picks a key to compare or read. Prefers plain keys, because they have changed many times. */
 export function drawComparedKey(dice: RandomStream): string {
   return dice.percent(PLAIN_PERCENT) ? keyName(draw(dice, KEYS)) : drawOddKey(dice);
 }
@@ -81,7 +81,7 @@ function pick<Item>(dice: RandomStream, items: readonly [Item, ...Item[]]): Item
   return items[draw(dice, items.length)] ?? items[0];
 }
 
-/** A whole number below `end`. */
+/** Returns a random integer in [0, end). */
 function draw(dice: RandomStream, end: number): number {
   return Math.floor(dice.next() * end);
 }

@@ -6,7 +6,7 @@ import { queryElection } from './query.js';
 
 type FenceAdvance = Extract<ClientOperation, { readonly type: 'fence-advance' }>;
 
-/** Raises a resource's record to a token: one of its own grants, or the current one. */
+/** Advances a resource's fence to this client's own token, or else to the current leader's. */
 export async function fenceAdvance(worker: Worker, operation: FenceAdvance): Promise<void> {
   const { client, diary } = worker;
   const name = electionName(operation.election);

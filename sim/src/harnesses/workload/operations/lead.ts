@@ -35,7 +35,7 @@ export async function lead(worker: Worker, operation: Lead): Promise<void> {
   await work(worker, worker.hold(won.value), operation);
   if (operation.end === 'abandon' || !(await resign(worker, won.value))) {
     // Stop renewing without resigning, so that the lease expires.
-    stop.abort(new Stopped('the worker walked away'));
+    stop.abort(new Stopped('the worker abandoned the leadership'));
   }
 }
 

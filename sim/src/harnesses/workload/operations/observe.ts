@@ -20,7 +20,7 @@ export async function observe(worker: Worker, operation: Observe): Promise<void>
   });
 }
 
-/** Reads a subscription until the time is over, it fails, or its client ends it. */
+/** Reads a subscription until its time is up, it fails, or the client closes it. */
 export async function follow(
   worker: Worker,
   watch: number,
@@ -29,7 +29,7 @@ export async function follow(
 ): Promise<void> {
   const { diary } = worker;
   const stop = new AbortController();
-  const cancel = worker.afterWatching(type, forMs, () => stop.abort(new Stopped('seen enough')));
+  const cancel = worker.afterWatching(type, forMs, () => stop.abort(new Stopped('unsubscribed')));
   let code: string | undefined;
   try {
     await read(stop.signal, (event) => diary.watchEvent(watch, event));

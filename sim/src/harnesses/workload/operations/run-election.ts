@@ -10,7 +10,7 @@ type Run = Extract<ClientOperation, { readonly type: 'run' }>;
 /** A worker that has not finished by this time gives up. */
 const PATIENCE_MS = 15_000;
 
-/** Some bodies do not come to an end in time: their leadership is left to expire. */
+/** Values for `stuckAfterMs`. With the short one, a slow callback's grant is left to expire. */
 const STUCK_AFTER_MS: readonly number[] = [100, 30_000, 30_000, 30_000];
 
 /** The percentage of workers that use `reclaim`. */
@@ -21,7 +21,7 @@ export async function runElection(worker: Worker, operation: Run): Promise<void>
   const election = worker.client.election(electionName(operation.election));
   const stop = new AbortController();
   const cancel = worker.afterRest(operation.holdMs + PATIENCE_MS, () => {
-    stop.abort(new Stopped('the shift is over'));
+    stop.abort(new Stopped('the operation timed out'));
   });
   const stuckAfterMs = STUCK_AFTER_MS[Math.floor(worker.dice.next() * STUCK_AFTER_MS.length)];
   const { ttlMs, graceMs } = operation;

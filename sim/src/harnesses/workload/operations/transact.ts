@@ -28,7 +28,7 @@ export async function transact(worker: Worker, { reads, writes }: Transact): Pro
   await recordTransaction(worker, { compares: [], reads: names(reads), writes: names(writes) });
 }
 
-/** What optimistic concurrency does: read, then write if nothing has changed since. */
+/** Reads a key, then writes it if it has not changed since (optimistic concurrency). */
 export async function compareAndPut(worker: Worker, { key }: CompareAndPut): Promise<void> {
   const read = await get(worker, { key, stale: false });
   if (!read.ok) return;
@@ -41,7 +41,7 @@ export async function compareAndPut(worker: Worker, { key }: CompareAndPut): Pro
   });
 }
 
-/** At one revision, if the versions are these: first the reads, then the writes. */
+/** Runs and records a transaction that checks the versions, then reads, then writes. */
 export async function recordTransaction(worker: Worker, asked: Asked): Promise<void> {
   await worker.diary.record(
     (operation) => ({
@@ -83,7 +83,7 @@ function recordsRead({ succeeded, results }: TxnResult): readonly (SeenRecord | 
   return records;
 }
 
-/** Each key once. */
+/** Returns the key names without duplicates. */
 function names(keys: readonly number[]): readonly string[] {
   return [...new Set(keys)].map(keyName);
 }

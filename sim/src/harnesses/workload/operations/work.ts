@@ -59,7 +59,7 @@ function ask({ leadership }: Holding): 'held' | 'in doubt' | 'lost' {
   }
 }
 
-/** At most one under way at a time: an outage must not pile them up. */
+/** Allows one guarded write at a time, so that writes do not pile up during an outage. */
 class GuardedWrites {
   settled: Promise<void> = Promise.resolve();
   readonly #worker: Worker;

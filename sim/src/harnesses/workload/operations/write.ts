@@ -22,7 +22,7 @@ export function putPlainly(worker: Worker, key: string): Promise<Outcome<PutResu
 export interface PutTerms {
   readonly key: string;
   readonly guarded?: GuardSeen;
-  /** The id of the lease that it is bound to. */
+  /** The id of the lease to attach the key to. */
   readonly lease?: string;
 }
 

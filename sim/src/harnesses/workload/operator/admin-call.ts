@@ -29,14 +29,14 @@ export class AdminCall {
   #attempt = 0;
   #isOver = false;
 
-  /** Runs inside the asking process. */
+  /** Runs inside the process that sends the request. */
   constructor(options: AdminCallOptions) {
     this.#options = options;
     const { process, addresses, draws, timeoutMs } = options;
     this.#position = Math.floor(draws.next() * addresses.length);
     if (timeoutMs !== undefined) {
       process.after(timeoutMs, () => {
-        this.#finish({ type: 'error', error: errorBody('TIMEOUT', 'nobody answered in time') });
+        this.#finish({ type: 'error', error: errorBody('TIMEOUT', 'the request timed out') });
       });
     }
     this.#ask(undefined);

@@ -29,7 +29,7 @@ const PATIENCE_MS: readonly [low: number, high: number] = [2_000, 10_000];
 const RESET_PERCENT = 30;
 const RESET_AFTER_MS = 300;
 
-/** After a reset nothing of what was under way can arrive later than this, ms. */
+/** After a reset, no request that was in flight can arrive later than this. */
 const LINGERING_MS = 3_000;
 
 /** The links from one host to all nodes. */
