@@ -33,7 +33,7 @@ function withRecord(keys: Keys, record: KeyRecord): Keys {
 export class EtcdModel {
   readonly #versions: { readonly revision: number; readonly keys: Keys }[] = [];
 
-  /** Follows the events of any command. */
+  /** Applies the change events of any command to the model. */
   apply({ revision, events }: Changes): void {
     let keys = this.keysAt(revision);
     for (const event of events) {

@@ -306,7 +306,7 @@ export class FuzzClient {
   }
 }
 
-/** Above every token, and too large for most numbers. */
+/** Larger than every granted token, and beyond the safe integer range. */
 const NEVER_GRANTED = 1n << 60n;
 
 const ODD_TTLS: readonly number[] = [0, -5, 1.5, 1e9, Number.NaN];

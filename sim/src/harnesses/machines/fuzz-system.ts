@@ -15,7 +15,7 @@ export interface Knowledge {
   tokenOf(election: string): bigint;
 }
 
-/** Generates a deposed leader's outdated command. Each is conditional and must have no effect. */
+/** Generates a system command that may be outdated, as if a deposed leader had proposed it. */
 export function fuzzSystemCommand(dice: Rng, around: Knowledge): LoggedCommand {
   const lease = `l${dice.whole(1, 5)}` as LeaseId;
   const session = around.lastSession ?? ('s1' as SessionId);

@@ -27,7 +27,7 @@ const PERMISSIONS = Object.entries(PREFIXES).flatMap(([access, prefixes]) =>
   prefixes.map((prefix) => ({ access: access as Access, prefix })),
 );
 
-/** Generates changes to users and roles, and senders that are often not entitled. */
+/** Generates changes to users and roles, and senders that often lack the required permission. */
 export class FuzzUsers {
   readonly #dice: Rng;
   readonly #sent: LoggedCommand[] = [];
@@ -36,7 +36,7 @@ export class FuzzUsers {
     this.#dice = dice;
   }
 
-  /** Each user opens a session of its own name. */
+  /** Returns the initial commands. Each user opens a session that is named after the user. */
   setUp(): readonly LoggedCommand[] {
     const dice = this.#dice;
     const changes = [

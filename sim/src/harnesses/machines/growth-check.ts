@@ -1,7 +1,7 @@
 import type { Applied, Coordinator, LoggedCommand } from '@raftd/coordinator';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 
-/** Values may grow a little without notice. This is less than any new record takes. */
+/** The unpredicted growth that is tolerated. It is less than the size of any new record. */
 const SLACK_BYTES = 256;
 
 /** Applies one entry, and checks that it adds no data that the state quota would have missed. */

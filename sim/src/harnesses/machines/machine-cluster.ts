@@ -20,7 +20,7 @@ import { type MachineEntry, MachineRules } from './machine-rules.js';
 
 export interface MachineClusterOptions {
   readonly profile: Partial<WorldProfile>;
-  /** What the test initializes the cluster with; the rules hold the machines to it. */
+  /** The settings with which the test initializes the cluster. The rules check these limits. */
   readonly settings: Settings;
   /** The state quota that leaders trim for. Default: none. */
   readonly quotaBytes?: number;
@@ -56,7 +56,7 @@ export class MachineCluster implements WorldObserver {
     this.world.start();
   }
 
-  /** Every entry that some machine has applied, in order. */
+  /** Every entry that any node has applied, in log order. */
   get outcomes(): readonly MachineEntry[] {
     return this.#outcomes;
   }
@@ -95,14 +95,14 @@ export class MachineCluster implements WorldObserver {
     return view?.entryAt(view.lastIndex)?.clusterTimeMs ?? 0;
   }
 
-  /** Runs until somebody leads and has applied its own first entry. */
+  /** Advances time until a leader has applied an entry of its own term. */
   advanceUntilLed(): void {
     for (let step = 0; step < 1_000; step += 1) {
       const view = this.world.leader()?.view;
       if (view?.entryAt(view.appliedIndex)?.term === view?.term && view !== undefined) return;
       this.world.advance(50);
     }
-    throw new Error('nobody leads');
+    throw new Error('no leader was elected');
   }
 
   observe(event: WorldEvent): void {

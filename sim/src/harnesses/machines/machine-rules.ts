@@ -9,7 +9,7 @@ import type {
 import { isSameContent } from '../../checkers/history/same-content.js';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 
-/** One entry as the first machine applied it. */
+/** An entry and its outcome on the first node that applied it. */
 export interface MachineEntry {
   readonly index: number;
   /** Undefined if the entry only advances time. */
@@ -18,13 +18,13 @@ export interface MachineEntry {
   readonly changes: Changes | undefined;
 }
 
-/** More than any settings of these runs allow. */
+/** A list limit that exceeds every count that the settings of these runs allow. */
 const EVERYTHING = 10_000;
 
 /** Invariants that hold for any command, checked once after each entry is applied. */
 export class MachineRules {
   readonly #settings: Settings;
-  /** By session and sequence: what ran. */
+  /** The result of each executed request, by session and sequence number. */
   readonly #ran = new Map<string, CommandResult>();
   readonly #tokens = new Map<string, bigint>();
   #revision = 0;
@@ -34,7 +34,7 @@ export class MachineRules {
     this.#settings = settings;
   }
 
-  /** The latest token granted in an election; 0: none yet. */
+  /** The latest token granted in an election, or 0 if there is none. */
   tokenOf(election: string): bigint {
     return this.#tokens.get(election) ?? 0n;
   }
@@ -47,7 +47,7 @@ export class MachineRules {
     this.#stateIsBounded(entry, machine);
   }
 
-  /** C25: a refusal changed nothing, and what changed something has a revision of its own. */
+  /** C25: a refused command changes nothing, and each change gets its own revision. */
   #revisionsFollow({ index, logged, result, changes }: MachineEntry): void {
     if (changes === undefined) return;
     if (result.type === 'refused') {
@@ -61,7 +61,7 @@ export class MachineRules {
     this.#revision = changes.revision;
   }
 
-  /** I14: whatever sequence numbers a client makes up, none of them does something twice. */
+  /** I14: no request takes effect twice, whichever sequence numbers a client sends. */
   #nothingRunsTwice({ index, logged, result, changes }: MachineEntry): void {
     if (logged?.stamp === undefined || result.type === 'refused') return;
     const { type } = logged.command;
@@ -76,7 +76,7 @@ export class MachineRules {
     throw new InvariantBroken('I14', what);
   }
 
-  /** L1: over all elections. */
+  /** L1: tokens strictly increase across all elections. */
   #tokensGrow({ index, changes }: MachineEntry): void {
     for (const event of changes?.events ?? []) {
       if (event.type !== 'granted') continue;
@@ -90,7 +90,7 @@ export class MachineRules {
     }
   }
 
-  /** S32: no client makes an entry touch more keys than it may; a lease may take more along. */
+  /** S32: an entry changes at most `keysPerEntryMax` keys, apart from those of an ending lease. */
   #entryIsBounded({ index, changes }: MachineEntry): void {
     const touched = new Set<string>();
     for (const event of changes?.events ?? []) {
@@ -118,6 +118,6 @@ export class MachineRules {
   #expectAtMost(index: number, limit: NumericSetting, count: number): void {
     if (count <= this.#settings[limit]) return;
     const rule = `${limit} is ${this.#settings[limit]}`;
-    throw new InvariantBroken('S32', `after entry ${index} there are ${count}, ${rule}`);
+    throw new InvariantBroken('S32', `after entry ${index} the count is ${count}, but ${rule}`);
   }
 }

@@ -21,7 +21,7 @@ export class PermissionModel {
       );
   }
 
-  /** Follows a change that the state machine accepted. */
+  /** Applies a change that the state machine accepted. */
   follow(change: AuthChange, sender: string | undefined): void {
     const { action, name, roles, permissions, secret } = change;
     const listed = [

@@ -16,7 +16,7 @@ const KEYS = ['', 'a', 'ab', 'b', 'c', 'z'] as const;
 const LIMITS: readonly number[] = [1, 1, 1, 2, 3, 0, -1, 0.5, Number.NaN];
 const NO_CURSORS: readonly string[] = ['x', '1.2', '1.1.9.a', '1.1.1.ab', '-1.1.1.a'];
 
-/** Reads ranges page by page while others write; each page must show the state of the first. */
+/** Pages through ranges during writes. Each page must show the same state as the first page. */
 export class RangePager {
   readonly #dice: Rng;
   readonly #bookmarks: Bookmark[] = [];
@@ -46,7 +46,7 @@ export class RangePager {
     else if (page.type === 'range') this.#read(machine, page, rest);
   }
 
-  /** At another machine, or one that was restarted: the same keys or none. */
+  /** On another node or after a restart, a cursor must return the same keys or report expiry. */
   carryTo(machine: Coordinator): void {
     const bookmark = this.#take();
     if (bookmark === undefined) return;
@@ -62,7 +62,7 @@ export class RangePager {
     throw new InvariantBroken('S23', `the cursor ${cursor} was never issued, but was accepted`);
   }
 
-  /** Cursors of machines that are gone are kept: somebody may still ask with them. */
+  /** Takes a random cursor. It may be from a crashed node, because clients can still send it. */
   #take(): Bookmark | undefined {
     const at = Math.floor(this.#dice.between(0, this.#bookmarks.length));
     return this.#bookmarks.splice(at, 1)[0];

@@ -33,7 +33,7 @@ export const SMALL_SETTINGS: Settings = {
 };
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
-/** Above every token there may be. */
+/** Larger than any valid token. */
 const TOO_HIGH = (1n << 53n) as FencingToken;
 
 type Step = 'strange' | 'due' | 'pages' | 'ask' | 'harm' | 'recover';
@@ -47,7 +47,10 @@ const STEPS: readonly Weighted<Step>[] = [
   [4, 'recover'],
 ];
 
-/** Mostly the next entry comes soon; sometimes leases, sessions or elections are long over. */
+/**
+ * Time between entries: usually short, but sometimes enough to expire leases, sessions or
+ * elections.
+ */
 const PAUSES_MS: readonly Weighted<number>[] = [
   [30, 0],
   [60, 2],
@@ -156,7 +159,7 @@ function askStrangely(dice: Rng, machine: Coordinator): void {
   throw new InvariantBroken('C1', `${campaignId} is ${place} in ${election}, not ${expected}`);
 }
 
-/** The last hand-overs, and each gave a greater token than the one before (L1). */
+/** Checks that a limited history has the latest leader changes, and that tokens increase (L1). */
 function askForHistory(machine: Coordinator, election: string, limit: number): void {
   const whole = handOversOf(machine, election, 1_000);
   const part = handOversOf(machine, election, limit);
@@ -189,7 +192,7 @@ function askForPart(machine: Coordinator, query: ListQuery): void {
   if (!isPart)
     throw new InvariantBroken(
       'C1',
-      `a ${query.type} of ${query.limit} does not match the full result`,
+      `a ${query.type} with limit ${query.limit} does not match the full result`,
     );
 }
 
@@ -200,10 +203,10 @@ function itemsOf(
   const answer = machine.query(query);
   if (answer.type === 'lease-list') return { items: answer.leases, more: answer.more };
   if (answer.type === 'election-list') return { items: answer.elections, more: answer.more };
-  throw new Error(`asked for a ${query.type}, answered ${answer.type}`);
+  throw new Error(`a ${query.type} query returned ${answer.type}`);
 }
 
-/** Where the whole election says that a campaign stands. */
+/** Returns a campaign's queue position or state according to the full election record. */
 function placeOf(
   machine: Coordinator,
   election: string,

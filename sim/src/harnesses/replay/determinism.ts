@@ -19,7 +19,7 @@ export type Determinism =
 export interface FirstDifference {
   /** The zero-based position of the event. */
   readonly event: number;
-  /** What happened there in each run, with a few events before it; the last line differs. */
+  /** For each run, the differing event as the last line, preceded by a few earlier events. */
   readonly runs: readonly (readonly string[])[];
 }
 

@@ -6,7 +6,7 @@ import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 
 export interface PlanOptions {
   readonly stormMs?: number;
-  /** The only kinds of fault; otherwise whatever the seed draws. */
+  /** The fault kinds to enable. Default: a subset that depends on the seed. */
   readonly faults?: readonly FaultKind[];
   readonly without?: readonly FaultKind[];
   readonly nodeCount?: number;
@@ -14,7 +14,7 @@ export interface PlanOptions {
 }
 
 export interface RunOptions {
-  /** Further observers, made for the cluster of this run. */
+  /** Creates additional observers for this run's cluster. */
   readonly observers?: (cluster: ClusterProbe) => readonly StormObserver[];
   /** Checkers to leave out, by id. */
   readonly except?: readonly string[];

@@ -9,7 +9,7 @@ export interface PlanFile {
   /** The checker that failed. */
   readonly checker?: string;
   readonly sentence?: string;
-  /** The planted bug on which it fails. */
+  /** The id of the mutant with which the plan fails. */
   readonly bug?: string;
 }
 
@@ -32,7 +32,7 @@ export function parsePlanFile(text: string): PlanFile {
   };
 }
 
-/** As `parsePlanFile` reads it: a command a line, so that it can be read and edited. */
+/** Formats a plan file for `parsePlanFile`, with one command per line for easy editing. */
 export function showPlanFile({ plan, checker, sentence, bug }: PlanFile): string {
   const { commands, ...rest } = plan;
   const known = [

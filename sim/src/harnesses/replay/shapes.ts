@@ -9,7 +9,7 @@ export class PlanInvalid extends Error {
   }
 }
 
-/** Throws `PlanInvalid` for a value that is not of the shape. */
+/** A validator. Throws `PlanInvalid` if the value does not match. */
 export type Shape = (value: unknown, path: string) => void;
 
 export type Fields = Readonly<Record<string, Shape>>;
@@ -47,7 +47,7 @@ export function listOf(item: Shape, maxLength: number): Shape {
   };
 }
 
-/** `[low, high]`. */
+/** Accepts a range `[low, high]`. */
 export function span(max: number): Shape {
   const bound = number(0, max);
   return (value, path) => {
@@ -60,7 +60,7 @@ export function span(max: number): Shape {
   };
 }
 
-/** Either of them; the message is that of the last. */
+/** Accepts a value that matches any of the shapes. Otherwise throws the last shape's error. */
 export function either(...shapes: readonly Shape[]): Shape {
   return (value, path) => {
     let last: unknown;
@@ -82,12 +82,12 @@ export function optional(shape: Shape): Shape {
   };
 }
 
-/** All of these fields and no others. */
+/** Accepts an object with these fields and no others. */
 export function record(fields: Fields): Shape {
   return (value, path) => checkFields(asRecord(value, path), fields, path);
 }
 
-/** A record whose `type` says which fields it has besides. */
+/** Accepts an object whose `type` determines its other fields. */
 export function tagged(variants: Readonly<Record<string, Fields>>): Shape {
   const names = word(...Object.keys(variants));
   return (value, path) => {

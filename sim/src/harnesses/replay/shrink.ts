@@ -11,7 +11,7 @@ export interface Trial {
 }
 
 export interface ShrinkBudget {
-  /** Candidates that are tried at most. */
+  /** The maximum number of candidate plans to run. */
   readonly runsMax: number;
   /** The total number of events in all trials, which bounds the time. */
   readonly eventsMax: number;
@@ -25,7 +25,7 @@ const FEW_COMMANDS = 4;
 const SHARES_KEPT_PERCENT: readonly number[] = [50, 70, 85, 95];
 const DRAWS_MAX = 20;
 
-/** About half a minute of one core. */
+/** This takes about half a minute on one CPU core. */
 const DEFAULT_SHRINK_BUDGET: ShrinkBudget = { runsMax: 3_000, eventsMax: 3_000_000 };
 
 export interface Shrunk {
@@ -140,7 +140,7 @@ class Shrinker {
     }
   }
 
-  /** Halves, quarters … single commands, until none can go. */
+  /** Removes chunks of commands, halving the chunk size until no single command can be removed. */
   async #leaveOutCommands(): Promise<void> {
     this.#isMinimal = false;
     let size = Math.ceil(this.#plan.commands.length / 2);

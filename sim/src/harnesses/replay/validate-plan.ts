@@ -18,7 +18,7 @@ import {
   word,
 } from './shapes.js';
 
-/** A day: far beyond what any plan asks for. */
+/** One day, which is far more than any plan needs. */
 const TIME_MAX_MS = 86_400_000;
 const COMMANDS_MAX = 1_000_000;
 const NODES_MAX = 7;
@@ -100,7 +100,7 @@ const plan: Shape = record({
 export function planFrom(value: unknown): StormPlan {
   if (typeof value !== 'object' || value === null) throw new PlanInvalid('', 'no plan');
   const { version, ...rest } = value as Readonly<Record<string, unknown>>;
-  if (version !== 1) throw new PlanInvalid('version', 'only version 1 is known');
+  if (version !== 1) throw new PlanInvalid('version', 'only version 1 is supported');
   plan({ version: '1', ...rest }, '');
   const found = value as StormPlan;
   demandOrder(found);
@@ -109,7 +109,7 @@ export function planFrom(value: unknown): StormPlan {
   if (found.liveness !== undefined && found.liveness !== null) {
     demandCore(found.liveness, found.profile);
   }
-  // JSON leaves out what is undefined.
+  // JSON has no undefined, so a missing `liveness` may be written as null.
   return { ...found, liveness: found.liveness ?? undefined };
 }
 

@@ -15,12 +15,12 @@ export interface WantedMember {
 
 /** One step of a schedule. */
 export type Command =
-  /** Time passes, and with it all that falls due: messages, writes, timers. */
+  /** Advances time, and runs the deliveries, writes and timers that become due. */
   | { readonly type: 'advance'; readonly ms: number }
   | { readonly type: 'deliver'; readonly nth: number }
   | { readonly type: 'drop'; readonly nth: number }
   | { readonly type: 'duplicate'; readonly nth: number; readonly delayMs: number }
-  /** An old message comes once more, whatever happened since. */
+  /** Delivers an old message again, regardless of what has happened since. */
   | { readonly type: 'replay'; readonly nth: number; readonly delayMs: number }
   | {
       readonly type: 'propose';
@@ -30,14 +30,14 @@ export type Command =
     }
   | { readonly type: 'read'; readonly to: Target; readonly kind: ReadKind }
   | { readonly type: 'complete-write'; readonly node: Target }
-  /** `landed`: whether the write in flight reached the disk though nobody was told. */
+  /** With `landed`, the write in flight reaches the disk but is never acknowledged. */
   | { readonly type: 'crash'; readonly node: Target; readonly landed: boolean }
   | { readonly type: 'restart'; readonly node: number }
   | { readonly type: 'crash-all'; readonly landed: boolean }
   | { readonly type: 'freeze'; readonly node: Target }
   | { readonly type: 'thaw'; readonly timersFirst: boolean }
   | { readonly type: 'isolate'; readonly node: Target; readonly mode: CutMode }
-  /** Nodes whose bit is set against the others. */
+  /** Partitions the nodes whose bit is set in `mask` from the others. */
   | { readonly type: 'split'; readonly mask: number; readonly mode: CutMode }
   | {
       readonly type: 'cut-one-way';
@@ -45,11 +45,11 @@ export type Command =
       readonly to: number;
       readonly mode: CutMode;
     }
-  /** Nothing it sends arrives, or nothing arrives at it (R-008). */
+  /** `mute` cuts the node's outgoing links, and `deafen` cuts its incoming links (R-008). */
   | { readonly type: 'mute'; readonly node: Target; readonly mode: CutMode }
   | { readonly type: 'deafen'; readonly node: Target; readonly mode: CutMode }
   | { readonly type: 'heal' }
-  /** Asked of somebody as leader; several voters at once make a joint change (§4.3). */
+  /** Asks `to` for a membership change. Changing several voters uses joint consensus (§4.3). */
   | {
       readonly type: 'change';
       readonly to: Target;
@@ -57,9 +57,9 @@ export type Command =
     }
   | { readonly type: 'transfer'; readonly from: Target; readonly to: Target | 'anybody' }
   | { readonly type: 'step-down'; readonly node: Target }
-  /** Its state as it is now goes into a file, and then its log begins later. */
+  /** Takes a snapshot of the node's current state, and then compacts its log. */
   | { readonly type: 'snapshot'; readonly node: Target }
-  /** It loses its disk and comes back as somebody else, if the others can do without it. */
+  /** Wipes the node's disk and gives it a new incarnation, unless the other nodes need its data. */
   | { readonly type: 'empty'; readonly node: Target }
-  /** Everything is made whole and time passes: what makes the next faults interesting. */
+  /** Repairs all faults and advances time, so that later faults hit a working cluster. */
   | { readonly type: 'recover'; readonly ms: number };

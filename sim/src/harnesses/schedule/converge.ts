@@ -6,14 +6,14 @@ import type { World } from '../../kernel/world.js';
 export type Breakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
 export interface Convergence {
-  /** By position. Nodes that a quorum needs are repaired anyway. */
+  /** The faults by node position. Nodes that a quorum needs are repaired anyway. */
   readonly broken: ReadonlyMap<number, Breakage>;
-  /** Election timeouts (at their longest) within which the core must have a leader. */
+  /** The time limit for electing a leader, in maximum election timeouts (twice the base). */
   readonly timeoutsMax: number;
 }
 
 export interface Converged {
-  /** Election timeouts (at their longest) from the healing to a leader that has committed. */
+  /** The time from the repair until a leader committed, in maximum election timeouts. */
   readonly timeoutsToLeader: number;
 }
 
@@ -88,13 +88,13 @@ function breakNode(world: World, node: RaftNode, breakage: Breakage): void {
   }
 }
 
-/** Lets time pass in heartbeats until `reached`, at most `limitMs`. */
+/** Advances time by heartbeat intervals until `reached` returns true or `limitMs` has passed. */
 function advanceUntil(world: World, limitMs: number, reached: () => boolean): void {
   const endMs = world.trueMs + limitMs;
   while (world.trueMs < endMs && !reached()) world.advance(world.profile.heartbeatMs);
 }
 
-/** The core's leader, once it has committed something of its own term. */
+/** Returns the repaired quorum's leader, once it has committed an entry of its own term. */
 function leaderOf(core: readonly RaftNode[]): RaftNode | undefined {
   return core.find((node) => {
     const { view } = node;
@@ -102,7 +102,7 @@ function leaderOf(core: readonly RaftNode[]): RaftNode | undefined {
   });
 }
 
-/** Those of the core that are members by what this leader knows, itself included. */
+/** Returns the repaired nodes that are in this leader's configuration, including the leader. */
 function membersOf(leader: RaftNode, core: readonly RaftNode[]): readonly RaftNode[] {
   const { members } = leader.log.configuration.configuration;
   return core.filter(({ id, incarnation }) =>
@@ -119,7 +119,7 @@ function demandProgress(world: World, core: readonly RaftNode[], limitMs: number
     if (leader !== undefined) world.propose(leader, 16);
     world.advance(world.profile.electionTimeoutMs);
   }
-  if (commitOf(core) <= before) throw new Stalled(`nothing commits any more: ${describe(core)}`);
+  if (commitOf(core) <= before) throw new Stalled(`no new entry commits: ${describe(core)}`);
   demandLevel(world, core, limitMs);
 }
 
@@ -129,10 +129,10 @@ function commitOf(core: readonly RaftNode[]): number {
 
 function demandLevel(world: World, core: readonly RaftNode[], limitMs: number): void {
   advanceUntil(world, limitMs, () => isLevel(core));
-  if (!isLevel(core)) throw new Stalled(`logs stay different: ${describe(core)}`);
+  if (!isLevel(core)) throw new Stalled(`the logs do not converge: ${describe(core)}`);
 }
 
-/** All members of the core have all there is, durable and applied, and no change is under way. */
+/** Whether all repaired members have stored and applied the whole log, and no change is pending. */
 function isLevel(core: readonly RaftNode[]): boolean {
   const leader = leaderOf(core);
   if (leader?.view === undefined) return false;
@@ -155,7 +155,7 @@ function expectCalm(world: World, core: readonly RaftNode[], ms: number): void {
   const terms = members.map(({ view }) => view?.term);
   world.advance(ms);
   for (const [at, { id, view }] of members.entries()) {
-    if (view?.term !== terms[at]) throw new Stalled(`${id} changed its term without a cause`);
+    if (view?.term !== terms[at]) throw new Stalled(`${id} changed its term without a fault`);
     if (view === undefined || view.pendingReads > 0 || view.heldMessages > 0) {
       throw new Stalled(`${id} still has pending reads or deferred messages`);
     }

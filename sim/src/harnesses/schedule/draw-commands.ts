@@ -101,7 +101,7 @@ export class CommandGenerator {
 
   // ---- scenarios ----
 
-  /** A follower misses what its leader then has in a snapshot only. */
+  /** A follower misses entries that the leader then compacts into a snapshot. */
   #leftBehind(): readonly Command[] {
     return [
       this.#isolate(this.#position()),
@@ -113,7 +113,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** The same with an old leader, whose log goes on with entries that nobody else has. */
+  /** Like `#leftBehind`, but for an old leader that has entries that no other node has. */
   #overwritten(): readonly Command[] {
     return [
       this.#propose('leader'),
@@ -128,7 +128,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** A snapshot is on its way while another leader, who has the entries, sends those. */
+  /** While a snapshot is in flight, a new leader that still has the entries sends them instead. */
   #overtaken(): readonly Command[] {
     return [
       this.#isolate(this.#position()),
@@ -143,7 +143,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** Two leaders change the members, each from what it knows (Ongaro, raft-dev 2015). */
+  /** Two leaders change the membership, each from its own view (Ongaro, raft-dev 2015). */
   #rivalChanges(): readonly Command[] {
     return [
       this.#isolate('leader'),
@@ -170,7 +170,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** A leader is gone before its joint change is over. */
+  /** The leader crashes or is isolated before its joint change completes. */
   #jointLeftBehind(): readonly Command[] {
     return [
       this.#change('leader', 3),
@@ -182,7 +182,7 @@ export class CommandGenerator {
     ];
   }
 
-  /** Clients go on while a leader hands over. */
+  /** Clients keep proposing and reading during a leadership transfer. */
   #busyHandover(): readonly Command[] {
     return [
       this.#propose('leader'),

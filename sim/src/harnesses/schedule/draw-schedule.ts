@@ -7,7 +7,7 @@ import type { Schedule } from './schedule.js';
 /** Commands per schedule. A final scenario may add a few more. */
 const COMMANDS = 220;
 
-/** The chance of each theme to be in a run, per cent. */
+/** The percentage of runs that enable each theme. */
 const THEME_PERCENT = 55;
 
 /** Generates a schedule with membership changes, compactions and transfers from a seed. */

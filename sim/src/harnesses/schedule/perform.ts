@@ -91,7 +91,7 @@ type Operation = Extract<
   { type: 'change' | 'transfer' | 'step-down' | 'snapshot' | 'empty' }
 >;
 
-/** What an operator does, or a node by itself, beside requests of clients. */
+/** Executes a membership change, leadership transfer, step-down, snapshot or disk wipe. */
 function operate(world: World, command: Operation): void {
   switch (command.type) {
     case 'change': {
@@ -138,7 +138,7 @@ function harm(world: World, command: Harm): void {
   }
 }
 
-/** Heals the network, wakes and restarts every node, then lets `ms` pass. */
+/** Heals the network, thaws and restarts every node, and then advances time by `ms`. */
 export function recover(world: World, ms: number): void {
   world.heal();
   for (const node of world.nodes) node.thaw({ timersFirst: true });

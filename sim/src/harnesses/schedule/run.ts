@@ -9,17 +9,17 @@ import { perform } from './perform.js';
 import type { Schedule } from './schedule.js';
 
 export interface RunOptions {
-  /** Broken drivers and cores, for checking the checkers. */
+  /** Deliberate bugs in the driver or the Raft core, for testing the checkers. */
   readonly world?: Omit<WorldOptions, 'profile'>;
-  /** Where to count what happens. */
+  /** Receives the counts of the situations that occur. */
   readonly tally?: Tally;
   /** Invariants to leave out, by id. */
   readonly except?: readonly string[];
-  /** Further observers, made for the world of this run. */
+  /** Creates additional observers for this run's world. */
   readonly observers?: (world: World) => readonly WorldObserver[];
 }
 
-/** Runs a schedule under all checkers; throws what the first of them finds. */
+/** Runs a schedule with all checkers. Throws at the first violation. */
 export function runSchedule(schedule: Schedule, options: RunOptions = {}): World {
   const world = new World({ profile: schedule.profile, ...options.world });
   for (const observer of options.observers?.(world) ?? []) world.attach(observer);
@@ -39,7 +39,7 @@ export interface TracedRun {
   readonly lines: readonly string[];
 }
 
-/** Runs a schedule once more with its trace, commands among the events. */
+/** Reruns a schedule and records a trace of its commands and events. */
 export function retell(schedule: Schedule, options: RunOptions = {}): TracedRun {
   const world = new World({ profile: schedule.profile, ...options.world });
   const trace = new Trace(world);
