@@ -13,7 +13,7 @@ export class Ancestry {
     return this.#parents.byteLength + this.#ordinals.byteLength;
   }
 
-  /** Numbers states from 0 on, in the order they are found; the initial one is its own parent. */
+  /** Adds a state and returns its number. States count from 0, and state 0 is its own parent. */
   add(parent: number, ordinal: number): number {
     if (ordinal >= SUCCESSORS_MAX) throw new RangeError(`a state has ${ordinal} successors`);
     if (this.#size === this.#parents.length) this.#grow();

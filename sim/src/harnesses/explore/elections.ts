@@ -29,7 +29,7 @@ const CRASHES: ClusterBounds = {
   fault: undefined,
 };
 
-/** Four, as with three the own vote and a repeated one are a quorum anyway. */
+/** Four nodes expose a vote that is counted twice. With three, one peer already gives a quorum. */
 const FOUR: ClusterBounds = {
   ...CRASHES,
   name: 'four nodes in one term',
@@ -42,7 +42,7 @@ const FOUR: ClusterBounds = {
   carries: (message) => carriesGrants(message) || message.type === 'vote-response',
 };
 
-/** The log with the later last entry may be the shorter one, given enough terms. */
+/** Enough terms for the log with the later last term to be the shorter one. */
 const LOGS: ClusterBounds = {
   ...CRASHES,
   name: 'three nodes with logs that differ',
@@ -71,7 +71,7 @@ export function electionBounds(size: ScopeSize): readonly ClusterBounds[] {
   }
 }
 
-/** Refusals only make a candidate give up sooner. */
+/** Drops vote refusals, because they only make a candidate give up sooner. */
 function carriesGrants(message: Message): boolean {
   if (message.type === 'vote-response') return message.granted;
   return message.type === 'vote-request' || message.type === 'heartbeat';

@@ -23,7 +23,7 @@ class Search<State> {
   readonly #ancestry = new Ancestry();
   readonly #writer = new StateWriter();
   readonly #violations: FoundViolation[] = [];
-  /** States of the depth being found; their numbers follow one another. */
+  /** The states found at the next depth. Their numbers are consecutive. */
   #found: (State | undefined)[] = [];
   #transitions = 0;
   #frontierMax = 0;
@@ -123,7 +123,7 @@ class Search<State> {
         ordinal += 1;
       });
     } catch (thrown) {
-      // It threw the first time too, after the successor that is wanted here.
+      // The original search threw here too, but only after it had visited the wanted successor.
       if (step === undefined) throw thrown;
     }
     if (step === undefined) throw new Error(`${this.#scope.name} is not deterministic`);

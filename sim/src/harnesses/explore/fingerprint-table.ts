@@ -21,7 +21,7 @@ export class FingerprintTable {
     return this.#slots.byteLength;
   }
 
-  /** Adds what was written; says whether it is new. */
+  /** Adds the fingerprint of an encoded state. Returns true if it is new. */
   add(written: StateWriter): boolean {
     let first = 0x9e3779b9 | 0;
     let second = 0x7f4a7c15 | 0;
@@ -32,7 +32,7 @@ export class FingerprintTable {
       second = mix(second + Math.imul(word, 0x27d4eb2f), 0xc2b2ae35);
     }
     first = finish(first ^ length);
-    // An empty slot is a pair of zeros.
+    // The second word must not be 0, because zeros mark an empty slot.
     second = finish(second ^ length) || 1;
     const isNew = insert(this.#slots, first, second);
     if (!isNew) return false;
@@ -70,7 +70,7 @@ function mix(hash: number, factor: number): number {
   return product ^ (product >>> 15);
 }
 
-/** The finaliser of MurmurHash3: each bit of the input moves half of the output's. */
+/** The MurmurHash3 finalizer. Each input bit flips about half of the output bits. */
 export function finish(hash: number): number {
   let h = hash ^ (hash >>> 16);
   h = Math.imul(h, 0x85ebca6b);

@@ -18,12 +18,12 @@ const GOLDEN: Partial<Record<ScopeName, Golden>> = {
   lease: { states: 1_568_780, transitions: 4_681_767, depth: 30 },
 };
 
-/** Undefined where none is written down yet. */
+/** Returns undefined if the scope has no expected counts yet. */
 export function goldenOf(name: ScopeName): Golden | undefined {
   return GOLDEN[name];
 }
 
-/** What differs from the golden numbers, as a sentence; undefined: nothing. */
+/** Describes how the counts differ from the expected ones. Returns undefined if they match. */
 export function unlikeGolden(
   { scope, states, transitions, depth }: Exploration,
   golden: Golden,

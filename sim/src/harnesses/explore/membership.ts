@@ -4,7 +4,7 @@ import type { ScopeSize } from './elections.js';
 
 /** Any voter may be removed and added again, under three leaders (§4.1). */
 const SINGLE: ClusterBounds = {
-  name: 'voters go and come again, one at a time',
+  name: 'voters are removed and added again, one at a time',
   nodeCount: 3,
   founderCount: 3,
   termsMax: 3,
@@ -28,19 +28,19 @@ const SINGLE: ClusterBounds = {
   fault: undefined,
 };
 
-/** One that was no member before may come as well. */
+/** A node that was never a member may also be added. */
 const NEWCOMER: ClusterBounds = {
   ...SINGLE,
-  name: 'a newcomer among three voters',
+  name: 'a new node joins three voters',
   nodeCount: 4,
   termsMax: 2,
   campaignsMax: 2,
 };
 
-/** A newcomer takes the place of a voter: both halves have to agree, whoever leads (§4.3). */
+/** A new node replaces a voter. Under any leader, both voter sets must agree (§4.3). */
 const JOINT: ClusterBounds = {
   ...NEWCOMER,
-  name: 'a newcomer takes the place of a voter',
+  name: 'a new node replaces a voter',
   crashesMax: 1,
   crashesOfOneMax: 1,
   changesMax: 1,

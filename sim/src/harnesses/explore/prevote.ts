@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** The link that never works, in one direction. */
+/** This link drops all messages in one direction. */
 const DEAF = { from: 'n1', to: 'n3' };
 
 const BOUNDS: ClusterBounds = {
@@ -33,7 +33,7 @@ const BOUNDS: ClusterBounds = {
 /** Long enough for a leader to notice that no quorum answers it. */
 const BEATS: ClusterBounds = {
   ...BOUNDS,
-  name: 'a leader that looks for its quorum',
+  name: 'a leader checks its quorum',
   campaignsMax: 1,
   beatsMax: 3,
 };

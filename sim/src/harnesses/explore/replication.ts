@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Three elections, three values: Figure 3.7 and what leaders of old terms leave behind. */
+/** Three elections and three values: covers Figure 3.7 and entries left by earlier leaders. */
 const LEADERS: ClusterBounds = {
   name: 'three elections, three values, a crash',
   nodeCount: 3,
@@ -28,7 +28,7 @@ const LEADERS: ClusterBounds = {
   fault: undefined,
 };
 
-/** A crash before, within and after a write that takes long. */
+/** A node may crash before, during or after a slow write. */
 const CRASH: ClusterBounds = {
   ...LEADERS,
   name: 'a crash and a slow write',
@@ -38,7 +38,7 @@ const CRASH: ClusterBounds = {
   valuesMax: 1,
 };
 
-/** Everything that was ever sent may come again, at any time and in any order. */
+/** Any message that was ever sent may arrive again, at any time and in any order. */
 const ORDER: ClusterBounds = {
   ...LEADERS,
   name: 'any order of messages',
@@ -53,8 +53,8 @@ const ORDER: ClusterBounds = {
 };
 
 /**
- * Logs: several leaders, client values, a crash; entries travel one by one, so that an entry of an
- * old term can reach a majority alone (Figure 3.7).
+ * Log replication with several leaders, client values and a crash. Each append has one entry, so
+ * that an entry of an old term can reach a majority on its own (Figure 3.7).
  */
 export function replicationBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {

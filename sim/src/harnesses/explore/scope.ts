@@ -1,6 +1,6 @@
 import type { StateWriter } from './state-writer.js';
 
-/** A rule that does not hold: its id in the list of invariants, and what broke it as a sentence. */
+/** A violated invariant: its id in docs/internals/invariants.md, and a description. */
 export interface Violation {
   readonly invariant: string;
   readonly sentence: string;
@@ -23,23 +23,23 @@ export interface Scope<State> {
    * equal successors. Symmetric states may share an encoding.
    */
   encode(state: State, into: StateWriter): void;
-  /** The first invariant that does not hold. A state that breaks one has no successors. */
+  /** Returns the first violated invariant. A state with a violation is not expanded. */
   violation(state: State): Violation | undefined;
 }
 
 export type Visit<State> = (label: () => string, next: State) => void;
 
-/** How far a search goes; every bound has a default in `explore`. */
+/** The limits of a search. `explore` has a default for each. */
 export interface ExploreLimits {
-  /** Distinct states after which the search gives up, not exhausted. */
+  /** The search stops after this many distinct states, and does not count as exhausted. */
   readonly statesMax: number;
-  /** Broken states that are reported; with 1 the search stops at the first. */
+  /** The search stops after it has found this many violations. */
   readonly violationsMax: number;
 }
 
 /** A violation with its shortest counterexample. */
 export interface FoundViolation extends Violation {
-  /** What happened, in order, from the initial state. */
+  /** The steps from the initial state to the violation. */
   readonly trace: readonly string[];
 }
 
@@ -47,15 +47,15 @@ export interface Exploration {
   readonly scope: string;
   /** The number of distinct state encodings. */
   readonly states: number;
-  /** Visited successors, known ones included. */
+  /** The number of visited successors, including those already known. */
   readonly transitions: number;
-  /** Steps from the initial state to the last one found. */
+  /** The number of steps from the initial state to the last state found. */
   readonly depth: number;
-  /** No state is left whose successors were not visited. */
+  /** Whether the successors of every state were visited. */
   readonly exhausted: boolean;
-  /** Most states of one depth: these are held as objects. */
+  /** The largest number of states at one depth. Only these are held in memory as objects. */
   readonly frontierMax: number;
-  /** Bytes of tables for all states: fingerprints, parents, actions. */
+  /** The size of the tables that store each state's fingerprint, parent and ordinal. */
   readonly tableBytes: number;
   readonly violations: readonly FoundViolation[];
 }

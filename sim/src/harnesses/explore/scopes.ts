@@ -21,7 +21,7 @@ export const SCOPE_NAMES = [
 
 export type ScopeName = (typeof SCOPE_NAMES)[number];
 
-/** Searches one scope by its name: `ci` within a minute or two, `large` as long as it takes. */
+/** Searches a scope by name. The `ci` size takes a minute or two, and `large` has no time limit. */
 export function exploreScope(
   name: ScopeName,
   size: Exclude<ScopeSize, 'small'> = 'ci',

@@ -1,4 +1,4 @@
-/** Where a scope writes a state: a sequence of 32-bit words, of which the search keeps a hash. */
+/** Collects the encoding of a state as 32-bit words. The search stores only their hash. */
 export class StateWriter {
   #words = new Int32Array(256);
   #length = 0;
@@ -22,7 +22,7 @@ export class StateWriter {
     this.word(value ? 1 : 0);
   }
 
-  /** Its length goes first, so that two texts in a row are not taken for two others. */
+  /** Writes the length first, so that the boundary between two strings is unambiguous. */
   text(value: string): void {
     this.word(value.length);
     for (let at = 0; at < value.length; at += 1) this.word(value.charCodeAt(at));

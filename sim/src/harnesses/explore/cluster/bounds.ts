@@ -15,18 +15,18 @@ export interface ClusterBounds {
   readonly nodeCount: number;
   /** The number of initial members. The other nodes may be added later. */
   readonly founderCount: number;
-  /** No election is begun beyond this term. */
+  /** No election starts for a term above this one. */
   readonly termsMax: number;
-  /** Elections begun in all. */
+  /** The total number of elections. */
   readonly campaignsMax: number;
-  /** Restarts in all, and of one node. */
+  /** The number of crashes, in total and per node. A restart follows each crash. */
   readonly crashesMax: number;
   readonly crashesOfOneMax: number;
   /**
    * Writes that may be interleaved with other inputs and crashes. The rest complete immediately.
    */
   readonly slowWritesMax: number;
-  /** Client values proposed in all, one entry each. */
+  /** The total number of proposed client values. Each is one entry. */
   readonly valuesMax: number;
   /** The total number of membership changes. A joint change replaces a voter. */
   readonly changesMax: number;
@@ -37,7 +37,7 @@ export interface ClusterBounds {
   readonly entriesMax: number;
   /** Unacknowledged appends per peer. Each has one entry. */
   readonly pipelineMax: number;
-  /** Rounds of heartbeats that a leader starts after its first, in all. */
+  /** The total number of heartbeat rounds, not counting each leader's first round. */
   readonly beatsMax: number;
   /**
    * `free`: any timer may fire at any time, leader contact never blocks a vote, and pre-votes
@@ -59,7 +59,7 @@ export interface ClusterBounds {
    * receiver's.
    */
   readonly network: 'everything' | 'latest';
-  /** What the network may ever deliver; the rest is lost. */
+  /** Whether the network may deliver a message. All other messages are lost. */
   readonly carries: (message: Message) => boolean;
   /** Whether states that differ only in node names count as one. */
   readonly symmetric: boolean;

@@ -20,7 +20,7 @@ export interface Judged {
   readonly broken: Violation | undefined;
 }
 
-/** One input to the node at `position`: `state` is before it, `nodes` after. */
+/** One input to the node at `position`, with the cluster `state` before it and `nodes` after it. */
 export interface ClusterTurn {
   readonly state: ClusterState;
   readonly position: number;
@@ -92,7 +92,7 @@ export class ClusterRules {
     return known;
   }
 
-  /** S10, S16, S12: one leader a term, by a quorum of voters, with all that was committed. */
+  /** S10, S16, S12: a term has one leader, elected by a quorum, with all committed entries. */
   #brokenByLeader(
     turn: ClusterTurn,
     after: NodeFacts,
@@ -152,7 +152,7 @@ export class ClusterRules {
     return { votes: known, broken };
   }
 
-  /** S11: an entry of one index and term is the same everywhere, and all before it. */
+  /** S11: if two logs have the same term at an index, they are equal up to that index. */
   #brokenByLogs({ nodes, position }: ClusterTurn, after: NodeFacts): Violation | undefined {
     for (const [other, number] of nodes.entries()) {
       if (other === position) continue;
@@ -204,7 +204,7 @@ export class ClusterRules {
     for (const [peer, match] of after.matches.entries()) {
       if (match === undefined || match <= (before.matches[peer] ?? 0)) continue;
       const { diskLog, diskTerm } = this.#factsOf(nodes, peer);
-      // A peer that has gone on to a later term may have lost them since.
+      // A peer that has moved to a later term may have truncated those entries.
       if (diskTerm > after.term || agreeUpTo(diskLog, after.log, match)) continue;
       const of = `match index of ${this.#ids[peer]} at leader ${this.#ids[position]}`;
       const sentence = `${of} is ${match}, which its disk lacks`;
@@ -223,7 +223,7 @@ function withCommitted(
   return [...committed, ...added.map((code) => ({ code, committedIn: term }))];
 }
 
-/** The highest index at which both logs have an entry of one term; 0: none. */
+/** The highest index at which both logs have the same term, or 0. */
 function highestOfOneTerm(a: readonly number[], b: readonly number[]): number {
   for (let at = Math.min(a.length, b.length) - 1; at >= 0; at -= 1) {
     if (termOf(a[at] as number) === termOf(b[at] as number)) return at + 1;

@@ -14,10 +14,10 @@ import { winningSets } from './winning-sets.js';
 /** After these inputs, any write in flight is a new one. */
 const ENDS_WRITES: ReadonlySet<Input['type']> = new Set(['land', 'crash', 'elect']);
 
-/** What an input uses up of the bounds. */
+/** The counters that an input increases toward their bounds. */
 type Spent = Partial<Omit<ClusterState, 'nodes' | 'sent' | 'votes' | 'leaders' | 'committed'>>;
 
-/** What happens where: a message by its number, or an input. */
+/** The cause of a step at one node: a message id or another input. */
 type Cause =
   | { readonly position: number; readonly message: number; readonly input?: undefined }
   | { readonly position: number; readonly input: Input };
@@ -286,7 +286,7 @@ export class ClusterScope implements Scope<ClusterState> {
     return landed;
   }
 
-  /** The cluster after a turn of one node; undefined if nothing changed. */
+  /** Returns the cluster state after one node's turn, or undefined if nothing changed. */
   #after(state: ClusterState, position: number, turn: Turn): ClusterState | undefined {
     const isSame = turn.next === state.nodes[position] && turn.broken === undefined;
     if (isSame && holdsAll(state.sent, turn.carried)) return undefined;
@@ -299,7 +299,7 @@ export class ClusterScope implements Scope<ClusterState> {
       : undefined;
     const { acknowledged } = turn;
     const broken = judged?.broken ?? turn.broken;
-    // Field by field: a spread costs a quarter of the whole search.
+    // Copy field by field, because an object spread costs a quarter of the search time.
     return {
       nodes,
       sent,
@@ -345,7 +345,7 @@ export class ClusterScope implements Scope<ClusterState> {
   }
 }
 
-/** What the voters may be changed to, one step from what they are. */
+/** Returns the voter sets that one membership change can produce from `voters`. */
 function targetsOf(voters: NodeSet, { changes, nodeCount }: ClusterBounds): readonly NodeSet[] {
   const all = Array.from({ length: nodeCount }, (_, position) => 1 << position);
   const inside = all.filter((one) => (voters & one) !== 0);
@@ -362,7 +362,7 @@ function targetsOf(voters: NodeSet, { changes, nodeCount }: ClusterBounds): read
   });
 }
 
-/** Follows nobody, or has heard nothing of its leader for an election timeout. */
+/** Whether a non-leader knows no leader, or has not heard from it for an election timeout. */
 function isUnheard({ core }: KnownNode): boolean {
   const { role, nowMs, options } = core.state;
   if (role.type === 'leader') return false;

@@ -2,7 +2,7 @@ import type { Violation } from '../scope.js';
 
 /** An immutable cluster state, made of interned ids. */
 export interface ClusterState {
-  /** By position: the node state. */
+  /** The id of each node's state, by position. */
   readonly nodes: readonly number[];
   /** Messages that may still arrive, in the order of sending. */
   readonly sent: readonly number[];
@@ -10,9 +10,9 @@ export interface ClusterState {
   readonly votes: readonly number[];
   /** By term: the leader's position plus 1, or 0. */
   readonly leaders: readonly number[];
-  /** What any node ever reported committed, from index 1 on. */
+  /** The entries that any node has reported as committed, from index 1 on. */
   readonly committed: readonly CommittedEntry[];
-  /** By position. */
+  /** The number of crashes of each node, by position. */
   readonly crashes: readonly number[];
   readonly slowWrites: number;
   readonly campaigns: number;

@@ -6,11 +6,11 @@ import type { PlantedDriverFault } from './bounds.js';
 export interface DurableDisk {
   readonly hardState: HardState;
   readonly start: LogStart | undefined;
-  /** From the entry after `start.base` on. */
+  /** The entries after `start.base`. */
   readonly entries: readonly Entry[];
 }
 
-/** A write under way, and the messages that wait for it. */
+/** A write in flight, and the messages that wait for it. */
 export interface PendingWrite {
   readonly write: LogWrite;
   readonly held: readonly Message[];
@@ -37,7 +37,7 @@ export function landed(disk: DurableDisk, write: LogWrite): DurableDisk {
   return { hardState: hardState ?? disk.hardState, start, entries: [...kept, ...entries] };
 }
 
-/** Where the log on disk ends. */
+/** The index of the last entry on disk. */
 export function lastIndexOf({ start, entries }: DurableDisk): number {
   return (start?.base.index ?? 0) + entries.length;
 }

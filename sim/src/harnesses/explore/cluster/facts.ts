@@ -4,12 +4,12 @@ import { halvesOf } from '../../../kernel/quorums.js';
 import type { DurableDisk } from './disk.js';
 import type { ExploredNode } from './node.js';
 
-/** An entry as one number: its term, and what it carries. Equal numbers mean equal entries. */
+/** An entry's term and content, encoded as one number. Equal codes mean equal entries. */
 export type EntryCode = number;
 
 const CODES_A_TERM = 1 << 16;
 const NO_OP = 0;
-/** The entry that a snapshot ends with: its term is all that is known of it. */
+/** The content code of a snapshot's last entry, of which only the term is known. */
 const ANYTHING = CODES_A_TERM - 1;
 /** A configuration is encoded as bit sets of its old and new voters. */
 const CONFIGURATION = 1 << 15;
@@ -18,10 +18,10 @@ const POSITIONS = 7;
 /** A compacted entry. It is committed, but its content is unknown. */
 export const GONE: EntryCode = -1;
 
-/** Positions as bits. */
+/** A set of nodes, with one bit per position. */
 export type NodeSet = number;
 
-/** Who votes: two sets in a joint configuration. */
+/** The voters: one set, or two in a joint configuration. */
 export type VoterSets = readonly NodeSet[];
 
 export function codeOf(entry: Entry, ids: readonly NodeId[]): EntryCode {
@@ -39,7 +39,7 @@ function contentOf({ kind, payload }: Entry, ids: readonly NodeId[]): number {
   return content;
 }
 
-/** By payload, which is never changed. */
+/** Caches content codes by payload. Payloads are never modified. */
 const CONFIGURATIONS = new WeakMap<Uint8Array, number>();
 
 export function isConfiguration(code: EntryCode): boolean {
@@ -64,7 +64,7 @@ export function termOf(code: EntryCode): number {
   return Math.floor(code / CODES_A_TERM);
 }
 
-/** The same entry in a cluster whose nodes have other positions. */
+/** Returns an entry's code after the nodes have moved to `positions`. */
 export function renamedCode(code: EntryCode, positions: readonly number[]): EntryCode {
   if (!isConfiguration(code)) return code;
   const content = code % CODES_A_TERM;
@@ -75,17 +75,17 @@ export function renamedCode(code: EntryCode, positions: readonly number[]): Entr
   return code - content + CONFIGURATION + renamed(incoming) * (1 << POSITIONS) + renamed(old);
 }
 
-/** `3/2`: index and term, as everywhere. */
+/** Formats an entry as index and term, such as `3/2`. */
 export function describeCode(index: number, code: EntryCode | undefined): string {
   return code === undefined ? `nothing at ${index}` : `${index}/${termOf(code)}`;
 }
 
-/** What the rules read of one node, taken once for each node state. */
+/** The node properties that the invariants read, computed once per node state. */
 export interface NodeFacts {
   readonly term: number;
   readonly votedFor: string | undefined;
   readonly role: RaftState['role']['type'];
-  /** The leader it follows and heard within an election timeout. */
+  /** The node's leader, if the node has heard from it within an election timeout. */
   readonly hears: string | undefined;
   readonly commitIndex: number;
   readonly appliedIndex: number;
@@ -154,7 +154,7 @@ export function agreeUpTo(
   return true;
 }
 
-/** More than half of each set. */
+/** Whether `nodes` includes a majority of each voter set. */
 export function isQuorumOf(voters: VoterSets, nodes: NodeSet): boolean {
   return voters.every((set) => 2 * sizeOf(set & nodes) > sizeOf(set));
 }

@@ -6,28 +6,28 @@ import type { NodeSet } from './facts.js';
 /** One input to one node. */
 export type Input =
   | { readonly type: 'message'; readonly message: Message }
-  /** The write under way becomes durable. */
+  /** The write in flight becomes durable. */
   | { readonly type: 'land' }
-  /** Power cut and restart; `landed`: the write under way was durable, but nobody heard of it. */
+  /** A crash and restart. With `landed`, the write in flight is durable but unacknowledged. */
   | { readonly type: 'crash'; readonly landed: boolean }
-  /** The timer fires and an election is begun, where contact is free. */
+  /** The election timer fires and an election starts. Used with `contact: 'free'`. */
   | { readonly type: 'campaign' }
-  /** All of an election that is won by these voters, where votes are given at once. */
+  /** A whole election, won with the votes of `voters`. Used with `votes: 'at-once'`. */
   | { readonly type: 'elect'; readonly voters: readonly NodeId[] }
-  /** The timer fires, where contact is kept and was lost. */
+  /** The election timer fires after leader contact was lost. Used with `contact: 'kept'`. */
   | { readonly type: 'timer' }
-  /** Nothing was heard of the leader for an election timeout. */
+  /** An election timeout passes without a message from the leader. */
   | { readonly type: 'silence' }
   /** The leader is reported down, whether or not it is. */
   | { readonly type: 'leader-down' }
-  /** A leader's heartbeat is due: it looks for its quorum first. */
+  /** A leader's heartbeat is due. The leader runs its quorum check first. */
   | { readonly type: 'beat' }
   | { readonly type: 'propose'; readonly value: number }
-  /** An operator asks for these voters, by position. */
+  /** An operator requests a change to this voter set. */
   | { readonly type: 'change'; readonly voters: NodeSet }
-  /** A snapshot of what is applied is durable. */
+  /** A snapshot of the applied state becomes durable. */
   | { readonly type: 'compact' }
-  /** The snapshot that it was told to fetch is there. */
+  /** The requested snapshot arrives. */
   | { readonly type: 'install' };
 
 export function describeInput(input: Input, id: NodeId): string {
@@ -133,7 +133,7 @@ function campaign(core: Raft): void {
   }
 }
 
-/** Counted from 1, as nodes are named. */
+/** Returns the set's positions counted from 1, as in node names. */
 function positionsIn(set: NodeSet): number[] {
   const positions: number[] = [];
   for (let position = 1; set >> (position - 1) !== 0; position += 1) {

@@ -33,11 +33,11 @@ export class Interner<Thing> {
 
   thing(number: number): Thing {
     const thing = this.#things[number];
-    if (thing === undefined) throw new RangeError(`nothing has number ${number}`);
+    if (thing === undefined) throw new RangeError(`no value has id ${number}`);
     return thing;
   }
 
-  /** The number of the same thing after the renaming at that place of the list. */
+  /** Returns the id of the value after applying the renaming with index `renaming`. */
   renamed(number: number, renaming: number): number {
     const known = this.#renamed[renaming]?.[number] ?? -1;
     return known === -1 ? this.#rename(number, renaming) : known;

@@ -12,7 +12,7 @@ import {
 import type { Input } from './input.js';
 import type { Carried, SentMessage } from './node.js';
 
-/** One input to one node: what it was before and is after. */
+/** One input to one node, with the node's state before and after it. */
 export interface Turned {
   readonly id: string;
   readonly input: Input;
@@ -40,7 +40,7 @@ function isRestart({ input }: Turned): boolean {
   return input.type === 'crash';
 }
 
-/** S2: within a term a vote is given once and stays; a restart finds the one that is durable. */
+/** S2: a node's vote never changes within a term, and a restart loads the durable vote. */
 const voteKept: Rule = (turned) => {
   const { id, before, after } = turned;
   const term = isRestart(turned) ? before.diskTerm : before.term;
@@ -65,7 +65,7 @@ const voteUpToDate: Rule = ({ id, input, before, after }) => {
   return { invariant: 'S17', sentence };
 };
 
-/** S3: what a message says of its sender's hard state is durable when it leaves. */
+/** S3: the term and vote in a message are durable before the message is sent. */
 const durableBeforeSent: Rule = ({ carried }) => {
   for (const sent of carried.sent) {
     const sentence = undurable(sent);
@@ -104,7 +104,7 @@ const acknowledgedDurable: Rule = ({ carried }) => {
   return undefined;
 };
 
-/** S1: a term never falls, on disk not even by a restart. */
+/** S1: a node's term never decreases, and its stored term survives a restart. */
 const termMonotonic: Rule = (turned) => {
   const { id, before, after } = turned;
   const floor = isRestart(turned) ? before.diskTerm : before.term;
@@ -137,7 +137,7 @@ const commitOwnTerm: Rule = ({ id, before, after }) => {
   return { invariant: 'S34', sentence };
 };
 
-/** S8, S9: a leader only appends, and what is committed is never removed. */
+/** S8, S9: a leader only appends, and no node removes a committed entry. */
 const removesNothing: Rule = (turned) => {
   const { id, before, after } = turned;
   if (isRestart(turned)) return undefined;
@@ -151,7 +151,7 @@ const removesNothing: Rule = (turned) => {
   return { invariant: 'S8', sentence: `${id} leads term ${after.term} and changed its log` };
 };
 
-/** S9: entries are removed only for another one that the leader has there (R-014). */
+/** S9: a follower removes entries only if they conflict with the leader's (R-014). */
 const removalJustified: Rule = ({ id, input, before, after, ids }) => {
   if (input.type !== 'message' || input.message.type !== 'append-request') return undefined;
   const { prevIndex, entries } = input.message;
@@ -194,7 +194,7 @@ const changeInTurn: Rule = ({ id, before, after }) => {
   const former = before.log.findLastIndex(isConfiguration) + 1;
   const ownTerm = termOf(after.log[after.commitIndex - 1] ?? 0);
   if (former <= after.commitIndex && ownTerm === after.term) return undefined;
-  const facts = `the last one is at ${former}, the commit index is ${after.commitIndex}`;
+  const facts = `last configuration at ${former}, commit index ${after.commitIndex}`;
   return { invariant: 'S20', sentence: `${id} changes membership too early: ${facts}` };
 };
 
@@ -232,7 +232,7 @@ const appliedInOrder: Rule = ({ id, before, after, carried, input }) => {
   return undefined;
 };
 
-/** S31: to be asked for a pre-vote changes no term, vote, log, commit index or role (§9.6). */
+/** S31: a pre-vote request changes no term, vote, log, commit index or role (§9.6). */
 const preVoteHarmless: Rule = ({ id, input, before, after }) => {
   if (input.type !== 'message' || input.message.type !== 'pre-vote-request') return undefined;
   const isSame =

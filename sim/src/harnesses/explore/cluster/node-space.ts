@@ -13,30 +13,30 @@ import { keyOf } from './state-key.js';
 
 /** The cached result of one input to one node state. */
 export interface Turn {
-  /** Number of the node state afterwards; the one before, if the code threw. */
+  /** The id of the resulting node state, or of the previous one if the code threw. */
   readonly next: number;
   /** The ids of the sent messages. */
   readonly sent: readonly number[];
-  /** The ids of those that the network may deliver. */
+  /** The ids of the sent messages that the network may deliver. */
   readonly carried: readonly number[];
-  /** The votes among all that was sent. */
+  /** The votes in the sent messages. */
   readonly votes: readonly Vote[];
-  /** The acknowledgements of entries among them. */
+  /** The acknowledgements of entries in the sent messages. */
   readonly acknowledged: readonly Acknowledged[];
-  /** A rule of one node that did not hold, or an assertion of the code. */
+  /** A violated single-node invariant, or an exception from the code under test. */
   readonly broken: Violation | undefined;
   /** Whether the cluster invariants need checking, apart from acknowledgements. */
   readonly isNews: boolean;
 }
 
-/** A vote that left its voter. */
+/** A vote that a node has sent. */
 export interface Vote {
   readonly term: number;
   /** Position of the candidate. */
   readonly candidate: number;
 }
 
-/** A follower says that it has what the leader of a term has, up to an index. */
+/** A follower's claim that its log matches that of the leader of `term` up to `index`. */
 export interface Acknowledged {
   readonly term: number;
   /** Position of the leader. */
@@ -47,7 +47,7 @@ export interface Acknowledged {
 /** A visited node state and its cached results. */
 export interface KnownNode extends ExploredNode {
   readonly facts: NodeFacts;
-  /** Equal for nodes that differ by a renaming only, and rarely for others. */
+  /** Equal for node states that differ only by a renaming, and usually different otherwise. */
   readonly shape: number;
   readonly turns: Map<number, Turn>;
 }
@@ -129,7 +129,7 @@ export class NodeSpace {
     return this.#bounds.founderCount;
   }
 
-  /** Pairs of node state and input that the core was run for. */
+  /** The number of pairs of node state and input for which the core has run. */
   get turnsRun(): number {
     return this.#turnsRun;
   }
@@ -142,7 +142,7 @@ export class NodeSpace {
     return this.#messages.thing(number);
   }
 
-  /** Equal for messages of one kind from one node to another in one term. */
+  /** Returns a key that is equal for messages with the same kind, sender, receiver and term. */
   linkOf(message: number): number {
     return this.#links[message] as number;
   }
@@ -159,7 +159,7 @@ export class NodeSpace {
     return this.#messages.renamed(message, renaming);
   }
 
-  /** All nodes as they first start, with nothing on disk. */
+  /** Returns the initial state of each node, with an empty disk. */
   firstNodes(): readonly number[] {
     return this.ids.map((_, position) => this.#know(this.#driver.boot(position, EMPTY_DISK).node));
   }
@@ -214,7 +214,7 @@ export class NodeSpace {
   #carry(node: ExploredNode, input: NodeInput): Carried {
     switch (input.type) {
       case 'land':
-        if (node.pending === undefined) throw new RangeError('no write is under way');
+        if (node.pending === undefined) throw new RangeError('no write is in flight');
         return this.#driver.land(node, node.pending);
       case 'crash':
         return this.#driver.crash(node, input.landed ? node.pending?.write : undefined);
@@ -264,7 +264,7 @@ export class NodeSpace {
     return number;
   }
 
-  /** Cheap, and the same under any renaming; where two nodes look alike, renamings are compared. */
+  /** A cheap summary that no renaming changes. Renamings are compared only for equal shapes. */
   #shapeOf(facts: NodeFacts, position: number): number {
     const vote = facts.votedFor === this.ids[position] ? 'self' : typeof facts.votedFor;
     const matches = facts.matches.map((match) => match ?? -1).sort((a, b) => a - b);

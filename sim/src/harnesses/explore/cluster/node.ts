@@ -12,7 +12,7 @@ import { checkInvariants, configurationOf, DEFAULT_OPTIONS, Raft } from '@raftd/
 import type { ClusterBounds } from './bounds.js';
 import { type DurableDisk, found, landed, type PendingWrite } from './disk.js';
 
-/** One node between two inputs: a real core, its disk, and the write under way. Never changed. */
+/** An immutable node state between two inputs: a real core, its disk and the write in flight. */
 export interface ExploredNode {
   readonly position: number;
   readonly core: Raft;
@@ -22,16 +22,16 @@ export interface ExploredNode {
   readonly wanted: Snapshot | undefined;
 }
 
-/** What one input led to. */
+/** The result of one input. */
 export interface Carried {
   readonly node: ExploredNode;
   readonly sent: readonly SentMessage[];
-  /** The end of the snapshot that the machine was restored from, before it applied anything. */
+  /** The index of the snapshot, if any, that was restored before `applied` was applied. */
   readonly restoredIndex: LogIndex | undefined;
   readonly applied: readonly Entry[];
 }
 
-/** A message, and what was durable at its sender when it left. */
+/** A message, and its sender's durable state at the time of sending. */
 export interface SentMessage {
   readonly message: Message;
   readonly disk: DurableDisk;
@@ -65,7 +65,7 @@ export class Driver {
     return this.#carryOut({ position, core, disk, pending: undefined, wanted: undefined }, []);
   }
 
-  /** One input to a copy of the core, and all that follows from it. */
+  /** Gives one input to a copy of the core, and handles the resulting `Ready` values. */
   turn(node: ExploredNode, act: (core: Raft) => void): Carried {
     const core = node.core.fork();
     act(core);
@@ -120,7 +120,7 @@ export class Driver {
     return { node: { ...node, pending, wanted }, sent, restoredIndex, applied };
   }
 
-  /** Batches of one entry and the shortest times there are: the search alone moves the clock. */
+  /** Uses one entry per append and minimal timeouts. Only the search advances the clock. */
   #optionsOf(position: number): RaftOptions {
     const { pipelineMax } = this.#bounds;
     return {

@@ -1,7 +1,7 @@
 /** Position i holds the new position of node i. */
 export type Renaming = readonly number[];
 
-/** Every way to rename the first `alikeCount` of so many nodes; the identity comes first. */
+/** Returns all permutations of the first `alikeCount` nodes, starting with the identity. */
 export function allRenamings(nodeCount: number, alikeCount: number): readonly Renaming[] {
   let partial: number[][] = [[]];
   for (let node = 0; node < alikeCount; node += 1) {

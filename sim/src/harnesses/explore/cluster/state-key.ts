@@ -1,10 +1,10 @@
 /** Options for encoding a state with renamed nodes and relative times. */
 export interface KeyContext {
-  /** What a node id is written as. */
+  /** Maps each node id to the name to write for it. */
   readonly names: ReadonlyMap<string, string>;
-  /** The node's own clock: times are written as how long ago they are. */
+  /** The node's current time. Other times are written relative to it. */
   readonly nowMs: number;
-  /** Contacts at least this old are all alike. 0: contact is not looked at. */
+  /** Contact ages are capped at this value. 0 ignores contact times. */
   readonly oldMs: number;
 }
 
@@ -29,7 +29,7 @@ export const LEFT_OUT: ReadonlySet<string> = new Set([
 /** Timers for which only their presence is encoded, not their deadline. */
 export const TIMERS: ReadonlySet<string> = new Set(['electionDeadlineMs', 'heartbeatDeadlineMs']);
 
-/** Lists that are sets: their order is that of arrival, and nothing reads it. */
+/** Lists that are encoded as sets, because they are in arrival order and no code depends on it. */
 const SETS: ReadonlySet<string> = new Set([
   'granted',
   'refused',
@@ -40,7 +40,7 @@ const SETS: ReadonlySet<string> = new Set([
   'members',
 ]);
 
-/** The core compares these by identity, so which of them are the same belongs to the state. */
+/** The core compares these objects by identity, so the key records which ones are the same. */
 const BY_IDENTITY: ReadonlySet<string> = new Set([
   'hardState',
   'durableHardState',
@@ -50,8 +50,8 @@ const BY_IDENTITY: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Plain data as text, every field of it: a field that the core gains is covered unless it is named
- * above. Equal texts mean states that no input can tell apart.
+ * Encodes plain data as a string. It includes every field that is not listed above, so new fields
+ * of the core are covered. States with equal keys behave the same for every input.
  */
 export function keyOf(value: unknown, context: KeyContext): string {
   return new KeyWriter(context).write(value, '');
@@ -78,7 +78,7 @@ class KeyWriter {
       case 'object':
         return value === null ? '0' : this.#writeObject(value, field);
       default:
-        throw new TypeError(`${field} is no plain data`);
+        throw new TypeError(`${field} is not plain data`);
     }
   }
 
@@ -148,7 +148,7 @@ interface Window {
   readonly head: number;
 }
 
-/** By code units, the same on every machine. */
+/** Compares by code units, so that the order does not depend on the locale. */
 function compareTexts(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

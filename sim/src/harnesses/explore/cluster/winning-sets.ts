@@ -1,11 +1,11 @@
 import { isQuorumOf, type NodeSet, type VoterSets } from './facts.js';
 
-/** By configuration and candidate, which are few. */
+/** Caches results by configuration and candidate. There are few combinations. */
 const KNOWN = new Map<string, readonly NodeSet[]>();
 
 /**
- * The minimal sets of other voters that give a candidate a quorum. Empty if it needs none or cannot
- * win.
+ * Returns the minimal sets of other voters that give a candidate a quorum. The only set is empty if
+ * the candidate's own vote is enough.
  */
 export function winningSets(
   voters: VoterSets,

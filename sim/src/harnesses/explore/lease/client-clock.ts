@@ -22,7 +22,7 @@ const IDLE_PORTS: Omit<ClientPorts, 'clock'> = {
   },
 };
 
-/** A clock that is set by hand. */
+/** A clock that the caller sets. */
 class HandClock implements Clock {
   monotonic = 0;
   wall = 0;
@@ -57,7 +57,7 @@ export class ClientClock {
     return this.portsAt(moment).time.now();
   }
 
-  /** Suspended, a monotonic clock stops; the wall clock shows it afterwards. */
+  /** The monotonic clock stops during a suspension. The wall clock runs on, unless `#wallStops`. */
   #portsOf({ step, slept }: Moment): CorePorts {
     const clock = new HandClock();
     const time = new Timekeeper(clock);

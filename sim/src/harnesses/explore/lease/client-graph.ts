@@ -109,7 +109,7 @@ export class ClientGraph {
     });
   }
 
-  /** The request has reached the log; its answer is under way if somebody waits for it. */
+  /** Marks a request as applied, and sends its reply if the client still waits for it. */
   applied(client: ClientNode, request: Request, reply: Reply): ClientNode {
     const before = sentOf(client, request);
     const now: Sent =
@@ -195,7 +195,7 @@ export class ClientGraph {
     return new HeldLease(this.#clock.portsAt(now), leaseOf(this.#client), ttlMs, sentAt);
   }
 
-  /** The client as its real lease stands after something was done to it. */
+  /** Returns the client's state after an operation on its real `HeldLease`. */
   #after(
     client: ClientFacts,
     lease: HeldLease,
@@ -209,7 +209,7 @@ export class ClientGraph {
     return { ...facts, held: { acknowledgedAt, attempt: lease.attempt } };
   }
 
-  /** Read back from the time that is left: the lease itself does not show it. */
+  /** Derives the acknowledged send time from `remainingMs`, as the lease does not expose it. */
   #acknowledgedAt(
     before: Held,
     lease: HeldLease,

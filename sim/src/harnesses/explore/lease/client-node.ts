@@ -7,9 +7,9 @@ import type { Reply } from './machine-node.js';
 export type Sent =
   | { readonly type: 'under-way'; readonly sentAt: Moment }
   | { readonly type: 'answered'; readonly sentAt: Moment; readonly reply: Reply }
-  /** Answered and heard, or nobody waits for the answer any more. */
+  /** The client received the reply, or the request was applied and no reply is awaited. */
   | { readonly type: 'done' }
-  /** Nobody waits for the answer, but it can still reach the log. */
+  /** The client no longer waits for a reply, but the request can still reach the log. */
   | { readonly type: 'unheeded' };
 
 export const DONE: Sent = { type: 'done' };
@@ -23,7 +23,7 @@ export interface Held {
 
 export type Standing =
   | { readonly type: 'none' }
-  /** The lease is asked for, or held without a grant. */
+  /** The client has requested a lease, or holds one but has no grant. */
   | { readonly type: 'waiting' }
   /** `knownAtAttempt`: renewals up to this one may have been applied before the grant. */
   | { readonly type: 'granted'; readonly token: number; readonly knownAtAttempt: number }
@@ -37,21 +37,21 @@ export type Write =
 /** One client and its messages in flight. */
 export interface ClientFacts {
   readonly asleep: boolean;
-  /** Steps it was suspended for so far. */
+  /** The number of steps for which the client has been suspended so far. */
   readonly slept: number;
   readonly standing: Standing;
   readonly held: Held | undefined;
   readonly grant: Sent | undefined;
   readonly campaign: Sent | undefined;
-  /** By attempt, from 1. */
+  /** The renewals in order of attempt. The first is attempt 1. */
   readonly renewals: readonly Sent[];
   readonly withdrawal: Sent | undefined;
-  /** Token of a grant that is being pushed to it; 0: none. */
+  /** The token of a grant notification in flight to the client, or 0. */
   readonly pushed: number;
   readonly write: Write;
 }
 
-/** Interned: equal facts are one object. */
+/** An interned client state: equal facts share one object. */
 export interface ClientNode extends ClientFacts {
   readonly id: number;
 }
@@ -74,7 +74,7 @@ export function believes(client: ClientFacts): boolean {
   return client.standing.type === 'granted' && !client.asleep;
 }
 
-/** A grant begins: the state machine has said so. */
+/** Records that the client has learned of its grant from the state machine. */
 export function won(client: ClientFacts, token: number, knownAtAttempt: number): ClientFacts {
   return { ...client, pushed: 0, standing: { type: 'granted', token, knownAtAttempt } };
 }
@@ -129,7 +129,7 @@ export function withSent(client: ClientFacts, request: Request, sent: Sent): Cli
   }
 }
 
-/** Every field, so that equal texts are equal clients. */
+/** Encodes every field, so that equal strings mean equal client states. */
 export function textOf(client: ClientFacts): string {
   const { held, standing, write } = client;
   const grant = standing.type === 'granted' ? [standing.token, standing.knownAtAttempt] : [];

@@ -13,7 +13,10 @@ export function clusterMoves(parts: LeaseParts, state: LeaseState, visit: Visit<
   strangers(parts, state, visit);
 }
 
-/** A leader logs the time while leases live, more often than once a step. */
+/**
+ * Advances time by one step. While leases exist, a real leader logs the time more often than once
+ * per step, so each step adds a time entry.
+ */
 function time(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   if (state.step >= parts.config.horizon) return;
   const step = state.step + 1;
@@ -43,7 +46,7 @@ function leadership(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseStat
   }
   if (leader.type !== 'none') return;
   sightings.note('leader-changed');
-  // Its cluster time starts at the log's last stamp and adds what passes on its own clock.
+  // The new leader's cluster time starts at the last entry's time and follows its own clock.
   const ahead = config.mistake === 'leader-clock-ahead' ? config.ttlSteps : 0;
   const behind = step - machine.atStep - ahead;
   visit(() => `a new leader, cluster time ${machine.atStep + ahead}`, {

@@ -14,11 +14,11 @@ export const ELECTION = 'billing';
 const RESOURCE = 'ledger';
 const KEY = 'cursor' as ByteString;
 const STRANGER = 'stranger' as SessionId;
-/** Above every sequence here. */
+/** Larger than every sequence number in this scope. */
 const ANSWERED = 32;
 const NOTHING = new Uint8Array();
 
-/** One request of a client: its stamp and bytes are the same however often it is sent. */
+/** A client's request. Every retry has the same stamp and bytes. */
 export type Request =
   | { readonly type: 'lease-grant' }
   | { readonly type: 'campaign' }
@@ -27,7 +27,7 @@ export type Request =
 
 const REQUESTS: readonly Request['type'][] = ['lease-grant', 'campaign', 'withdraw'];
 
-/** Where a guarded write may go. */
+/** The target of a guarded write. */
 export type WriteTarget = 'key' | 'fence';
 
 export function clientName(client: number): string {
@@ -105,7 +105,7 @@ function foreignEndOf(client: number, what: 'lease' | 'campaign'): LoggedCommand
   return stamped(STRANGER, sequence + 1, command);
 }
 
-/** Sessions say that everything is answered: the machine keeps none of their replies. */
+/** Returns commands that acknowledge all replies, which empties the reply cache. */
 export function forgetting(clients: number): LoggedCommand[] {
   const sessions = [STRANGER, ...Array.from({ length: clients }, (_, at) => sessionOf(at))];
   return sessions.map((session) => {
@@ -190,7 +190,7 @@ export class CommandTable implements CommandCodec {
   }
 }
 
-/** Tokens and bytes as text that JSON can hold. */
+/** A `JSON.stringify` replacer that writes bigints and bytes as strings. */
 export function plain(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') return value.toString();
   return value instanceof Uint8Array ? value.join() : value;

@@ -1,52 +1,52 @@
 import type { CommandCodec, Coordinator } from '@raftd/coordinator';
 
-/** What the search asks of the replicated state machine. */
+/** The part of the replicated state machine that the search uses. */
 export type LeaseMachine = Pick<
   Coordinator,
   'apply' | 'query' | 'due' | 'needsTime' | 'stateHash' | 'checkInvariants' | 'revision'
 >;
 
-/** A mistake outside the state machine and the client, to see that the search would find it. */
+/** A deliberate bug outside the state machine and the client library, to test the search. */
 export type LeaseMistake =
   /** The client counts its lease from the reply's arrival instead of the request's send time. */
   | 'deadline-from-receipt'
-  /** The outside resource takes every write. */
+  /** The external resource accepts every write. */
   | 'resource-unguarded'
-  /** The next leader's cluster time starts ahead of the log's last stamp. */
+  /** The next leader's cluster time starts ahead of the last entry's time. */
   | 'leader-clock-ahead'
-  /** Clients' clocks run at half the rate, and nobody takes L4 for not promised. */
+  /** Client clocks run at half speed, but L4 is still checked. */
   | 'slow-clock-unnoticed';
 
-/** Bounds of the search: how often each thing may happen, in all unless it says otherwise. */
+/** The bounds of the search. Limits are totals per run unless noted otherwise. */
 export interface LeaseConfig {
   readonly clients: number;
-  /** One TTL, in steps of time. */
+  /** The length of a TTL in time steps. */
   readonly ttlSteps: number;
-  /** The last step of time. */
+  /** The last time step. */
   readonly horizon: number;
   /** Clients request no leases after this step. */
   readonly asksUntil: number;
-  /** Clients that renew, from the first one on. */
+  /** How many clients, from the first, renew their lease. */
   readonly renewers: number;
   /** Renewals per renewing client. */
   readonly renewalsMax: number;
-  /** Clients that write, from the first one on: one write each, to any target. */
+  /** How many clients, from the first, write. Each writes once, to any target. */
   readonly writers: number;
-  /** Clients that may resign, from the first one on. */
+  /** How many clients, from the first, may resign. */
   readonly resigners: number;
   /** Requests that reach the log a second time. */
   readonly duplicatesMax: number;
-  /** Suspensions of the first client, of any length; clients are alike. */
+  /** Suspensions of any length. Clients are symmetric, so only the first is suspended. */
   readonly pausesMax: number;
   readonly leaderChangesMax: number;
   /** Revocations and withdrawals by another session. */
   readonly foreignEndsMax: number;
-  /** `beyond`: a client's clock runs at half the rate; then L4 is not promised. */
+  /** With `beyond`, client clocks run at half speed and L4 does not apply. */
   readonly clocks: 'within-bound' | 'beyond';
-  /** `neither`: a suspension that no clock shows; then L4 is not promised. */
+  /** With `neither`, no clock shows a suspension and L4 does not apply. */
   readonly pauseShowsOn: 'wall-clock' | 'neither';
   readonly mistake: LeaseMistake | undefined;
-  /** The real one by default. */
+  /** Creates the state machine. Default: the real coordinator. */
   readonly createMachine: ((codec: CommandCodec) => LeaseMachine) | undefined;
 }
 
@@ -77,12 +77,12 @@ export const LEASE_CONFIG: LeaseConfig = {
 export const LEASE_VARIANTS: readonly Partial<LeaseConfig>[] = [
   // A leader change, with delayed commands from the old leader.
   { leaderChangesMax: 1, horizon: 5 },
-  // A holder that is suspended, and its write that comes too late.
+  // A holder is suspended, and its write arrives too late.
   { pausesMax: 1, writers: 1 },
   // Another session ends the grant while the holder renews, writes and resigns.
   { foreignEndsMax: 1, asksUntil: 1, resigners: 1, horizon: 3 },
   { foreignEndsMax: 1, asksUntil: 1, writers: 1, horizon: 3 },
-  // Duplicates, and renewals that overtake one another.
+  // Duplicate requests and reordered renewals.
   { duplicatesMax: 1, renewalsMax: 2, asksUntil: 1 },
   // L4 does not apply here, but tokens and guards must still hold.
   { clocks: 'beyond', writers: 2, renewers: 0 },
@@ -97,7 +97,7 @@ export const LEASE_VARIANTS_LARGE: readonly Partial<LeaseConfig>[] = [
   { clients: 3, renewalsMax: 1, horizon: 5 },
 ];
 
-/** One step of cluster time, ms: a TTL of one step is the shortest that is granted. */
+/** The cluster time per step. It equals the shortest TTL that the cluster grants. */
 export const STEP_MS = 500;
 
 /**
@@ -118,7 +118,7 @@ export function clientStepMs(config: LeaseConfig): number {
   return trueMs * (isBeyond ? BEYOND_RATE : 1 - PROMISED_RATE_BOUND);
 }
 
-/** What stays unused of a TTL for granularity, after drift was subtracted. */
+/** The part of a TTL that is reserved for timer granularity, in addition to clock drift. */
 export function marginMs(ttlMs: number): number {
   return Math.max(20, 0.02 * ttlMs);
 }

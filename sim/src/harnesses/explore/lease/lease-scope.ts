@@ -52,7 +52,7 @@ class BoundedLeaseScope implements LeaseScope {
     });
   }
 
-  /** The first variant's; the others are one step away. */
+  /** Returns the first variant's initial state. Each initial state leads to the next variant's. */
   initial(): LeaseState {
     return firstState(this.#parts(0), 0);
   }
@@ -137,5 +137,8 @@ function unsafeMargin(config: LeaseConfig): Violation | undefined {
   const spareMs = endsMs - holdMs(ttlMs) - marginMs(ttlMs);
   if (spareMs > -1e-6) return undefined;
   const heldMs = holdMs(ttlMs).toFixed(1);
-  return broken('L4', `a lease of ${ttlMs} ms can end after ${endsMs.toFixed(1)}, held ${heldMs}`);
+  return broken(
+    'L4',
+    `a ${ttlMs} ms lease can end at ${endsMs.toFixed(1)} but is held to ${heldMs}`,
+  );
 }

@@ -3,25 +3,25 @@ import type { StateWriter } from '../state-writer.js';
 import type { ClientNode } from './client-node.js';
 import type { MachineNode } from './machine-node.js';
 
-/** Who leads the cluster. Each leader's cluster time runs on its own clock. */
+/** The current Raft leader. Each leader advances cluster time by its own clock. */
 export type Leader =
   | { readonly type: 'first' }
-  /** Nobody: nothing reaches the log, and cluster time stands still. */
+  /** There is no leader: nothing is logged, and cluster time does not advance. */
   | { readonly type: 'none' }
-  /** `behind`: steps by which its cluster time is behind the first leader's clock. */
+  /** Its cluster time is `behind` steps behind the first leader's clock. */
   | { readonly type: 'second'; readonly behind: number };
 
 /** Commands that a leader has decided on but not yet logged. */
 export interface Decided {
   readonly payloads: readonly Uint8Array[];
-  /** Equal for equal commands. */
+  /** A description that is equal for equal commands. */
   readonly text: string;
 }
 
 export interface LeaseState {
   /** The variant whose bounds apply. */
   readonly variant: number;
-  /** The first state of its variant. */
+  /** Whether this is the initial state of its variant. */
   readonly isInitial: boolean;
   /** True time, in steps. */
   readonly step: number;
@@ -29,9 +29,9 @@ export interface LeaseState {
   readonly leader: Leader;
   readonly decided: Decided | undefined;
   readonly clients: readonly ClientNode[];
-  /** Of each lease, the true time of the entry that last moved its expiry; −1: none yet. */
+  /** For each lease, the true time of the entry that last moved its deadline, or −1. */
   readonly extendedAt: readonly number[];
-  /** The highest token that the outside resource has seen. */
+  /** The highest token that the external resource has seen. */
   readonly resource: number;
   readonly duplicates: number;
   readonly pauses: number;

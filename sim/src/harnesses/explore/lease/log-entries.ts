@@ -21,7 +21,7 @@ export function stampStep({ leader, step }: LeaseState): number | undefined {
   }
 }
 
-/** One command becomes an entry, stamped now. Undefined without a leader. */
+/** Logs and applies a command at the current cluster time. Returns undefined without a leader. */
 export function append(
   parts: LeaseParts,
   state: LeaseState,
@@ -33,7 +33,7 @@ export function append(
   return { state: entered(parts, state, applied, command), applied };
 }
 
-/** All commands of a decision, one entry each, stamped now. */
+/** Logs and applies each command that the leader decided on, at the current cluster time. */
 export function appendDecided(parts: LeaseParts, state: LeaseState): LeaseState | undefined {
   const atStep = stampStep(state);
   if (atStep === undefined || state.decided === undefined) return undefined;
@@ -67,13 +67,13 @@ function entered(
   return { ...state, machine: node, clients, extendedAt, broken: state.broken ?? shortened };
 }
 
-/** Cluster time at which a lease is due, ms. */
+/** The cluster time at which a client's lease expires, in milliseconds. */
 function endOf(node: MachineNode, client: number): number | undefined {
   const lease = node.view.leases[client];
   return lease === undefined ? undefined : node.atStep * STEP_MS + lease.remainingMs;
 }
 
-/** L7: in true time, whoever led meanwhile and by whatever clock. */
+/** L7: no lease expires early in true time, regardless of leader changes and their clocks. */
 function shortenedInTrueTime(
   { config }: LeaseParts,
   state: LeaseState,

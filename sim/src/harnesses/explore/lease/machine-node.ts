@@ -3,16 +3,16 @@ import type { Violation } from '../scope.js';
 
 /** One entry of the committed log. */
 export interface LogEntry {
-  /** Cluster time of its stamp, in steps. */
+  /** The entry's cluster time, in steps. */
   readonly atStep: number;
   readonly payload: Uint8Array;
 }
 
-/** What the log has shown so far of one lease. */
+/** The history of one lease according to the log. */
 export interface LeasePast {
   readonly granted: boolean;
   readonly ended: boolean;
-  /** Renewals whose result said that they were applied: what an expiry must be conditional on. */
+  /** The number of applied renewals. An expiry must be conditional on this count. */
   readonly renewals: number;
 }
 
@@ -22,14 +22,14 @@ export interface LogPast {
   readonly lastToken: number;
   /** The current grant's token according to the events, or 0 if vacant. */
   readonly holder: number;
-  /** Highest token that a guarded write came in with. */
+  /** The highest token of an accepted guarded write. */
   readonly writtenToken: number;
   readonly leases: readonly LeasePast[];
-  /** Commands that sessions must answer again as before, in order: (session, sequence). */
+  /** The requests whose retries must get the cached reply, as sorted "session sequence" strings. */
   readonly answered: readonly string[];
 }
 
-/** The state machine as it answers after one entry. */
+/** The state machine's query results after one entry. */
 export interface MachineView {
   readonly revision: number;
   readonly leases: readonly (LeaseRecord | undefined)[];
@@ -47,7 +47,7 @@ export interface MachineNode {
   readonly violation: Violation | undefined;
 }
 
-/** The answer to one command, the same object for the same answer. Revisions are left out. */
+/** An interned reply. Replies that differ only in revisions or grant times share one object. */
 export interface Reply {
   readonly id: number;
   readonly result: CommandResult;
@@ -56,6 +56,6 @@ export interface Reply {
 export interface Applied {
   readonly node: MachineNode;
   readonly reply: Reply;
-  /** The client that this entry granted to, with the token; undefined: none. */
+  /** The client and token of the grant that this entry made, if any. */
   readonly granted: { readonly client: number; readonly token: number } | undefined;
 }

@@ -4,7 +4,7 @@ import { clientName, leaseOf, sessionOf } from './lease-commands.js';
 import { STEP_MS } from './lease-config.js';
 import type { LeasePast, LogPast, MachineView } from './machine-node.js';
 
-/** One entry, from what was known before it to what the machine says after it. */
+/** One applied entry, with the state machine's state before and after it. */
 export interface Step {
   readonly past: LogPast;
   readonly before: MachineView;
@@ -13,7 +13,7 @@ export interface Step {
   readonly command: LoggedCommand | undefined;
   readonly result: CommandResult;
   readonly changes: Changes | undefined;
-  /** Cluster time of the states before and after, ms. */
+  /** The cluster time before and after the entry. */
   readonly beforeMs: number;
   readonly afterMs: number;
 }
@@ -39,7 +39,7 @@ export function judge(step: Step): Judged {
   return { past, violation };
 }
 
-/** L1, L2, L9: an observer who folds the events knows every epoch and who leads at the end. */
+/** L1, L2, L9: the change events alone show every grant, in order, and the current leader. */
 function watch({ past, before, after, changes }: Step): {
   readonly lastToken: number;
   readonly holder: number;
@@ -57,24 +57,24 @@ function watch({ past, before, after, changes }: Step): {
       if (token <= lastToken) violation ??= broken('L1', `token ${token} after ${lastToken}`);
       if (holder !== 0) violation ??= broken('L2', `${token} is granted while ${holder} is held`);
       if (token !== lastToken + 1) {
-        violation ??= broken('L9', `epoch ${token} follows ${lastToken}`);
+        violation ??= broken('L9', `token ${token} follows ${lastToken}`);
       }
       lastToken = Math.max(lastToken, token);
       holder = token;
     } else if (event.type === 'ended') {
       const token = Number(event.token);
-      if (token !== holder) violation ??= broken('L9', `${token} ended while ${holder} led`);
+      if (token !== holder) violation ??= broken('L9', `grant ${token} ended, not ${holder}`);
       holder = 0;
     }
   }
   const shown = Number(after.election?.leader?.token ?? 0);
   if (shown !== holder) {
-    violation ??= broken('L9', `${shown} leads, but by the events ${holder} does`);
+    violation ??= broken('L9', `the leader has token ${shown}, but the events show ${holder}`);
   }
   return { lastToken, holder, violation };
 }
 
-/** L3: with the token of the grant in force, so that accepted tokens never decrease. */
+/** L3: an accepted write has the current grant's token, so accepted tokens never decrease. */
 function guardedWrite({ past, before, command, result }: Step): {
   readonly token: number;
   readonly violation: Violation | undefined;
@@ -150,7 +150,7 @@ function leaseViolation(step: Step, client: number): Violation | undefined {
   return undefined;
 }
 
-/** L6, L7: an end that its owner did not ask for. */
+/** L6, L7: checks the end of a lease. Only its owner may end it early while it holds a grant. */
 function endViolation(
   { past, beforeMs, afterMs, command }: Step,
   client: number,
@@ -170,7 +170,7 @@ function endViolation(
       return broken('L6', sentence);
     }
   }
-  // A lease that somebody revoked ends with its last grant.
+  // This includes a revoked lease, which ends together with its last grant.
   return endsAtMs <= afterMs ? undefined : early;
 }
 
@@ -182,12 +182,12 @@ function promotionViolation({ after, changes }: Step): Violation | undefined {
     after.leases.some((lease) => lease?.lease === id && lease.remainingMs > 0);
   for (const event of changes?.events ?? []) {
     if (event.type !== 'granted' || isAlive(event.leader.lease)) continue;
-    return broken('C5', `${event.leader.candidate} is granted with no time left`);
+    return broken('C5', `${event.leader.candidate} was granted on an expired lease`);
   }
   if (election.leader !== undefined) return undefined;
   const waits = election.queue.find(({ lease }) => isAlive(lease));
   if (waits === undefined) return undefined;
-  return broken('C5', `${waits.candidate} waits although nobody leads`);
+  return broken('C5', `${waits.candidate} is queued although there is no leader`);
 }
 
 function renewalOf({ result }: Step, client: number): { readonly applied: boolean } | undefined {
@@ -208,7 +208,7 @@ function isDenied({ result }: Step, client: number): boolean {
   return result.renewals.some(({ lease }) => lease === leaseOf(client));
 }
 
-/** L4 in the terms of the machine: the tokens that clients believe to hold. */
+/** Returns the L4 violation for two clients that both consider themselves leader. */
 export function overlap(first: number, second: number, step: number): Violation {
   const names = `${clientName(first)} and ${clientName(second)}`;
   return broken(

@@ -4,12 +4,12 @@ import type { LeaseCommands } from './lease-commands.js';
 import type { ReplicatedMachine } from './replicated-machine.js';
 import type { Observations } from './observations.js';
 
-/** What stays the same over a search. */
+/** The objects that stay the same throughout the search of a variant. */
 export interface LeaseParts {
   readonly config: LeaseConfig;
   readonly commands: LeaseCommands;
   readonly machine: ReplicatedMachine;
-  /** One graph a client. */
+  /** One graph per client. */
   readonly clients: readonly ClientGraph[];
   readonly sightings: Observations;
 }

@@ -28,7 +28,7 @@ const TIME_ONLY = new Uint8Array();
  */
 const COMPARED_AT = 128;
 
-/** Long after every deadline: whatever lives is due. */
+/** After this many steps, every deadline has passed. */
 const LATER_STEPS = 100;
 
 /**
@@ -67,12 +67,12 @@ export class ReplicatedMachine {
     return this.#intern(machine, log, { past, view: this.#view(machine), violation: undefined });
   }
 
-  /** The command as an entry stamped `atStep`; cluster time never goes back. */
+  /** Applies a command at `atStep`, or at the state's cluster time if that is later. */
   apply(node: MachineNode, atStep: number, command: LoggedCommand): Applied {
     return this.applyPayload(node, atStep, this.#table.encode(command));
   }
 
-  /** What the leader logs while leases live. */
+  /** Applies the time-only entry that a leader logs while leases exist. */
   stamp(node: MachineNode, atStep: number): MachineNode {
     if (!node.view.needsTime || atStep <= node.atStep) return node;
     return this.applyPayload(node, atStep, TIME_ONLY).node;
@@ -90,7 +90,7 @@ export class ReplicatedMachine {
     return applied;
   }
 
-  /** What a leader that has applied this much would propose at its own cluster time. */
+  /** Returns the commands that a leader in this state would propose at cluster time `atStep`. */
   due(node: MachineNode, atStep: number): readonly Uint8Array[] {
     const known = remembered(this.#due, node.id);
     let due = known.get(atStep);
@@ -152,7 +152,7 @@ export class ReplicatedMachine {
     found: Pick<MachineNode, 'past' | 'view' | 'violation'>,
   ): MachineNode {
     const atStep = log.at(-1)?.atStep ?? 0;
-    // This replica was asked for what is due, the other one below never is.
+    // Only this replica calls `due`, so the comparison below detects if `due` changes the state.
     machine.due((atStep + LATER_STEPS) * STEP_MS, (atStep + LATER_STEPS) * STEP_MS);
     const digest = this.#digest(machine, log.length, atStep);
     const key = `${digest} ${JSON.stringify(found.past)} ${found.violation?.sentence ?? ''}`;
@@ -212,7 +212,7 @@ export class ReplicatedMachine {
   }
 }
 
-/** No client here looks at the revision. */
+/** Omits revisions and grant times, which no client in this scope reads. */
 function withoutRevision(name: string, value: unknown): unknown {
   const dropped = name === 'revision' || name === 'grantedAtMs' || name === 'grantedAtWallMs';
   return dropped ? undefined : plain(name, value);

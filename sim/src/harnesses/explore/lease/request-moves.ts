@@ -73,7 +73,7 @@ function writeArrives(
   visit(() => `the write of ${clientName(client)} with ${token}: ${target} ${outcome}`, next);
 }
 
-/** A resource outside: it takes no token below the highest it has seen. */
+/** Delivers a write to the external resource, which rejects tokens below the highest seen. */
 function reachResource(
   parts: LeaseParts,
   state: LeaseState,
