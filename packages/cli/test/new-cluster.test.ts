@@ -12,7 +12,7 @@ import { addRecovery, recoveryOf, readMarker, writeMarker } from '../src/markers
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-new-cluster-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** A state machine whose first leader's clock showed `wallTimeMs`. */
+/** Returns a state machine that was initialized at the wall time `wallTimeMs`. */
 function machineBegunAt(wallTimeMs: number): Coordinator {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   for (const payload of machine.due(0, wallTimeMs)) machine.apply(1, 0, payload);
@@ -24,7 +24,7 @@ const EMPTY = join(scratch, 'empty');
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 
 describe('the tokens of a recovered cluster', () => {
-  it('go on by the clock, above all that could be granted since the state was saved', () => {
+  it("start at the clock's token base, above any token granted since the state was saved", () => {
     const before = Date.now();
     const base = resetForNewCluster(machineBegunAt(before - YEAR_MS), EMPTY, undefined);
     expect(base).toBeGreaterThanOrEqual(tokenBaseAt(before));
@@ -43,14 +43,14 @@ describe('the tokens of a recovered cluster', () => {
     );
   });
 
-  it('are refused so near to their end that a cluster could run out of them', () => {
+  it('are refused if they start so high that the cluster could run out', () => {
     const machine = machineBegunAt(Date.now() - YEAR_MS);
     expect(() => resetForNewCluster(machine, EMPTY, (1n << 53n) - 1n)).toThrow(
       /below 9\d+, to leave room/,
     );
   });
 
-  it('go on above those of a cluster that began here with a higher base, and its grants', () => {
+  it('start above the base and grants of an earlier recovery in this directory', () => {
     const directory = join(scratch, 'raised');
     const base = tokenBaseAt(Date.now() + YEAR_MS);
     const atMs = Date.now() - 60_000;
@@ -62,7 +62,7 @@ describe('the tokens of a recovered cluster', () => {
 });
 
 describe('the directory of a new cluster', () => {
-  it('belongs to a cluster of one, with an id of its own each time, and holds the state', async () => {
+  it('holds the state and belongs to a single-node cluster with a new id', async () => {
     const ids = new Set<string>();
     for (let time = 1; time <= 2; time += 1) {
       const machine = machineBegunAt(Date.now() - YEAR_MS);
@@ -85,8 +85,8 @@ describe('the directory of a new cluster', () => {
   });
 });
 
-describe('a new cluster that comes to nothing', () => {
-  it('leaves the directory to the one that began there before', async () => {
+describe('a failed attempt to create a new cluster', () => {
+  it('leaves the previous cluster in the directory', async () => {
     const directory = join(scratch, 'refused');
     const nodeId = 'n1' as NodeId;
     const options = () => ({
@@ -109,7 +109,7 @@ describe('a new cluster that comes to nothing', () => {
 });
 
 describe('recovery markers', () => {
-  it('are there as written, or not at all', () => {
+  it('are read back as written, and undefined if missing', () => {
     const directory = join(scratch, 'notes');
     expect(readMarker(directory, 'join')).toBeUndefined();
     writeMarker(directory, 'join', { endpoints: 'a:1' });
@@ -117,7 +117,7 @@ describe('recovery markers', () => {
     expect(readMarker(directory, 'join')).toEqual({ endpoints: 'b:1' });
   });
 
-  it('are refused by name when a bit has flipped or their end is gone', () => {
+  it('are refused with their name after a bit flip or truncation', () => {
     const directory = join(scratch, 'damaged');
     const path = join(directory, 'begun.json');
     writeMarker(directory, 'begun', { beginnings: [] });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { addRecovery, supersededBy } from '../src/markers.js';
 
-test('a cluster supersedes all that were given up for it, not those of an attempt that failed', () => {
+test('a cluster supersedes all the clusters it replaced, but not those of a failed attempt', () => {
   const directory = mkdtempSync(join(tmpdir(), 'raftd-notes-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const begin = (cluster: string, supersedes?: string): void => {

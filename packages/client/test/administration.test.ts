@@ -68,14 +68,14 @@ function usual(request: ClientRequest, node: FakeNode): ReplyBody | undefined {
 }
 
 describe('members', () => {
-  it('are those that the leader names, whichever node is asked first', async () => {
+  it('are listed by the leader, whichever node is asked first', async () => {
     cluster.elect(3);
     const listed = watchOutcome(client.members.list());
     await world.advance(500);
     expect(valueOf(listed)).toEqual({ cluster: 'cluster', founders: [], members, settled: true });
   });
 
-  it('change once another change is done, within the deadline of the call', async () => {
+  it('change after a pending change finishes, within the deadline of the call', async () => {
     const startedMs = world.nowMs;
     serve = (request, node) => {
       const isPending = request.type === 'member-change' && world.nowMs < startedMs + 2_000;
@@ -140,7 +140,7 @@ describe('members', () => {
 });
 
 describe('a client', () => {
-  it('outlives all the nodes that it first knew', async () => {
+  it('keeps working after all its initial nodes are replaced', async () => {
     cluster = new FakeCluster(world, 1);
     client = await cluster.connect();
     cluster.nodes.push(new FakeNode(cluster, 2));
@@ -200,7 +200,7 @@ describe('a leadership transfer', () => {
 });
 
 describe('a state check', () => {
-  it('waits until all nodes have the checksum at one entry, and shows who differs', async () => {
+  it('waits for all checksums at one entry, and shows which nodes differ', async () => {
     const checked = watchOutcome(client.checkState());
     await world.advance(200);
     checks['n1'] = checks['n2'] = [atFive(1)];

@@ -172,24 +172,24 @@ it('an invalid transaction is rejected with the name of the invalid part', async
   }
 });
 
-it('a guard names its election', async () => {
+it('a guard without an election is rejected', async () => {
   const guard = untyped<WriteGuard>({ token: 1n });
   await expectRefused(client.put('g', 'x', { guard }), 'guard.election');
 });
 
-it.each([undefined, null, 5, {}])('%j is neither a key nor a value', async (no) => {
+it.each([undefined, null, 5, {}])('%j is rejected as a key and as a value', async (no) => {
   const bytes = untyped<string>(no);
   await expectRefused(client.put('a', bytes), 'value');
   await expectRefused(client.put(bytes, 'x'), 'key');
   await expectRefused(client.get(bytes), 'key');
 });
 
-it('a transaction is an object', async () => {
+it('a transaction that is not an object is rejected', async () => {
   await expectRefused(client.txn(untyped(undefined)), 'txn');
   await expectRefused(client.txn(untyped(null)), 'txn');
 });
 
-it('text with a lone surrogate is refused: two of them would become the same bytes', async () => {
+it('lone surrogates are refused, because different ones encode to the same bytes', async () => {
   const lone = 'a\ud800';
   await expectRefused(client.put(lone, 'x'), 'key', 'surrogate');
   await expectRefused(client.put('k', lone), 'value', 'surrogate');
@@ -204,7 +204,7 @@ it('text with a lone surrogate is refused: two of them would become the same byt
   expect(() => election.observe()).toThrow('surrogate');
 });
 
-it('a pair of surrogates is one character like any other', async () => {
+it('a surrogate pair is accepted as one character', async () => {
   const put = watchOutcome(client.put('a\u{1f600}', '\u{1f600}'));
   await world.advance(20);
   valueOf(put);

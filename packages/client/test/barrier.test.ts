@@ -29,7 +29,7 @@ it('a party that missed barrier events fails instead of waiting forever', async 
   expect([entering.now.state, cluster.state.keys.size]).toEqual(['pending', 1]);
   await cutOff();
   expect(errorOf(entering)).toMatchObject({ code: 'OUTCOME_UNKNOWN', class: 'indeterminate' });
-  // It also leaves the barrier.
+  // The failed party also leaves the barrier.
   await world.advance(1_000);
   expect(cluster.state.leases.size).toBe(0);
 });

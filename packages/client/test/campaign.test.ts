@@ -41,7 +41,7 @@ describe('a campaign', () => {
     expect(decodeMetadata(leader()?.metadata ?? new Uint8Array())).toEqual({ host: 'h' });
   });
 
-  it('waits in line and wins by the push of its grant', async () => {
+  it('waits in the queue and wins when its grant is pushed', async () => {
     const first = await occupied();
     const waiting = wait('b');
     await world.advance(30_000);
@@ -105,7 +105,7 @@ describe('a campaign', () => {
     expect(valueOf(waiting).token).toBe(leader()?.token);
   });
 
-  it('asks for the present state when the watch is too far behind', async () => {
+  it('queries its current state if the watch is too far behind', async () => {
     const first = await occupied();
     const waiting = wait('b', { ttlMs: 60_000 });
     await world.advance(20);
@@ -127,7 +127,7 @@ describe('a campaign', () => {
     expect(waiting.now.state).toBe('pending');
   });
 
-  it('K-044, K-048: an entry of an earlier campaign is not its own', async () => {
+  it('K-044, K-048: does not mistake the entry of an earlier campaign for its own', async () => {
     const first = await lead(world, client);
     world.block(20_000);
     expect(first.held).toBe(false);
@@ -144,7 +144,7 @@ describe('a campaign', () => {
     expect(first.held).toBe(false);
   });
 
-  it('K-046: keeps its place over reconnects: it never creates another entry', async () => {
+  it('K-046: keeps its position across reconnects and never creates another entry', async () => {
     await occupied();
     const waiting = wait('b');
     for (let round = 0; round < 5; round += 1) {
@@ -219,7 +219,7 @@ describe('a campaign', () => {
     expect(errorOf(waiting)).toMatchObject({ code: 'UNAVAILABLE', class: 'rejected' });
   });
 
-  it('ends when somebody withdraws it or revokes its lease', async () => {
+  it('ends if another client withdraws it or revokes its lease', async () => {
     await occupied();
     const waiting = [wait('b'), wait('c')];
     await world.advance(20);
@@ -256,7 +256,7 @@ describe('a campaign', () => {
     expect(campaigns()).toHaveLength(2);
   });
 
-  it('a full queue is an error of its own, which run() waits out', async () => {
+  it('reports a full queue with a distinct error, on which run() retries', async () => {
     await occupied();
     const limit = { type: 'refused', refusal: FULL } as const;
     const tries: number[] = [];
@@ -284,7 +284,7 @@ describe('a campaign', () => {
   });
 
   it.each(['LIMIT_EXCEEDED', 'INVALID_ARGUMENT'] as const)(
-    'refused with %s will never be accepted: run() gives up',
+    'that is refused with %s makes run() give up',
     async (code) => {
       const refusal = { code, field: 'candidate', limit: 1, reason: 'as the test has it' };
       cluster.node(1).script = (request, usual) =>
@@ -299,7 +299,7 @@ describe('a campaign', () => {
     },
   );
 
-  it('K-051, K-053: aborted while it waits, rejects at once and leaves no entry', async () => {
+  it('K-051, K-053: rejects immediately and leaves no entry if aborted while queued', async () => {
     await occupied();
     const stop = new AbortController();
     const reason = new Error('enough');
@@ -331,7 +331,7 @@ describe('a campaign', () => {
     expect(cluster.state.leases.size).toBe(0);
   });
 
-  it('K-050: a withdrawal beats a campaign that is still on its way', async () => {
+  it('K-050: stays withdrawn if the withdrawal overtakes the campaign command', async () => {
     const stop = new AbortController();
     const held: (() => ReplyBody)[] = [];
     cluster.node(1).script = (request, usual) => {
@@ -452,7 +452,7 @@ describe('a campaign', () => {
     expect(cluster.state.applied).toHaveLength(0);
   });
 
-  it('a tool can withdraw one by its full name', async () => {
+  it('is not withdrawn by a withdrawal that names another id on its lease', async () => {
     const first = await occupied();
     const gone = watchOutcome(client.election('e').withdraw(first.lease, 'another'));
     await world.advance(10);

@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 
 describe('a client', () => {
-  it('that reaches no node rejects with what it tried', async () => {
+  it('that reaches no node rejects with the addresses it tried', async () => {
     for (const node of cluster.nodes) node.down = true;
     const connecting = watchOutcome(cluster.connect({ timeoutMs: 3_000 }));
     await world.advance(3_000);

@@ -14,38 +14,41 @@ const ttlMs = 10_000;
 /** Every kind of handle that a client can acquire. */
 const ASKED: Readonly<Record<string, (client: Client) => Promise<Held>>> = {
   'a lease': (client) => client.lease({ ttlMs }),
-  'a lease of one who is healthy': (client) => client.lease({ ttlMs, health: () => true }),
+  'a lease with a health check': (client) => client.lease({ ttlMs, health: () => true }),
   'a leadership': (client) => client.election('e').campaign({ candidate: 'a', ttlMs }),
   'a lock': (client) => client.lock('l').acquire({ ttlMs }),
   'a permit': (client) => client.semaphore('s').acquire({ ttlMs }),
   'a membership': (client) => client.group('g').join({ ttlMs }),
 };
 
-it.each(Object.entries(ASKED))('%s asked for is not held after close()', async (_, ask) => {
-  const ends = new Set<string>();
-  // Each step takes 2 ms, so this closes the client at and between all steps.
-  for (let afterMs = 0; afterMs <= 12; afterMs += 0.5) {
-    const world = new World();
-    const cluster = new FakeCluster(world);
-    const client = await cluster.connect({ to: [1] });
-    const asking = watchOutcome(ask(client));
-    await world.advance(afterMs);
-    const closing = watchOutcome(client.close());
-    await world.advance(100);
-    valueOf(closing);
-    ends.add(asking.now.state);
-    if (asking.now.state === 'resolved') {
-      const { held, signal } = valueOf(asking);
-      expect([held, signal.aborted]).toEqual([false, true]);
-    } else {
-      expect(errorOf(asking).code).toBe('CLIENT_CLOSED');
-      // The lease is revoked, not left to expire.
-      expect(cluster.state.leases.size).toBe(0);
+it.each(Object.entries(ASKED))(
+  '%s requested before close() is not held after it',
+  async (_, ask) => {
+    const ends = new Set<string>();
+    // Each step takes 2 ms, so this closes the client at and between all steps.
+    for (let afterMs = 0; afterMs <= 12; afterMs += 0.5) {
+      const world = new World();
+      const cluster = new FakeCluster(world);
+      const client = await cluster.connect({ to: [1] });
+      const asking = watchOutcome(ask(client));
+      await world.advance(afterMs);
+      const closing = watchOutcome(client.close());
+      await world.advance(100);
+      valueOf(closing);
+      ends.add(asking.now.state);
+      if (asking.now.state === 'resolved') {
+        const { held, signal } = valueOf(asking);
+        expect([held, signal.aborted]).toEqual([false, true]);
+      } else {
+        expect(errorOf(asking).code).toBe('CLIENT_CLOSED');
+        // The lease is revoked, not left to expire.
+        expect(cluster.state.leases.size).toBe(0);
+      }
+      expect(world.liveTimers.ref).toBe(0);
     }
-    expect(world.liveTimers.ref).toBe(0);
-  }
-  expect([...ends]).toEqual(['rejected', 'resolved']);
-});
+    expect([...ends]).toEqual(['rejected', 'resolved']);
+  },
+);
 
 it.each(Object.entries(ASKED))('%s granted as close() is called is not held', async (_, ask) => {
   const world = new World();

@@ -82,7 +82,7 @@ describe('a flapping suspect state', () => {
     expect(undamped).toHaveLength(8);
   });
 
-  it('never holds a lease for longer: the deadline is that of the last renewal', async () => {
+  it('does not extend the lease beyond the deadline of the last renewal', async () => {
     const leadership = await lead(world, client);
     await flap(5, 2_000);
     for (const node of cluster.nodes) node.freeze();

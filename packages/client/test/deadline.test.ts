@@ -38,7 +38,7 @@ describe('the deadline of a lease', () => {
     expect(deadline.untilStopMs(clocks.read(0))).toBeCloseTo(holdMs(10_000) - 1_000, 6);
   });
 
-  it('never moves back: an acknowledgement of an earlier send changes nothing', () => {
+  it('never moves back when an earlier send is acknowledged', () => {
     const clocks = new Clocks();
     const deadline = new Deadline(10_000, clocks.read(1_000));
     const earlier = clocks.read(2_000);
@@ -60,14 +60,14 @@ describe('elapsed time on two clocks', () => {
     expect(since(100, -HOUR)).toBe(100);
   });
 
-  it('shows a suspend also after the wall clock was set back', () => {
+  it('detects a suspend even after the wall clock was set back', () => {
     const clocks = new Clocks();
     const sent = clocks.read(0);
     expect(elapsedMs(sent, clocks.read(100, 100 - HOUR))).toBe(100);
     expect(elapsedMs(sent, clocks.read(200, 200 - HOUR + 20_000))).toBe(20_200);
   });
 
-  it('forgets no suspend when the wall clock is set back after it', () => {
+  it('still counts a suspend if the wall clock is set back after it', () => {
     const clocks = new Clocks();
     const sent = clocks.read(0);
     expect(elapsedMs(sent, clocks.read(100, 5_100))).toBe(5_100);
@@ -76,7 +76,7 @@ describe('elapsed time on two clocks', () => {
     expect(elapsedMs(between, clocks.read(200, 200 - HOUR))).toBe(50);
   });
 
-  it('does not add up the resolution of the wall clock, however often it is read', () => {
+  it('does not accumulate the rounding errors of the wall clock', () => {
     const clocks = new Clocks();
     const sent = clocks.read(0);
     for (let ms = 0; ms < 1_000; ms += 0.1) clocks.read(ms, Math.floor(ms));

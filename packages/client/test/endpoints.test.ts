@@ -19,7 +19,7 @@ const welcome = (nodeId: string, leader: LeaderHint | undefined): Welcome =>
   }) as unknown as Welcome;
 
 describe('endpoints', () => {
-  it('are a list in one string, several strings, bare or with ws://', () => {
+  it('can be one comma-separated string or several strings, with or without ws://', () => {
     const three = ['n1:1', 'n2:2', '[::1]:3'];
     expect(parseEndpoints('ws://n1:1,n2:2, ws://[::1]:3/')).toEqual(three);
     expect(parseEndpoints(['n1:1', 'ws://n2:2', '[::1]:3', 'n1:1'])).toEqual(three);

@@ -41,7 +41,7 @@ describe('the events of a leadership', () => {
     expect(seen.slice(2)).toEqual(['suspect, is suspect', 'lost, is lost', 'expired, held false']);
   });
 
-  it('K-047: end with the loss, however fast the client is back with another lease', async () => {
+  it('K-047: end with the loss, however quickly the client gets another lease', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     leadership.on('state', (state) => seen.push(state));
@@ -79,7 +79,7 @@ describe('the events of a leadership', () => {
     expect(seen).toEqual([]);
   });
 
-  it('reach the next listener, and the log, when one throws or rejects', async () => {
+  it('reach the next listener if one throws or rejects, and the error is logged', async () => {
     const leadership = await lead(world, client);
     const seen: string[] = [];
     leadership.on('lost', () => {

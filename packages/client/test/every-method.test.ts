@@ -377,7 +377,7 @@ const METHODS = TABLES.flatMap(([{ prototype }, wrongs]) =>
   ),
 );
 
-it.each(METHODS)('%s names what is wrong, and sends nothing', async (_, wrongs) => {
+it.each(METHODS)('%s names the invalid argument and sends nothing', async (_, wrongs) => {
   expect(wrongs.length).toBeGreaterThan(0);
   for (const wrong of wrongs) await expectRefused(wrong);
   // The invalid calls did not affect existing handles.

@@ -186,7 +186,7 @@ class Trial {
 }
 
 describe('a client fails closed', () => {
-  it('never holds what the state machine has ended, under any schedule of faults', async () => {
+  it('never holds a grant that the state machine has ended, under any faults', async () => {
     await fc.assert(
       fc.asyncProperty(schedules, rate, rate, rate, async (schedule, one, other, clusterRate) => {
         const trial = new Trial();

@@ -18,7 +18,7 @@ function sent(sentAtMs: number, sentOver: Connection | undefined): Sending {
 }
 
 describe('a grace period counts', () => {
-  test('from the send of the grant, shortened as a TTL is', () => {
+  test('from the send time of the grant, shortened like a TTL', () => {
     const grace = new Grace(GRACE_MS, sent(100, connect()));
     expect(grace.remainingMs(at(100))).toBeCloseTo(holdMs(GRACE_MS), 6);
     expect(grace.remainingMs(at(400))).toBeCloseTo(holdMs(GRACE_MS) - 300, 6);
@@ -26,7 +26,7 @@ describe('a grace period counts', () => {
     expect(grace.untilStopMs(at(400))).toBeCloseTo(stopMs, 6);
   });
 
-  test('from the last frame that was answered on the connection that carried it', () => {
+  test('from the last answered frame on the connection that carried the grant', () => {
     const connection = connect();
     const grace = new Grace(GRACE_MS, sent(100, connection));
     connection.answeredAt = at(700);
@@ -42,7 +42,7 @@ describe('a grace period counts', () => {
 });
 
 describe('with several connections', () => {
-  test('the one that was silent for longest decides, until a later attempt is acknowledged', () => {
+  test('the longest-silent one sets the deadline until a later attempt is acknowledged', () => {
     const [old, next] = [connect(), connect()];
     const grace = new Grace(GRACE_MS, sent(0, old));
     old.answeredAt = at(100);
@@ -54,7 +54,7 @@ describe('with several connections', () => {
     expect([...grace.connections]).toEqual([next]);
   });
 
-  test('one that carried an attempt after the acknowledged one still counts', () => {
+  test('a connection that carried an attempt after the acknowledged one still counts', () => {
     const [first, second] = [connect(), connect()];
     const grace = new Grace(GRACE_MS, sent(0, first));
     grace.sent(1, sent(100, first));
@@ -69,7 +69,7 @@ describe('with several connections', () => {
   });
 });
 
-test('an attempt that waits to be sent counts from when it is', () => {
+test('from the actual send time of an attempt that was queued', () => {
   const connection = connect();
   const grace = new Grace(GRACE_MS, sent(0, connection));
   connection.answeredAt = at(5_000);

@@ -43,7 +43,7 @@ describe('an operator', () => {
     expect(asked).toEqual([{ type: 'election-transfer', election: 'e', to: 'b', ...how }]);
   });
 
-  it('pauses and resumes without a reason, too', async () => {
+  it('can pause and resume without a reason', async () => {
     const paused = watchOutcome(client.election('e').pause());
     const resumed = watchOutcome(client.election('e').resume({ reason: 'over' }));
     await world.advance(10);
@@ -77,7 +77,7 @@ describe('an operator', () => {
     expect(cluster.received).toHaveLength(0);
   });
 
-  it('reads the history as the cluster keeps it', async () => {
+  it('reads the history as the cluster stores it', async () => {
     const history: ElectionHistory = {
       election: 'e',
       handOvers: [],

@@ -170,7 +170,7 @@ describe('renewals', () => {
     }
   });
 
-  it('of a lease lost meanwhile are not sent again', async () => {
+  it('of a lease that was lost meanwhile are not resent', async () => {
     const path = new Path();
     path.hold(2);
     await path.world.advance(3_400);

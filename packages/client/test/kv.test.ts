@@ -53,7 +53,7 @@ function servePages(...pages: (ReplyBody | undefined)[]): ClientRequest[] {
 }
 
 describe('keys and values', () => {
-  it('are bytes; text stands for its UTF-8', async () => {
+  it('are bytes, and text is encoded as UTF-8', async () => {
     await done(client.put('grüße', 'wörld'));
     const read = await done(client.get(Buffer.from('grüße', 'utf8')));
     expect(read?.keyText).toBe('grüße');
@@ -74,7 +74,7 @@ describe('keys and values', () => {
     expect((await done(client.get('k')))?.valueText).toBe('before');
   });
 
-  it('guards and leases travel with a write', async () => {
+  it('guards and leases are sent with a write', async () => {
     const put = watchOutcome(
       client.put('k', 'v', { lease: 'l', guard: { election: 'e', token: 7n } }),
     );
@@ -90,7 +90,7 @@ describe('keys and values', () => {
     expect(await done(client.delete('k'))).toEqual({ revision: 2, deleted: 0 });
   });
 
-  it('deleteRange covers exactly what starts with a prefix', async () => {
+  it('deleteRange covers exactly the keys with a prefix', async () => {
     cluster.node(1).script = () => ({
       type: 'command',
       result: { type: 'delete-range', revision: 5 as Revision, deleted: 3, more: true },
@@ -102,7 +102,7 @@ describe('keys and values', () => {
 });
 
 describe('a range', () => {
-  it('comes in pages of one revision, the rest from the node that has them pinned', async () => {
+  it('is paged at one revision, with later pages from the node that pinned it', async () => {
     const asked = servePages(page(['a', 'b'], 'c1'), page(['c'], undefined));
     const pages: RangePage[] = [];
     const reading = (async () => {
@@ -132,7 +132,7 @@ describe('a range', () => {
     expect(errorOf(next)).toMatchObject({ code: 'CURSOR_EXPIRED', retryable: true });
   });
 
-  it('read whole starts again when its pages expired', async () => {
+  it('that is read in full starts over if its cursor expires', async () => {
     servePages(page(['a'], 'c1'), undefined, page(['a'], 'c2'), page(['b'], undefined));
     const all = await done(client.rangeAll({ start: 'a' }, { limit: 1 }));
     expect(all.records.map(({ keyText }) => keyText)).toEqual(['a', 'b']);
@@ -146,7 +146,7 @@ describe('a range', () => {
 });
 
 describe('a transaction', () => {
-  it('is comparisons and two lists of operations', async () => {
+  it('consists of comparisons and two lists of operations', async () => {
     cluster.node(1).script = () => ({
       type: 'command',
       result: {
@@ -183,7 +183,7 @@ describe('a transaction', () => {
     });
   });
 
-  it('too long or malformed is refused before it is sent', async () => {
+  it('that is too long or malformed is refused before it is sent', async () => {
     const many = Array.from({ length: 129 }, () => ({ type: 'get', key: 'k' }) as const);
     const long = watchOutcome(client.txn({ then: many }));
     const wrong = watchOutcome(

@@ -43,7 +43,7 @@ async function resign(leadership: Leadership): Promise<void> {
 }
 
 describe('a leadership', () => {
-  it('is renewed, and held as long as it is', async () => {
+  it('stays held as long as it is renewed', async () => {
     const leadership = await lead(world, client);
     await world.advance(120_000);
     expect(leadership.state).toBe('leading');
@@ -54,7 +54,7 @@ describe('a leadership', () => {
   it.each([
     [{}, 'must be below 8601, the most that a TTL of 10000 ms leaves'],
     [{ graceMs: 1_000 }, 'must be below 860, the most that a grace of 1000 ms leaves'],
-  ])('refuses to be asked for more time than it can ever have: %j', async (options, limit) => {
+  ])('rejects a minimum remaining time that it can never have: %j', async (options, limit) => {
     const leadership = await lead(world, client, options);
     const ask = (): void => leadership.assertHeld(9_000);
     expect(codeOf(ask)).toBe('INVALID_ARGUMENT');
@@ -62,7 +62,7 @@ describe('a leadership', () => {
     leadership.assertHeld(800);
   });
 
-  it('K-062: after a blocked event loop the very next line sees the loss', async () => {
+  it('K-062: sees the loss synchronously after a blocked event loop', async () => {
     const leadership = await lead(world, client);
     const { signal } = leadership;
     world.block(TTL);
@@ -79,13 +79,16 @@ describe('a leadership', () => {
     expect(leadership.signal.aborted).toBe(true);
   });
 
-  it.each([3_600_000, -3_600_000])('wall clock steps by %s ms: never a longer hold', async (ms) => {
-    const leadership = await lead(world, client);
-    world.wallOffsetMs += ms;
-    isolate();
-    await world.advance(STOP + 20);
-    expect(leadership.held).toBe(false);
-  });
+  it.each([3_600_000, -3_600_000])(
+    'is never extended by a wall clock step of %s ms',
+    async (ms) => {
+      const leadership = await lead(world, client);
+      world.wallOffsetMs += ms;
+      isolate();
+      await world.advance(STOP + 20);
+      expect(leadership.held).toBe(false);
+    },
+  );
 
   it('a step back of the wall clock alone does not end it', async () => {
     const leadership = await lead(world, client);
@@ -101,7 +104,7 @@ describe('a leadership', () => {
     expect(codeOf(() => leadership.assertHeld())).toBe('LEADERSHIP_LOST');
   });
 
-  it('a late renewal cannot revive it, nor an answer that comes after the deadline', async () => {
+  it('is not revived by a late renewal or by a reply after the deadline', async () => {
     const leadership = await lead(world, client);
     await world.advance(2_000);
     cluster.node(1).freeze();
@@ -185,7 +188,7 @@ describe('a leadership', () => {
     expect(leadership.state).toBe('lost');
   });
 
-  it('ends at once when the server marks it as ending, and lets the successor in', async () => {
+  it('ends immediately when the server marks it as ending, and releases the grant', async () => {
     const leadership = await lead(world, client);
     cluster.state.evict('e');
     cluster.publish();
@@ -257,7 +260,7 @@ describe('a leadership', () => {
     expect(valueOf(waiting).signal.reason).toMatchObject({ reason: 'revoked' });
   });
 
-  it('ends when a guarded write is refused: grants never come back', async () => {
+  it('ends permanently when a guarded write is refused', async () => {
     const leadership = await lead(world, client);
     const put = watchOutcome(leadership.guard.put('cursor', '1'));
     await world.advance(5);
@@ -282,7 +285,7 @@ describe('a leadership', () => {
     expect(again.token).toBeGreaterThan(leadership.token);
   });
 
-  it('resigns locally at once and in the cluster on resolving, idempotently', async () => {
+  it('resigns locally at once, in the cluster before it resolves, and idempotently', async () => {
     const leadership = await lead(world, client);
     const resigning = watchOutcome(leadership.resign());
     expect(leadership.held).toBe(false);
@@ -327,7 +330,7 @@ describe('a leadership', () => {
     expect(leader()).toBeUndefined();
   });
 
-  it('untilHeld and resign take a limit and a signal, like every call', async () => {
+  it('untilHeld and resign accept a timeout and a signal', async () => {
     const leadership = await lead(world, client);
     isolate();
     await world.advance(TTL * 0.6);

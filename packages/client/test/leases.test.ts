@@ -61,7 +61,7 @@ describe('a lease', () => {
     expect([...cluster.state.leases.values()].map(({ attempt }) => attempt)).toEqual([1, 1, 1]);
   });
 
-  it('is renewed at its own pace, however short another one of its client is', async () => {
+  it('is renewed at its own interval, even if its client has a shorter lease', async () => {
     const long = await grant({ ttlMs: 40_000 });
     const short = await grant({ ttlMs: 1_000 });
     await world.advance(100_000);
@@ -96,7 +96,7 @@ describe('a lease', () => {
     expect(lease.held).toBe(false);
   });
 
-  it('a late answer counts by the send time of its own attempt', async () => {
+  it('counts a late reply from the send time of its own attempt', async () => {
     const lease = await grant();
     cluster.node(1).freeze();
     cluster.node(2).down = true;
@@ -114,7 +114,7 @@ describe('a lease', () => {
     expect(counted).toBeLessThan(6_000);
   });
 
-  it('K-057, K-065: an attempt that hangs is followed by another, at another node', async () => {
+  it('K-057, K-065: retries a hanging attempt at another node', async () => {
     const lease = await grant();
     cluster.node(1).freeze();
     cluster.elect(2);
@@ -143,7 +143,7 @@ describe('a lease', () => {
     expect(lease.held).toBe(true);
   });
 
-  it('is lost in time, though a foreign renewer keeps its attempts from counting', async () => {
+  it('is lost in time even if another session keeps overtaking its renewals', async () => {
     const lease = await grant();
     const counted = sentAt(lease);
     cluster.node(1).script = (request, usual) => {
@@ -240,7 +240,7 @@ describe('a lease', () => {
     expect(cluster.state.leases.size).toBe(0);
   });
 
-  it('K-072: revoked at once is never renewed, and leaves no timer', async () => {
+  it('K-072: that is revoked immediately is never renewed and leaves no timer', async () => {
     const lease = await grant();
     const revoking = watchOutcome(lease.revoke());
     await world.advance(5);
@@ -296,7 +296,7 @@ describe('a lease', () => {
     expect(errorOf(granting)).toMatchObject({ code: 'INVALID_ARGUMENT', class: 'invalid' });
   });
 
-  it('warns when its TTL may not outlive a Raft fail-over', async () => {
+  it('warns if its TTL may not outlast a Raft failover', async () => {
     await grant({ ttlMs: 2_000 });
     expect(world.logged).toContainEqual({ level: 'warn', event: 'short_ttl' });
   });

@@ -116,7 +116,7 @@ describe('a job run under a lock', () => {
     expect(losing.now).toEqual({ state: 'rejected', error: own });
   });
 
-  it('that ignores the abort leaves the lock to expire: never released under work', async () => {
+  it('that ignores the abort leaves the lock to expire instead of releasing it', async () => {
     const running = run(() => new Promise(() => undefined), { stuckAfterMs: 5_000 });
     await world.advance(20);
     stop.abort();

@@ -37,7 +37,7 @@ async function release(lock: HeldLock): Promise<void> {
 }
 
 describe('a lock', () => {
-  it('is the election of its name: one token, one queue, one guard', async () => {
+  it('shares its token, queue and guard with the election of the same name', async () => {
     const lock = await held();
     expect(lock.token).toBe(holder()?.token);
     expect(lock.holder).toBe(holder()?.holder);
@@ -53,7 +53,7 @@ describe('a lock', () => {
     expect(queue()).toHaveLength(1);
   });
 
-  it('is held once at a time, also within one client, and passes on with a greater token', async () => {
+  it('has one holder even within one client, and passes on with a higher token', async () => {
     const first = await held();
     const second = acquire();
     await world.advance(600_000);
@@ -95,7 +95,7 @@ describe('a lock', () => {
     expect(cluster.state.leases.size).toBe(0);
   });
 
-  it('K-069, K-070: is not free before the cluster confirms; releasing can be repeated', async () => {
+  it('K-069, K-070: is free only after a confirmed release, which can be repeated', async () => {
     const lock = await held();
     cluster.leader = undefined;
     const failing = watchOutcome(lock.release());
@@ -134,7 +134,7 @@ describe('a lock', () => {
 });
 
 describe('the wait for a lock', () => {
-  it('ends after waitMs with an error that says so, and its place is withdrawn', async () => {
+  it('times out after waitMs and withdraws its queue entry', async () => {
     await held();
     const waiting = acquire({ waitMs: 5_000 });
     await world.advance(4_990);
@@ -149,7 +149,7 @@ describe('the wait for a lock', () => {
     expect(queue()).toEqual([]);
   });
 
-  it('of 0 ms takes the first answer, however slow: a free lock is won', async () => {
+  it('of 0 ms waits for the first reply, however slow, and acquires a free lock', async () => {
     cluster.node(1).answerDelayMs = 500;
     const acquiring = acquire({ waitMs: 0 });
     await world.advance(1_100);
@@ -184,7 +184,7 @@ describe('the wait for a lock', () => {
     expect(queue()).toEqual([]);
   });
 
-  it('K-051, K-053: aborted, rejects with its reason and leaves no place in line', async () => {
+  it('K-051, K-053: rejects with the abort reason and leaves no queue entry', async () => {
     await held();
     const stop = new AbortController();
     const waiting = acquire({ signal: stop.signal });
@@ -197,7 +197,7 @@ describe('the wait for a lock', () => {
   });
 
   it.each([-1, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 31])(
-    'of %d ms is refused by its name before anything is created',
+    'of %d ms is refused with the option name before anything is created',
     async (waitMs) => {
       const acquiring = acquire({ waitMs });
       await world.settle();

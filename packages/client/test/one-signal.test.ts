@@ -45,7 +45,7 @@ const USES: Readonly<Record<string, (name: string, signal: AbortSignal) => Promi
 
 describe('a shared abort signal', () => {
   it.each(Object.entries(USES))(
-    '%s has one listener at most, and none in the end',
+    '%s adds at most one listener and removes it afterwards',
     async (_, use) => {
       const outcomes = Array.from({ length: COUNT }, (_, index) => {
         return watchOutcome(use(`name-${index}`, stop.signal));

@@ -14,7 +14,7 @@ it.each([
     'withdraws it',
     (client: Client, { lease, holder }: Leadership) => client.election('e').withdraw(lease, holder),
   ],
-])('a leadership is over before its own client %s by name', async (_how, end) => {
+])('a leadership ends locally before its own client %s by name', async (_how, end) => {
   const world = new World();
   const cluster = new FakeCluster(world);
   const client = await cluster.connect({ to: [1], silenceMs: 1_000 });

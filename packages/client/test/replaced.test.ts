@@ -73,7 +73,7 @@ describe('the client of a cluster that was replaced', () => {
     expect(errorOf(call).class).toBe('invalid');
   });
 
-  it('loses what it holds, stops the work, and campaigns no more', async () => {
+  it('loses its grants, stops their work and stops campaigning', async () => {
     const ttlMs = 10 * MINUTE;
     const leadership = await lead(world, client, { ttlMs });
     const leasing = watchOutcome(client.lease({ ttlMs }));
@@ -125,7 +125,7 @@ describe('the client of a cluster that was replaced', () => {
     expect(errorOf(put)).toMatchObject({ code: 'WRONG_CLUSTER', class: 'indeterminate' });
   });
 
-  it('is not kept waiting by an old node that was left over without a leader', async () => {
+  it('does not wait for a leftover node of the old cluster that has no leader', async () => {
     cluster.node(3).formerCluster = cluster.clusterId;
     replace();
     const running = watchOutcome(

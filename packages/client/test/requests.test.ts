@@ -25,7 +25,7 @@ describe('a call', () => {
     expect(cluster.received.every(({ node }) => node.id === 'n1')).toBe(true);
   });
 
-  it('shares one frame with all others of its turn', async () => {
+  it('shares one frame with the other calls of its event loop turn', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.frames = 0;
     const puts = Array.from({ length: 100 }, (_, n) => watchOutcome(client.put(`k${n}`, 'v')));
@@ -78,7 +78,7 @@ describe('a call', () => {
     expect(valueOf(put).version).toBe(1);
   });
 
-  it('K-065: leaves a node that is silent for another one, over a new connection', async () => {
+  it('K-065: moves from a silent node to another one over a new connection', async () => {
     const client = await cluster.connect({ to: [1], silenceMs: 1_000 });
     cluster.node(1).freeze();
     const put = watchOutcome(client.put('k', 'v'));
@@ -91,7 +91,7 @@ describe('a call', () => {
     expect(cluster.state.applied).toHaveLength(1);
   });
 
-  it('that was not sent in time is UNAVAILABLE and rejected, with what was tried', async () => {
+  it('that was not sent in time is rejected with UNAVAILABLE and the nodes tried', async () => {
     const client = await cluster.connect({ to: [1] });
     for (const node of cluster.nodes) node.kill();
     await world.advance(5);
@@ -103,7 +103,7 @@ describe('a call', () => {
     expect(error.attempts[0]).toMatchObject({ code: 'UNAVAILABLE' });
   });
 
-  it('whose answer never came is OUTCOME_UNKNOWN and indeterminate', async () => {
+  it('that gets no reply is indeterminate with OUTCOME_UNKNOWN', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = () => undefined;
     cluster.node(2).down = true;
@@ -212,7 +212,7 @@ describe('a call', () => {
     expect(errorOf(other)).toMatchObject({ code: 'LIMIT_EXCEEDED', class: 'invalid' });
   });
 
-  it('waits for the window, and the queue for it is bounded', async () => {
+  it('waits in a bounded queue while the session window is full', async () => {
     const client = await cluster.connect({ to: [1], waitingMax: 10 });
     cluster.node(1).freeze();
     const puts = Array.from({ length: 1_035 }, () => watchOutcome(client.put('k', 'v')));
@@ -288,7 +288,7 @@ describe('a call', () => {
     expect(types.filter((type) => type === 'lease-grant')).toHaveLength(2);
   });
 
-  it('for a lease that was never sent needs nothing revoked', async () => {
+  it('for a lease that was aborted before it was sent causes no revocation', async () => {
     cluster.leader = undefined;
     const client = await cluster.connect({ to: [1] });
     const stop = new AbortController();
@@ -302,7 +302,7 @@ describe('a call', () => {
     expect(cluster.commands('lease-revoke')).toHaveLength(0);
   });
 
-  it('reads from a follower when stale is enough', async () => {
+  it('reads from a follower if a stale read is allowed', async () => {
     cluster.leader = undefined;
     const client = await cluster.connect({ to: [2] });
     const get = watchOutcome(client.get('none', { consistency: 'stale' }));
@@ -328,7 +328,7 @@ function openedAt(type: string): number | undefined {
 }
 
 describe('a session', () => {
-  it('expired under a sole attempt: rejected, and the next call opens another', async () => {
+  it('that expired before the only attempt rejects the call, and the next reopens', async () => {
     const client = await cluster.connect({ to: [1] });
     const first = watchOutcome(client.put('k', 'v'));
     await world.advance(10);
@@ -347,7 +347,7 @@ describe('a session', () => {
     expect(cluster.state.applied).toHaveLength(2);
   });
 
-  it('expired under a retry: indeterminate, never run again under another session', async () => {
+  it('that expired during a retry leaves the call indeterminate, never rerun', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = (_request, usual) => {
       usual();
@@ -404,7 +404,7 @@ describe('a session', () => {
     expect(errorOf(put)).toMatchObject({ code: 'CAPACITY_REACHED', class: 'rejected' });
   });
 
-  it('is touched while idle, and only once there is one', async () => {
+  it('is kept alive while idle, but only once it has been opened', async () => {
     const client = await cluster.connect({ to: [1] });
     await world.advance(400_000);
     expect(cluster.commands('session-touch')).toHaveLength(0);
@@ -415,7 +415,7 @@ describe('a session', () => {
     expect(cluster.commands('session-touch').length).toBe(3);
   });
 
-  it('opens with a fresh cluster time: an old connection is renewed first', async () => {
+  it('reconnects an old connection to open with a fresh cluster time', async () => {
     const client = await cluster.connect({ to: [1] });
     await world.advance(300_000);
     const put = watchOutcome(client.put('k', 'v'));
@@ -437,7 +437,7 @@ describe('a session', () => {
     expect(openedAt('put')).toBeGreaterThan(1_020);
   });
 
-  it('waits for a node that has caught up, with pauses, and within the deadline', async () => {
+  it('waits for a node that has caught up, with back-off and within the deadline', async () => {
     for (const node of cluster.nodes) node.clusterTime = () => undefined;
     const client = await cluster.connect({ to: [1] });
     const late = watchOutcome(client.put('k', 'v', { timeoutMs: 4_000 }));

@@ -62,7 +62,7 @@ describe('run', () => {
     expect(leader()).toBeUndefined();
   });
 
-  it('goes on campaigning through an outage of the whole cluster', async () => {
+  it('keeps campaigning through an outage of the whole cluster', async () => {
     const running = run(work);
     await world.advance(20);
     for (const node of cluster.nodes) node.kill();
@@ -92,7 +92,7 @@ describe('run', () => {
     expect(cluster.state.election('e')?.queue).toEqual([]);
   });
 
-  it('on loss the state changes, then the signal, then the body ends, then it releases', async () => {
+  it('on a loss, updates the state, aborts, awaits the body and then releases', async () => {
     run(async (leadership) => {
       await new Promise<void>((resolve) => {
         leadership.signal.addEventListener('abort', () => {
@@ -133,7 +133,7 @@ describe('run', () => {
     expect(leader()).toBeUndefined();
   });
 
-  it('lets a body that was told to stop write, guarded, until its grant is over', async () => {
+  it('allows guarded writes from a stopping body until its grant ends', async () => {
     const written: string[] = [];
     run(async (leadership) => {
       await aborted(leadership);
@@ -237,14 +237,14 @@ describe('run', () => {
     expect(cluster.commands('campaign')).toHaveLength(1);
   });
 
-  it('resolves when the body returns while leading: its work is done', async () => {
+  it('resolves if the body returns while it leads', async () => {
     const running = run(() => undefined);
     await world.advance(50);
     valueOf(running);
     expect(leader()).toBeUndefined();
   });
 
-  it('leaves leadership to expire when the body ignores the abort, and says so', async () => {
+  it('leaves the leadership to expire and reports it if the body ignores the abort', async () => {
     const running = run(() => new Promise(() => undefined), { stuckAfterMs: 5_000 });
     await world.advance(20);
     cluster.state.evict('e');
@@ -257,7 +257,7 @@ describe('run', () => {
     expect(cluster.commands('withdraw')).toHaveLength(0);
   });
 
-  it('K-074: its release has a deadline of its own, whatever signal was aborted', async () => {
+  it('K-074: releases with a separate deadline, whichever signal was aborted', async () => {
     run(work);
     await world.advance(20);
     stop.abort(new Error('SIGTERM'));
@@ -284,7 +284,7 @@ describe('run', () => {
     expect(errorOf(running).code).toBe('CLIENT_CLOSED');
   });
 
-  it('is refused at once with options that can never work', async () => {
+  it('rejects invalid options immediately', async () => {
     const running = run(work, { candidate: '' });
     await world.settle();
     expect(errorOf(running).class).toBe('invalid');

@@ -106,7 +106,7 @@ describe('a semaphore', () => {
     expect(errorOf(waiting)).toMatchObject({ code: 'TIMEOUT', class: 'rejected' });
   });
 
-  it('ends its wait with what `onQueued` throws', async () => {
+  it('rejects its wait with the error that `onQueued` throws', async () => {
     watchOutcome(client.lock('e').acquire());
     await world.advance(50);
     const own = new Error('too far back');

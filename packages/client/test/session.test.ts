@@ -6,7 +6,7 @@ const at = (ms: number, asleepMs = 0) => ({ monotonicMs: ms, asleepMs, aheadMs: 
 const open = () => new Session('s' as SessionId, 7, at(0));
 
 describe('a session', () => {
-  it('numbers commands from 1 and names the lowest one still waited for', () => {
+  it('numbers commands from 1 and reports the lowest one that is still pending', () => {
     const session = open();
     expect(session.stamp()).toEqual({ session: 's', openedAtMs: 7, sequence: 1, mark: 1 });
     session.stamp();
@@ -17,7 +17,7 @@ describe('a session', () => {
     expect(session.stamp()).toMatchObject({ sequence: 5, mark: 3 });
   });
 
-  it('is full when its window is, however many have been answered above the lowest', () => {
+  it('stays full while the lowest command of its window is pending', () => {
     const session = open();
     for (let sequence = 1; sequence <= SESSION_WINDOW; sequence += 1) session.stamp();
     for (let sequence = 2; sequence <= SESSION_WINDOW; sequence += 1) session.settled(sequence);

@@ -69,7 +69,7 @@ describe('after a stall the client reads pending input before it checks timeouts
     expect(valueOf(acquiring).held).toBe(true);
   });
 
-  it('a health check that was answered in time is passed', async () => {
+  it('a health check that was answered in time passes', async () => {
     let checks = 0;
     const health = (): Promise<boolean> => {
       checks += 1;
@@ -94,7 +94,7 @@ describe('after a stall the client reads pending input before it checks timeouts
     expect(leadership.held).toBe(true);
   });
 
-  it('a node that has welcomed it is not dialled again', async () => {
+  it('a node that has sent its welcome is not dialed again', async () => {
     const { dials } = cluster.node(2);
     const connecting = watchOutcome(cluster.connect({ to: [2], connectTimeoutMs: 1_000 }));
     await world.blockClients(BLOCK_MS);

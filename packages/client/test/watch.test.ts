@@ -250,7 +250,7 @@ describe('a watch', () => {
     );
   });
 
-  it('finds out by itself that an idle connection is dead', async () => {
+  it('detects that an idle connection is dead', async () => {
     const watch = client.watch({ prefix: '' });
     await world.advance(5);
     cluster.node(1).freeze();
@@ -277,7 +277,7 @@ describe('a watch', () => {
     for (const next of shown) expect(valueOf(next).value).toMatchObject({ revision: 1 });
   });
 
-  it('ends with the reason of its signal, with its client, and when it is left', async () => {
+  it('ends when its signal aborts, its client closes or its reader stops iterating', async () => {
     const stop = new AbortController();
     const reason = new Error('enough');
     const aborted = client.watch({ key: 'a' }, { signal: stop.signal });

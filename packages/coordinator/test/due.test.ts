@@ -15,7 +15,7 @@ function settled(): TestLog {
 }
 
 describe('initialize', () => {
-  test('alone is due in an empty cluster, its token base the time since 2025', () => {
+  test('alone is due in an empty cluster, with a token base from the time since 2025', () => {
     const log = new TestLog({ initialize: false });
     log.wallMs = EPOCH_MS + 12_345.9 - log.nowMs;
     expect(log.due()).toEqual([
@@ -94,7 +94,7 @@ test('wall time does not affect expiry', () => {
   expect(log.due()).toEqual([]);
 });
 
-test('what is due depends on the clock of the leader that asks', () => {
+test('the due commands depend on the time that the leader passes in', () => {
   const log = settled();
   log.grantLease('l', 1000);
   expect(log.coordinator.due(1999, log.wallMs + 1999)).toHaveLength(0);

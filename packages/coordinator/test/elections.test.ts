@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytes, campaignId, codeOf, refusalOf, TestLog } from './support.js';
 
-/** A leads; B and C wait, in this order; each has a lease and a session of its own. */
+/** A leads, and B and C wait in this order. Each has its own lease and session. */
 function threeCandidates(): TestLog {
   const log = new TestLog();
   for (const name of ['a', 'b', 'c']) {
@@ -89,7 +89,7 @@ test('when a queued candidate leaves, the next moves up and keeps waiting (K-017
   expect(log.holder('e')).toBe('c');
 });
 
-test('there is one kind of token, numbered by grant and not by arrival (K-018)', () => {
+test('tokens come from one sequence, in order of grant and not of arrival (K-018)', () => {
   const log = threeCandidates();
   log.grantLease('z', 10_000, 'z');
   log.campaign('other', 'z', 'z', 'z');
@@ -99,7 +99,7 @@ test('there is one kind of token, numbered by grant and not by arrival (K-018)',
   expect(log.tokenOf('e')).toBe(1004n);
 });
 
-test('a token is never minted on renewal or on a repeated campaign', () => {
+test('a renewal or a repeated campaign never issues a token', () => {
   const log = threeCandidates();
   log.renew('a', 1, 'a');
   log.campaign('e', 'a', 'a', 'a');
@@ -130,7 +130,7 @@ test('candidates whose leases end together are all removed before promotion', ()
   expect(log.holder('e')).toBe('d');
 });
 
-test('dead waiters cost nothing when the holder leaves (K-023)', () => {
+test('dead waiters do not delay the next grant when the holder leaves (K-023)', () => {
   const log = new TestLog();
   log.grantLease('a', 60_000);
   log.campaign('e', 'a', 'a');
@@ -164,7 +164,7 @@ describe('a candidate whose lease has no time left', () => {
     expect(log.queue('e')).toEqual(['b']);
   });
 
-  test('is granted by the renewal that gives it time, and the reply names the grant', () => {
+  test('is granted when a renewal extends its lease, and the reply names the grant', () => {
     const log = vacantWithExpired();
     expect(log.renew('b', 1)).toMatchObject({
       renewals: [{ outcome: 'renewed', grants: [{ election: 'e', campaignId: 'b' }] }],
@@ -181,7 +181,7 @@ describe('a candidate whose lease has no time left', () => {
     expect(log.queue('e')).toEqual(['b']);
   });
 
-  test('is never granted by its own campaign', () => {
+  test('is queued, not granted, when it campaigns', () => {
     const log = new TestLog();
     log.grantLease('l', 1000);
     log.pass(1000);
@@ -225,7 +225,7 @@ describe('a campaign id', () => {
     expect(log.holder('e')).toBe('c');
   });
 
-  test('withdrawn before it arrived is refused when it does (K-050)', () => {
+  test('that is withdrawn before its campaign arrives is refused (K-050)', () => {
     const log = new TestLog();
     log.grantLease('l');
     expect(log.withdraw('e', 'c', 'l')).toMatchObject({ outcome: 'not-found' });
@@ -234,7 +234,7 @@ describe('a campaign id', () => {
   });
 });
 
-test('a second campaign of the same lease is a candidate of its own', () => {
+test('a second campaign on the same lease is a separate candidate', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.campaign('e', 'one', 'l');
@@ -247,7 +247,7 @@ test('a second campaign of the same lease is a candidate of its own', () => {
 });
 
 describe('withdraw', () => {
-  test('takes out exactly the campaign that it names', () => {
+  test('removes exactly the campaign that it names', () => {
     const log = threeCandidates();
     expect(log.withdraw('e', 'a', 'b', 'b')).toMatchObject({ outcome: 'not-found' });
     expect(log.withdraw('f', 'a', 'a', 'a')).toMatchObject({ outcome: 'not-found' });
@@ -270,7 +270,7 @@ describe('withdraw', () => {
     expect(log.holder('e')).toBe('b');
   });
 
-  test('from the queue needs no owner', () => {
+  test('of a queued campaign does not need the owner', () => {
     const log = threeCandidates();
     expect(log.withdraw('e', 'b', 'b', 'operator')).toMatchObject({ outcome: 'removed' });
     expect(log.events).toMatchObject([{ type: 'left', campaignId: 'b', reason: 'user' }]);
@@ -336,7 +336,7 @@ describe('a vacant election', () => {
     expect(listed.type === 'election-list' && listed.elections.length).toBeLessThan(10);
   });
 
-  test('is removed after a day without holder and queue, its fences stay', () => {
+  test('is removed after a day without a holder or queue, but its fences are kept', () => {
     const log = new TestLog();
     log.grantLease('l');
     log.campaign('e', 'c', 'l');
@@ -351,7 +351,7 @@ describe('a vacant election', () => {
     expect(log.events).toEqual([]);
   });
 
-  test('is not removed by a command that came too early, or too late', () => {
+  test('is not removed by an early command, or once it is in use again', () => {
     const log = new TestLog();
     log.grantLease('l', 86_400_000);
     log.campaign('e', 'one', 'l');

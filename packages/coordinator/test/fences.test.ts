@@ -108,7 +108,7 @@ describe('a fence for an outside resource', () => {
     expect(log.coordinator.revision).toBe(5);
   });
 
-  test('cannot be seized by a holder that is gone, however late it calls (K-085)', () => {
+  test('cannot be advanced by a former holder, however late it calls (K-085)', () => {
     const log = handedOver();
     expect(refusalOf(log.advance('db', 'e', 1001n, 'a'))).toEqual({
       code: 'FENCED',
@@ -137,7 +137,7 @@ describe('a fence for an outside resource', () => {
     });
   });
 
-  test('needs names, and their number is limited', () => {
+  test('needs names, and the number of fences is limited', () => {
     const log = new TestLog({ settings: { fencesMax: 1 } });
     log.grantLease('l');
     log.campaign('e', 'c', 'l');

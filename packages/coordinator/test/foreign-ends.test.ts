@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { codeOf, refusalOf, TestLog, token } from './support.js';
 
-/** A holds `e` (token 1001), B waits; an operator has a session of its own. */
+/** A holds `e` (token 1001), and B waits. The operator uses a separate session. */
 function heldElection(): TestLog {
   const log = new TestLog();
   log.grantLease('a', 10_000, 'a');
@@ -36,7 +36,7 @@ describe.each([
     });
   });
 
-  test('changes nothing when repeated, and says how long is left', () => {
+  test('changes nothing when repeated, and reports the remaining wait', () => {
     const log = heldElection();
     end(log, 'operator');
     log.pass(1000);

@@ -27,7 +27,7 @@ function led(): TestLog {
 }
 
 test.each([199, 0, -1, 250.5, Number.NaN, TTL_MS, TTL_MS + 1])(
-  'a grace of %d ms is refused: it is at least 200 ms and shorter than the TTL',
+  'a grace of %d ms is refused: it must be at least 200 ms and below the TTL',
   (graceMs) => {
     const log = new TestLog({ featureLevel: 3 });
     expect(refusalOf(grant(log, 'l', graceMs))).toMatchObject({
@@ -46,8 +46,8 @@ test('a grace period requires its feature level', () => {
   expect(coordinator.unavailable({ ...command, graceMs: GRACE_MS })).toEqual(refusal);
 });
 
-describe('once the connection of its last renewal is closed, a lease with a grace', () => {
-  test('ends after the grace, and the next candidate leads from that entry on', () => {
+describe('once the connection of its last renewal is closed, a lease with a grace period', () => {
+  test('ends after the grace period, and the next candidate is granted in the same entry', () => {
     const log = led();
     log.renew('l', 1);
     log.pass(1000);
@@ -104,14 +104,14 @@ test('a closed connection does not affect a missing lease or one without a grace
   expect(log.showLease('other')?.remainingMs).toBe(TTL_MS);
 });
 
-test('a restored replica knows the grace', () => {
+test('a restored replica keeps the grace period', () => {
   const log = led();
   const snapshot = log.coordinator.snapshot();
   const restore = log.replica.beginRestore();
   for (let part = snapshot.next(); part !== undefined; part = snapshot.next()) restore.add(part);
   restore.finish();
   snapshot.release();
-  // Both replicas apply it, and are compared.
+  // Both replicas apply the command, and `TestLog` compares their states.
   closed(log, 0);
   expect(log.showLease('l')?.remainingMs).toBe(GRACE_MS);
 });
@@ -146,7 +146,7 @@ describe('apply reports to the leader', () => {
     expect(carriedBy(log, () => log.revoke('l'))).toEqual(forget);
   });
 
-  test('nothing of leases without a grace', () => {
+  test('nothing about leases without a grace period', () => {
     const log = new TestLog({ featureLevel: 3 });
     expect(carriedBy(log, () => log.grantLease('l'))).toBeUndefined();
     expect(carriedBy(log, () => log.renew('l', 1))).toBeUndefined();

@@ -219,7 +219,7 @@ describe('a snapshot with a history', () => {
       /3 hand-over records are missing/,
     ],
     [
-      'a hand-over is of no election',
+      'a hand-over has no election',
       (record) => {
         if (record.type !== 'hand-over') return [record];
         return [{ ...record, handOver: { ...record.handOver, election: 'f' } }];
@@ -227,7 +227,7 @@ describe('a snapshot with a history', () => {
       /unknown election f/,
     ],
     [
-      'somebody leads a paused election',
+      'a paused election has a leader',
       (record) => {
         if (record.type !== 'election' || record.leader === undefined) return [record];
         const leader = { ...record.leader, ending: false };

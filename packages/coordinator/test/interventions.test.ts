@@ -18,7 +18,7 @@ function heldElection(options: TestOptions = {}): TestLog {
 const guards = [{ election: 'e', token: token(1001n) }];
 
 describe('an eviction', () => {
-  test('marks the grant, says how long its successor waits at most, and ends it then', () => {
+  test('marks the grant as ending, reports the longest wait and ends the grant after it', () => {
     const log = heldElection();
     expect(log.evict('e', 1001n)).toMatchObject({ waitMs: 6000, overlapMs: 0 });
     expect(log.events).toMatchObject([{ type: 'ending', leader: { candidate: 'a' } }]);
@@ -44,7 +44,7 @@ describe('an eviction', () => {
     expect(log.past('e')).toHaveLength(1);
   });
 
-  test('leaves the holder its lease and no place in the queue', () => {
+  test('keeps the lease of the holder but does not queue it again', () => {
     const log = heldElection();
     log.evict('e', 1001n);
     log.withdraw('e', 'a', 'a', 'a');
@@ -53,7 +53,7 @@ describe('an eviction', () => {
     expect(log.showLease('a')).toMatchObject({ ending: false, grants: [] });
   });
 
-  test('that does not wait promotes in its entry, and says how long both may act', () => {
+  test('that does not wait grants the successor in the same entry and reports the overlap', () => {
     const log = heldElection();
     expect(log.evict('e', 1001n, { now: true })).toMatchObject({ waitMs: 0, overlapMs: 6000 });
     expect(log.types()).toEqual(['ended', 'granted']);
@@ -88,7 +88,7 @@ describe('an eviction', () => {
 });
 
 describe('a transfer', () => {
-  test('lets the candidate named lead next, whatever the order', () => {
+  test('makes the named candidate the next leader, regardless of the queue order', () => {
     const log = heldElection();
     expect(log.transfer('e', 'c', { expected: 1001n })).toMatchObject({ waitMs: 6000 });
     expect(log.holder('e')).toBe('a');
@@ -132,7 +132,7 @@ describe('a transfer', () => {
     expect(log.show('e')?.leader?.holder).toBe('since');
   });
 
-  test('to a candidate that is gone by then goes to the next one', () => {
+  test('to a candidate that has since left grants the next candidate', () => {
     const log = heldElection();
     log.transfer('e', 'c');
     log.withdraw('e', 'c', 'c', 'c');
@@ -207,7 +207,7 @@ describe('a pause', () => {
   });
 });
 
-test('below feature level 3 the leader does not log them, and apply would refuse them', () => {
+test('below feature level 3, both the leader and apply refuse operator commands', () => {
   const log = heldElection({ featureLevel: 2 });
   const refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
   const pause = { type: 'election-pause', election: 'e', reason: '' } as const;

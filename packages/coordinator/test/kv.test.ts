@@ -11,7 +11,7 @@ test('the first change has revision 1, and every changing entry raises it by one
   expect(log.get('b')).toMatchObject({ createRevision: 2, modRevision: 2, version: 1 });
 });
 
-test('entries that change neither keys nor elections leave the revision', () => {
+test('entries that change neither keys nor elections leave the revision unchanged', () => {
   const log = new TestLog();
   log.put('a');
   log.grantLease('l');
@@ -67,7 +67,7 @@ test('an empty key is refused', () => {
   expect(log.coordinator.revision).toBe(0);
 });
 
-test('a range is deleted up to its end, which stays, in one revision', () => {
+test('a range delete excludes its end and takes one revision', () => {
   const log = new TestLog();
   for (const at of ['a', 'b', 'c', 'd']) log.put(at);
   const result = log.run({ type: 'delete-range', start: key('b'), end: key('d'), guards: [] });
@@ -78,7 +78,7 @@ test('a range is deleted up to its end, which stays, in one revision', () => {
   ]);
 });
 
-test('deleting a range stops at the limit of an entry and says that there is more', () => {
+test('a range delete stops at the per-entry limit and reports that more keys remain', () => {
   const log = new TestLog({ settings: { keysPerEntryMax: 3 } });
   for (let at = 0; at < 5; at += 1) log.put(`k${at}`);
   const all = { type: 'delete-range', start: key(''), end: undefined, guards: [] } as const;
@@ -94,7 +94,7 @@ test('an end before the start is an empty range', () => {
   expect(result).toMatchObject({ deleted: 0, more: false });
 });
 
-test('the end of a lease deletes its keys in the same entry and says why', () => {
+test('the end of a lease deletes its keys in the same entry, with the cause', () => {
   const log = new TestLog();
   log.grantLease('l', 1000);
   log.put('a', '1', { lease: 'l' });
@@ -109,7 +109,7 @@ test('the end of a lease deletes its keys in the same entry and says why', () =>
   expect(text(log.get('c')?.value)).toBe('3');
 });
 
-test('a key deleted because its lease was revoked says so', () => {
+test('a key that is deleted by a lease revocation reports that cause', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.put('a', '1', { lease: 'l' });
@@ -117,7 +117,7 @@ test('a key deleted because its lease was revoked says so', () => {
   expect(log.events).toMatchObject([{ type: 'delete', key: 'a', reason: 'lease-revoked' }]);
 });
 
-test('a put without a lease takes the key from the lease it had', () => {
+test('a put without a lease detaches the key from its lease', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.put('a', '1', { lease: 'l' });
@@ -126,7 +126,7 @@ test('a put without a lease takes the key from the lease it had', () => {
   expect(log.get('a')).toMatchObject({ version: 2, lease: undefined });
 });
 
-test('a put with another lease moves the key there', () => {
+test('a put with another lease moves the key to that lease', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.grantLease('m');
@@ -138,7 +138,7 @@ test('a put with another lease moves the key there', () => {
   expect(log.get('a')).toBeUndefined();
 });
 
-test('a user deletes a key of a lease; the lease forgets it', () => {
+test('deleting a key removes it from its lease', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.put('a', '1', { lease: 'l' });
@@ -146,7 +146,7 @@ test('a user deletes a key of a lease; the lease forgets it', () => {
   expect(log.showLease('l')?.keys).toBe(0);
 });
 
-test('a put under a lease that is not there is refused', () => {
+test('a put with an unknown lease is refused', () => {
   const log = new TestLog();
   expect(refusalOf(log.put('a', '1', { lease: 'gone' }))).toEqual({
     code: 'LEASE_NOT_FOUND',
@@ -167,7 +167,7 @@ test('a lease at its key limit still allows updates to its keys', () => {
   expect(codeOf(log.put('b', '2', { lease: 'l' }))).toBe('put');
 });
 
-test('values are bytes and come back as they went in', () => {
+test('values are bytes and are returned unchanged', () => {
   const log = new TestLog();
   const value = new Uint8Array([0, 255, 128, 10]);
   log.run({ type: 'put', key: key('\u0000\u00ff'), value, lease: undefined, guards: [] });

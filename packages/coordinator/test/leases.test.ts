@@ -4,7 +4,7 @@ import { campaignId, codeOf, lease, refusalOf, TestLog } from './support.js';
 const expire = (log: TestLog, id: string, renewals: number) =>
   log.system({ type: 'expire-leases', leases: [{ lease: lease(id), renewals }] });
 
-test('the TTL granted is the TTL asked for', () => {
+test('a lease gets the requested TTL', () => {
   const log = new TestLog();
   expect(log.grantLease('l', 1234)).toEqual({ type: 'lease-grant', lease: 'l', ttlMs: 1234 });
   expect(log.showLease('l')).toEqual({
@@ -29,7 +29,7 @@ test.each([499, 86_400_001, 8.64e13, -1, 0, 1000.5, Number.NaN, Infinity])(
   },
 );
 
-test('the limits themselves are granted', () => {
+test('the minimum and maximum TTLs are granted', () => {
   const log = new TestLog();
   expect(codeOf(log.grantLease('a', 500))).toBe('lease-grant');
   expect(codeOf(log.grantLease('b', 86_400_000))).toBe('lease-grant');
@@ -88,7 +88,7 @@ test('an outdated attempt changes nothing but still lists the grants', () => {
   }
 });
 
-test('two attempts at one lease in one entry: each says whether it moved the expiry', () => {
+test('two attempts for one lease in one entry each report whether they moved the expiry', () => {
   const log = new TestLog();
   log.grantLease('l', 1000);
   const renewals = [4, 4, 6, 5].map((attempt) => ({ lease: lease('l'), attempt }));
@@ -159,7 +159,7 @@ describe('expiry', () => {
     expect(log.showLease('l')).toBeUndefined();
   });
 
-  test('is an entry: until it is applied the lease lives and a renewal saves it (K-015)', () => {
+  test('takes effect only when applied, so an earlier renewal saves the lease (K-015)', () => {
     const log = new TestLog();
     log.grantLease('l', 1000);
     log.pass(60_000).time();
@@ -180,7 +180,7 @@ describe('expiry', () => {
     expect(log.due()).toEqual([]);
   });
 
-  test('is by cluster time: no change of leader resets it (K-004, K-005, K-013)', () => {
+  test('follows cluster time and is not reset by a leader change (K-004, K-005, K-013)', () => {
     const log = new TestLog();
     log.grantLease('l', 10_000);
     for (let change = 1; change <= 3; change += 1) {
@@ -212,7 +212,7 @@ describe('expiry', () => {
     expect(log.coordinator.needsTime()).toBe(false);
   });
 
-  test('of leases with many keys stops at the keys of an entry and goes on with the next', () => {
+  test('of leases with many keys stops at the key limit and continues in the next entry', () => {
     const log = new TestLog({ settings: { keysPerEntryMax: 3, keysPerLeaseMax: 3 } });
     for (const id of ['l', 'm', 'n']) {
       log.grantLease(id, 1000);
@@ -230,7 +230,7 @@ describe('expiry', () => {
   });
 });
 
-test('time is logged while leases live', () => {
+test('time is logged while leases exist', () => {
   const log = new TestLog();
   expect(log.coordinator.needsTime()).toBe(false);
   log.grantLease('l');
@@ -239,7 +239,7 @@ test('time is logged while leases live', () => {
   expect(log.coordinator.needsTime()).toBe(false);
 });
 
-test('a lease holds grants of several elections and places in others, and all end with it', () => {
+test('all grants and queued campaigns of a lease end with it, in every election', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.grantLease('m');

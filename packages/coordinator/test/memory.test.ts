@@ -7,7 +7,7 @@ const campaign = (election: string, campaignId: string, metadata = bytes('')) =>
   return { type: 'campaign', election, campaignId, metadata, ...fields };
 };
 
-test('values and metadata do not keep the buffer that they arrived in', () => {
+test('values and metadata do not retain the buffer that they arrived in', () => {
   const log = new TestLog();
   const view = new Uint8Array(65_536).subarray(100, 110);
   log.grantLease('l');

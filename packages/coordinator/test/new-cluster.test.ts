@@ -33,7 +33,7 @@ test('leases, grants and sessions end, and other data is kept', () => {
   expect(log.coordinator.revision).toBe(revision + 1);
 });
 
-test('a request of the old cluster is not taken for a new one', () => {
+test('a request of the old cluster is not treated as a new request', () => {
   const log = new TestLog();
   const stamp = log.nextStamp('old');
   log.stamped(stamp, { type: 'session-touch' });

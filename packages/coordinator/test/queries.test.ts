@@ -27,7 +27,7 @@ function keysOf(page: QueryResult): readonly string[] {
   return page.records.map((record) => record.key);
 }
 
-test('get answers the record or nothing, at the revision it was asked', () => {
+test('get returns the record or nothing, with the current revision', () => {
   const log = filled(1);
   expect(log.query({ type: 'get', key: key('k000') })).toMatchObject({
     revision: 1,
@@ -41,7 +41,7 @@ test('get answers the record or nothing, at the revision it was asked', () => {
 });
 
 describe('a range', () => {
-  test('has its start and not its end', () => {
+  test('includes its start and excludes its end', () => {
     const log = filled(5);
     expect(keysOf(range(log, 10, 'k001', 'k003'))).toEqual(['k001', 'k002']);
     expect(keysOf(range(log, 10, 'k0005'))).toEqual(['k001', 'k002', 'k003', 'k004']);
@@ -54,7 +54,7 @@ describe('a range', () => {
     expect(range(log, 2, '', 'k002')).toMatchObject({ cursor: undefined });
   });
 
-  test('comes in pages of one revision, whatever is written meanwhile', () => {
+  test('is paged at one revision, regardless of concurrent writes', () => {
     const log = filled(5);
     const first = range(log, 2);
     log.put('k0015', 'later');
@@ -73,7 +73,7 @@ describe('a range', () => {
     expect(keysOf(range(log, 10))).toEqual(['k000', 'k001', 'k0015', 'k002', 'k004']);
   });
 
-  test('keeps its end over the pages', () => {
+  test('keeps its end across pages', () => {
     const log = filled(5);
     const second = next(log, range(log, 2, '', 'k003'));
     expect(keysOf(second)).toEqual(['k002']);
@@ -103,7 +103,7 @@ describe('a range', () => {
     expect(keysOf(range(log, limit))).toHaveLength(3);
   });
 
-  test('keys that look like cursor syntax survive it', () => {
+  test('keys that look like cursor syntax are paged correctly', () => {
     const log = new TestLog();
     for (const at of ['-', '.', '.-', '1.2.3.', '\u0000', '\u00ff-']) log.put(at);
     let page = range(log, 1, '', '\u00ff.');
@@ -117,7 +117,7 @@ describe('a range', () => {
 });
 
 describe('a cursor', () => {
-  test('of a revision that is still the present one needs no pin', () => {
+  test('at the current revision needs no pin', () => {
     const log = filled(3);
     const first = range(log, 1);
     log.pass(60_000).time();
@@ -185,7 +185,7 @@ test('elections are listed by prefix in byte order', () => {
   expect(names('', 10)).toEqual([['job', 'jobs/a', 'jobs/b', 'jobs/c', 'other'], false]);
 });
 
-test('a list of elections ends before a mebibyte, and one that is larger comes alone', () => {
+test('a page of elections stays below a mebibyte, and a larger election gets its own page', () => {
   const log = new TestLog();
   log.grantLease('l');
   for (const [name, bytes] of Object.entries({ a: 600_000, b: 600_000, c: 1_200_000, d: 1 })) {
@@ -211,7 +211,7 @@ test('a list of elections ends before a mebibyte, and one that is larger comes a
   expect(listed('c')).toEqual([['d'], false]);
 });
 
-test('an election that is vacant or unknown says so at once (K-035)', () => {
+test('a vacant or unknown election is reported immediately (K-035)', () => {
   const log = new TestLog();
   log.grantLease('l');
   log.campaign('e', 'c', 'l');

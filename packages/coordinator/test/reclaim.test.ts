@@ -9,7 +9,7 @@ import {
   type TestOptions,
 } from './support.js';
 
-/** `a` leads by the token 1001 on a lease of 10 s, `b` waits; each has a session of its own. */
+/** `a` leads with token 1001 and a 10 s lease, and `b` waits. Each has its own session. */
 function withLeader(options: TestOptions = {}): TestLog {
   const log = new TestLog({ featureLevel: 3, ...options });
   for (const id of ['a', 'b']) {

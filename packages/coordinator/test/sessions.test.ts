@@ -90,7 +90,7 @@ test('the window starts at the watermark', () => {
   expect(codeOf(log.stamped(stamp(1000, 999), putCommand('a')))).toBe('put');
 });
 
-test('beyond its bytes a session keeps outcomes only', () => {
+test('above its reply byte limit, a session keeps only outcomes', () => {
   const log = new TestLog({ settings: { sessionReplyBytesMax: 500 } });
   log.run(putCommand('big'));
   log.run({ ...putCommand('big'), value: new Uint8Array(1000) });
@@ -157,7 +157,7 @@ test('a session cannot be opened with a future time', () => {
   expect(codeOf(log.pass(1).stamped(stamp(1, 1, 1001), putCommand('a')))).toBe('put');
 });
 
-test('a session is opened up to its TTL after it was offered, not later', () => {
+test('a session can be opened only within one TTL of its open time', () => {
   const log = new TestLog();
   log.pass(TTL_MS - 1);
   expect(codeOf(log.stamped(stamp(1, 1, 1000, 'young'), putCommand('a')))).toBe('put');
@@ -209,7 +209,7 @@ test('closing a session also rejects its in-flight requests (K-050)', () => {
   expect(log.stamped(stamp(2), { type: 'session-close' })).toEqual({ type: 'done' });
 });
 
-test('close is remembered for as long as the session could be opened again, and no longer', () => {
+test('a close is remembered exactly as long as the session could be reopened', () => {
   const log = new TestLog();
   log.pass(300_000);
   log.stamped(stamp(1, 1, 1000, 'never-seen'), { type: 'session-close' });
@@ -237,7 +237,7 @@ test('a renewal does not need its session and does not open or revive one', () =
   expect(codeOf(log.run({ type: 'session-touch' }))).toBe('SESSION_EXPIRED');
 });
 
-test('the number of sessions is limited; nobody is evicted for a new one (K-025)', () => {
+test('the number of sessions is limited, and none is evicted for a new one (K-025)', () => {
   const log = new TestLog({ settings: { sessionsMax: 2 } });
   log.put('a', 'v', { by: 'one' });
   log.put('a', 'v', { by: 'two' });

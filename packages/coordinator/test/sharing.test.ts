@@ -7,7 +7,7 @@ import { codeOf, refusalOf, TestLog, type TestOptions } from './support.js';
 const SHARED = { shared: true };
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** Each of them has a lease of 10 s and a session of its own, both named like the campaign. */
+/** Gives each id its own 10 s lease and session, both named after the id. */
 function withLeases(ids: readonly string[], options: TestOptions = {}): TestLog {
   const log = new TestLog({ featureLevel: 3, ...options });
   for (const id of ids) log.grantLease(id, 10_000, id);
@@ -50,7 +50,7 @@ describe('shared grants', () => {
     expect(log.show('e')).toMatchObject({ leader: undefined, holders: [{ candidate: 'b' }] });
   });
 
-  test('and an exclusive one wait for each other', () => {
+  test('and exclusive grants wait for each other', () => {
     const log = withLeases(['writer', 'a', 'b', 'last']);
     log.campaign('e', 'writer', 'writer', 'writer');
     share(log, 'a', 'b');
@@ -162,7 +162,7 @@ describe('permits', () => {
     expect(log.holders('e')).toEqual(['c', 'd']);
   });
 
-  test('pass over a queue of dead waiters at once (K-023)', () => {
+  test('skip a queue of dead waiters immediately (K-023)', () => {
     const dead = Array.from({ length: 50 }, (_, at) => `dead-${at}`);
     const log = withLeases(['a', ...dead]);
     log.configure('e', { permits: 1 });
@@ -232,7 +232,7 @@ describe('a lock delay', () => {
     expect(log.holder('e')).toBe('d');
   });
 
-  test('also follows an eviction that does not wait, whose overlap it shortens', () => {
+  test('also follows an eviction that does not wait, and shortens its overlap', () => {
     const log = delayed();
     expect(log.evict('e', 1001n, { now: true })).toMatchObject({ waitMs: 0, overlapMs: 7000 });
     expect(log.holder('e')).toBeUndefined();
@@ -259,7 +259,7 @@ describe('a lock delay', () => {
 });
 
 describe('a priority', () => {
-  test('orders the queue, first come first served within it, and takes no grant away', () => {
+  test('orders the queue, keeps arrival order among equals and never preempts a grant', () => {
     const log = withLeases(['a', 'b', 'c', 'd', 'f']);
     log.campaign('e', 'a', 'a', 'a');
     for (const [id, priority] of [
@@ -355,7 +355,7 @@ describe('settings of an election', () => {
   });
 });
 
-test('below feature level 3 the leader logs none of it, and apply would refuse it', () => {
+test('below feature level 3, both the leader and apply refuse these features', () => {
   const log = withLeases(['a'], { featureLevel: 2 });
   const refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
   expect(refusalOf(log.configure('e', { permits: 1 }))).toEqual(refusal);

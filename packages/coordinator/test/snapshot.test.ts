@@ -44,7 +44,7 @@ test('a restored machine is equal and produces the same snapshot bytes', () => {
   expect(machine.appliedIndex).toBe(log.coordinator.appliedIndex);
 });
 
-test('a machine restored right after a delete numbers no revision twice (K-030)', () => {
+test('a machine restored right after a delete does not reuse a revision (K-030)', () => {
   const log = filled();
   log.run({ type: 'delete', key: key('plain'), guards: [] });
   const machine = another(log);
@@ -55,7 +55,7 @@ test('a machine restored right after a delete numbers no revision twice (K-030)'
   expect(log.get('next')?.modRevision).toBe(revision + 1);
 });
 
-test('a machine that was never initialized is restored as such', () => {
+test('an uninitialized machine is restored as uninitialized', () => {
   const log = new TestLog({ initialize: false });
   log.time();
   const machine = another(log);
@@ -102,7 +102,7 @@ describe('a slow reader', () => {
     }
   }
 
-  test('gets the state as it was, whatever is applied between two parts', () => {
+  test('gets the original state, even if entries are applied between parts', () => {
     const log = crowded();
     const expected = partsOf(log.coordinator);
     expect(expected.length).toBeGreaterThan(10);
@@ -186,12 +186,16 @@ describe('invalid snapshots are rejected:', () => {
     ['nothing', [], /no snapshot/],
     ['no head', parts.slice(1), /part 1 at index \d+, expected part 0/],
     ['the head alone', [head], /1 session records are missing|session records are missing/],
-    ['one lost on the way', parts.toSpliced(1, 1), /part 2 .* expected part 1/],
-    ['the last one lost', parts.slice(0, -1), /\d+ key records are missing/],
-    ['one twice', parts.toSpliced(2, 0, parts[1] as Uint8Array), /part 1 .* expected part 2/],
+    ['a missing part', parts.toSpliced(1, 1), /part 2 .* expected part 1/],
+    ['a missing last part', parts.slice(0, -1), /\d+ key records are missing/],
+    ['a repeated part', parts.toSpliced(2, 0, parts[1] as Uint8Array), /part 1 .* expected part 2/],
     ['two swapped', [head, ...parts.slice(1).reverse()], /expected part 1/],
     ['the head twice', [head, head], /second snapshot header/],
-    ['a part of another one', parts.toSpliced(1, 1, later[1] as Uint8Array), /expected part 1/],
+    [
+      'a part of another snapshot',
+      parts.toSpliced(1, 1, later[1] as Uint8Array),
+      /expected part 1/,
+    ],
     ['bytes of something else', [bytes('?')], /part 0 cannot be read: is no JSON/],
   ])('%s', (_what, damaged, fault) => {
     expectRefused(damaged, fault);
@@ -199,7 +203,7 @@ describe('invalid snapshots are rejected:', () => {
 
   type Change = (record: SnapshotRecord) => readonly SnapshotRecord[];
 
-  /** The same parts, with other records in them. */
+  /** Returns the parts with `change` applied to each record. */
   function changed(change: Change): Uint8Array[] {
     return parts.map((part) => {
       const decoded = jsonCodec.decode(part);
@@ -242,7 +246,7 @@ describe('invalid snapshots are rejected:', () => {
       /fence db comes after a key/,
     ],
     [
-      'a key of no lease',
+      'a key with an unknown lease',
       only('key', (record) =>
         record.type === 'key' ? [{ ...record, key: { ...record.key, lease: lease('x') } }] : [],
       ),
@@ -276,21 +280,21 @@ describe('invalid snapshots are rejected:', () => {
       /has no lease/,
     ],
     [
-      'an election that is vacant and is not',
+      'an election with inconsistent vacancy',
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, vacantSinceMs: 1 }] : [],
       ),
       /inconsistent vacancy/,
     ],
     [
-      'a grant that is ending and does not say until when',
+      'an ending grant without an end time',
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, ending: undefined }] : [],
       ),
       /audit has an inconsistent ending flag/,
     ],
     [
-      'a campaign whose election does not know it',
+      'a campaign that is missing from its election',
       only('campaign-id', (record) =>
         record.type === 'campaign-id' ? [{ ...record, election: 'elsewhere' }] : [],
       ),
@@ -306,7 +310,7 @@ describe('invalid snapshots are rejected:', () => {
     return [jsonCodec.encode(change(decoded.value)), ...parts.slice(1)];
   }
 
-  test('a feature level that this node does not know, by name', () => {
+  test('a feature level that this node does not support, which the error names', () => {
     const damaged = withHead((part) =>
       part.type === 'head' ? { ...part, featureLevel: 99 } : part,
     );
@@ -320,7 +324,7 @@ describe('invalid snapshots are rejected:', () => {
     expectRefused(damaged, /no settings/);
   });
 
-  test('and a part that could not be read may be sent again', () => {
+  test('an unreadable part, which can then be sent again', () => {
     const machine = another(log);
     const restore = machine.beginRestore();
     for (const part of parts) {

@@ -62,7 +62,7 @@ export interface TestOptions {
   /** If false, the log starts empty. */
   readonly initialize?: boolean;
   readonly featureLevelMax?: number;
-  /** Default: 1, with which every cluster begins. */
+  /** Default: 1, the level of a new cluster. */
   readonly featureLevel?: number;
 }
 
@@ -92,7 +92,7 @@ export class TestLog {
     this.system({ type: 'initialize', tokenBase: token(TOKEN_BASE), settings, featureLevel });
   }
 
-  /** Time passes without an entry. */
+  /** Advances time without appending an entry. */
   pass(ms: number): this {
     this.nowMs += ms;
     return this;
@@ -121,7 +121,7 @@ export class TestLog {
     return this.apply(this.codec.encode({ stamp, command }));
   }
 
-  /** The next command of a session that waits for one reply at a time. */
+  /** Applies the next command of a session that waits for one reply at a time. */
   run(command: ClientCommand, by = 'session-1'): CommandResult {
     return this.stamped(this.nextStamp(by), command);
   }
@@ -184,7 +184,7 @@ export class TestLog {
     return this.run({ type: 'lease-revoke', lease: lease(id) }, by);
   }
 
-  /** The candidate is named like its campaign. */
+  /** Uses the campaign id as the candidate name. */
   campaign(
     election: string,
     id: string,
@@ -274,7 +274,7 @@ export class TestLog {
     return result.history;
   }
 
-  /** `from > to: cause (reason)`, the oldest first. */
+  /** The election's history, oldest first, as lines of the form `from > to: cause (reason)`. */
   past(name: string): readonly string[] {
     return (this.history(name)?.handOvers ?? []).map(({ from, to, cause, reason }) => {
       const said = reason === '' ? '' : ` (${reason})`;

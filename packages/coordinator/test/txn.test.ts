@@ -41,7 +41,7 @@ test('all operations of a transaction share one revision', () => {
   expect(log.get('b')).toBeUndefined();
 });
 
-test('an operation sees what the ones before it did', () => {
+test('an operation sees the effects of earlier operations', () => {
   const log = new TestLog();
   const result = txn(log, [], [put('a', '1'), get('a'), put('a', '2'), removeFrom('a'), get('a')]);
   if (result.type !== 'txn') throw new Error(result.type);
@@ -67,7 +67,7 @@ test('a failed comparison runs the other branch', () => {
   expect(log.get('else')).toBeDefined();
 });
 
-test('a read-only transaction changes nothing and names the present revision (K-031)', () => {
+test('a read-only transaction changes nothing and reports the current revision (K-031)', () => {
   const log = new TestLog();
   log.put('a');
   expect(txn(log, [version('a', '>', 0)], [get('a')])).toMatchObject({
@@ -99,7 +99,7 @@ describe('comparisons', () => {
     ['a longer value', value('=', 'bbb'), false],
     ['a shorter value', value('=', 'b'), false],
     ['a prefix comes first', value('<', 'bba'), true],
-    ['and what it begins after it', value('>', 'b'), true],
+    ['an extension comes after its prefix', value('>', 'b'), true],
     ['the first different byte decides', value('>', 'bazzz'), true],
     ['different bytes', value('!=', 'bc'), true],
     ['a missing key equals no value', value('=', '', 'none'), false],
@@ -127,7 +127,7 @@ test('one refused operation refuses the whole transaction before anything change
   expect(log.coordinator.revision).toBe(0);
 });
 
-test('a transaction that would touch more keys than an entry may is refused whole', () => {
+test('a transaction above the per-entry key limit is refused as a whole', () => {
   const log = new TestLog({ settings: { keysPerEntryMax: 4 } });
   for (const at of ['a', 'b', 'c']) log.put(at);
   expect(refusalOf(txn(log, [], [put('x'), put('y'), removeFrom('')]))).toEqual({
@@ -141,7 +141,7 @@ test('a transaction that would touch more keys than an entry may is refused whol
   });
 });
 
-test('puts of one transaction count together against the keys of a lease', () => {
+test('all puts of a transaction count toward the key limit of a lease', () => {
   const log = new TestLog({ settings: { keysPerLeaseMax: 2 } });
   log.grantLease('l');
   const three = ['a', 'b', 'c'].map((at) => put(at, 'v', 'l'));

@@ -86,7 +86,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'not synced',
-    breaks: 'what was acknowledged is on disk',
+    breaks: 'an acknowledged write is on disk',
     parts: () => ({
       commit: async (db, record, operations) => {
         await db.batch([...record, ...operations], { sync: false });
@@ -99,8 +99,8 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
     parts: admitsWhere((grant, maximum) => grant.token === maximum.token),
   },
   {
-    flaw: 'greater only, for the same holder too',
-    breaks: 'a holder writes as often as it likes',
+    flaw: 'equal token refused even for the same holder',
+    breaks: 'a holder can write repeatedly',
     parts: admitsWhere((grant, maximum) => grant.token > maximum.token),
   },
   {
@@ -109,7 +109,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
     parts: admitsWhere((grant, maximum) => grant.token >= maximum.token),
   },
   {
-    flaw: 'the last to call wins',
+    flaw: 'the last caller wins',
     breaks: 'a paused holder',
     parts: admitsWhere(() => true),
   },
@@ -130,7 +130,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
     },
   },
   {
-    flaw: 'what was presented is compared, not the number',
+    flaw: 'raw token compared instead of its value',
     breaks: 'a token is the same as bigint and as text',
     parts: () => ({
       parse: (grant) => parseGrant({ ...grant, holder: `${typeof grant.token} ${grant.holder}` }),
@@ -138,7 +138,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'one maximum for all locks',
-    breaks: 'each lock has a maximum of its own',
+    breaks: 'each lock has its own maximum',
     parts: () => ({
       readMaximum: async (db) => await readMaximum(db, 'all'),
       putMaximum: (grant) => [putMaximum({ ...grant, lock: 'all' })],
@@ -179,7 +179,7 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
     },
   },
   {
-    flaw: 'records that writers may touch',
+    flaw: 'fence records that writers can modify',
     breaks: 'resets the maximum',
     parts: () => ({ touchesRecords: () => false }),
   },
@@ -203,8 +203,8 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
     ),
   },
   {
-    flaw: 'whatever parses is a token',
-    breaks: 'what is malformed is refused',
+    flaw: 'any parsable value accepted as a token',
+    breaks: 'a malformed grant is refused',
     parts: () => ({
       parse: (grant) => {
         const token = BigInt(Math.trunc(Number(grant.token ?? 0)) || 0);
@@ -214,21 +214,21 @@ export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   },
   {
     flaw: 'a missing token passes',
-    breaks: 'no token is refused when enforcing',
+    breaks: 'a missing token is refused in enforce mode',
     parts: () => ({ requiresToken: () => false }),
   },
   {
-    flaw: 'observing checks nothing',
-    breaks: 'no token passes when observing',
+    flaw: 'observe mode checks nothing',
+    breaks: 'observe mode accepts and counts a missing token',
     parts: () => ({ ignoresToken: ({ mode }) => mode === 'observe' }),
   },
   {
-    flaw: 'observing refuses what has no token',
-    breaks: 'no token passes when observing',
+    flaw: 'observe mode refuses a missing token',
+    breaks: 'observe mode accepts and counts a missing token',
     parts: () => ({ requiresToken: () => true }),
   },
   {
-    flaw: 'refuses in silence',
+    flaw: 'refusals not reported',
     breaks: 'a refusal is counted by lock and reported',
     parts: () => ({ reports: false }),
   },

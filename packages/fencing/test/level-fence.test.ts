@@ -82,7 +82,7 @@ test('one batch spans sublevels and encodings, and the record is read as a suble
   expect(await fence.maximum('other')).toBe(undefined);
 });
 
-test('a database of binary keys and values is guarded alike', async () => {
+test('a database with binary keys and values is guarded in the same way', async () => {
   const db = new Level<Uint8Array, Uint8Array>(await makeDirectory(), {
     keyEncoding: 'view',
     valueEncoding: 'view',
@@ -98,7 +98,7 @@ test('a database of binary keys and values is guarded alike', async () => {
   }
 });
 
-test('a sublevel as database keeps maxima of its own', async () => {
+test('a sublevel that is used as the database keeps its own maxima', async () => {
   const db = await openLevel(await makeDirectory());
   await createFence(db.sublevel('invoices')).raise(B);
   await createFence(db).write(A, put('of A'));
@@ -107,7 +107,7 @@ test('a sublevel as database keeps maxima of its own', async () => {
   });
 });
 
-test('many writers at once: every write that passed was under the highest token yet', async () => {
+test('with concurrent writers, every accepted write had the highest token so far', async () => {
   const db = await openLevel(await makeDirectory());
   const writers = Array.from({ length: 200 }, (_, index) => {
     const token = BigInt(1 + ((index * 7919) % 50));
@@ -127,7 +127,7 @@ test('many writers at once: every write that passed was under the highest token 
 });
 
 test.each(['', 'null', '[]', '["5"]', '["x","A"]', '[5,"A"]', '{"token":"5"}'])(
-  'a damaged record admits nobody: %j',
+  'a damaged record accepts no grant: %j',
   async (record) => {
     const db = await openLevel(await makeDirectory());
     await db.put('!raftd-fence!billing', record);
@@ -139,7 +139,7 @@ test.each(['', 'null', '[]', '["5"]', '["x","A"]', '[5,"A"]', '{"token":"5"}'])(
   },
 );
 
-test('a write too many is refused at once, and those that wait are not harmed', async () => {
+test('a write above the queue limit is refused at once, and queued writes succeed', async () => {
   const { db } = memoryStore();
   const fence = createFence(db);
   const waiting = Array.from({ length: 10_000 }, () => fence.write(A, put('of A')));

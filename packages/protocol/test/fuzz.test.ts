@@ -60,7 +60,7 @@ const frame = fc.oneof(
   snapshotPart.map((value) => new Uint8Array(encodeSnapshotPart(value))),
 );
 
-test('random bytes are refused with a typed error, never a throw', () => {
+test('random bytes are refused with a typed error, without a throw', () => {
   const counts = { ok: 0, refused: 0 };
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => check(bytes, counts)),
@@ -69,7 +69,7 @@ test('random bytes are refused with a typed error, never a throw', () => {
   expect(counts.refused).toBeGreaterThan(0);
 });
 
-test('right kinds of values in wrong places are refused or read, never a throw', () => {
+test('valid MessagePack values in the wrong places are refused or decoded without a throw', () => {
   const token = fc.constantFrom(0x90, 0x91, 0x92, 0x93, 0x9f, 0xdc, 0xdd, 0xc0, 0xc4, 0xcb, 0xcf);
   const byte = fc.oneof(token, fc.nat(8), fc.constantFrom(0xa1, 0xa0, 0xd3, 0xd9, 0xff, 0x41));
   const counts = { ok: 0, refused: 0 };
@@ -82,7 +82,7 @@ test('right kinds of values in wrong places are refused or read, never a throw',
   expect(counts.refused).toBeGreaterThan(0);
 });
 
-test('mutated frames are refused or read, never a throw', () => {
+test('mutated frames are refused or decoded without a throw', () => {
   const counts = { ok: 0, refused: 0 };
   const mutation = fc.record({ at: fc.nat(), byte: fc.nat(255) });
   fc.assert(
@@ -96,7 +96,7 @@ test('mutated frames are refused or read, never a throw', () => {
   expect(counts.refused).toBeGreaterThan(0);
 }, 1_800_000);
 
-test('a frame cut anywhere is malformed, and so is one with bytes after its end', () => {
+test('a truncated frame is malformed, and so is one with trailing bytes', () => {
   fc.assert(
     fc.property(frame, fc.nat(), (bytes, at) => {
       const cut = bytes.subarray(0, at % bytes.length);
@@ -143,7 +143,7 @@ test('depth is bounded: a frame of nested arrays is refused at once', () => {
   }
 });
 
-test('the number of values a client may make us allocate is bounded', () => {
+test('the number of values that a client can make the decoder allocate is bounded', () => {
   const count = 4_000_000;
   const wide = new Uint8Array(count + 8);
   // A single request with too many fields.
@@ -194,7 +194,7 @@ test('names that are special to JavaScript stay plain text', () => {
   expect(Object.getPrototypeOf(decoded.value.error.details)).toBe(Object.prototype);
 });
 
-test('an entry that cannot be read stops the node: the codec of the log throws', () => {
+test('the log codec throws on an unreadable entry, which stops the node', () => {
   expect(() => commandCodec.decode(Uint8Array.of(0xc1))).toThrow(/entry cannot be read/);
   expect(() => commandCodec.decode(Uint8Array.of(0x92, 0x3f, 0x01))).toThrow(/unknown tag 63/);
 });

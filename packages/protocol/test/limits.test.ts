@@ -45,7 +45,7 @@ function exceeded(field: string, limit: number, actual: number): object {
   return { error: { code: 'LIMIT_EXCEEDED', details: { field, limit, actual } } };
 }
 
-test('key and value are taken up to their limits and refused above, by name and number', () => {
+test('keys and values are accepted up to their limits, and the error names field and limit', () => {
   const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
   const longKey = utf8ByteString('k'.repeat(keyBytesMax));
   expect(validate(command(1, put(new Uint8Array(valueBytesMax), longKey)))).toBe('accepted');
@@ -58,7 +58,7 @@ test('key and value are taken up to their limits and refused above, by name and 
   );
 });
 
-test('a transaction has its operations counted over both branches', () => {
+test('the operation limit of a transaction covers both branches', () => {
   const txn = (success: number, failure: number): ClientRequest => {
     const get = { type: 'get', key } as const;
     return command(1, {
@@ -82,7 +82,7 @@ test('a transaction is bounded in bytes', () => {
   });
 });
 
-test('a fault inside a list says which item it is in', () => {
+test('an error inside a list names the item', () => {
   const operations = [
     { type: 'get', key } as const,
     { type: 'put', key, value: new Uint8Array(20), lease: undefined } as const,
@@ -127,17 +127,20 @@ test('values that are never accepted are INVALID_ARGUMENT with the field', () =>
   }
 });
 
-test.each([4, 10_000])('%i requests where a frame may hold 3 close the connection', (length) => {
-  const requests = Array.from(
-    { length },
-    (_, requestId) => ({ type: 'status', requestId }) as const,
-  );
-  const decoded = decodeClientFrame(encodeClientFrame({ type: 'requests', requests }), {
-    ...DEFAULT_WIRE_LIMITS,
-    requestsPerFrameMax: 3,
-  });
-  expect(decoded).toMatchObject({ ok: false, ...exceeded('requests', 3, length) });
-});
+test.each([4, 10_000])(
+  '%i requests in a frame with a limit of 3 close the connection',
+  (length) => {
+    const requests = Array.from(
+      { length },
+      (_, requestId) => ({ type: 'status', requestId }) as const,
+    );
+    const decoded = decodeClientFrame(encodeClientFrame({ type: 'requests', requests }), {
+      ...DEFAULT_WIRE_LIMITS,
+      requestsPerFrameMax: 3,
+    });
+    expect(decoded).toMatchObject({ ok: false, ...exceeded('requests', 3, length) });
+  },
+);
 
 test('a frame above its limit is FRAME_TOO_LARGE before anything in it is read', () => {
   const limits = { ...DEFAULT_WIRE_LIMITS, frameBytesMax: 100 };
@@ -147,7 +150,7 @@ test('a frame above its limit is FRAME_TOO_LARGE before anything in it is read',
   });
 });
 
-test('one invalid request is refused by its id, its neighbours are taken', () => {
+test('an invalid request is refused by its id, and the others in its frame are accepted', () => {
   const requests = [
     command(1, put(new Uint8Array(1))),
     command(2, put(new Uint8Array(1), utf8ByteString(''))),
@@ -166,8 +169,8 @@ test('one invalid request is refused by its id, its neighbours are taken', () =>
   });
 });
 
-test('a request of an unknown kind is UNKNOWN_REQUEST, its connection lives on', () => {
-  // [2, [[99, 7]]]: tag 99 under request id 7.
+test('a request of an unknown kind gets UNKNOWN_REQUEST, and the connection stays open', () => {
+  // [2, [[99, 7]]]: a request with tag 99 and id 7.
   const frame = Uint8Array.of(0x92, 2, 0x91, 0x92, 99, 7);
   expect(decodeClientFrame(frame, DEFAULT_WIRE_LIMITS)).toMatchObject({
     ok: true,
@@ -190,7 +193,7 @@ test('a request without an id makes the frame malformed', () => {
   });
 });
 
-test('a client cannot send what only a leader may propose', () => {
+test('a client cannot send a command that only a leader may propose', () => {
   const payload = encodeCommand({
     stamp: undefined,
     command: { type: 'expire-leases', leases: [{ lease, renewals: 0 }] },
@@ -202,7 +205,7 @@ test('a client cannot send what only a leader may propose', () => {
   });
 });
 
-test('the log is read whatever the limits of the node: replicas must read alike', () => {
+test('log entries are decoded regardless of the limits, so that replicas agree', () => {
   const key = utf8ByteString('k'.repeat(DEFAULT_WIRE_LIMITS.keyBytesMax + 1));
   const value = new Uint8Array(DEFAULT_WIRE_LIMITS.frameBytesMax).fill(7);
   const { command } = commandCodec.decode(encodeCommand({ stamp, command: put(value, key) }));
@@ -211,7 +214,7 @@ test('the log is read whatever the limits of the node: replicas must read alike'
   expect(Buffer.compare(command.value, value)).toBe(0);
 });
 
-test('another protocol version is named before the rest of a hello is read', () => {
+test('another protocol version is reported before the rest of a hello is read', () => {
   const hello = Uint8Array.of(0x94, 1, 9, 0xc0, 0xc0);
   expect(decodeClientFrame(hello, DEFAULT_WIRE_LIMITS)).toMatchObject({
     ok: false,
@@ -219,7 +222,7 @@ test('another protocol version is named before the rest of a hello is read', () 
   });
 });
 
-test('an error code of no known version is malformed', () => {
+test('an unknown error code is malformed', () => {
   const frame = encodeServerFrame({
     type: 'goodbye',
     error: { code: 'NO_SUCH_CODE' as 'OVERLOADED', message: '', details: {} },

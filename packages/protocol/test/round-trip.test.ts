@@ -29,7 +29,7 @@ import { peerFrame } from './peer-arbitraries.js';
 const limits = DEFAULT_WIRE_LIMITS;
 const runs = { numRuns: 1000 };
 
-test('every frame of a client reads as it was written', () => {
+test('every client frame round-trips', () => {
   fc.assert(
     fc.property(clientFrame, (frame) => {
       const decoded = decodeClientFrame(encodeClientFrame(frame), limits);
@@ -40,7 +40,7 @@ test('every frame of a client reads as it was written', () => {
   );
 });
 
-test('every frame of a server reads as it was written', () => {
+test('every server frame round-trips', () => {
   fc.assert(
     fc.property(serverFrame, (frame) => {
       const decoded = decodeServerFrame(encodeServerFrame(frame), limits);
@@ -50,7 +50,7 @@ test('every frame of a server reads as it was written', () => {
   );
 });
 
-test('every frame of a peer reads as it was written', () => {
+test('every peer frame round-trips', () => {
   fc.assert(
     fc.property(peerFrame, (frame) => {
       const decoded = decodePeerFrame(encodePeerFrame(frame), limits);
@@ -65,7 +65,7 @@ const logged = fc.oneof(
   fc.record({ stamp: fc.constant(undefined), command: systemCommand }),
 );
 
-test('every command of the log reads as it was written, and has one form of bytes', () => {
+test('every logged command round-trips and has a single encoding', () => {
   fc.assert(
     fc.property(logged, (command) => {
       const payload = encodeCommand(command);
@@ -77,7 +77,7 @@ test('every command of the log reads as it was written, and has one form of byte
   );
 });
 
-test('every part of a snapshot reads as it was written, and has one form of bytes', () => {
+test('every snapshot part round-trips and has a single encoding', () => {
   fc.assert(
     fc.property(snapshotPart, (part) => {
       const bytes = encodeSnapshotPart(part);
@@ -136,7 +136,7 @@ test('encoding a token above 63 bits throws', () => {
   expect(() => encodeCommand(command)).toThrow(/63 bits/);
 });
 
-test('a payload does not change with the frame it came in', () => {
+test('a payload does not change when the frame that carried it is modified', () => {
   fc.assert(
     fc.property(fc.record({ stamp, command: clientCommand }), (command) => {
       const payload = encodeCommand(command);

@@ -84,7 +84,7 @@ test('a machine restored from bytes equals the original', () => {
   expect(restored.due(60_000, WALL_MS)).toEqual(machine.due(60_000, WALL_MS));
 });
 
-test('history, pause and why a grant is ending are in a snapshot', () => {
+test('a snapshot includes the history, the pause and the reason that a grant is ending', () => {
   const text = partsOf(populated()).map((part) => JSON.stringify(decodeSnapshotPart(part), plain));
   expect(text.join()).toMatch(/"pause":\{"reason":"pourquoi/);
   expect(text.join()).toMatch(/"intervention":\{"cause":"paused","reason":"pourquoi/);
@@ -92,7 +92,7 @@ test('history, pause and why a grant is ending are in a snapshot', () => {
   expect(text.join()).toMatch(/"cause":"transferred"/);
 });
 
-test('shared grants, the settings of their election and what waits are in a snapshot', () => {
+test('a snapshot includes shared grants, election settings and queued candidates', () => {
   const text = partsOf(populated()).map((part) => JSON.stringify(decodeSnapshotPart(part), plain));
   expect(text.join()).toMatch(
     /"settings":\{"permits":2,"lockDelayMs":100,"prefixes":\[\]\},"sharing":2/,
@@ -115,7 +115,7 @@ test('below feature level 3 every row has the length that older members read', (
   expect(records.filter(([tag]) => Number(tag) > 8)).toEqual([]);
 });
 
-test('a snapshot of another format is refused by its number, whatever else it holds', () => {
+test('a snapshot of another format is refused by its format number, whatever it contains', () => {
   // [head, format 2, nil]
   const foreign = Uint8Array.of(0x93, 0x01, 0x02, 0xc0);
   expect(decodeSnapshotPart(foreign)).toMatchObject({

@@ -227,7 +227,7 @@ test('version 1 gets a known error code of the same class', () => {
   }
 });
 
-test('two sides speak the newest version that both know', () => {
+test('two sides use the newest version that both support', () => {
   expect(chooseSubprotocol(SUBPROTOCOLS)).toBe('raftd.v4');
   expect(chooseSubprotocol(['raftd.v1'])).toBe('raftd.v1');
   expect(chooseSubprotocol(['raftd.v99', 'raftd.v1', 'raftd.v2'])).toBe('raftd.v2');

@@ -30,7 +30,7 @@ test('a cluster is formed once all listed nodes have answered, and not before', 
   expect(bootstrap.outcome.type).toBe('formed');
 });
 
-test('every node computes the same identity, whatever the order it heard in', () => {
+test('every node computes the same identity, whatever the order of the responses', () => {
   const first = bootstrapOf('n1', 'i1');
   first.hear(empty('n3', 'i3'));
   const second = bootstrapOf('n3', 'i3');
@@ -38,20 +38,20 @@ test('every node computes the same identity, whatever the order it heard in', ()
   expect(first.hear(empty('n2', 'i2'))).toEqual(second.hear(empty('n2', 'i2')));
 });
 
-test('a list of one forms at once', () => {
+test('a single-node cluster forms immediately', () => {
   const self = member('n1', 'i1');
   const bootstrap = new Bootstrap({ self, listed: [self.id], hash });
   expect(bootstrap.outcome).toMatchObject({ type: 'formed', identity: { members: [self] } });
 });
 
-test('a peer that came back with another incarnation before forming replaces the old one', () => {
+test('before the cluster forms, a new incarnation of a peer replaces the old one', () => {
   const bootstrap = bootstrapOf('n1', 'i1');
   bootstrap.hear(empty('n2', 'old'));
   bootstrap.hear(empty('n2', 'i2'));
   expect(bootstrap.hear(empty('n3', 'i3'))).toEqual({ type: 'formed', identity: FORMED });
 });
 
-test('a slow first start adopts the cluster that was formed with it', () => {
+test('a node that starts late adopts the cluster that was formed with it', () => {
   const bootstrap = bootstrapOf('n3', 'i3');
   const outcome = bootstrap.hear({ member: member('n1', 'i1'), cluster: FORMED });
   expect(outcome).toEqual({ type: 'adopted', identity: FORMED });

@@ -35,7 +35,7 @@ export class Cluster {
     this.#founders = ids;
     this.#settings = given.settings;
     ids.forEach((id, at) => {
-      // Campaign timers differ by node, so that the first one in the list wins undisturbed.
+      // Election timeouts differ by node, so that the first node wins without a split vote.
       const random = (): number => at / (ids.length + 1);
       const settings = { random, ...given.settings };
       const disk = given.disks?.[id] ?? {};
@@ -51,14 +51,14 @@ export class Cluster {
     return node;
   }
 
-  /** The leader proposes these members: `a b c?` has a learner c. */
+  /** Makes the leader propose a configuration, such as `a b c?`, in which c is a learner. */
   change(leader: string, members: string): ReturnType<TestNode['raft']['changeConfiguration']> {
     const proposed = this.node(leader).raft.changeConfiguration(configuration(members), this.nowMs);
     this.settle();
     return proposed;
   }
 
-  /** Its state as applied becomes a snapshot, and the log begins after it. */
+  /** Takes a snapshot of the node's applied state and compacts its log. */
   compact(id: string): Snapshot {
     const { raft } = this.node(id);
     const snapshot = raft.snapshotPoint();
@@ -74,7 +74,7 @@ export class Cluster {
     return node;
   }
 
-  /** The node's election timer fires now. */
+  /** Fires the node's election timer now. */
   campaign(id: string): void {
     this.node(id).raft.electionTimeout(this.nowMs);
     this.settle();
@@ -127,7 +127,7 @@ export class Cluster {
     return true;
   }
 
-  /** Time passes in small steps; timers fire as they fall due. */
+  /** Advances time in small steps and fires each timer when it is due. */
   advance(ms: number): void {
     const endMs = this.nowMs + ms;
     while (this.nowMs < endMs) {
@@ -170,7 +170,7 @@ export class Cluster {
     this.node(id).restart(this.nowMs);
   }
 
-  /** Writes of this node wait until `fixDisk`. */
+  /** Stalls the node's writes until `fixDisk` is called. */
   hangDisk(id: string): void {
     this.#slowDisks.add(id);
   }
@@ -190,7 +190,7 @@ export class Cluster {
   }
 }
 
-/** `a b c?`: two voters and a learner. */
+/** Parses a configuration. `a b c?` has two voters and a learner. */
 export function configuration(text: string): Configuration {
   const members = text.split(' ').map((word): ConfigurationMember => {
     const id = word.replace('?', '') as NodeId;
@@ -200,7 +200,7 @@ export function configuration(text: string): Configuration {
   return { members };
 }
 
-/** The configuration in force at a node: `a b c?`, and `+d -c` while d joins and c leaves. */
+/** Formats the node's current configuration: `c?` is a learner, `+d` joins and `-c` leaves. */
 export function membersOf(node: TestNode): string {
   const signs = { voter: ['', ''], learner: ['', '?'], joining: ['+', ''], leaving: ['-', ''] };
   const { members } = node.raft.state.membership.configuration;

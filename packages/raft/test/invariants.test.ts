@@ -108,7 +108,7 @@ test('a fork is independent in every role', () => {
   }
 });
 
-test('a fork draws no random number of its own', () => {
+test('a fork does not draw a random number', () => {
   let draws = 0;
   const settings = { random: () => (draws++, 0) };
   const { raft } = new TestNode('a', THREE, { settings });
@@ -117,7 +117,7 @@ test('a fork draws no random number of its own', () => {
   expect(draws).toBe(before);
 });
 
-test('the state is plain data: JSON shows all of it', () => {
+test('the state is plain data that JSON represents completely', () => {
   const state = leaderState();
   const restored = JSON.parse(JSON.stringify(state)) as RaftState;
   expect(restored.role).toEqual(JSON.parse(JSON.stringify(state.role)));

@@ -39,7 +39,7 @@ test.each(['bc', 'cb'])('the longer log wins soon if reports come in the order %
   }
 });
 
-test('pre-votes that cross do not split the vote', () => {
+test('concurrent pre-votes do not split the vote', () => {
   const { cluster, report, successors } = led('abc');
   cluster.stop('a');
   report('bc');

@@ -6,7 +6,7 @@ import { NO_HARD_STATE, type NodeSettings, optionsOf, TestNode } from './node.js
 
 const THREE = ['a', 'b', 'c'];
 
-test('beyond the uncommitted bytes a leader answers OVERLOADED, until more is committed', () => {
+test('above the limit of uncommitted bytes, a leader answers OVERLOADED until it commits', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { uncommittedBytesMax: 1256 } } });
   const leader = cluster.elect('a');
   const propose = (bytes: number): unknown =>
@@ -19,7 +19,7 @@ test('beyond the uncommitted bytes a leader answers OVERLOADED, until more is co
   expect(propose(0)).toMatchObject({ type: 'accepted', index: 4 });
 });
 
-test('beyond the log bytes a leader refuses commands, but no-ops pass', () => {
+test('above the limit of log bytes, a leader refuses commands but accepts no-ops', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { logBytesMax: 456 } } });
   const leader = cluster.elect('a');
   cluster.propose('a', 72);
@@ -41,7 +41,7 @@ test('urgent proposals may exceed the limits slightly', () => {
       const payload = new Uint8Array(bytes);
       return raft.propose(payload, 'command', 0, cluster.nowMs, { urgent }).type;
     };
-    // The no-op of the log takes 192 of its bytes, and is committed.
+    // The leader's no-op is committed and takes 192 bytes of the log.
     expect(propose(2500, false)).toBe('accepted');
     expect(propose(300, false)).toBe('rejected');
     expect(propose(40, true)).toBe('accepted');
@@ -62,7 +62,7 @@ test('only applied entries count towards a snapshot', () => {
   expect([raft.logBytes, raft.appliedLogBytes]).toEqual([228, 0]);
 });
 
-test('a new leader’s no-op passes a full log', () => {
+test('a new leader’s no-op is accepted even if the log is full', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { logBytesMax: 456 } } });
   cluster.elect('a');
   cluster.propose('a', 72);
@@ -151,7 +151,7 @@ test('a configuration without voters throws', () => {
   expect(() => new Raft(options, loaded, 0)).toThrow('no voters');
 });
 
-test('a proposal costs no copy of the log: 50,000 entries in a few seconds at most', () => {
+test('a proposal does not copy the log: 50,000 entries take at most a few seconds', () => {
   const cluster = new Cluster(['a'], { settings: { limits: { uncommittedBytesMax: 2 ** 40 } } });
   const { raft } = cluster.elect('a');
   const payload = new Uint8Array(256);

@@ -5,7 +5,7 @@ import { TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
 
-test('a late tick sends one heartbeat, not those it missed, and plans the next from now', () => {
+test('a late tick sends one heartbeat, not the missed ones, and restarts the interval', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.tick(cluster.nowMs + 240);
@@ -17,7 +17,7 @@ test('a late tick sends one heartbeat, not those it missed, and plans the next f
   expect(leader.take()).toEqual([]);
 });
 
-test('a leader that wakes after an election timeout steps down, whatever woke it', () => {
+test('a leader that resumes after an election timeout steps down on any input', () => {
   const inputs: ((cluster: Cluster, wokeMs: number) => unknown)[] = [
     (cluster, wokeMs) => cluster.node('a').raft.propose(new Uint8Array(1), 'command', 0, wokeMs),
     (cluster, wokeMs) => cluster.node('a').raft.readIndex(wokeMs),
@@ -34,7 +34,7 @@ test('a leader that wakes after an election timeout steps down, whatever woke it
   }
 });
 
-test('after that a proposal and a read are refused as by any follower', () => {
+test('a leader that has stepped down after a stall refuses proposals and reads', () => {
   const cluster = new Cluster(THREE);
   const { raft } = cluster.elect('a');
   const wokeMs = cluster.nowMs + 25_000;
@@ -85,7 +85,7 @@ test('a stalled pre-candidate or candidate does not campaign again', () => {
   expect(node.raft.nextDeadlineMs()).toBe(60_300);
 });
 
-test('time never goes back, whatever is handed in', () => {
+test('time never goes back, even if the caller passes an earlier time', () => {
   const node = new TestNode('a', THREE);
   node.raft.tick(200);
   node.raft.tick(100);

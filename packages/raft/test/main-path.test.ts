@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.js';
 
-test('three nodes elect a leader by time alone, commit and apply everywhere', () => {
+test('three nodes elect a leader by timeout, then commit and apply on every node', () => {
   const cluster = new Cluster(['a', 'b', 'c']);
   cluster.advance(400);
   expect(cluster.leaders()).toEqual(['a']);
@@ -13,7 +13,7 @@ test('three nodes elect a leader by time alone, commit and apply everywhere', ()
   }
 });
 
-test('a single node leads at once and commits only what its own disk holds (R-079)', () => {
+test('a single node leads immediately and commits only durable entries (R-079)', () => {
   const cluster = new Cluster(['a']);
   cluster.advance(5);
   expect(cluster.leaders()).toEqual(['a']);

@@ -30,7 +30,7 @@ export function optionsOf(id: NodeId, settings: NodeSettings = {}): RaftOptions 
 
 export const NO_HARD_STATE: HardState = { term: 0 as Term, votedFor: undefined, promiseMs: 0 };
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export interface Disk {
   hardState: HardState;
   start: LogStart | undefined;
@@ -93,7 +93,7 @@ export class TestNode {
     return this.#inFlight?.write;
   }
 
-  /** Loses memory and whatever write was in flight. */
+  /** Restarts from the disk. Volatile state and the write in flight are lost. */
   restart(nowMs: number): void {
     this.#inFlight = undefined;
     this.sent = [];
@@ -108,7 +108,7 @@ export class TestNode {
     this.pump();
   }
 
-  /** Takes every `Ready` there is. */
+  /** Processes every pending `Ready`. */
   pump(): void {
     checkInvariants(this.raft.state);
     for (let ready = this.raft.ready(); ready !== undefined; ready = this.raft.ready()) {
@@ -131,7 +131,7 @@ export class TestNode {
     }
   }
 
-  /** The write in flight reaches the disk, if there is one. */
+  /** Completes the write in flight, if there is one. */
   persist(nowMs: number): boolean {
     if (this.#inFlight === undefined) return false;
     const { write, after } = this.#inFlight;
@@ -144,7 +144,7 @@ export class TestNode {
     return true;
   }
 
-  /** Takes what was sent so far. */
+  /** Returns and clears the messages sent so far. */
   take(): Message[] {
     const { sent } = this;
     this.sent = [];

@@ -51,7 +51,7 @@ test('§6.4: a new leader appends a no-op of its term, with the last entry’s c
   expect(noOp).toMatchObject({ index: 2, term: 2, kind: 'no-op', clusterTimeMs: 777 });
 });
 
-test('R-023, §3.6.2: only entries of the own term are committed by counting (Figure 3.7)', () => {
+test('R-023, §3.6.2: only current-term entries are committed by counting (Figure 3.7)', () => {
   const leader = leaderOf(FIVE, 1, 2);
   leader.persist(400);
   leader.step(accepted('b>a', 3, 2), 400);
@@ -128,7 +128,7 @@ test('R-015: a follower’s commit index never moves back', () => {
   expect(node.commitIndex).toBe(3);
 });
 
-test('§3.5: a follower commits up to what the request proves it holds, not beyond', () => {
+test('§3.5: a follower commits only up to the index that the request proves to match', () => {
   const disk = { hardState: hardStateOf(2), entries: entriesOf(1, 1, 1, 1) };
   const node = new TestNode('b', THREE, { disk });
   node.step(append('a>b', 2, '1/1', entriesOf(1, 1).slice(1), 4), 10);
@@ -185,7 +185,7 @@ test('a commit notice is sent once, only to idle peers, and gets no reply', () =
   const notices = (): unknown =>
     only(leader.take(), 'heartbeat').map(({ to, round, commitIndex }) => [to, round, commitIndex]);
   leader.step(accepted('b>a', 1, 3), 400);
-  // `c` has an append on its way, and acknowledges it later.
+  // An append to `c` is still in flight, and `c` acknowledges it later.
   expect(notices()).toEqual([['b', 0, 3]]);
   leader.pump();
   expect(notices()).toEqual([]);
@@ -212,7 +212,7 @@ test('a heartbeat carries the commit index and the match index', () => {
   ]);
 });
 
-test('§3.5: a follower commits what a heartbeat says up to the match that it proves', () => {
+test('§3.5: a follower applies the commit index of a heartbeat only up to its match index', () => {
   const node = new TestNode('b', THREE, { disk: { entries: entriesOf(1, 1, 1) } });
   node.step(heartbeat('a>b', 1, 1, { commit: 3, match: 2 }), 10);
   expect(node.commitIndex).toBe(2);

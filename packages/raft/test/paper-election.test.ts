@@ -61,7 +61,7 @@ test('§3.4: a candidate wins with votes from a majority, and not from fewer', (
   expect(node.role).toBe('leader');
 });
 
-test('§3.4: each server votes for at most one candidate in a term, the first to come', () => {
+test('§3.4: each server votes for at most one candidate in a term, the first that asks', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 1, '0/0'), 400);
   node.step(vote('c>a', 1, '0/0'), 400);
@@ -119,7 +119,7 @@ test('§3.4: after a split vote a candidate times out and campaigns in a new ter
   expect(node.term).toBe(2);
 });
 
-test('a candidate that too many refuse gives up at once and waits as a follower', () => {
+test('a candidate that a majority refuses becomes a follower immediately', () => {
   const node = candidate();
   node.step(voteAnswer('b>a', 1, false), 410);
   expect(node.role).toBe('candidate');
@@ -128,7 +128,7 @@ test('a candidate that too many refuse gives up at once and waits as a follower'
   expect(node.disk.hardState.votedFor).toBe('a');
 });
 
-test('a candidacy that too few answer in time doubles the next one’s timer, up to eight times', () => {
+test('an election with too few responses doubles the next timeout, up to eightfold', () => {
   const node = candidate();
   const timers: number[] = [];
   for (let term = 2; term <= 7; term += 1) {
@@ -141,7 +141,7 @@ test('a candidacy that too few answer in time doubles the next one’s timer, up
   expect(timers).toEqual([600, 1200, 2400, 2400, 2400, 2400]);
 });
 
-test('a candidacy that a quorum has answered was a split vote: the next timer is no longer', () => {
+test('a split vote, in which a quorum has responded, does not lengthen the next timeout', () => {
   const node = candidate();
   const timers: number[] = [];
   for (let term = 2; term <= 5; term += 1) {
@@ -195,7 +195,7 @@ test('§3.4: granting a vote restarts the timer; refusing one does not', () => {
   expect(node.raft.nextDeadlineMs()).toBe(500);
 });
 
-test('a pre-candidate that votes for another waits for it as a follower', () => {
+test('a pre-candidate that votes for another node becomes a follower', () => {
   const node = new TestNode('a', THREE);
   node.raft.electionTimeout(400);
   node.pump();

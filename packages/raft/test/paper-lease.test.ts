@@ -7,7 +7,7 @@ import { hardStateOf, optionsOf, TestNode } from './node.js';
 const THREE = ['a', 'b', 'c'];
 const LEASE = { leaseReads: true };
 
-/** A follower of a that has promised 300 ms at 100 ms, durably. */
+/** A follower of a that, at time 100 ms, has persisted a promise of 300 ms. */
 function promised(): TestNode {
   const node = new TestNode('b', THREE);
   node.step(heartbeat('a>b', 1, 1, { promiseMs: 300 }), 100);
@@ -40,7 +40,7 @@ test('§6.4.1: the lease runs from the time its round was sent, not from the ans
   expect(leader.raft.leaseReadIndex(endMs)).toBeUndefined();
 });
 
-test('§6.4.1: the lease is shorter than the promise by what two clocks may drift apart', () => {
+test('§6.4.1: the lease is shorter than the promise by the maximum clock drift', () => {
   const options = optionsOf('a' as never, { ...LEASE, clockRateBound: 0.05 });
   const lease = leaseMs(options);
   expect((lease + LEASE_SLACK_MS) / 0.95).toBeCloseTo(300 / 1.05);
@@ -92,7 +92,7 @@ test('a response to an unknown round does not renew the lease', () => {
   expect(leader.raft.leaseReadIndex(cluster.nowMs)).toBe(1);
 });
 
-test('§6.4: no lease read before an entry of the own term is committed', () => {
+test('§6.4: no lease read is served before an entry of the current term is committed', () => {
   const cluster = new Cluster(THREE, { settings: LEASE });
   cluster.lose(({ type }) => type === 'append-request');
   const leader = cluster.elect('a');
@@ -102,7 +102,7 @@ test('§6.4: no lease read before an entry of the own term is committed', () => 
   expect(leader.raft.leaseReadIndex(cluster.nowMs)).toBe(1);
 });
 
-test('with lease reads off a leader asks no promise and serves none', () => {
+test('with lease reads off, a leader requests no promises and serves no lease reads', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   expect(only(cluster.delivered, 'heartbeat').every(({ promiseMs }) => promiseMs === 0)).toBe(true);
@@ -116,7 +116,7 @@ test('a single voter serves lease reads without promises', () => {
   expect(leader.raft.leaseReadIndex(cluster.nowMs + 1_000_000)).toBe(1);
 });
 
-test('§6.4.1: a voter honours a promise whatever its own flags, and just until it ends', () => {
+test('§6.4.1: a voter keeps a promise regardless of its own flags, and only until it ends', () => {
   const node = promised();
   node.step(preVote('c>b', 2, '9/9'), 399);
   node.step(vote('c>b', 2, '9/9'), 399);
@@ -126,7 +126,7 @@ test('§6.4.1: a voter honours a promise whatever its own flags, and just until 
   expect(votesOf(node)).toEqual([true]);
 });
 
-test('S25: a promise outlives the term, the leader and the role it was made in (R-062)', () => {
+test('S25: a promise outlasts a change of term, leader or role (R-062)', () => {
   const node = promised();
   node.step(heartbeatAnswer('c>b', 5, 0), 110);
   node.step(vote('c>b', 6, '9/9'), 399);
@@ -168,14 +168,14 @@ test('the promise is durable before it is echoed', () => {
   expect(node.disk.hardState.promiseMs).toBe(300);
 });
 
-test('a promise beyond the limit is not made, and the answer says so', () => {
+test('a promise above the limit is not made, and the response shows that', () => {
   const node = new TestNode('b', THREE);
   node.step(heartbeat('a>b', 0, 1, { promiseMs: 60_001 }), 100);
   expect(only(node.take(), 'heartbeat-response').map(({ promiseMs }) => promiseMs)).toEqual([0]);
   expect(node.raft.state.promise).toBeUndefined();
 });
 
-test('after a restart the longest promise is waited out: no vote, no pre-vote, no campaign', () => {
+test('after a restart a node neither votes nor campaigns until its longest promise ends', () => {
   const node = promised();
   node.restart(200);
   expect(node.disk.hardState.promiseMs).toBe(300);
@@ -231,7 +231,7 @@ test('R-061: a lease depends only on the supplied monotonic time', () => {
   expect(leader.raft.leaseReadIndex(cluster.nowMs)).toBe(before);
 });
 
-test('R-063: the promise is the base election timeout, whatever the campaign timer drew', () => {
+test('R-063: the promise is the base election timeout, not the randomized one', () => {
   const settings = { ...LEASE, random: () => 0.9 };
   const cluster = new Cluster(THREE, { settings });
   cluster.elect('a');
@@ -269,7 +269,7 @@ function trueEnds(drift: number): { leaseMs: number; voteMs: number } {
   return { leaseMs, voteMs };
 }
 
-test('S24: within the bound, and only there, a slow clock’s lease ends in time', () => {
+test('S24: a lease on a slow clock ends in time only if the drift is within the bound', () => {
   const within = trueEnds(0.01);
   expect(within.leaseMs).toBeLessThan(within.voteMs);
   const beyond = trueEnds(0.05);

@@ -28,7 +28,7 @@ test('§4.1: a configuration is rolled back when its entry is overwritten', () =
   expect(cluster.leaders()).toEqual(['b']);
 });
 
-test('§4.2.1: a learner gets the log, counts for nothing and never campaigns', () => {
+test('§4.2.1: a learner gets the log, counts toward no quorum and never campaigns', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   const learner = cluster.join('d');
@@ -82,7 +82,7 @@ test("a new incarnation does not inherit the old one's vote", () => {
   }
 });
 
-test('one node grows to three and shrinks again, and each commits with the quorum it has', () => {
+test('one node grows to three and shrinks, and each configuration uses its own quorum', () => {
   const cluster = new Cluster(['a']);
   cluster.elect('a');
   for (const members of ['a b', 'a b c']) {
@@ -104,7 +104,7 @@ test('one node grows to three and shrinks again, and each commits with the quoru
   expect(cluster.node('a').commitIndex).toBe(7);
 });
 
-test('§4.3: two voters at once change through a joint configuration, which ends by itself', () => {
+test('§4.3: changing two voters uses a joint configuration, which ends automatically', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.join('d');
@@ -120,14 +120,14 @@ test('§4.3: two voters at once change through a joint configuration, which ends
   expect(membersOf(cluster.node('d'))).toBe('a b d');
 });
 
-test('§4.3: while it is joint, both halves have to agree', () => {
+test('§4.3: a joint configuration needs a majority of both the old and the new voters', () => {
   const cluster = new Cluster(['a', 'b', 'c', 'd', 'e']);
   cluster.elect('a');
   for (const id of ['f', 'g']) cluster.join(id);
   for (const id of ['b', 'f', 'g']) cluster.isolate(id);
   cluster.change('a', 'a b f g e');
   expect(membersOf(cluster.node('a'))).toBe('a b +f +g e -c -d');
-  // a, c, d and e hold it: enough for the old half, two of five for the new one.
+  // a, c, d and e have the entry: a majority of the old voters, but only two of the five new ones.
   expect(cluster.node('a').commitIndex).toBe(1);
   cluster.heal();
   cluster.advance(100);
@@ -148,7 +148,7 @@ test('R-038: a new leader ends the joint configuration that it has inherited', (
   expect(membersOf(cluster.node('d'))).toBe('a b d');
 });
 
-test('R-038: one change at a time, and none before an entry of the own term is committed', () => {
+test('R-038: one change at a time, and none before a current-term entry is committed', () => {
   const cluster = new Cluster(THREE);
   cluster.lose((message) => message.type === 'append-accepted');
   cluster.elect('a');
@@ -179,7 +179,7 @@ test('R-025: a leader that removes itself does not count itself', () => {
   expect(cluster.node('a').commitIndex).toBe(1);
 });
 
-test('R-037, R-042: it leads until the others hold its removal, then another one does', () => {
+test('R-037, R-042: a removed leader hands over once the others have its removal', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.change('a', 'b c');
@@ -201,7 +201,7 @@ test('§4.2.2, R-043: a node with an uncommitted removal may still have to lead'
   expect(membersOf(cluster.node('b'))).toBe('b');
 });
 
-test('R-026: the answer of a peer that was removed counts for nothing', () => {
+test('R-026: the response of a removed peer is ignored', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   cluster.change('a', 'a b');
@@ -211,7 +211,7 @@ test('R-026: the answer of a peer that was removed counts for nothing', () => {
   expect(leader.commitIndex).toBe(2);
 });
 
-test('R-009, R-013: a node that takes itself for a learner votes like any other', () => {
+test('R-009, R-013: a node that believes it is a learner still votes', () => {
   const cluster = new Cluster(THREE);
   const learner = cluster.join('d');
   learner.step(vote('c>d', 4, '9/3'), 10);
@@ -219,7 +219,7 @@ test('R-009, R-013: a node that takes itself for a learner votes like any other'
   expect(only(learner.take(), 'vote-response')[0]?.granted).toBe(true);
 });
 
-test('R-036, R-046: after a restart the configuration is the log’s, or the snapshot’s', () => {
+test('R-036, R-046: after a restart the configuration comes from the log or the snapshot', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   cluster.elect('a');
   cluster.change('a', 'a b');
@@ -235,7 +235,7 @@ test('R-036, R-046: after a restart the configuration is the log’s, or the sna
   expect(node.raft.state.membership.index).toBe(2);
 });
 
-test('R-027: a snapshot has the configuration of its last entry, not one that came after', () => {
+test('R-027: a snapshot has the configuration of its last entry, not a later one', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   cluster.elect('a');
   cluster.isolate('a');
@@ -245,7 +245,7 @@ test('R-027: a snapshot has the configuration of its last entry, not one that ca
   expect(membersOf(cluster.node('a'))).toBe('a b');
 });
 
-test('R-033: a member of the old half alone is given the snapshot it needs', () => {
+test('R-033: a voter of only the old configuration still gets the snapshot that it needs', () => {
   const cluster = new Cluster(THREE, { settings: NO_TAIL });
   cluster.elect('a');
   cluster.isolate('c');
@@ -257,14 +257,14 @@ test('R-033: a member of the old half alone is given the snapshot it needs', () 
   expect(membersOf(cluster.node('a'))).toBe('a b +d -c');
   cluster.node('a').raft.compact(cluster.node('a').raft.snapshotPoint() as never);
   cluster.heal();
-  // Without b, the old half needs c.
+  // Without b, a majority of the old voters needs c.
   cluster.isolate('b');
   cluster.advance(200);
   expect(cluster.node('c').restored?.index).toBe(2);
   expect(membersOf(cluster.node('a'))).toBe('a b d');
 });
 
-test('R-010: what only the removed voter had yet to acknowledge is committed without it', () => {
+test('R-010: entries that waited only for the removed voter are committed without it', () => {
   const cluster = new Cluster(['a', 'b']);
   cluster.elect('a');
   cluster.stop('b');
@@ -305,7 +305,7 @@ test('a leader that is cut off from a removed voter still keeps its quorum', () 
   expect(cluster.leaders()).toEqual(['a']);
 });
 
-test('a configuration is the same bytes everywhere, and any name survives them', () => {
+test('a configuration has one encoding, and any member name round-trips', () => {
   const member = { incarnation: 'i-1', address: '[::1]:7400', replaces: 'n2' as never };
   const { members } = configuration('n1 knoten-ä\u2028😀?');
   const given = { members: members.map((one) => ({ ...one, ...member })) };

@@ -6,7 +6,7 @@ import { entriesOf, entryOf, hardStateOf, TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
 
-test('R-002: a grant leaves only once the vote is durable, in one record with its term', () => {
+test('R-002: a vote is sent only once it is durable, in one record with its term', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
   expect(node.take()).toEqual([]);
@@ -15,7 +15,7 @@ test('R-002: a grant leaves only once the vote is durable, in one record with it
   expect(only(node.take(), 'vote-response').map(({ granted }) => granted)).toEqual([true]);
 });
 
-test('R-002: a vote that never reached the disk was never given', () => {
+test('R-002: a vote that never reached the disk was never sent', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
   node.restart(500);
@@ -26,7 +26,7 @@ test('R-002: a vote that never reached the disk was never given', () => {
   ]);
 });
 
-test('R-002: a vote that reached the disk binds after a restart', () => {
+test('R-002: a vote that reached the disk is still binding after a restart', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
   node.persist(400);
@@ -75,7 +75,7 @@ test('R-004: vote requests are sent only after the log they describe is durable'
   expect(node.disk.entries.length).toBe(2);
 });
 
-test('§3.8, S7: a follower acknowledges what is durable, no more', () => {
+test('§3.8, S7: a follower acknowledges only durable entries', () => {
   const node = new TestNode('b', THREE);
   node.step(append('a>b', 1, '0/0', entriesOf(1, 1)), 10);
   node.step(append('a>b', 1, '2/1', [entryOf(3, 1)]), 10);
@@ -86,7 +86,7 @@ test('§3.8, S7: a follower acknowledges what is durable, no more', () => {
   expect(only(node.take(), 'append-accepted').map(({ matchIndex }) => matchIndex)).toEqual([3]);
 });
 
-test('a repeated request of what is durable is acknowledged at once', () => {
+test('a repeated request for durable entries is acknowledged immediately', () => {
   const node = new TestNode('b', THREE);
   node.step(append('a>b', 1, '0/0', entriesOf(1)), 10);
   node.persist(10);
@@ -96,7 +96,7 @@ test('a repeated request of what is durable is acknowledged at once', () => {
   expect(only(node.take(), 'append-accepted').map(({ matchIndex }) => matchIndex)).toEqual([1]);
 });
 
-test('§10.2.1: a leader’s appends leave beside its own write', () => {
+test('§10.2.1: a leader sends appends in parallel with its own write', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.propose(new Uint8Array(1), 'command', 0, cluster.nowMs);
@@ -105,7 +105,7 @@ test('§10.2.1: a leader’s appends leave beside its own write', () => {
   expect(only(leader.take(), 'append-request').length).toBe(2);
 });
 
-test('one write is in flight; what queues meanwhile becomes the next', () => {
+test('one write is in flight at a time, and changes made meanwhile form the next', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   for (let i = 0; i < 3; i += 1) {
@@ -117,7 +117,7 @@ test('one write is in flight; what queues meanwhile becomes the next', () => {
   expect(leader.write?.entries.map(({ index }) => index)).toEqual([3, 4]);
 });
 
-test('a completion that does not name the write in flight is dropped', () => {
+test('a completion that does not match the write in flight is ignored', () => {
   const node = new TestNode('b', THREE);
   node.raft.persisted(1 as Term, 1 as LogIndex, 0);
   node.step(append('a>b', 1, '0/0', entriesOf(1, 1)), 10);
@@ -147,7 +147,7 @@ test('R-074: the completed write of overwritten entries acknowledges nothing', (
   expect(only(node.take(), 'append-accepted')).toMatchObject([{ to: 'a', term: 4, matchIndex: 5 }]);
 });
 
-test('R-081: not even if the same entry comes back in a later term', () => {
+test('R-081: a stale write acknowledges nothing even if the entry returns in a later term', () => {
   const node = new TestNode('b', THREE, { disk: { hardState: hardStateOf(1) } });
   node.step(append('a>b', 1, '0/0', [entryOf(1, 1)]), 10);
   node.step(append('c>b', 2, '0/0', [entryOf(1, 2)]), 20);
@@ -180,7 +180,7 @@ test('messages that wait for a write are dropped in a new term', () => {
   expect(only(node.take(), 'vote-response').map(({ to, term }) => [to, term])).toEqual([['c', 5]]);
 });
 
-test('a message about a hard state in flight leaves when that write is done', () => {
+test('a message that depends on a hard state in flight is sent when that write completes', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
   node.step(vote('c>a', 4, '0/0'), 400);
@@ -188,7 +188,7 @@ test('a message about a hard state in flight leaves when that write is done', ()
   expect(node.sent.map(({ to }) => to)).toEqual(['b', 'c']);
 });
 
-test('S32: while a disk hangs, one message of a kind waits for each peer, the latest', () => {
+test('S32: while the disk hangs, only the latest message of each kind is queued per peer', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
   for (let round = 1; round < 1000; round += 1) {
@@ -204,7 +204,7 @@ test('S32: while a disk hangs, one message of a kind waits for each peer, the la
   expect(rounds).toEqual([999]);
 });
 
-test('a Ready without a write has nothing to send after it, and an idle node has no Ready', () => {
+test('a Ready without a write has no deferred messages, and an idle node has no Ready', () => {
   const node = new TestNode('a', THREE);
   expect(node.raft.ready()).toBeUndefined();
   node.raft.electionTimeout(400);
@@ -215,7 +215,7 @@ test('a Ready without a write has nothing to send after it, and an idle node has
   expect(node.raft.ready()).toBeUndefined();
 });
 
-test('R-001: the vote stays whatever the role does, as long as the term stays', () => {
+test('R-001: the vote survives any role change within the term', () => {
   const node = new TestNode('a', THREE, { disk: { hardState: hardStateOf(5, 'c') } });
   node.step(heartbeat('c>a', 5, 1), 10);
   node.raft.electionTimeout(400);

@@ -5,7 +5,7 @@ import { entriesOf, hardStateOf, TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
 
-/** The answer of a node with the given disk to one pre-vote request, at 400 ms. */
+/** Returns the response of a node with this term and vote to one pre-vote request at 400 ms. */
 function answerOf(message: ReturnType<typeof preVote>, term: number, votedFor?: string): string {
   const disk = { hardState: hardStateOf(term, votedFor), entries: entriesOf(1, 2) };
   const node = new TestNode('a', THREE, { disk });
@@ -14,7 +14,7 @@ function answerOf(message: ReturnType<typeof preVote>, term: number, votedFor?: 
   return `${answer?.granted ? 'granted' : 'refused'} ${answer?.term}`;
 }
 
-test('§9.6: the term is only incremented once a majority would vote for the asker', () => {
+test('§9.6: a node increments its term only once a majority would vote for it', () => {
   const node = new TestNode('a', THREE);
   node.raft.tick(300);
   node.pump();
@@ -30,13 +30,13 @@ test('§9.6: the term is only incremented once a majority would vote for the ask
   expect(node.term).toBe(1);
 });
 
-test('§9.6: a server grants it if the asker’s log is up-to-date and it heard no leader', () => {
+test('§9.6: a pre-vote needs an up-to-date log and a voter that has heard no leader', () => {
   expect(answerOf(preVote('b>a', 4, '2/2'), 3)).toBe('granted 4');
   expect(answerOf(preVote('b>a', 4, '9/1'), 3)).toBe('refused 3');
   expect(answerOf(preVote('b>a', 4, '1/2'), 3)).toBe('refused 3');
 });
 
-test('§9.6: a pre-vote for the current term is granted only while that vote is free', () => {
+test('§9.6: a pre-vote for the current term is granted only if that vote is not yet cast', () => {
   expect(answerOf(preVote('b>a', 3, '2/2'), 3)).toBe('granted 3');
   expect(answerOf(preVote('b>a', 3, '2/2'), 3, 'b')).toBe('granted 3');
   expect(answerOf(preVote('b>a', 3, '2/2'), 3, 'c')).toBe('refused 3');
@@ -82,7 +82,7 @@ test('a pre-candidate that times out asks again, in the same term', () => {
   expect(only(node.take(), 'pre-vote-request').length).toBe(4);
 });
 
-test('a lone voter needs no pre-vote', () => {
+test('a single voter needs no pre-vote', () => {
   const node = new TestNode('a', ['a']);
   node.raft.tick(0);
   expect(node.role).toBe('candidate');

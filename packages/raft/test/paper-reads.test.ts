@@ -5,7 +5,7 @@ import type { TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
 
-/** A leader of term 1 with its no-op committed, and a read registered. */
+/** A leader of term 1 with a committed no-op and one pending read. */
 function reading(): { cluster: Cluster; leader: TestNode; round: number; readId: number } {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
@@ -28,7 +28,7 @@ test('§6.4: a read is confirmed by a majority’s answers to a round of heartbe
   expect(leader.confirmed).toEqual([{ readId, index: 1 }]);
 });
 
-test('§6.4: a leader without an own-term commit knows no read index yet', () => {
+test('§6.4: a leader has no read index until it commits an entry of its term', () => {
   const cluster = new Cluster(THREE);
   cluster.lose(({ type }) => type === 'append-request');
   const leader = cluster.elect('a');
@@ -38,14 +38,14 @@ test('§6.4: a leader without an own-term commit knows no read index yet', () =>
   expect(leader.raft.readIndex(cluster.nowMs).type).toBe('accepted');
 });
 
-test('only a leader takes reads', () => {
+test('only a leader accepts reads', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   const rejection = { type: 'rejected', code: 'NOT_LEADER' };
   expect(cluster.node('b').raft.readIndex(cluster.nowMs)).toEqual(rejection);
 });
 
-test('§6.4: one round serves all reads that queued', () => {
+test('§6.4: one heartbeat round serves all queued reads', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   for (let i = 0; i < 100; i += 1) leader.raft.readIndex(cluster.nowMs);
@@ -125,20 +125,20 @@ test('R-055: a leader that was deposed without noticing serves no read', () => {
   expect(old.aborted).toEqual([readId]);
 });
 
-test('R-057: a read is not confirmed before its round, however far applied', () => {
+test('R-057: a read is not confirmed before its round, whatever the applied index', () => {
   const { leader } = reading();
   expect(leader.raft.state.appliedIndex).toBe(1);
   expect(leader.confirmed).toEqual([]);
 });
 
-test('R-058: only voters count: an answer of anyone else confirms nothing', () => {
+test('R-058: a response from a non-voter confirms no read', () => {
   const { cluster, leader, round } = reading();
   leader.step(heartbeatAnswer('x>a', 1, round), cluster.nowMs);
   leader.step(heartbeatAnswer('y>a', 1, round), cluster.nowMs);
   expect(leader.confirmed).toEqual([]);
 });
 
-test('a leader that steps down aborts every read that waits, once', () => {
+test('a leader that steps down aborts every pending read once', () => {
   const { cluster, leader, readId } = reading();
   const second = read(leader, cluster);
   leader.step(heartbeat('b>a', 2, 1), cluster.nowMs);

@@ -11,7 +11,7 @@ function follower(...terms: number[]): TestNode {
   return new TestNode('a', THREE, { disk });
 }
 
-/** A leader of term 4 with the given log, whose peers have answered nothing. */
+/** A leader of term 4 with the given log, which has received no append responses. */
 function freshLeader(...terms: number[]): { cluster: Cluster; leader: TestNode } {
   const disk = { hardState: hardStateOf(3), entries: entriesOf(...terms) };
   const cluster = new Cluster(THREE, { disks: { a: disk } });
@@ -34,7 +34,7 @@ test('§3.5: the leader appends the command to its log and sends it to all other
   expect(requests[0]?.entries).toBe(requests[1]?.entries);
 });
 
-test('§3.5: what queued until the next Ready leaves as one batch', () => {
+test('§3.5: entries that were queued before the next Ready are sent as one batch', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   for (let i = 0; i < 5; i += 1) leader.raft.propose(new Uint8Array(1), 'command', 0, 0);
@@ -72,7 +72,7 @@ test('§3.5: an entry that conflicts with a new one is deleted with all that fol
   expect(only(node.take(), 'append-accepted').map(({ matchIndex }) => matchIndex)).toEqual([3]);
 });
 
-test('R-014: a delayed, shorter request removes nothing', () => {
+test('R-014: a delayed, shorter request removes no entries', () => {
   const node = follower();
   node.step(append('b>a', 3, '0/0', entriesOf(1, 1, 1), 3), 100);
   node.persist(100);
@@ -98,7 +98,7 @@ test('a leader that contradicts a committed entry stops the node', () => {
   expect(() => node.step(append('b>a', 3, '2/3', []), 100)).toThrow(/contradicts the committed/);
 });
 
-test('R-005: whatever happens to the log, the term stays', () => {
+test('R-005: no change to the log changes the term', () => {
   const disk = { hardState: hardStateOf(9), entries: entriesOf(7, 7) };
   const node = new TestNode('a', THREE, { disk });
   node.step(append('b>a', 9, '1/5', []), 100);
@@ -115,7 +115,7 @@ test('§3.5: the leader decrements nextIndex and retries until the logs agree', 
   for (const node of cluster.nodes.values()) expect(node.log).toBe('1/1 2/1 3/3 4/4');
 });
 
-test('R-017: back-tracking takes round trips by terms, not by entries', () => {
+test('R-017: backtracking takes one round trip per term, not per entry', () => {
   for (const conflicts of [1, 51, 10_000]) {
     const common = Array.from({ length: 10 }, () => 1);
     const wrong = Array.from({ length: conflicts }, () => 2);
@@ -151,7 +151,7 @@ test('R-017: conflicts in many terms converge in as many round trips as there ar
   expect(only(cluster.delivered, 'append-rejected').length).toBeLessThanOrEqual(11);
 });
 
-test('R-016: a rejection counts only if it answers the last request; match stays', () => {
+test('R-016: only a rejection of the last request counts, and it keeps the match index', () => {
   const { leader, cluster } = freshLeader(1, 1, 3);
   const { nowMs } = cluster;
   const progress = (): string => {
@@ -185,7 +185,7 @@ test('R-016: a hint beyond the leader’s log does not advance the next index', 
   expect(role.type === 'leader' && role.progress[0]?.next).toBe(3);
 });
 
-test('a probe waits for its answer; after a heartbeat it asks again, without the entries', () => {
+test('a probe waits for its response, and is repeated without entries after a heartbeat', () => {
   const { leader, cluster } = freshLeader(1);
   leader.take();
   leader.step(heartbeatAnswer('b>a', 4, 1), cluster.nowMs);
@@ -196,7 +196,7 @@ test('a probe waits for its answer; after a heartbeat it asks again, without the
   expect(again).toMatchObject([{ to: 'b', prevIndex: 1, prevTerm: 1, entries: [] }]);
 });
 
-test('R-016: a rejection of what is known to match is stale, also while probing', () => {
+test('R-016: a rejection of entries that are known to match is stale, even while probing', () => {
   const { leader, cluster } = freshLeader(1, 1);
   const { nowMs } = cluster;
   leader.step(accepted('b>a', 4, 3), nowMs);
@@ -220,7 +220,7 @@ test('the next heartbeat detects a lost final append', () => {
   expect(cluster.node('b').commitIndex).toBe(2);
 });
 
-test('an acknowledgement that was lost is asked for again', () => {
+test('a lost acknowledgement is requested again', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.lose((message) => message.type === 'append-accepted');
@@ -231,7 +231,7 @@ test('an acknowledgement that was lost is asked for again', () => {
   expect(cluster.node('a').commitIndex).toBe(2);
 });
 
-test('the window bounds appends under way by messages', () => {
+test('the window limits the number of appends in flight', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { inflightMessagesMax: 3 } } });
   const leader = cluster.elect('a');
   for (let i = 0; i < 10; i += 1) {
@@ -244,7 +244,7 @@ test('the window bounds appends under way by messages', () => {
   expect(next?.entries.map(({ index }) => index)).toEqual([5, 6, 7, 8, 9, 10, 11]);
 });
 
-test('the window bounds appends under way by bytes, but lets one of any size pass', () => {
+test('the window limits the bytes in flight, but allows one append of any size', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { inflightBytesMax: 1000 } } });
   const leader = cluster.elect('a');
   for (let i = 0; i < 3; i += 1) {
@@ -254,7 +254,7 @@ test('the window bounds appends under way by bytes, but lets one of any size pas
   expect(only(leader.take(), 'append-request').length).toBe(2);
 });
 
-test('R-018: batches are cut by bytes; each goes on where the last one ended', () => {
+test('R-018: batches are split by size, and each continues where the last one ended', () => {
   const cluster = new Cluster(THREE, { settings: { limits: { appendBytesMax: 1000 } } });
   const leader = cluster.elect('a');
   for (const bytes of [308, 308, 308, 5000, 808, 809, 1]) {
@@ -296,7 +296,7 @@ test('an acknowledgement beyond the end of the log violates an invariant', () =>
   expect(() => leader.step(accepted('b>a', 1, 99), cluster.nowMs)).toThrow(/beyond the last/);
 });
 
-test('a gap in an append is a broken invariant', () => {
+test('a gap in an append violates an invariant', () => {
   const node = follower(1);
   expect(() => node.step(append('b>a', 3, '1/1', [entryOf(3, 3)]), 100)).toThrow(/contiguous/);
   const other = follower(1, 3);

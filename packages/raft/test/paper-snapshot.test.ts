@@ -23,7 +23,7 @@ function offer(index: number, term: number, leaderTerm: number) {
   return { type: 'snapshot-offer', ...envelope, snapshot: snapshotAt(index, term) } as const;
 }
 
-/** Node a with a log of these terms, all of it committed by leader b up to `commit`. */
+/** Node a with entries of these terms, which leader b has committed up to `commit`. */
 function follower(terms: readonly number[], commit: number): TestNode {
   const node = new TestNode('a', THREE, { settings: NO_TAIL });
   const last = terms.at(-1) ?? 0;
@@ -181,7 +181,7 @@ test('an offer is repeated until the peer has installed it, and appends pause me
   expect(cluster.node('c').raft.state.appliedIndex).toBe(5);
 });
 
-test('R-028 (a): an offer below what is committed here is acknowledged, and changes nothing', () => {
+test('R-028 (a): an offer below the commit index is acknowledged and changes nothing', () => {
   const node = follower([1, 1, 1, 1], 4);
   node.step(offer(2, 1, 1), 20);
   expect(node.fetch).toBeUndefined();
@@ -189,14 +189,14 @@ test('R-028 (a): an offer below what is committed here is acknowledged, and chan
   expect(only(node.take(), 'append-accepted')[0]?.matchIndex).toBe(4);
 });
 
-test('a snapshot that the log reaches and agrees with is not fetched: its end is committed', () => {
+test('a snapshot that matches the log is not fetched, and its last index is committed', () => {
   const node = follower([1, 1, 1, 1], 2);
   node.step(offer(3, 1, 1), 20);
   expect(node.fetch).toBeUndefined();
   expect(node.commitIndex).toBe(3);
 });
 
-test('R-028 (b), R-034: an installed snapshot takes the place of the log, conflicting tail included', () => {
+test('R-028 (b), R-034: an installed snapshot replaces the log and a conflicting tail', () => {
   const node = follower([1, 1, 2, 2, 2, 2], 2);
   node.step(offer(4, 3, 3), 20);
   expect(node.fetch).toMatchObject({ from: 'b', snapshot: { index: 4, term: 3 } });
@@ -214,12 +214,12 @@ test('R-028 (b), R-034: an installed snapshot takes the place of the log, confli
   expect(node.applied.map(({ index }) => index)).toEqual([5]);
 });
 
-test('R-028 (c): a snapshot that contradicts what was committed here stops the node', () => {
+test('R-028 (c): a snapshot that contradicts a committed entry stops the node', () => {
   const node = follower([1, 1, 1], 3);
   expect(() => node.step(offer(2, 2, 2), 20)).toThrow('conflicts with a committed entry');
 });
 
-test('R-029: nothing is acknowledged of a snapshot before the log begins with it on disk', () => {
+test('R-029: a snapshot is not acknowledged until its installation is durable', () => {
   const node = follower([1], 1);
   node.step(offer(9, 2, 2), 20);
   while (node.persist(20));
@@ -231,7 +231,7 @@ test('R-029: nothing is acknowledged of a snapshot before the log begins with it
   expect(only(node.take(), 'append-accepted')[0]?.matchIndex).toBe(9);
 });
 
-test('R-029: a crash before the install is written finds the old log, whole', () => {
+test('R-029: a crash before the installation is durable leaves the old log intact', () => {
   const node = follower([1, 1], 2);
   node.step(offer(9, 2, 2), 20);
   while (node.persist(20));
@@ -241,7 +241,7 @@ test('R-029: a crash before the install is written finds the old log, whole', ()
   expect(node.log).toBe('1/1 2/1');
 });
 
-test('R-066: what is committed waits for the machine to be restored', () => {
+test('R-066: committed entries are not applied until the state machine is restored', () => {
   const start = startAt(5, 2);
   const disk = { start, entries: [entryOf(6, 2)], hardState: hardStateOf(2) };
   const node = new TestNode('a', THREE, { disk });
@@ -253,7 +253,7 @@ test('R-066: what is committed waits for the machine to be restored', () => {
   expect(node.raft.ready()?.committed.map(({ index }) => index)).toEqual([6]);
 });
 
-test('R-082: a second install takes the place of one that the machine is being restored from', () => {
+test('R-082: a second install replaces one that is still being restored', () => {
   const node = follower([1], 1);
   for (const index of [5, 9]) {
     node.raft.step(offer(index, 2, 2), 20);
@@ -266,13 +266,13 @@ test('R-082: a second install takes the place of one that the machine is being r
   expect(node.raft.state.appliedIndex).toBe(9);
 });
 
-test('an install that appends have overtaken does nothing', () => {
+test('an install has no effect if appends have already brought the log past it', () => {
   const node = follower([1, 1, 1, 1], 1);
   node.raft.installSnapshot(snapshotAt(3, 1), 30);
   expect(node.log).toBe('1/1 2/1 3/1 4/1');
 });
 
-test('R-014: an append from before the snapshot is answered with its end', () => {
+test('R-014: an append from before the snapshot is answered with the snapshot’s last index', () => {
   const node = follower([1, 1, 1, 1], 4);
   const snapshot = node.raft.snapshotPoint();
   if (snapshot !== undefined) node.raft.compact(snapshot);
@@ -291,7 +291,7 @@ test('R-017: an append may directly follow the snapshot’s last index', () => {
   expect(only(node.take(), 'append-rejected')[0]).toMatchObject({ hintIndex: 5, hintTerm: 2 });
 });
 
-test('the log of a candidate ends with its snapshot where nothing follows', () => {
+test('with an empty log, the snapshot’s last entry decides whether a vote is granted', () => {
   const start = startAt(5, 2);
   const node = new TestNode('a', THREE, { disk: { start, hardState: hardStateOf(2) } });
   node.step(preVote('b>a', 3, '4/2'), 10);
@@ -302,7 +302,7 @@ test('the log of a candidate ends with its snapshot where nothing follows', () =
   expect(node.raft.state.hardState.votedFor).toBe('b');
 });
 
-test('a late snapshot of this node does not replace one that was installed', () => {
+test('a local snapshot that finishes late does not replace an installed one', () => {
   const node = follower([1, 1, 1], 3);
   const own = node.raft.snapshotPoint();
   node.raft.step(offer(9, 2, 2), 20);

@@ -58,7 +58,7 @@ test('§3.3: a request with a stale term is rejected; the answer carries the new
   }
 });
 
-test('§3.3: a stale answer is of no consequence', () => {
+test('§3.3: a response with a stale term is ignored', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.elect('a');
@@ -96,7 +96,7 @@ test('a message that is not for this node, or from itself, is dropped (R-087)', 
   expect(node.take()).toEqual([]);
 });
 
-test('two leaders in one term are a broken invariant, and the node stops', () => {
+test('two leaders in one term violate an invariant and stop the node', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   expect(() => leader.step(heartbeat('b>a', 1, 1), cluster.nowMs)).toThrow('two leaders');

@@ -22,7 +22,7 @@ test('§3.10: the target becomes leader without an election timeout', () => {
   expect(cluster.node('c').term).toBe(2);
 });
 
-test('without a name the voter that has the most of the log takes over', () => {
+test('without a target, the most up-to-date voter takes over', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.isolate('b');
@@ -70,7 +70,7 @@ test('R-054: a transfer is abandoned after an election timeout', () => {
   expect(leader.commitIndex).toBe(2);
 });
 
-test('R-053: only another voter can be asked, and only by the leader, one at a time', () => {
+test('R-053: only the leader can start a transfer, to another voter and one at a time', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.join('d');
@@ -104,7 +104,7 @@ test('R-052: a late TimeoutNow is ignored if the log or term has changed', () =>
   }
 });
 
-test('R-064: what voters promised to the old leader does not delay its successor', () => {
+test('R-064: promises to the old leader do not delay its successor', () => {
   const cluster = new Cluster(THREE, { settings: { leaseReads: true } });
   const leader = cluster.elect('a');
   cluster.advance(100);
@@ -115,7 +115,7 @@ test('R-064: what voters promised to the old leader does not delay its successor
   expect(cluster.leaders()).toEqual(['b']);
 });
 
-test('an ordinary request for a vote is withheld where a transferred one is not', () => {
+test('a node that hears a leader grants a vote only if the request is from a transfer', () => {
   const node = new TestNode('a', THREE);
   node.step(heartbeat('b>a', 1, 1), 10);
   node.step(vote('c>a', 2, '0/0'), 20);
@@ -125,7 +125,7 @@ test('an ordinary request for a vote is withheld where a transferred one is not'
   expect(only(node.take(), 'vote-response')[0]?.granted).toBe(true);
 });
 
-test('after a failed transfer the lease is void until something later is committed', () => {
+test('after a failed transfer the lease is invalid until a later entry is committed', () => {
   const cluster = new Cluster(THREE, { settings: { leaseReads: true } });
   const leader = cluster.elect('a');
   // TimeoutNow is delayed and may arrive at any time.

@@ -33,7 +33,7 @@ test('quorumValue matches a sort-based implementation', () => {
   );
 });
 
-test('quorumValue is the highest that a quorum has reached', () => {
+test('quorumValue is the highest value that a quorum has reached', () => {
   const values = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 1, maxLength: 9 });
   fc.assert(
     fc.property(values, (given) => {
@@ -46,13 +46,13 @@ test('quorumValue is the highest that a quorum has reached', () => {
   );
 });
 
-test('two quorums of the same voters always share one', () => {
+test('two quorums of the same voters always intersect', () => {
   for (let voters = 1; voters <= 9; voters += 1) {
     expect(2 * quorumSize(voters)).toBeGreaterThan(voters);
   }
 });
 
-test('the inflight window equals a naive list', () => {
+test('the inflight window matches a naive list', () => {
   const steps = fc.array(
     fc.oneof(
       fc.record({ add: fc.integer({ min: 1, max: 5 }), bytes: fc.integer({ min: 1, max: 99 }) }),
@@ -105,7 +105,7 @@ const LOGS = fc
     });
   });
 
-test('highestIndexWithin equals a walk backwards', () => {
+test('highestIndexWithin matches a backward scan', () => {
   fc.assert(
     fc.property(LOGS, fc.nat(40), fc.nat(20), (entries, bound, term) => {
       let expected = Math.min(bound, entries.length);
@@ -117,7 +117,7 @@ test('highestIndexWithin equals a walk backwards', () => {
   );
 });
 
-test('batchEnd equals counting entry by entry, and always takes one', () => {
+test('batchEnd matches a linear count, and always includes at least one entry', () => {
   fc.assert(
     fc.property(LOGS, fc.nat(30), fc.integer({ min: 1, max: 1_800 }), (entries, skip, bytesMax) => {
       const after = Math.min(skip, entries.length - 1);
@@ -135,7 +135,7 @@ test('batchEnd equals counting entry by entry, and always takes one', () => {
   );
 });
 
-test('the byte count of a range equals its sum, after a truncation too', () => {
+test('the byte count of a range is the sum of its entries, also after a truncation', () => {
   fc.assert(
     fc.property(LOGS, fc.nat(30), fc.nat(30), (entries, cut, from) => {
       const log = makeLog(LOG_ORIGIN, entries);

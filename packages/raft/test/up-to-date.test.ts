@@ -26,7 +26,7 @@ test('after a full restart, no node is up to date until it applies an entry of t
   for (const id of ['a', 'b', 'c']) expect(isUpToDate(cluster, id)).toBe(true);
 });
 
-test('a follower that comes back within the term has to apply what it missed first', () => {
+test('a follower that returns within the term must first apply the entries it missed', () => {
   const node = new TestNode('b', ['a', 'b', 'c'], { disk: { entries: [...entriesOf(1, 1)] } });
   node.step(heartbeat('a>b', 1, 1, { commit: 4, match: 2 }), 0);
   expect(node.raft.isUpToDate(0)).toBe(false);

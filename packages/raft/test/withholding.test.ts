@@ -23,7 +23,7 @@ test('§4.2.3: a request within the election timeout of hearing a leader changes
   }
 });
 
-test('§9.6: and a pre-vote is refused', () => {
+test('§9.6: a pre-vote within the election timeout of hearing a leader is refused', () => {
   const node = new TestNode('a', THREE);
   node.step(heartbeat('b>a', 1, 1), 100);
   node.persist(100);
@@ -42,7 +42,7 @@ test('a leader that hears its quorum refuses pre-votes and ignores votes', () =>
   expect(only(leader.take(), 'pre-vote-response').map(({ granted }) => granted)).toEqual([false]);
 });
 
-test('a leader that lost its quorum votes for another, if that has its log', () => {
+test('a leader that lost its quorum votes for a candidate with an up-to-date log', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.heartbeatDue(cluster.nowMs + 200);
@@ -78,7 +78,7 @@ test('one of two peers is enough for a quorum, but replayed responses do not cou
   expect(leader.role).not.toBe('leader');
 });
 
-test('quorumCheck can be asked for directly, and concerns leaders only', () => {
+test('quorumCheck can be called directly, and affects only leaders', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
   leader.raft.quorumCheck(cluster.nowMs + 40);
@@ -90,7 +90,7 @@ test('quorumCheck can be asked for directly, and concerns leaders only', () => {
   expect(leader.role).toBe('follower');
 });
 
-test('R-008 (1): nodes that hear only a follower leave the leader alone', () => {
+test('R-008 (1): nodes that can reach only a follower do not disrupt the leader', () => {
   const cluster = new Cluster(FIVE);
   cluster.elect('c');
   for (const [x, y] of ['ad', 'ae', 'bd', 'be', 'cd', 'ce', 'de'].map((pair) => [...pair])) {
@@ -104,7 +104,7 @@ test('R-008 (1): nodes that hear only a follower leave the leader alone', () => 
   expect(cluster.node('c').term).toBe(term);
 });
 
-test('R-008 (2): a leader that can send but not receive makes way for another', () => {
+test('R-008 (2): a leader that can send but not receive is replaced', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.cutOneWay('b', 'a');
@@ -116,7 +116,7 @@ test('R-008 (2): a leader that can send but not receive makes way for another', 
   expect(cluster.node(leader ?? '').commitIndex).toBeGreaterThan(1);
 });
 
-test('R-008 (3): when all keep only their link to one node, that node leads', () => {
+test('R-008 (3): if all nodes can reach only one node, that node leads', () => {
   const cluster = new Cluster(FIVE);
   cluster.elect('c');
   for (const x of ['b', 'c', 'd', 'e']) {
@@ -128,7 +128,7 @@ test('R-008 (3): when all keep only their link to one node, that node leads', ()
   expect(cluster.node('a').commitIndex).toBeGreaterThan(1);
 });
 
-test('R-008 (4): if that node’s log is behind nobody can lead, and nothing unsafe happens', () => {
+test('R-008 (4): if the only reachable node is behind, no node leads and safety holds', () => {
   const cluster = new Cluster(FIVE);
   cluster.elect('c');
   cluster.isolate('a');
@@ -147,7 +147,7 @@ test('R-008 (4): if that node’s log is behind nobody can lead, and nothing uns
   expect(cluster.leaders().length).toBe(1);
 });
 
-test('R-008 (5): on a line with the leader at one end, terms do not alternate for ever', () => {
+test('R-008 (5): in a chain topology with the leader at one end, terms do not rise forever', () => {
   const cluster = new Cluster(THREE);
   cluster.elect('a');
   cluster.cut('a', 'c');

@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 
 describe('bootstrap', () => {
-  test('a node runs no Raft until it has heard every listed peer', () => {
+  test('a node does not start Raft until it has heard from every listed peer', () => {
     for (const id of ['n1', 'n2', 'n3']) cluster.startNode(id as NodeId);
     cluster.introduce('n2', 'n1');
     time.advance(2_000);
@@ -25,7 +25,7 @@ describe('bootstrap', () => {
     expect(cluster.node('n1').disk.identity?.members).toHaveLength(3);
   });
 
-  test('the identity is named to peers only once it is durable', () => {
+  test('the identity is sent to peers only once it is durable', () => {
     for (const id of ['n1', 'n2', 'n3']) cluster.startNode(id as NodeId);
     cluster.introduce('n2', 'n1');
     cluster.introduce('n3', 'n1');
@@ -40,7 +40,7 @@ describe('bootstrap', () => {
     expect(alone.start().disk.identity?.members).toHaveLength(1);
   });
 
-  test('a slow first start adopts the cluster that the others formed with it', () => {
+  test('a node that starts late adopts the cluster that the others formed with it', () => {
     cluster.start();
     const { disk } = cluster.node('n3');
     const fresh = new TestDisk(time);
@@ -51,7 +51,7 @@ describe('bootstrap', () => {
     expect(fresh.identity).toEqual(disk.identity);
   });
 
-  test('a cluster formed by other nodes than --peers names is not joined', () => {
+  test('a node does not join a cluster whose founders differ from its --peers', () => {
     cluster.start();
     const members = ['n1', 'n2', 'n3', 'n4'].map((id) => ({
       id: id as NodeId,
@@ -65,7 +65,7 @@ describe('bootstrap', () => {
     expect(node.disk.identity).toBeUndefined();
   });
 
-  test('a node that the cluster was formed without does not wait for it for ever', () => {
+  test('a node that is not a founder of the cluster exits instead of waiting', () => {
     cluster.start();
     const members = ['n1', 'n2', 'n3', 'n4'].map((id) => ({
       id: id as NodeId,
@@ -89,7 +89,7 @@ describe('bootstrap', () => {
     expect(node.faults).toMatchObject([{ code: 'WRONG_IDENTITY' }]);
   });
 
-  test('a client is turned away until the cluster has formed (R-041)', () => {
+  test('a client is rejected until the cluster has formed (R-041)', () => {
     const client = cluster.client(cluster.startNode('n1' as NodeId));
     expect(client.closedWith?.code).toBe('UNAVAILABLE');
   });
@@ -161,12 +161,12 @@ describe('a member', () => {
     expect(node.faults).toEqual([]);
   });
 
-  test('turns away a client that has spoken to another cluster', () => {
+  test('rejects a client that was connected to another cluster', () => {
     const client = cluster.client(cluster.node('n1'), 'foreign');
     expect(client.closedWith?.code).toBe('WRONG_CLUSTER');
   });
 
-  test('keeps what it had after a restart: state, cluster and term', () => {
+  test('keeps its state, cluster and term after a restart', () => {
     const leader = cluster.awaitLeader();
     const client = cluster.client(leader);
     client.get('a');

@@ -33,7 +33,7 @@ function restartAll(): void {
 }
 
 describe('after a restart of all nodes', () => {
-  test('the first write of a session opened on a welcome succeeds, at whichever node', () => {
+  test('the first write of a session opened with the welcome time succeeds at any node', () => {
     const before = leader.machine.clusterTimeMs;
     expect(before).toBeGreaterThan(SESSION_TTL_MS);
     restartAll();

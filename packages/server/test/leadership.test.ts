@@ -14,7 +14,7 @@ describe('cluster time', () => {
     expect(clock.read(151)).toBe(5_051);
   });
 
-  test('counts at most 200 ms between two readings and never makes up for the rest', () => {
+  test('counts at most 200 ms between two readings and never catches up on the rest', () => {
     const clock = new ClusterClock();
     clock.start(0, 0);
     expect(clock.read(10_000)).toBe(200);
@@ -39,7 +39,7 @@ describe('leadership', () => {
     cluster = new TestCluster(time, 3);
   });
 
-  test('starts only once the own no-op is applied; commands that came earlier wait (R-067)', () => {
+  test('starts only once its no-op is applied, and earlier commands wait (R-067)', () => {
     const first = cluster.start();
     time.advance(100);
     for (const node of cluster.others(first)) node.disk.delayMs = 30;
@@ -57,13 +57,13 @@ describe('leadership', () => {
     expect(client.replyTo(put)).toBeUndefined();
     time.advance(200);
     expect(client.replyTo(put)?.type).toBe('command');
-    // The no-op of its term, empty, came before the command.
+    // The new leader's empty no-op entry was applied before the command.
     const applied = next.machine.applied.slice(appliedBefore);
     expect(applied[0]?.empty).toBe(true);
     expect(applied[1]?.empty).toBe(false);
   });
 
-  test('won and lost within one turn leaves no command and no read without a reply', () => {
+  test('that is won and lost within one turn still answers every command and read', () => {
     const [id, voter] = [cluster.start(), ...cluster.nodes.values()].map((node) => node.id);
     const node = [...cluster.nodes.values()].find((one) => one.id !== id && one.id !== voter);
     if (node === undefined || voter === undefined) throw new Error('three nodes');
@@ -104,7 +104,7 @@ describe('leadership', () => {
     expect(leader.machine.initialized).toBe(true);
   });
 
-  test('proposes what is due once, not again in every turn until it is applied', () => {
+  test('proposes a due command once, not in every turn until it is applied', () => {
     const leader = cluster.start();
     time.advance(500);
     expect(leader.machine.applied.filter((entry) => !entry.empty)).toHaveLength(1);
@@ -138,14 +138,14 @@ describe('leadership', () => {
     expect(stamped).toBeLessThanOrEqual(4);
   });
 
-  test('raises the feature level once every member was heard to support it', () => {
+  test('raises the feature level once every member has reported support for it', () => {
     cluster = new TestCluster(time, 3, { featureLevel: 2 });
     const leader = cluster.start();
     time.advance(200);
     expect(leader.machine.featureLevel).toBe(2);
   });
 
-  test('leaves the feature level while one member supports less', () => {
+  test('keeps the feature level while one member supports only a lower one', () => {
     cluster = new TestCluster(time, 3, { featureLevel: 2 });
     cluster.startNode('n1' as NodeId);
     cluster.startNode('n2' as NodeId);

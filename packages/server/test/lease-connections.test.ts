@@ -33,7 +33,7 @@ test('closing a connection reports the leases that it renewed last', () => {
   expect(leaseConnections.lost()).toHaveLength(2);
 });
 
-test('a connection that closed while its renewal was committed counts as well', () => {
+test('a connection that closed while its renewal was being committed is also reported', () => {
   const leaseConnections = new LeaseConnections();
   const connection = connect();
   expect(close(leaseConnections, connection)).toBe(false);

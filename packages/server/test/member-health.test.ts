@@ -12,7 +12,7 @@ function isCaughtUp(commitIndex: number, match: number): boolean {
   return memberHealth(state as unknown as RaftState, 0).isCaughtUp(LEARNER);
 }
 
-test('R-050: how far a learner may lag is a number of entries, not a share of the log', () => {
+test('R-050: the allowed lag of a learner is a number of entries, not a share of the log', () => {
   expect(isCaughtUp(2_000, 1_000)).toBe(true);
   expect(isCaughtUp(2_000, 999)).toBe(false);
   expect(isCaughtUp(10_000_000, 9_990_000)).toBe(false);

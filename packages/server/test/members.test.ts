@@ -109,7 +109,7 @@ describe('a node that joins', () => {
     untilMembers('n1 n2 n3 n4');
   });
 
-  test('is answered the same if it asks again, after a lost reply or at the next leader', () => {
+  test('gets the same reply if it asks again after a lost reply or at the next leader', () => {
     const first = ask(leader, joining('n4')) as Members;
     expect(ask(leader, joining('n4'))).toEqual(first);
     cluster.isolate(leader.id);
@@ -156,7 +156,7 @@ describe('a node that joins', () => {
 });
 
 describe('a node that lost its data', () => {
-  test('comes back as a learner and votes again once it has everything', () => {
+  test('returns as a learner and votes again once it has caught up', () => {
     write(leader, 1);
     const [lost] = cluster.others(leader) as [TestNode];
     cluster.kill(lost.id);
@@ -213,7 +213,7 @@ describe('a node that lost its data', () => {
     expect(refusalOf(joining(former.id, options))).toBe('UNAVAILABLE');
   });
 
-  test('leads no cluster of its own, even if it once founded this one alone', () => {
+  test('does not lead its own cluster, even if it was the only founder of this one', () => {
     cluster = new TestCluster(time, 1, { featureLevel: 2 });
     leader = cluster.start();
     const founder = leader;
@@ -237,7 +237,7 @@ test('a member whose removal was never committed is accepted as leader', () => {
   const deposed = leader;
   const [other, one] = cluster.others(deposed) as [TestNode, TestNode];
   cluster.isolate(deposed.id);
-  // Never committed, and never heard of by the others.
+  // This removal is never committed, and the other nodes never receive it.
   cluster.client(deposed).send({ type: 'member-change', change: remove(one.id) });
   time.settle();
   expect(members(deposed)).not.toContain(one.id);
@@ -418,7 +418,7 @@ describe('a member that is removed', () => {
     expect(refusalOf(remove(alive.id))).toBe('QUORUM_AT_RISK');
   });
 
-  test('is still let in until that is committed', () => {
+  test('can still connect until its removal is committed', () => {
     const [old, other] = cluster.others(leader) as [TestNode, TestNode];
     // The isolated leader cannot commit the removal, and the next leader discards it.
     cluster.isolate(leader.id);
@@ -464,7 +464,7 @@ test('R-049: a learner that is not ready is not promoted on demand', () => {
 });
 
 describe('a node at a new address', () => {
-  test('is dialled there by all, and keeps its vote', () => {
+  test('is dialed there by all members and keeps its vote', () => {
     const [moved] = cluster.others(leader) as [TestNode];
     const address = 'elsewhere:7400';
     const change = { ...joining(moved.id), address };
@@ -480,7 +480,7 @@ describe('a node at a new address', () => {
     write(leader, 1);
   });
 
-  test('R-039, R-047: stays a learner where it was one', () => {
+  test('R-039, R-047: stays a learner if it was one', () => {
     expect(refusalOf(joining('n4'))).toBeUndefined();
     expect(refusalOf({ ...joining('n4'), address: 'elsewhere:7400' })).toBeUndefined();
     expect(members()).toBe('n1 n2 n3 n4?');
@@ -488,8 +488,8 @@ describe('a node at a new address', () => {
   });
 });
 
-describe('a member that was away', () => {
-  test('answers a leader that its log does not know yet', () => {
+describe('a member that was down', () => {
+  test('responds to a leader that is not yet in its configuration', () => {
     const [away, old] = cluster.others(leader) as [TestNode, TestNode];
     cluster.kill(away.id);
     time.advance(400);

@@ -56,7 +56,7 @@ const large: ClientCommand = {
   guards: [],
 };
 
-test('with too much uncommitted, writes are refused; renewals and releases pass (K-016)', () => {
+test('at the uncommitted limit, writes are refused but renewals and releases pass (K-016)', () => {
   expect(refusalOf(large)).toBe('OVERLOADED');
   const renewals = Array.from({ length: 30_000 }, (_, at) => {
     return { lease: `lease-${at}-${'x'.repeat(20)}` as LeaseId, attempt: 1 };

@@ -11,7 +11,7 @@ function start(reads: 'quorum' | 'lease'): void {
   time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { reads });
   leader = cluster.start();
-  // A lease needs one answered heartbeat with its promise written.
+  // A read lease starts once a follower has persisted its promise and answered a heartbeat.
   time.advance(200);
 }
 
@@ -90,7 +90,7 @@ describe('a linearizable read by lease', () => {
     expect(client.replyTo(get)?.type).not.toBe('query');
   });
 
-  test('is not answered by a lease that ran out while the answer was built', () => {
+  test('is not answered if the lease expired while the reply was built', () => {
     const client = cluster.client(leader);
     const { machine } = leader;
     const query = machine.query.bind(machine);

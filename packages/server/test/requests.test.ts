@@ -30,7 +30,7 @@ function electSlowly(): TestNode {
 }
 
 describe('a client', () => {
-  test('is welcomed with the cluster, its members and who leads', () => {
+  test('is welcomed with the cluster, its members and the leader', () => {
     time.advance(100);
     const [follower] = cluster.others(leader) as [TestNode];
     const [welcome] = cluster.client(follower).frames;
@@ -43,7 +43,7 @@ describe('a client', () => {
     });
   });
 
-  test('beyond the limit of connections is turned away', () => {
+  test('above the connection limit is rejected', () => {
     start({ connectionsMax: 1 });
     expect(cluster.client(leader).closedWith).toBeUndefined();
     expect(cluster.client(leader).closedWith?.code).toBe('TOO_MANY_CONNECTIONS');
@@ -111,7 +111,7 @@ describe('a request', () => {
     });
   });
 
-  test('with a command of the system is refused', () => {
+  test('with a system command is refused', () => {
     const logged: LoggedCommand = {
       stamp: undefined,
       command: { type: 'set-wall-offset', wallOffsetMs: 1 },
@@ -156,7 +156,7 @@ describe('a request', () => {
     expect(client.errorTo(request)?.code).toBe('LIMIT_EXCEEDED');
   });
 
-  test('that was applied and whose reply would not fit a frame says that it was applied', () => {
+  test('that was applied reports this if its reply would not fit a frame', () => {
     start({ replyBytesMax: 50 });
     const client = cluster.client(leader);
     const request = client.put('a', stamp(1));
@@ -168,7 +168,7 @@ describe('a request', () => {
   test.each([
     { limit: 'heldCommandsMax' as const, max: 1 },
     { limit: 'heldBytesMax' as const, max: putRequest('a', stamp(1)).payload.length + 1 },
-  ])('beyond $limit, until leadership starts, is refused as overloaded', ({ limit, max }) => {
+  ])('above $limit before leadership starts is refused as overloaded', ({ limit, max }) => {
     start({ [limit]: max });
     const client = cluster.client(electSlowly());
     const [held, refused] = client.send(putRequest('a', stamp(1)), putRequest('a', stamp(2)));

@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
 import { eventBytes, replyBytes } from '../src/requests/sizes.js';
 
-/** The longest name there is, in characters that take the most bytes. */
+/** The longest allowed name, made of the characters that take the most bytes. */
 const NAME = '\u20ac'.repeat(DEFAULT_WIRE_LIMITS.nameCharsMax);
 const NUMBER = Number.MAX_SAFE_INTEGER;
 const TOKEN = 2n ** 63n - 1n;

@@ -34,7 +34,7 @@ function write(to: TestNode, count: number): void {
   const client = cluster.client(to);
   for (let at = 0; at < count; at += 1) {
     sequence += 1;
-    // While a snapshot is written the log may reach its cap.
+    // Retry, because the log may reach its limit while a snapshot is written.
     time.until('it is taken', () => {
       const request = client.put(`k${sequence}`, stamp(sequence));
       time.advance(5);
@@ -172,7 +172,7 @@ describe('while its state is restored', () => {
     expect(hasAll(away)).toBe(false);
   }
 
-  test('a node answers no stale reads and names no cluster time', () => {
+  test('a node answers no stale reads and reports no cluster time', () => {
     restoring();
     const client = cluster.client(away);
     const get = client.get('k1', 'stale');
@@ -187,7 +187,7 @@ describe('while its state is restored', () => {
     expect(client.replyTo(again)?.type).toBe('query');
   });
 
-  test('watches that miss something end and can be resumed, no gap is hidden (K-037)', () => {
+  test('watches that miss events end and can be resumed, so no gap is hidden (K-037)', () => {
     const before = missSome();
     const client = cluster.client(away);
     watch(client, 1, before + 1);
@@ -288,7 +288,7 @@ describe('a peer that asks for a snapshot', () => {
     expect(request(1_000)).toEqual(['SNAPSHOT_GONE']);
   });
 
-  test('and is gone before the file is open, is sent nothing, and the file is closed', () => {
+  test('and disconnects before the file is open gets nothing, and the file is closed', () => {
     expect(request(0, { isGone: true })).toEqual([]);
     expect(leader.disk.snapshots.openFiles.size).toBe(0);
   });

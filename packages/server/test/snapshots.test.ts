@@ -52,7 +52,7 @@ function snapshotIndexes(): readonly number[] {
 }
 
 describe('a snapshot', () => {
-  test('is made by each node once its log has grown enough, and the log is shorter then', () => {
+  test('is taken by each node once its log is large enough, and the log is then compacted', () => {
     write(15);
     expect(snapshotIndexes()).toEqual([0, 0, 0]);
     write(10);
@@ -70,7 +70,7 @@ describe('a snapshot', () => {
   test.each([
     [0, true],
     [MIN, false],
-  ])('of a state of %i bytes is made early: %s', (stateBytes, isEarly) => {
+  ])('of a state of %i bytes is taken early: %s', (stateBytes, isEarly) => {
     const limits = { ...DEFAULT_SERVER_LIMITS, earlySnapshotLogBytes: MIN };
     cluster = new TestCluster(time, 1, { limits });
     leader = cluster.start();
@@ -84,7 +84,7 @@ describe('a snapshot', () => {
     expect(snapshotIndexes()[0] !== 0).toBe(isEarly);
   });
 
-  test('waits for a log as large as the state, and no longer than the upper bound', () => {
+  test('waits until the log is as large as the state or reaches the upper bound', () => {
     for (const { machine } of cluster.nodes.values()) machine.size = 46_000;
     write(35);
     expect(snapshotIndexes()).toEqual([0, 0, 0]);
@@ -100,7 +100,7 @@ describe('a snapshot', () => {
     expect(Math.min(...snapshotIndexes())).toBeGreaterThan(before);
   });
 
-  test('lets only the latest stay on the disk', () => {
+  test('replaces the older ones on disk', () => {
     write(80);
     time.advance(200);
     expect(leader.disk.snapshots.finished).toHaveLength(1);
@@ -139,7 +139,7 @@ describe('a snapshot', () => {
   });
 });
 
-describe('a log at its cap', () => {
+describe('a log at its size limit', () => {
   const lease = 'l' as LeaseId;
 
   test('makes a leader that cannot write snapshots transfer leadership', () => {
@@ -156,7 +156,7 @@ describe('a log at its cap', () => {
     return client.errorTo(request)?.code;
   }
 
-  test('is closed to all but renewals and releases, and opens again by itself', () => {
+  test('accepts only renewals and releases, and recovers automatically', () => {
     leader.disk.snapshots.failing = true;
     const value = new Uint8Array(VALUE_BYTES);
     const writing: ClientCommand = {

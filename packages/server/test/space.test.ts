@@ -87,7 +87,7 @@ test('a dead member, or one with unknown free space, does not block writes', () 
   expect(refusalOf(put)).toBeUndefined();
 });
 
-test('a disk that does not answer is asked once, not every second', () => {
+test('a disk that does not respond is queried once, not every second', () => {
   let asked = 0;
   const { disk } = leader;
   disk.freeBytes = () => {

@@ -29,7 +29,7 @@ function check(node: TestNode, begin: boolean): unknown {
 }
 
 describe('a check of the state', () => {
-  test('has every member work out the same checksum at the same entry', () => {
+  test('makes every member compute the same checksum at the same entry', () => {
     expect(check(leader, false)).toEqual({ type: 'state-checks', checks: [] });
     check(leader, true);
     time.advance(100);

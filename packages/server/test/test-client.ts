@@ -12,7 +12,7 @@ import type {
 import { commandCodec, encodeServerFrame, utf8ByteString } from '@raftd/protocol';
 import type { ClientHandlers, Server } from '../src/index.js';
 
-/** One client's connection, with every frame it was sent. */
+/** One client connection, which records every frame that it receives. */
 export class TestClient {
   readonly frames: ServerToClientFrame[] = [];
   readonly replies = new Map<number, ReplyBody[]>();
@@ -56,7 +56,7 @@ export class TestClient {
     return this.send({ type: 'query', consistency, query })[0] ?? 0;
   }
 
-  /** The one reply to a request; undefined while there is none. */
+  /** Returns the reply to a request, or undefined if there is none yet. Throws if there are two. */
   replyTo(requestId: number): ReplyBody | undefined {
     const replies = this.replies.get(requestId) ?? [];
     if (replies.length > 1) throw new Error(`request ${requestId} was answered twice`);
@@ -72,7 +72,7 @@ export class TestClient {
     return this.frames.find((frame) => frame.type === 'welcome');
   }
 
-  /** Revisions of one watch, in the order they came. */
+  /** The revisions that one watch has received, in order. */
   revisions(watchId: number): readonly number[] {
     return this.frames.flatMap((frame) =>
       frame.type === 'events' && frame.watchId === watchId

@@ -10,7 +10,7 @@ import type {
 import { commandCodec } from '@raftd/protocol';
 import type { StateMachine, StateRestore, StateSnapshot } from '../src/index.js';
 
-/** A snapshot's parts, as JSON: the head, then one for each key and for each kept reply. */
+/** A snapshot's parts, as JSON: the head, then one part per key and per cached reply. */
 type Part =
   | {
       readonly type: 'head';
@@ -40,7 +40,7 @@ export class TinyMachine implements StateMachine {
   appliedIndex = 0;
   /** Snapshots that were taken and not released. */
   frozen = 0;
-  /** (index, payload length) as applied. */
+  /** The applied entries, in order. */
   readonly applied: {
     readonly index: number;
     readonly clusterTimeMs: number;

@@ -17,7 +17,7 @@ let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
-/** A leader with a key that holds a mebibyte. */
+/** Starts a cluster that has one key with a 1 MiB value. */
 function start(reads: 'quorum' | 'lease', limits: Partial<ServerLimits> = {}): void {
   time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { reads, limits: { ...DEFAULT_SERVER_LIMITS, ...limits } });
@@ -39,7 +39,7 @@ function large(sequence: number): Unnumbered {
   return { type: 'command', payload: commandCodec.encode(logged), logged };
 }
 
-/** A transaction that answers with the mebibyte. */
+/** A transaction that reads the 1 MiB value. */
 function reading(sequence: number): Unnumbered {
   const get = { type: 'get', key: utf8ByteString('large') } as const;
   const command: ClientCommand = {
@@ -62,7 +62,7 @@ describe.each([
   { reads: 'quorum', consistency: 'linearizable' },
   { reads: 'lease', consistency: 'linearizable' },
   { reads: 'quorum', consistency: 'stale' },
-] as const)('one frame of queries for a gibibyte ($consistency, by $reads)', (asked) => {
+] as const)('one frame of queries that return a gibibyte ($consistency, by $reads)', (asked) => {
   let client: TestClient;
   let requests: readonly number[];
 
@@ -110,14 +110,14 @@ describe('150 transactions at once that read a mebibyte each', () => {
     expect(client.closedWith).toBeUndefined();
   });
 
-  test('let other requests of their client pass', () => {
+  test('do not block other requests of their client', () => {
     const put = client.put('small', stamp(1_000));
     time.advance(40);
     expect(client.replyTo(put)?.type).toBe('command');
     expect(client.replyTo(requests.at(-1) ?? 0)).toBeUndefined();
   });
 
-  test('close a client that has read nothing for long', () => {
+  test('close a client that has not read for a long time', () => {
     time.advance(4_000);
     expect(client.closedWith).toBeUndefined();
     time.advance(2_000);
@@ -202,7 +202,7 @@ function refusalOf(client: TestClient): string | undefined {
 }
 
 describe('a client that does not read is closed', () => {
-  test('within the turn in which its replies become too many', () => {
+  test('in the same turn in which its replies exceed the limit', () => {
     start('quorum', { connectionBufferedBytesMax: 4 * MIB });
     const client = cluster.client(leader);
     client.reads = false;
@@ -216,7 +216,7 @@ describe('a client that does not read is closed', () => {
     expect(client.bufferedPeak).toBeLessThan(6 * MIB);
   });
 
-  test('though all it sends is invalid', () => {
+  test('even if it sends only invalid requests', () => {
     start('quorum', { connectionBufferedBytesMax: MIB });
     const client = cluster.client(leader);
     client.reads = false;

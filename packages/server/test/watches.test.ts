@@ -121,7 +121,7 @@ test('the history returns single puts with their previous records as it slides',
 });
 
 describe('a watch', () => {
-  test('starts at the next revision and gets all in order, one frame per iteration', () => {
+  test('starts at the next revision and gets all changes in order, one frame per iteration', () => {
     publish(put('a'));
     expect(watch(1, EVERYTHING)).toEqual({ revision: 2 });
     publish(put('a'));
@@ -131,7 +131,7 @@ describe('a watch', () => {
     expect(owner.revisions(1)).toEqual([2, 3]);
   });
 
-  test('resumes from a revision in the past without a gap into what follows', () => {
+  test('resumes from a past revision and continues with new changes without a gap', () => {
     for (let at = 0; at < 2_500; at += 1) publish(put('a'));
     watch(1, EVERYTHING, 500);
     watches.flush();
@@ -142,7 +142,7 @@ describe('a watch', () => {
     expect(owner.revisions(1)).toEqual(Array.from({ length: 2_003 }, (_, at) => 500 + at));
   });
 
-  test('below the window is refused with the lowest revision that is left (K-036)', () => {
+  test('below the window is refused with the lowest available revision (K-036)', () => {
     start({ windowEventsMax: 10 });
     for (let at = 0; at < 25; at += 1) publish(put('a'));
     const refused = { code: 'COMPACTED', details: { revision: 16 } };
@@ -152,7 +152,7 @@ describe('a watch', () => {
     expect(owner.revisions(2)).toEqual([16, 17, 18, 19, 20, 21, 22, 23, 24, 25]);
   });
 
-  test('that falls behind the window while it catches up ends: COMPACTED, no gap (K-036)', () => {
+  test('that falls out of the window while catching up ends with COMPACTED (K-036)', () => {
     start({ windowEventsMax: 10 });
     for (let at = 0; at < 10; at += 1) publish(put('a'));
     owner.buffered = DEFAULT_SERVER_LIMITS.frameBytesTarget + 1;
@@ -165,7 +165,7 @@ describe('a watch', () => {
     expect(owner.ended.get(1)).toMatchObject({ code: 'COMPACTED', details: { revision: 6 } });
   });
 
-  test('at a node behind its revision gets nothing below it (K-038, K-043)', () => {
+  test('at a node that is behind its start revision gets no earlier events (K-038, K-043)', () => {
     for (let at = 0; at < 180; at += 1) publish(put('a'));
     expect(watch(1, EVERYTHING, 191)).toEqual({ revision: 191 });
     for (let at = 180; at < 192; at += 1) publish(put('a'));
@@ -276,7 +276,7 @@ describe('a watch', () => {
     for (const at of targets.keys()) expect(changes(owner, at)).toEqual(changes(live, at));
   });
 
-  test('gets a revision too big for one frame in parts that say so', () => {
+  test('gets a revision that is too large for one frame in marked parts', () => {
     start({ frameBytesTarget: 1_000 });
     watch(1, EVERYTHING);
     publish(...Array.from({ length: 10 }, (_, at) => put(`k${at}`, 300)));
@@ -359,7 +359,7 @@ describe('a watch', () => {
     }
   });
 
-  test('gets all that one turn brought, though the window has lost it by then', () => {
+  test('gets all changes of one turn, even if they have already left the window', () => {
     start({ windowEventsMax: 2 });
     for (let watchId = 0; watchId < 40; watchId += 1) watch(watchId, EVERYTHING);
     for (let at = 0; at < 3; at += 1) publish(put('a', DEFAULT_SERVER_LIMITS.frameBytesTarget));
@@ -413,7 +413,7 @@ describe('a watch', () => {
 });
 
 describe('a watch of a node', () => {
-  test('follows what is written anywhere, and is resumed after a restart', () => {
+  test('sees writes made through any node, and can be resumed after a restart', () => {
     const time = new Scheduler(1_000);
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();
@@ -436,7 +436,7 @@ describe('a watch of a node', () => {
     expect(resumed.revisions(7)).toEqual([2, 3]);
   });
 
-  test('ends, resumable, once the node has had no leader for two election time-outs', () => {
+  test('ends and can be resumed once the node has had no leader for two election timeouts', () => {
     const time = new Scheduler(1_000);
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();
@@ -451,7 +451,7 @@ describe('a watch of a node', () => {
     expect(client.errorTo(refused ?? 0)?.code).toBe('WATCH_INTERRUPTED');
   });
 
-  test('ends, resumable, on a node whose messages do not reach the leader', () => {
+  test('ends and can be resumed on a node whose messages do not reach the leader', () => {
     const time = new Scheduler(1_000);
     const cluster = new TestCluster(time, 3);
     const leader = cluster.start();

@@ -23,7 +23,7 @@ describe('a write', () => {
     for (const node of cluster.nodes.values()) expect(node.machine.revision).toBe(1);
   });
 
-  test('waits for no timer: disk, one trip there and back, and the other disk are enough', () => {
+  test('takes only one round trip and one disk write, and waits for no timer', () => {
     const client = cluster.client(leader);
     const request = client.put('a', stamp(1));
     // 1 ms out, 2 ms to write, 1 ms back. The leader's 2 ms write runs in parallel.
@@ -40,7 +40,7 @@ describe('a write', () => {
     expect(client.replyTo(request)?.type).toBe('command');
   });
 
-  test('of a turn shares one batch and one frame of replies with the others', () => {
+  test('shares one batch and one reply frame with the other writes of its turn', () => {
     const client = cluster.client(leader);
     const before = client.frames.length;
     for (let sequence = 1; sequence <= 100; sequence += 1) client.put('a', stamp(sequence));
@@ -72,7 +72,7 @@ describe('a write', () => {
 });
 
 describe('a proposal settles exactly once (R-065)', () => {
-  test('undecided when the leader steps down: unknown, without waiting for the next one', () => {
+  test('if the leader steps down first, its outcome is immediately reported as unknown', () => {
     const client = cluster.client(leader);
     cluster.isolate(leader.id);
     const request = client.put('a', stamp(1));
@@ -87,11 +87,11 @@ describe('a proposal settles exactly once (R-065)', () => {
     expect(leader.machine.revision).toBe(1);
   });
 
-  test('committed by the next leader: applied once, and the retry gets its result', () => {
+  test('if the next leader commits it, it is applied once and the retry gets its result', () => {
     const [target] = cluster.others(leader) as [TestNode];
     const client = cluster.client(leader);
     client.put('a', stamp(1));
-    // The entry leaves, then the leader is cut off before any answer arrives.
+    // The leader sends the entry and is isolated before any response arrives.
     time.advance(1);
     cluster.isolate(leader.id);
     const next = cluster.awaitLeader(leader.id);
@@ -117,7 +117,7 @@ describe('a proposal settles exactly once (R-065)', () => {
     expect(second.replyTo(retry)).toEqual(first.replyTo(request));
   });
 
-  test('a follower whose disk hangs keeps nobody waiting', () => {
+  test('a follower whose disk hangs does not delay it', () => {
     const [slow] = cluster.others(leader) as [TestNode];
     slow.disk.delayMs = 100_000;
     const client = cluster.client(leader);
@@ -126,7 +126,7 @@ describe('a proposal settles exactly once (R-065)', () => {
     expect(client.replyTo(request)?.type).toBe('command');
   });
 
-  test('a proposal that nothing decides is unknown after its time limit', () => {
+  test('a proposal that is not committed in time has an unknown outcome', () => {
     // All nodes answer heartbeats, but their disks are stalled.
     for (const node of cluster.nodes.values()) node.disk.frozen = true;
     const client = cluster.client(leader);
@@ -157,8 +157,8 @@ describe('a node that starts on a long log', () => {
   });
 });
 
-describe('the node stops for good', () => {
-  test('when a write fails: nothing more is acknowledged, what waits is unknown', () => {
+describe('the node stops permanently', () => {
+  test('when a write fails: it acknowledges nothing more, and pending outcomes are unknown', () => {
     leader.disk.failing = true;
     const client = cluster.client(leader);
     const request = client.put('a', stamp(1));

@@ -51,7 +51,7 @@ function seed(directory: string): SeedOptions {
   };
 }
 
-/** Holds the directory open in a process of its own, as a running node does. */
+/** Holds the directory open in a separate process, as a running node does. */
 async function occupy(directory: string): Promise<() => Promise<void>> {
   const script = `
     import { Level } from 'level';
@@ -89,7 +89,7 @@ describe('retiring a directory', () => {
     expect(await retireDirectory(join(memoryDirectory(), 'missing'))).toBeUndefined();
   });
 
-  it('takes one that is too damaged to open', async () => {
+  it('works on a directory that is too damaged to open', async () => {
     const directory = await filled();
     writeFileSync(join(directory, 'log', 'CURRENT'), 'nonsense');
     writeFileSync(join(directory, 'mark'), 'nonsense');
@@ -97,7 +97,7 @@ describe('retiring a directory', () => {
     expect((await load(directory)).entries).toEqual([]);
   });
 
-  it('goes on after a crash at any point, and until then the directory does not open', async () => {
+  it('resumes after a crash at any point, and until then the directory does not open', async () => {
     const directory = await filled();
     const before = await openWhole(directory);
     const retired = join(directory, 'retired-1');
@@ -134,7 +134,7 @@ describe('retiring a directory', () => {
 });
 
 describe('seeding a directory', () => {
-  it('makes one whose log begins with the snapshot, and which goes on like any other', async () => {
+  it('creates a working directory whose log starts at the snapshot', async () => {
     const directory = join(memoryDirectory(), 'data');
     await seedDirectory(seed(directory));
     const { store, loaded } = await open(directory);
@@ -153,7 +153,7 @@ describe('seeding a directory', () => {
     expect((await load(directory)).entries).toEqual(addition(501, 502, 7).entries);
   });
 
-  it('takes its parts as they come, and a hard state', async () => {
+  it('accepts streamed parts and a hard state', async () => {
     const directory = join(memoryDirectory(), 'data');
     const hardState = { term: at(0, 9).term, votedFor: NODE, promiseMs: 3 };
     const parts = async function* (): AsyncGenerator<Uint8Array> {
@@ -172,7 +172,7 @@ describe('seeding a directory', () => {
     expect(await openWhole(retired ?? '')).toBe(before);
   });
 
-  it('changes nothing if its parts fail, and says why', async () => {
+  it('changes nothing and reports the error if reading the parts fails', async () => {
     const directory = await filled();
     const before = await openWhole(directory);
     const parts = function* (): Generator<Uint8Array> {
@@ -185,7 +185,7 @@ describe('seeding a directory', () => {
     expect(existsSync(join(directory, 'seeding'))).toBe(false);
   });
 
-  it('that was interrupted does not pass for a new directory', async () => {
+  it('that was interrupted is not mistaken for a new directory', async () => {
     const directory = join(memoryDirectory(), 'data');
     await seedDirectory(seed(directory));
     const half = `${directory}-half`;

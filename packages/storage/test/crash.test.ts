@@ -110,7 +110,7 @@ describe('a crash', () => {
     }
   });
 
-  it('in the middle of a batch leaves what was there before it (R-071)', async () => {
+  it('in the middle of a batch leaves the state before that batch (R-071)', async () => {
     const told = await moments();
     const torn: string[] = [];
     for (const [at, { name, directory }] of told.entries()) {

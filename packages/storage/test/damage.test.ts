@@ -26,8 +26,8 @@ function spread(size: number, count: number): readonly number[] {
   return offsets;
 }
 
-describe('a log that lost its end', () => {
-  it('is refused at every record boundary, and opens whole when nothing is lost', async () => {
+describe('a truncated log', () => {
+  it('is refused at every record boundary, and opens if nothing is lost', async () => {
     const { directory, states } = await history();
     const file = writeAheadLog(directory);
     const log = readFileSync(join(directory, file));
@@ -103,7 +103,7 @@ describe('a log with a damaged middle', () => {
     expect(new Set(opened)).toEqual(new Set(['DATA_DAMAGED']));
   });
 
-  it('is refused when LevelDB skips a whole batch in silence and goes on with the next', async () => {
+  it('is refused if LevelDB silently skips a whole batch', async () => {
     const { directory, states } = await history();
     const file = writeAheadLog(directory);
     const log = readFileSync(join(directory, file));
@@ -149,7 +149,7 @@ describe('a log with a damaged middle', () => {
     }
   });
 
-  it('is refused when a file of it is gone', async () => {
+  it('is refused if one of its files is missing', async () => {
     const { directory, states } = await history();
     const file = writeAheadLog(directory);
     for (const gone of [file, join('log', 'CURRENT'), 'log', 'mark']) {
@@ -175,9 +175,9 @@ describe('a log with a damaged middle', () => {
 });
 
 describe('the mark file', () => {
-  it('survives the damage of the slot that is not the latest only if the log is ahead', async () => {
+  it('tolerates a damaged slot only if the log is ahead of the valid slot', async () => {
     const { directory, states } = await history();
-    // Batch 1, the new directory, writes the second slot, batch 2 the first, and so on.
+    // Batch 1, which creates the store, writes the second slot, batch 2 the first, and so on.
     const latest = states.length % 2 === 0 ? 0 : 4096;
     for (const slot of [0, 4096]) {
       const opened = await openCorrupted(directory, (copy) => flip(join(copy, 'mark'), slot + 12));

@@ -44,7 +44,7 @@ describe('diskError', () => {
     expect(diskError(named, 'writing')).toBe(named);
   });
 
-  it('says what was thrown even if that is no error', () => {
+  it('describes a thrown value that is not an Error', () => {
     expect(diskError('odd', 'writing').message).toMatch(/^writing: odd\./);
   });
 });

@@ -83,7 +83,7 @@ it('a crash after LevelDB dropped its log is undone at the next start', async ()
   expect(readdirSync(log).join()).not.toContain('checkpoint');
 });
 
-it('a checkpoint is not restored over what an older release has written since', async () => {
+it('a checkpoint is not restored over later writes of an older release', async () => {
   const { directory } = await written();
   vi.spyOn(Checkpoint.prototype, 'discard').mockReturnValueOnce();
   await write(directory, addition(6, 7, 1));

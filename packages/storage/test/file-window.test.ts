@@ -21,7 +21,7 @@ test('reads match the file, within and across windows', async () => {
       let at = 0;
       for (const { skip, length } of steps) {
         at += skip;
-        // Zero bytes can be read anywhere, past the end too.
+        // A read of zero bytes succeeds at any offset, even past the end.
         const isThere = length === 0 || at + length <= content.length;
         const expected = isThere ? content.subarray(at, at + length) : undefined;
         read.push([await window.read(length, at), expected]);

@@ -128,7 +128,7 @@ export function entry(index: number, term: number, text: string = `${index}/${te
   };
 }
 
-/** Entries `from` to `to`, all of `term`, written as a node of that term that voted for n2. */
+/** A write of entries `from` to `to` in `term`, with a hard state that records a vote for n2. */
 export function suffix(from: number, to: number, term: number): LogWrite {
   const entries: Entry[] = [];
   for (let index = from; index <= to; index += 1) entries.push(entry(index, term));

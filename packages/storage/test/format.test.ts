@@ -19,8 +19,8 @@ import {
 import { memoryDirectory } from './temporary-directory.js';
 
 /*
- * `format-1` was written by the last version of that format: the writes of `history`, with a
- * restart after the fifth. It never changes.
+ * Copies `format-1`, which the last version that used format 1 wrote. It holds the writes of
+ * `history`, with a restart after the fifth. The fixture must never change.
  */
 function formerDirectory(): string {
   const directory = join(memoryDirectory(), 'data');
@@ -37,7 +37,7 @@ async function formatOf(directory: string): Promise<number | undefined> {
 }
 
 describe('a directory of format 1', () => {
-  it('opens with all it holds, and is one of format 2 from then on', async () => {
+  it('opens with all its data and is upgraded to format 2', async () => {
     const directory = formerDirectory();
     expect(await formatOf(directory)).toBe(1);
     const { states } = await history();
@@ -50,7 +50,7 @@ describe('a directory of format 1', () => {
     }
   });
 
-  it('takes writes and a snapshot like any other', async () => {
+  it('accepts writes and a snapshot', async () => {
     const directory = formerDirectory();
     const { store } = await open(directory);
     const snapshot = snapshotAt(20, 4);
@@ -64,7 +64,7 @@ describe('a directory of format 1', () => {
     ]);
   });
 
-  it('survives a crash at any point of becoming one of format 2', async () => {
+  it('survives a crash at any point of the upgrade to format 2', async () => {
     const directory = formerDirectory();
     const formerMark = readFileSync(join(directory, 'mark'));
     const whole = describeState(await load(directory));

@@ -28,7 +28,7 @@ export const IDENTITY: ClusterIdentity = {
 export interface History {
   /** The closed store after all writes. */
   readonly directory: string;
-  /** What it held after each batch; the first is the new directory. */
+  /** The store's state after each batch. The first is that of the new directory. */
   readonly states: readonly string[];
   /** The mark file after each batch. */
   readonly marks: readonly Buffer[];
@@ -89,7 +89,7 @@ export function writeAheadLog(directory: string): string {
   return join('log', name);
 }
 
-/** Offsets at which LevelDB's physical records end: 7 bytes of header, blocks of 32 KiB. */
+/** The offsets at which LevelDB's physical records end. Headers are 7 bytes, and blocks 32 KiB. */
 export function recordEnds(log: Buffer): readonly number[] {
   const ends: number[] = [];
   let at = 0;

@@ -20,7 +20,7 @@ const EDGES: readonly number[] = [9, 99, 2 ** 8, 2 ** 16, 2 ** 31, 2 ** 32, 2 **
 const anyIndex = fc.oneof(fc.constantFrom(...EDGES), fc.maxSafeNat());
 
 describe('the keys of the log', () => {
-  it('have the byte order of the indexes', () => {
+  it('sort by bytes in index order', () => {
     fc.assert(
       fc.property(anyIndex, anyIndex, (a, b) => {
         expect(Math.sign(Buffer.compare(logKey(a), logKey(b)))).toBe(Math.sign(a - b));
@@ -28,18 +28,18 @@ describe('the keys of the log', () => {
     );
   });
 
-  it('give back their index', () => {
+  it('decode to their index', () => {
     fc.assert(fc.property(anyIndex, (index) => logKeyIndex(logKey(index)) === index));
     expect(logKeyIndex(Uint8Array.of(1, 2))).toBeNaN();
   });
 
-  it('refuse what is no index', () => {
+  it('reject an invalid index', () => {
     for (const index of [-1, 0.5, 2 ** 53, Number.NaN]) {
       expect(() => logKey(index)).toThrow(/not a safe unsigned integer/);
     }
   });
 
-  it('come out of LevelDB in the order of the indexes, and nothing else with them (R-076)', async () => {
+  it('are read from LevelDB in index order, without other keys (R-076)', async () => {
     const path = join(temporaryDirectory(), 'log');
     const database = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 20 });
     const value = Uint8Array.of(0);

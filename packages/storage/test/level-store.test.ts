@@ -118,7 +118,7 @@ function enospc(): Error {
 }
 
 describe('the order of a write', () => {
-  it('is batch, mark, sync of the mark when term or vote are new, and only then done', async () => {
+  it('is the batch, the mark, its sync if term or vote changed, and then done', async () => {
     const bench = new Bench();
     await append(bench.store, suffix(1, 3, 1));
     bench.asked.push('done');
@@ -189,7 +189,7 @@ describe('a failed write (R-072, R-073)', () => {
   ];
 
   it.each(faults)(
-    '%s fails every later one with the same error and tries nothing',
+    '%s fails every later write with the same error, without any I/O',
     async (_, f) => {
       const bench = new Bench();
       f(bench);

@@ -32,7 +32,7 @@ async function withDatabase(
 }
 
 describe('a directory', () => {
-  it('is made with everything above it that is missing', async () => {
+  it('is created with any missing parent directories', async () => {
     const directory = join(temporaryDirectory(), 'a', 'b', 'n1.raftd');
     expect((await load(directory)).incarnation).toBe('first-life');
     expect(existsSync(join(directory, 'mark'))).toBe(true);
@@ -62,7 +62,7 @@ describe('a directory', () => {
     expect((await load(directory)).entries.length).toBe(1);
   });
 
-  it('of another node is refused, by name, and left alone', async () => {
+  it('of another node is refused with its name and left unchanged', async () => {
     const directory = temporaryDirectory();
     await close((await open(directory, 'n2')).store);
     const error = await errorOf(open(directory, 'n1'));
@@ -71,7 +71,7 @@ describe('a directory', () => {
     await close((await open(directory, 'n2')).store);
   });
 
-  it('that cannot be made is unwritable', async () => {
+  it('that cannot be created is unwritable', async () => {
     const file = join(temporaryDirectory(), 'file');
     writeFileSync(file, '');
     const unmounted = join(temporaryDirectory(), 'link');
@@ -112,7 +112,7 @@ describe('a directory', () => {
     expect(error.message).toMatch(/format 3, this version reads 1 and 2/);
   });
 
-  it('is free again after a failed opening', async () => {
+  it('is unlocked after a failed open', async () => {
     const directory = temporaryDirectory();
     await close((await open(directory, 'n2')).store);
     await errorOf(open(directory, 'n1'));
@@ -122,13 +122,13 @@ describe('a directory', () => {
 });
 
 describe('a creation that was interrupted', () => {
-  it('before the mark is a new directory', async () => {
+  it('before the mark is treated as a new directory', async () => {
     const directory = temporaryDirectory();
     await withDatabase(directory, async () => undefined);
     expect((await load(directory)).incarnation).toBe('first-life');
   });
 
-  it('between mark and first batch goes on', async () => {
+  it('between the mark and the first batch is resumed', async () => {
     const directory = temporaryDirectory();
     await withDatabase(directory, async () => undefined);
     MarkFile.create(join(directory, 'mark'), {
@@ -145,7 +145,7 @@ describe('a creation that was interrupted', () => {
     expect((await load(directory)).incarnation).toBe('first-life');
   });
 
-  it('after the first batch, before its mark, is a directory like any other', async () => {
+  it('between the first batch and its mark opens normally', async () => {
     const directory = temporaryDirectory();
     await load(directory);
     const mark = MarkFile.read(join(directory, 'mark'));
@@ -177,7 +177,7 @@ describe('a creation that was interrupted', () => {
   });
 });
 
-describe('the log against the mark', () => {
+describe('the log, compared with the mark file,', () => {
   it('is refused when it has an older term than the mark', async () => {
     const directory = temporaryDirectory();
     const { store } = await open(directory);
@@ -222,7 +222,7 @@ describe('the log against the mark', () => {
     await expect(load(directory)).rejects.toThrow(/checksum record is missing/);
   });
 
-  it('does not touch the mark when nothing is new', async () => {
+  it('does not rewrite the mark file if nothing has changed', async () => {
     const directory = temporaryDirectory();
     await load(directory);
     const before = readFileSync(join(directory, 'mark'));

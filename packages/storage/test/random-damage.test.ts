@@ -25,7 +25,7 @@ import { IDENTITY } from './history.js';
 import { memoryDirectory } from './temporary-directory.js';
 import { openWhole } from './whole-state.js';
 
-/** RAFTD_SEED=… repeats a run; the table names the seed. */
+/** Set RAFTD_SEED to repeat a run. The printed table includes the seed. */
 const SEED = Number(process.env['RAFTD_SEED'] ?? 20_261);
 const TIMES = 100;
 const RIGHT = ['whole', 'DATA_DAMAGED'];
@@ -57,7 +57,7 @@ const flipOneBit: Corruption = (path, bytes) => {
 const cut: Corruption = (path, bytes) => truncateSync(path, Math.floor(random() * bytes));
 
 let state = SEED;
-/** mulberry32: in [0, 1), the same on every machine. */
+/** mulberry32: returns a number in [0, 1). The sequence is the same on every machine. */
 function random(): number {
   state = (state + 0x6d2b79f5) >>> 0;
   let mixed = Math.imul(state ^ (state >>> 15), state | 1);

@@ -38,7 +38,7 @@ async function finished(): Promise<{ readonly path: string; readonly file: Snaps
   return { path, file };
 }
 
-/** The parts that are handed out before the end or an error, and the error's code. */
+/** Returns the parts read before the end or an error, followed by the error code, if any. */
 async function readAll(path: string, file: SnapshotFile): Promise<readonly string[]> {
   const read: string[] = [];
   let directory: SnapshotDirectory | undefined;
@@ -66,7 +66,7 @@ function* flips(bytes: Buffer): Generator<Buffer, void, undefined> {
 }
 
 describe('a snapshot file', () => {
-  it('never gives a part that differs by a bit, and is refused at the first such part', async () => {
+  it('is refused at the first part with a flipped bit, and never returns that part', async () => {
     const { path, file } = await finished();
     expect(await readAll(path, file)).toEqual(['first', 'second']);
     const [name = ''] = readdirSync(path);
@@ -79,7 +79,7 @@ describe('a snapshot file', () => {
     expect([...outcomes].sort()).toEqual(['DATA_DAMAGED', 'first DATA_DAMAGED']);
   });
 
-  it('is refused when it was cut, or is longer than it was', async () => {
+  it('is refused if it was truncated or extended', async () => {
     const { path, file } = await finished();
     const [name = ''] = readdirSync(path);
     const bytes = readFileSync(join(path, name));
@@ -122,15 +122,15 @@ describe('a snapshot file', () => {
   });
 });
 
-describe('the record of where the log begins', () => {
+describe('the log start record', () => {
   const start = { snapshot: SNAPSHOT, base: at(10, 2) };
   const file = { ...at(12, 3), parts: 2, bytes: 35, checksum: 99 };
 
-  it('gives back what was written', () => {
+  it('round-trips', () => {
     expect(decodeStart(encodeStart({ start, file }))).toEqual({ start, file });
   });
 
-  it('is caught with any flipped bit, and when it was cut', () => {
+  it('is rejected after any bit flip or truncation', () => {
     const bytes = encodeStart({ start, file });
     for (const flipped of flips(bytes)) expect(decodeStart(flipped)).toBeUndefined();
     for (let length = 0; length < bytes.length; length += 1) {
@@ -140,7 +140,7 @@ describe('the record of where the log begins', () => {
 });
 
 describe('a seal', () => {
-  it('is caught with any flipped bit, even where it then looks like one of format 1', () => {
+  it('is rejected after any bit flip, even if it then looks like format 1', () => {
     const seal: Seal = {
       sequence: 2 ** 53 - 1,
       hardState: { term: at(0, 7).term, votedFor: NODE, promiseMs: 0.5 },

@@ -5,7 +5,7 @@ import { onTestFinished } from 'vitest';
 
 const MEMORY = '/dev/shm';
 
-/** An empty directory that is gone after the test. */
+/** Creates an empty directory that is removed after the test. */
 export function temporaryDirectory(parent: string = tmpdir()): string {
   const path = mkdtempSync(join(parent, 'raftd-storage-'));
   onTestFinished(() => rmSync(path, { recursive: true, force: true }));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const NOBODY = 65_534;
 
-/** Runs `work` as an owner of `directory` to whom file modes apply, also in a test run as root. */
+/** Runs `work` as a non-root owner of `directory`, so that file modes apply even under root. */
 export async function unprivileged<T>(directory: string, work: () => Promise<T>): Promise<T> {
   if (process.geteuid?.() !== 0) return work();
   for (const name of ['', ...readdirSync(directory, { recursive: true, encoding: 'utf8' })]) {

@@ -9,7 +9,7 @@ export async function describeWhole({ store, loaded }: OpenStorage): Promise<str
   return JSON.stringify([cluster, hardState, start, snapshot, describeEntries(entries)]);
 }
 
-/** What `directory` opens with, or the code of the error that refuses it. */
+/** Opens `directory` and returns a description of its state, or the error code. */
 export async function openWhole(directory: string): Promise<string> {
   try {
     const opened = await open(directory);

@@ -29,7 +29,7 @@ test('all leaders are listed, even if their records span several replies', () =>
     expect([...led].sort()).toEqual(names);
   }));
 
-test('thousands observe groups and elections at one node, also after the one before has died', () =>
+test('thousands of observers fit on one node, also after their previous node has died', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const joined = new Set<number>();

@@ -3,7 +3,7 @@ import { withTestCluster } from '../src/index.js';
 
 const TTL_MS = 10_000;
 
-test('the next candidate leads once the lease of one that died has run out, not before', () =>
+test('the next candidate leads once the lease of a dead leader has expired, and not before', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const first = await a.election('billing').campaign({ candidate: 'a', ttlMs: TTL_MS });
@@ -15,7 +15,7 @@ test('the next candidate leads once the lease of one that died has run out, not 
     expect(cluster.nowMs - diedMs).toBeLessThan(TTL_MS + 1_000);
   }));
 
-test('a frozen leader finds its leadership lost, and the cluster refuses what it writes', () =>
+test('a frozen leader finds its leadership lost, and the cluster refuses its writes', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const stale = await a.election('billing').campaign({ candidate: 'a', ttlMs: TTL_MS });

@@ -17,7 +17,7 @@ test('a command whose reply is lost is sent again and applied once', () =>
     expect(await observer.get('key')).toMatchObject({ valueText: 'second', version: 2 });
   }));
 
-test('a command none of whose replies arrives ends as unknown, and was applied once', () =>
+test('a command whose replies are all lost has an unknown outcome, and is applied once', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     cluster.loseReplies(client, 1);
@@ -29,7 +29,7 @@ test('a command none of whose replies arrives ends as unknown, and was applied o
     expect(() => cluster.loseReplies(client, 50)).toThrow(RangeError);
   }));
 
-test('a node that leads and is cut off is replaced, and after the heal it has what it missed', () =>
+test('a partitioned Raft leader is replaced, and catches up after the partition heals', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     await client.put('key', 'before');
@@ -58,7 +58,7 @@ test('a leader that is cut off loses its leadership before another is granted', 
     expect(lostMs).toBeLessThan(cluster.nowMs);
   }));
 
-test('after all nodes were stopped and started, the data is there and the lease still lives', () =>
+test('data and leases survive a restart of all nodes', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const leadership = await client.election('billing').campaign({ candidate: 'a', ttlMs: 10_000 });
@@ -72,7 +72,7 @@ test('after all nodes were stopped and started, the data is there and the lease 
     expect(await client.get('cursor')).toMatchObject({ valueText: '42', version: 2 });
   }));
 
-test('a frozen node that led is replaced, and follows after the thaw', () =>
+test('a frozen Raft leader is replaced, and becomes a follower after the thaw', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     const old = await cluster.leader();
@@ -86,7 +86,7 @@ test('a frozen node that led is replaced, and follows after the thaw', () =>
     expect(nodes.filter((node) => node.reachable && node.role === 'follower')).toHaveLength(2);
   }));
 
-test('a node that is removed goes down, and the others go on', () =>
+test('a removed node stops, and the others keep serving', () =>
   withTestCluster({ nodes: 4 }, async (cluster) => {
     const client = await cluster.connect();
     await client.members.remove('n4');
@@ -100,7 +100,7 @@ test('a node that is removed goes down, and the others go on', () =>
     await client.put('key', 'value');
   }));
 
-test('a worker whose job outlives its lease ends before another leads, under onStuck exit', () =>
+test('with onStuck exit, a worker whose job outlives its lease exits before another leads', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [
       await cluster.connect({ keepAlive: 'worker' }),

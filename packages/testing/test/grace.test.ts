@@ -44,7 +44,7 @@ async function lead(cluster: TestCluster, client: Client): Promise<Leadership> {
   return leadership;
 }
 
-test('when a worker dies the next one leads after the grace, long before the TTL is over', () =>
+test('when a worker dies, the next one leads after the grace period, long before the TTL', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const first = await lead(cluster, a);
@@ -105,7 +105,7 @@ test('a worker whose connection breaks keeps its leadership by renewing over ano
     expect((await b.get('cursor'))?.valueText).toBe('1');
   }));
 
-test('a worker outlives a Raft leader whose fail-over takes less than its grace', () =>
+test('a worker keeps its grant if a Raft failover takes less than its grace period', () =>
   withTestCluster({}, async (cluster) => {
     const a = await cluster.connect();
     const options = { candidate: 'a', ttlMs: TTL_MS, graceMs: 4_000 };

@@ -54,7 +54,7 @@ test('a group is separate from one whose name extends it with a slash', () =>
     });
   }));
 
-test('an id is taken for as long as its member lives, and a refused one leaves nothing', () =>
+test('an id stays taken while its member is alive, and a refused join leaves nothing behind', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = (await clients(cluster, 2)) as [Client, Client];
     const first = await a.group('workers').join({ id: 'x' });

@@ -30,7 +30,7 @@ test('a refusal from the cluster reports the field and limit', () =>
     }
   }));
 
-test('a leader that has yet to apply a grant does not deny it (K-008)', async () => {
+test('a leader that has not applied a lease yet does not report it missing (K-008)', async () => {
   let unaware = 0;
   const grantAndKill = async (cluster: TestCluster): Promise<void> => {
     const client = await cluster.connect();
@@ -109,7 +109,7 @@ test('K-014: leases expire on time under a leader that had stalled', () =>
     expect((await ended(cluster, client, id)) - stoppedAtMs).toBeLessThan(4_000);
   }));
 
-test('ten thousand leases outlive a flood of writes: they are renewed together (K-016)', () =>
+test('ten thousand leases are renewed together and survive a flood of writes (K-016)', () =>
   withTestCluster({}, async (cluster) => {
     const [client, busy] = [await cluster.connect(), await cluster.connect()];
     const granting = Array.from({ length: 10_000 }, () => client.lease({ ttlMs: 2_000 }));

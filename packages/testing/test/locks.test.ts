@@ -7,7 +7,7 @@ const TTL_MS = 2_000;
 const holders = async (client: Client, name: string): Promise<readonly string[]> =>
   ((await client.election(name).show())?.holders ?? []).map(({ candidate }) => candidate);
 
-test('readers hold a lock together, and a writer alone, in the order in which they came', () =>
+test('readers share a lock and a writer holds it alone, in order of arrival', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const client = await cluster.connect();
     const lock = client.lock('ledger');

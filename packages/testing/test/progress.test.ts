@@ -18,7 +18,7 @@ test('a leader resumes from the previous checkpoint, which is stored as a key', 
     expect((await b.get('checkpoint/job'))?.valueText).toBe('{"page":2}');
   }));
 
-test('a leader that was replaced commits neither its checkpoint nor the work with it', () =>
+test('a replaced leader commits neither its checkpoint nor the accompanying writes', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const stale = await a.election('job').campaign({ candidate: 'a', ttlMs: TTL_MS });

@@ -48,7 +48,7 @@ test.each([0, 10, 1.5, '500', null])('a put with ttlMs %j writes nothing', (ttlM
   }),
 );
 
-test('an unknown option warns once, and the call goes ahead', () =>
+test('an unknown option warns once, and the call proceeds', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };

@@ -70,7 +70,7 @@ test('a worker whose lease has expired goes to the end of the queue', async () =
   expect(candidates(await freezeFor(1.5 * TTL_MS, { reclaim: true }))).toEqual(['a', 'b']);
 });
 
-test('after an outage of the whole cluster the one that led takes its place back', () =>
+test('after an outage of the whole cluster, the previous leader reclaims its grant', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const turns: Turn[] = [];
@@ -85,7 +85,7 @@ test('after an outage of the whole cluster the one that led takes its place back
     expect(candidates(turns)).toEqual(['a', 'a']);
   }));
 
-test('however long a leader is frozen or cut off, no two hold the election at once', async () => {
+test('however long a leader is frozen or partitioned, two workers never lead at once', async () => {
   let reclaimed = 0;
   for (let seed = 1; seed <= 5; seed += 1) {
     const turns = await withTestCluster({ seed, limitMs: 3_600_000 }, async (cluster) => {

@@ -44,7 +44,7 @@ async function commitIndex(client: Client): Promise<number> {
   return Math.max(...nodes.map((node) => (node.reachable ? node.commitIndex : 0)));
 }
 
-test('whatever was logged is replayed after a power cut, and reads were never logged (K-033)', () =>
+test('the log is replayed after a power failure, and reads are not logged (K-033)', () =>
   withTestCluster({}, async (cluster) => {
     const client = await cluster.connect();
     await writeAll(client);

@@ -54,7 +54,7 @@ test('K-049: a client whose session expired gets an error and opens a new one', 
     expect(await a.put('key', 'anew')).toMatchObject({ version: 2 });
   }));
 
-test('two workers of one name take turns, and each old one is fenced for good (K-087)', () =>
+test('two workers with one name lead in turn, and each old grant stays fenced (K-087)', () =>
   withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
     const options = { candidate: 'biller', ttlMs: TTL_MS };

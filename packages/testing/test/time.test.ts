@@ -8,7 +8,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Three clients race for one key and one election; what happened, and when. */
+/** Three clients race for one key and one election. Returns the events with their times. */
 async function race(cluster: TestCluster): Promise<readonly string[]> {
   const story: string[] = [];
   const tell = (what: string): void => void story.push(`${cluster.nowMs} ${what}`);

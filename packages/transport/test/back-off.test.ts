@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BackOff } from '../src/back-off.js';
 
-test('redials stay between the floor and a bound that doubles up to the cap', () => {
+test('redial delays stay between the floor and a bound that doubles up to the cap', () => {
   const random = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
   fc.assert(
     fc.property(fc.array(random, { minLength: 1, maxLength: 20 }), (draws) => {
@@ -11,7 +11,7 @@ test('redials stay between the floor and a bound that doubles up to the cap', ()
       draws.forEach((_, attempt) => {
         const delayMs = backOff.nextMs();
         expect(delayMs).toBeGreaterThanOrEqual(50);
-        // A draw just below 1 rounds up to the bound itself.
+        // A random value just below 1 rounds up to the bound itself.
         expect(delayMs).toBeLessThanOrEqual(Math.min(1_000, 50 * 2 ** (attempt + 1)));
       });
     }),

@@ -6,7 +6,7 @@ import { dialNode, n1, startNode } from './support.js';
 
 const TURN_MS = 10;
 
-describe('clients whose frames take long', () => {
+describe('clients whose frames are slow to process', () => {
   let nowMs: number;
   let deferred: (() => void)[];
   let taken: string[];
@@ -25,7 +25,7 @@ describe('clients whose frames take long', () => {
     unfinished = new UnfinishedFrames(100);
   });
 
-  /** Each of its frames takes `costMs`. */
+  /** A client whose frames each take `costMs` to process. */
   function client(name: string, costMs: number) {
     const source = {
       isEnding: false,
@@ -106,7 +106,7 @@ describe('clients whose frames take long', () => {
   });
 });
 
-test('a frame of many requests is taken in parts, and in order', async () => {
+test('a frame of many requests is processed in parts and in order', async () => {
   const node = await startNode(n1);
   const client = dialNode(node.address);
   await client.welcomes.next();
@@ -123,7 +123,7 @@ test('a frame of many requests is taken in parts, and in order', async () => {
   expect(came).toEqual(requests.map(({ requestId }) => requestId));
 });
 
-test('all frames of a client come in order, however few are taken a turn', async () => {
+test('the frames of a client stay in order, however few are processed per turn', async () => {
   let nowMs = 0;
   const clock = {
     monotonicMs: () => {

@@ -60,7 +60,7 @@ test('events and the end of a watch reach the client', async () => {
   expect(await client.ended.next()).toEqual({ type: 'watch-ended', watchId: 3, error });
 });
 
-test('one invalid request is refused alone; its connection lives on', async () => {
+test('only the invalid request is refused, and its connection stays open', async () => {
   const node = await startNode(n1);
   const client = dialNode(node.address);
   await client.welcomes.next();
@@ -108,7 +108,7 @@ test('an invalid address gives INVALID_ARGUMENT', async () => {
   expect(await client.closes.next()).toMatchObject({ code: 'INVALID_ARGUMENT' });
 });
 
-test('a node that goes down says so to its clients', async () => {
+test('a node that shuts down notifies its clients', async () => {
   const node = await startNode(n1);
   const client = dialNode(node.address);
   await client.welcomes.next();
@@ -126,7 +126,7 @@ test('requests before the hello close the connection', async () => {
   });
 });
 
-test('a client that does not say hello in time is sent away', async () => {
+test('a client that does not send its hello in time is disconnected', async () => {
   const node = await startNode(n1, { settings: { ...settings, handshakeTimeoutMs: 20 } });
   const raw = await rawSocket(node.address, '/client');
   const goodbye = decodeServerFrame(await raw.frames.next(), DEFAULT_WIRE_LIMITS);
@@ -134,7 +134,7 @@ test('a client that does not say hello in time is sent away', async () => {
   expect((await raw.end).code).toBe(1008);
 });
 
-test('clients beyond the limit are TOO_MANY_CONNECTIONS until one leaves', async () => {
+test('clients above the limit get TOO_MANY_CONNECTIONS until one leaves', async () => {
   const node = await startNode(n1, { settings: { ...settings, clientConnectionsMax: 1 } });
   const first = dialNode(node.address);
   await first.welcomes.next();

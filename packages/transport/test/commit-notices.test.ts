@@ -19,7 +19,7 @@ function filter() {
   return { sent, notices, wait };
 }
 
-test('a series of writes sends only its first and last notice, and a later one goes at once', () => {
+test('a series of writes sends only its first and last notice, and delays no later one', () => {
   const { sent, notices, wait } = filter();
   for (let write = 0; write < 100; write += 1) {
     notices.send(append(1));

@@ -41,7 +41,7 @@ function watched(missesMax: number) {
   return { keepAlive, fire, armed, seen };
 }
 
-test('unanswered pings in a row end it, once', () => {
+test('consecutive unanswered pings report the connection dead once', () => {
   const { fire, seen, armed } = watched(4);
   for (let interval = 0; interval < 4; interval += 1) fire();
   expect(seen).toEqual({ pings: 4, dead: 0 });
@@ -59,17 +59,17 @@ test('any input resets the miss count', () => {
   expect(seen).toEqual({ pings: 10, dead: 0 });
 });
 
-test('a freeze of this process, however long, is one interval', () => {
+test('a freeze of this process, however long, counts as one interval', () => {
   const { keepAlive, fire, seen } = watched(2);
   fire();
-  // Frozen here for an hour: one timer is due, then what arrived meanwhile is read.
+  // Simulates a long freeze: one timer fires, then the input that arrived meanwhile is read.
   fire();
   keepAlive.heard();
   fire();
   expect(seen.dead).toBe(0);
 });
 
-test('stopped, it neither pings nor ends anything', () => {
+test('a stopped keep-alive sends no pings and reports nothing', () => {
   const { keepAlive, fire, seen, armed } = watched(1);
   keepAlive.stop();
   expect(armed()).toBe(0);

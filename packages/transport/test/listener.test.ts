@@ -39,7 +39,7 @@ function get(port: number, path: string, headers = {}): Promise<{ status: number
   });
 }
 
-/** Bytes to the bare port, and all that comes back until it closes. */
+/** Sends raw bytes to the port and returns everything received until the connection closes. */
 function exchange(port: number, bytes: string | Uint8Array): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
@@ -77,7 +77,7 @@ test('a port in use is a typed error', async () => {
   expect(error).toMatchObject({ code: 'ADDRESS_IN_USE' });
 });
 
-test('plain requests get 404, or 426 on the paths that speak WebSocket', async () => {
+test('plain HTTP requests get 404, or 426 on WebSocket paths', async () => {
   const node = await startNode(n1);
   expect(await get(node.port, '/')).toMatchObject({ status: 404 });
   expect(await get(node.port, '/client')).toMatchObject({
@@ -87,7 +87,7 @@ test('plain requests get 404, or 426 on the paths that speak WebSocket', async (
   expect(await get(node.port, '/peer?x=1')).toMatchObject({ status: 426 });
 });
 
-test('upgrades elsewhere, of browsers and without the subprotocol are refused', async () => {
+test('upgrades on other paths, from browsers or without the subprotocol are refused', async () => {
   const node = await startNode(n1);
   expect(await get(node.port, '/elsewhere', upgrade)).toMatchObject({ status: 404 });
   const origin = { ...upgrade, origin: 'http://example.org' };
@@ -113,7 +113,7 @@ test('bytes that are not HTTP are answered 400', async () => {
 });
 
 for (const path of ['/client', '/peer']) {
-  test(`random bytes on ${path} close that connection, the others live on`, async () => {
+  test(`random bytes on ${path} close only that connection`, async () => {
     const node = await startNode(n1);
     const other = dialNode(node.address);
     await other.welcomes.next();
@@ -156,7 +156,7 @@ for (const path of ['/client', '/peer']) {
     });
   });
 
-  test(`bytes on ${path} that are no WebSocket frame close the connection`, async () => {
+  test(`bytes on ${path} that are not a WebSocket frame close the connection`, async () => {
     const node = await startNode(n1);
     const lines = Object.entries(upgrade).map(([name, value]) => `${name}: ${value}`);
     const head = [`GET ${path} HTTP/1.1`, `host: ${node.address}`, ...lines, '', ''].join('\r\n');

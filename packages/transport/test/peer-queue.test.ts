@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { messageBytes, PeerQueue } from '../src/peer-queue.js';
 import { append } from './messages.js';
 
-test('batches keep the order and the limit; only a single message may be above it', () => {
+test('batches keep the order and the size limit, which only a single message may exceed', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(3_000), { maxLength: 30 }), (sizes) => {
       const queue = new PeerQueue(100, Number.MAX_SAFE_INTEGER);
@@ -21,7 +21,7 @@ test('batches keep the order and the limit; only a single message may be above i
   );
 });
 
-test('bytes that the network has not taken yet count against the bound', () => {
+test('bytes that the socket has not sent yet count against the limit', () => {
   const queue = new PeerQueue(100, 10_000);
   expect(queue.push(append(1_000), 9_000)).toBe(false);
   expect(queue.push(append(1_000), 8_000)).toBe(true);

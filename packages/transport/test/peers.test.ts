@@ -27,7 +27,7 @@ test('a peer is dialled on both lanes, and each side introduces itself', async (
   await connected(network, self);
 });
 
-test('messages of one turn travel in one frame, one alone at the end of its turn', async () => {
+test('the messages of one turn are sent in one frame at the end of that turn', async () => {
   const node = await startNode(n2);
   const self = new PeerSide(n1);
   const network = startNetwork(self, n2, node.address);
@@ -51,7 +51,7 @@ test('appends go on the bulk lane and arrive as they were sent', async () => {
   expect(batches.flat()).toContainEqual(append(300_000));
 });
 
-test('a turn of appends above the frame limit is cut into frames below it', async () => {
+test('appends of one turn that exceed the frame limit are split into several frames', async () => {
   const node = await startNode(n2);
   const self = new PeerSide(n1);
   const network = startNetwork(self, n2, node.address);
@@ -72,7 +72,7 @@ test('messages without a connection are dropped and counted', async () => {
   expect(network.connected()).toEqual([]);
 });
 
-test('R-085: what is above the bounds of a lane is dropped, the other lane does not notice', async () => {
+test('R-085: a full lane drops messages without affecting the other lane', async () => {
   const node = await startNode(n2);
   const self = new PeerSide(n1);
   const bounds = { ...settings, bulkBytesMax: 1_000_000, laneMessagesMax: 10 };
@@ -127,7 +127,7 @@ test('an address that leads to another node is refused by the dialling side', as
   });
 });
 
-test('a refusal that repeats is warned of once', async () => {
+test('a repeated refusal logs one warning', async () => {
   const node = await startNode(n2);
   const self = new PeerSide(n1);
   self.clusterName = 'other';
@@ -139,7 +139,7 @@ test('a refusal that repeats is warned of once', async () => {
   expect(log.warnings.all).toHaveLength(2);
 });
 
-test('a message in the name of another node closes the connection', async () => {
+test('a message with the sender id of another node closes the connection', async () => {
   const node = await startNode(n2);
   const raw = await rawSocket(node.address, '/peer');
   raw.socket.send(encodePeerFrame(new PeerSide(n1).hello(n2, 'control')));
@@ -177,7 +177,7 @@ test('R-086: the newest connection of a peer and lane wins', async () => {
   await node.peer.messages.next();
 });
 
-test('a peer that was away is found again when it is back', async () => {
+test('a peer is reconnected when it comes back', async () => {
   const first = await startNode(n2);
   const self = new PeerSide(n1);
   const network = startNetwork(self, n2, first.address);
@@ -191,7 +191,7 @@ test('a peer that was away is found again when it is back', async () => {
   expect(await second.peer.messages.next()).toEqual([heartbeat(7)]);
 });
 
-test('a dial that is not answered is given up and tried again', async () => {
+test('an unanswered dial times out and is retried', async () => {
   const server = await silentServer();
   const fast = { ...settings, handshakeTimeoutMs: 20 };
   startNetwork(new PeerSide(n1), n2, `127.0.0.1:${server.port}`, { settings: fast });

@@ -47,7 +47,7 @@ test('dials share one slow lookup, name DNS as the cause, and use its late answe
   await connected(network, side);
 });
 
-test('the last answer serves while DNS fails or hangs, until the name changes or is deleted', async () => {
+test('the last answer covers DNS outages, until the name changes or is deleted', async () => {
   const answered = async (error: Error | null, addresses?: object[]) => {
     const result = resolve('moving.test');
     (await lookups.next())(error, addresses);

@@ -92,7 +92,7 @@ test('a snapshot arrives part by part, and is complete once all parts are taken'
   expect(await fetched.ends.next()).toEqual({ type: 'complete', parts: 40, checksum: 77 });
 });
 
-test('no more than a window of parts is read ahead, and heartbeats pass beside it', async () => {
+test('at most a window of parts is read ahead, and heartbeats are not blocked', async () => {
   const { node, network } = await dialled();
   const fetched = fetch(network, node.address);
   const read = serve((await node.peer.requests.next()).stream, 0, 100);
@@ -108,7 +108,7 @@ test('no more than a window of parts is read ahead, and heartbeats pass beside i
   expect(read()).toBe(WINDOW_PARTS + 1);
 });
 
-test('a part larger than the window passes by itself', async () => {
+test('a part larger than the window is sent alone', async () => {
   const { node, network } = await dialled();
   const fetched = fetch(network, node.address);
   const { stream } = await node.peer.requests.next();
@@ -119,7 +119,7 @@ test('a part larger than the window passes by itself', async () => {
   expect(await fetched.ends.next()).toEqual({ type: 'complete', parts: 1, checksum: 5 });
 });
 
-test('after a broken connection the fetch goes on from the part it has', async () => {
+test('after a broken connection the fetch resumes at the next missing part', async () => {
   const { node, network } = await dialled();
   const broken = fetch(network, node.address);
   serve((await node.peer.requests.next()).stream, 0, 100);
@@ -202,7 +202,7 @@ test('a part out of order, and an end before the last part, fail the fetch', asy
   }
 });
 
-test('a part above the frame limit is named as what ended the fetch', async () => {
+test('a part above the frame limit is reported as the cause of the failed fetch', async () => {
   const { node, network } = await dialled();
   const fetched = fetch(network, node.address);
   const { stream } = await node.peer.requests.next();
@@ -220,15 +220,11 @@ test('an invalid address fails the fetch', async () => {
 const taken = { type: 'snapshot-taken', parts: 1 } as const;
 const request = { type: 'snapshot-request', position, fromPart: 0 } as const;
 const FAULTS: readonly (readonly [string, 'control' | 'snapshot', readonly PeerFrame[]])[] = [
-  ['a snapshot asked for beside other traffic', 'control', [request]],
+  ['a snapshot request beside other traffic', 'control', [request]],
   ['a second request', 'snapshot', [request, request]],
-  ['parts taken that nobody sent', 'snapshot', [request, taken]],
-  ['parts taken without a request', 'snapshot', [taken]],
-  [
-    'a part from who should take them',
-    'snapshot',
-    [{ type: 'snapshot-end', parts: 0, checksum: 0 }],
-  ],
+  ['an acknowledgement of unsent parts', 'snapshot', [request, taken]],
+  ['an acknowledgement without a request', 'snapshot', [taken]],
+  ['a part from the fetching side', 'snapshot', [{ type: 'snapshot-end', parts: 0, checksum: 0 }]],
 ];
 
 for (const [what, lane, frames] of FAULTS) {

@@ -55,7 +55,7 @@ export const clock = { monotonicMs: (): number => performance.now() };
 const ignore = (): void => undefined;
 export const silent: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
-/** A logger whose lines can be waited for. */
+/** A logger that lets a test wait for its lines. */
 export function listening(): Logger & {
   readonly warnings: Arrivals<object>;
   readonly infos: Arrivals<object>;
@@ -70,7 +70,7 @@ export function listening(): Logger & {
 
 export const settings: TransportSettings = DEFAULT_TRANSPORT_SETTINGS;
 
-/** Values that arrive one by one; `next` waits for the next one, in order. */
+/** A queue of received values. `next` waits for the next unread one. */
 export class Arrivals<T> {
   readonly all: T[] = [];
   #read = 0;
@@ -207,7 +207,7 @@ export interface Node {
   readonly address: string;
 }
 
-/** A listening node on a free port, closed with the test. */
+/** Starts a listener on a free port and closes it after the test. */
 export async function startNode(id: NodeId, options: Partial<ListenerOptions> = {}): Promise<Node> {
   const peer = new PeerSide(id);
   const client = new ClientSide();
@@ -234,7 +234,7 @@ export function closed(closable: { close(done: () => void): void }): Promise<voi
   return new Promise((resolve) => closable.close(resolve));
 }
 
-/** A network of `self` with one peer, started and closed with the test. */
+/** Starts a peer network that dials one peer, and closes it after the test. */
 export function startNetwork(
   side: PeerSide,
   peer: NodeId,

@@ -59,7 +59,7 @@ test('two current nodes use the newest version', async () => {
   expect((await rawSocket(node.address, '/client')).socket.protocol).toBe('raftd.v4');
 });
 
-test('a peer of version 1 is answered in its version, and heard', async () => {
+test('a version 1 peer is answered in its version, and its messages are delivered', async () => {
   const node = await startNode(n2);
   const raw = await rawSocket(node.address, '/peer', VERSION_1);
   expect(raw.socket.protocol).toBe('raftd.v1');
@@ -97,7 +97,7 @@ const status = { clusterId: 'c', id: n1, address: 'a:1', role: 'leader', version
 const indexes = { commitIndex: 1, appliedIndex: 1, snapshotIndex: 1 };
 const space = { logBytes: 1, stateBytes: 1, freeBytes: 1 };
 
-test('a client of version 1 can read its replies and why it is sent away', async () => {
+test('a version 1 client can decode its replies and the reason for a disconnect', async () => {
   const node = await startNode(n1);
   const raw = await rawSocket(node.address, '/client', VERSION_1);
   raw.socket.send(encodeClientFrame(clientHello, 1));
@@ -115,7 +115,7 @@ test('a client of version 1 can read its replies and why it is sent away', async
   ]);
 });
 
-test('a server of version 1 is asked in its version', async () => {
+test('requests to a version 1 server use its version', async () => {
   const node = await olderNode(encodeServerFrame(welcome, 1));
   const client = dialNode(node.address);
   expect(await client.welcomes.next()).toEqual(welcome);

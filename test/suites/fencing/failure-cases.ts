@@ -57,7 +57,7 @@ export const FAILURE_CASES: readonly Case[] = [
 /** Cases about LevelDB batches. */
 export const BATCH_CASES: readonly Case[] = [
   {
-    name: 'nothing that goes through the guard resets the maximum',
+    name: 'no operation through the guard resets the maximum',
     async run(make, store) {
       const guard = make(store.db);
       await guard.write(B, put('of B'));
@@ -78,7 +78,7 @@ export const BATCH_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'the token of a write is the one it was called with',
+    name: 'a write uses the token that it was called with',
     async run(make, store) {
       const guard = make(store.db);
       await guard.raise(B);
@@ -98,12 +98,12 @@ export const BATCH_CASES: readonly Case[] = [
 /** Cases that pause or crash an in-memory database. */
 export const INTERLEAVING_CASES: readonly Case[] = [
   {
-    name: 'K-082, K-086: nothing comes between check and write, of whichever guard object',
+    name: 'K-082, K-086: no other write runs between check and write, even on another guard',
     async run(make) {
       const db = new MemoryLevel();
       const [first, second] = [make(db), make(db)];
       let takeOver: Promise<void> | undefined;
-      // A has passed its check and is about to write: now B takes over, as far as it can.
+      // A has passed its check and is about to write. B now tries to take over.
       db.beforeBatch = async () => {
         if (takeOver !== undefined) return;
         takeOver = second.write(B, put('of B'));
@@ -137,7 +137,7 @@ export const INTERLEAVING_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'what was acknowledged is on disk',
+    name: 'an acknowledged write is on disk',
     async run(make) {
       const db = new MemoryLevel();
       await make(db).write(A, put('of A'));

@@ -4,7 +4,7 @@ import type { FenceError } from '@raftd/fencing/level';
 import type { Case } from './guard.js';
 import { A, B, put, read } from './guard.js';
 
-/** The acceptance rule, row by row. */
+/** One case for each outcome of the acceptance rule. */
 export const RULE_CASES: readonly Case[] = [
   {
     name: 'a greater token is admitted, and the one before it is then refused',
@@ -24,7 +24,7 @@ export const RULE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'a holder writes as often as it likes under one token',
+    name: 'a holder can write repeatedly with one token',
     async run(make, store) {
       const guard = make(store.db);
       for (const value of ['first', 'second', 'third']) await guard.write(A, put(value));
@@ -61,7 +61,7 @@ export const RULE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'no token is refused when enforcing, whatever stands for none',
+    name: 'a missing token is refused in enforce mode, in every form',
     async run(make, store) {
       const guard = make(store.db);
       for (const token of [undefined, 0n, '0']) {
@@ -73,7 +73,7 @@ export const RULE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'no token passes when observing and is counted; a token is checked all the same',
+    name: 'observe mode accepts and counts a missing token, but checks a given one',
     async run(make, store) {
       const guard = make(store.db, { mode: 'observe' });
       await guard.write(B, put('of B'));
@@ -85,7 +85,7 @@ export const RULE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'what is malformed is refused in both modes',
+    name: 'a malformed grant is refused in both modes',
     async run(make, store) {
       for (const mode of ['enforce', 'observe'] as const) {
         const guard = make(store.db, { mode });
@@ -113,7 +113,7 @@ export const RULE_CASES: readonly Case[] = [
     },
   },
   {
-    name: 'each lock has a maximum of its own, however alike the names',
+    name: 'each lock has its own maximum, however similar the names',
     async run(make, store) {
       const guard = make(store.db);
       const locks = ['a', 'a!', 'A', 'a ', '"', 'ä', '..', '!raftd-fence!', '😀', '😁', LONGEST];
@@ -181,7 +181,7 @@ const ADJACENT_TOKENS: readonly (readonly [string, string])[] = [
   ['9007199254740990', '9007199254740991'],
 ];
 
-// As untyped callers present them: from headers, messages, environments.
+// Malformed grants, as untyped callers might read them from headers, messages or the environment.
 const MALFORMED: readonly unknown[] = [
   { token: 5 },
   { token: -1n },

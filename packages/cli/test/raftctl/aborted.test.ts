@@ -7,7 +7,7 @@ test('waiting for a grant to end returns if it has already ended', async () => {
   await expect(aborted(lost.signal)).resolves.toBeUndefined();
 });
 
-test('a wait for the end of a grant ends with the grant', async () => {
+test('waiting for a grant to end returns when it ends', async () => {
   const held = new AbortController();
   const waiting = aborted(held.signal);
   held.abort();

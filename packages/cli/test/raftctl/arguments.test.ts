@@ -27,7 +27,7 @@ test('values at the limits are accepted', () => {
   expect(parseGuard('a:b:7')).toEqual({ election: 'a:b', token: 7n });
 });
 
-test('the default of --ttl is shown as it would be written', () => {
+test('the default of --ttl is shown in flag syntax', () => {
   expect(ttlOption('').defaultValueDescription).toBe('10s');
 });
 
@@ -35,7 +35,7 @@ test.each([
   ['graceMs', 'must be below the TTL of 9 ms', '--grace must be below the TTL of 9 ms'],
   ['priority', 'must be an integer from 0 to 9', '--priority must be an integer from 0 to 9'],
   ['key', 'must not be empty', 'key must not be empty'],
-])('an error about %s speaks of what was written on the command line', (field, reason, shown) => {
+])('an error about %s uses the name from the command line', (field, reason, shown) => {
   const details = { field, reason };
   const error = new RaftdError('INVALID_ARGUMENT', `${field} ${reason}`, { details });
   expect(withFlagName(error)).toBe(shown);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { connectTo } from '../../src/raftctl/connect.js';
 
-/** Nothing listens there. */
+/** Nothing listens on this port. */
 const endpoints = 'ws://127.0.0.1:9';
 
 function failure(endpointsGiven: boolean): Promise<unknown> {
@@ -10,14 +10,14 @@ function failure(endpointsGiven: boolean): Promise<unknown> {
   return connectTo(globals, {}).catch((error: unknown) => error);
 }
 
-test('who named no cluster hears that the default address was asked, and how to name one', async () => {
+test('without endpoints, the error names the default address and how to set another', async () => {
   const message = expect.stringMatching(
     /ECONNREFUSED.*default address.*--endpoints.*RAFTD_ENDPOINTS/,
   ) as string;
   expect(await failure(false)).toMatchObject({ code: 'UNAVAILABLE', message });
 });
 
-test('who named the cluster hears why it was not reached', async () => {
+test('with endpoints, the error says why the cluster was not reached', async () => {
   const message = expect.stringMatching(/ECONNREFUSED 127\.0\.0\.1:9$/) as string;
   expect(await failure(true)).toMatchObject({ code: 'UNAVAILABLE', message });
 });

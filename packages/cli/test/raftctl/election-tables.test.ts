@@ -12,7 +12,7 @@ async function lines(waiting: number) {
   return (await table(headings, rows)).trimEnd().split('\n');
 }
 
-test('who waits is listed in order, by the names that a transfer takes', async () => {
+test('candidates are listed in queue order, by the names that a transfer accepts', async () => {
   expect(await lines(2)).toEqual([
     'NEXT  CANDIDATE  HOLDER',
     '   1  w1         id1',
@@ -20,7 +20,7 @@ test('who waits is listed in order, by the names that a transfer takes', async (
   ]);
 });
 
-test('of a long queue the first are listed, and how many more there are', async () => {
+test('a long queue shows its first candidates and the number of others', async () => {
   const [last, beforeLast] = [...(await lines(23))].reverse();
   expect(last).toMatch(/^ +… +and 3 more$/);
   expect(beforeLast).toMatch(/^ +20 +w20 +id20$/);

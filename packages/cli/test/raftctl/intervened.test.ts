@@ -20,16 +20,16 @@ test.each([
     later,
     'the current token is now refused; the successor waits at most 700 ms; b is next',
   ],
-])('a transfer in %j that left %j is told as %j', (found, ended, words) => {
+])('a transfer in %j with the result %j is reported as %j', (found, ended, words) => {
   expect(describeTransfer(found, 'b', ended)).toBe(words);
 });
 
-test('who ends a grant of a paused election is promised no successor', () => {
+test('ending a grant of a paused election promises no successor', () => {
   const words = 'the current token is now refused; its holder may keep working for at most 700 ms';
   expect(describeEnd({ holders, paused: true }, later)).toBe(words);
 });
 
-test('who pauses what is paused hears since when, and which reason is kept', () => {
+test('pausing a paused election reports the original time and reason', () => {
   expect(describePause(undefined, atOnce)).toBe('paused; no leader until the election is resumed');
   const before = { reason: 'one', sinceMs: 0, sinceWallMs: 0 };
   expect(describePause(before, atOnce)).toBe(

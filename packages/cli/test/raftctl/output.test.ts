@@ -24,12 +24,12 @@ test('a name that would clear the screen and forge a line is shown in one line, 
   expect(await written((output) => output.value({}, HOSTILE), 'table')).toBe(`${SHOWN}\n`);
 });
 
-test('a table is as wide as what it shows, escaped', async () => {
+test('column widths count the escaped text', async () => {
   const rows = await written((output) => output.rows([], ['NAME', 'N'], [[HOSTILE, 1]]), 'table');
   expect(rows).toBe(`${'NAME'.padEnd(SHOWN.length)}  N\n${SHOWN}  1\n`);
 });
 
-test('a cell as long as a value can be does not widen the lines of all others', async () => {
+test('a very long cell does not widen the other rows', async () => {
   const cells = [['a'.repeat(1_000)], ['b']];
   const rows = await written((output) => output.rows([], ['V', 'N'], cells), 'table');
   expect(rows).toBe(`V  N\n${cells[0]}  -\nb  -\n`);
@@ -48,7 +48,7 @@ test('a stored value that is binary is base64 on a terminal and raw in a pipe', 
   expect(await written(print, 'table', false)).toBe('b\u0000\u00ff');
 });
 
-test('JSON says exactly what the name is', async () => {
+test('JSON output keeps a name unchanged', async () => {
   const json = await written((output) => output.value({ name: HOSTILE }, ''), 'json');
   expect(JSON.parse(Buffer.from(json, 'latin1').toString())).toEqual({ name: HOSTILE });
 });

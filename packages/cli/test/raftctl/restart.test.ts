@@ -6,7 +6,7 @@ const FAILED = { code: 1, lost: false };
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
-test('a command that ends again and again pauses for longer each time, up to a minute', () => {
+test('the restart delay grows with each exit, up to a minute', () => {
   const delay = new RestartDelay();
   const delaysMs = Array.from({ length: 8 }, () => delay.after(FAILED, SECOND_MS));
   expect(delaysMs.map((ms) => ms / SECOND_MS)).toEqual([1, 2, 4, 8, 16, 32, 60, 60]);

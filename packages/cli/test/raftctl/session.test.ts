@@ -36,7 +36,7 @@ async function endAll(session: number): Promise<void> {
 }
 
 describe.runIf(process.platform === 'linux')('a session', () => {
-  test('ends with all that it starts in groups of their own while it is being ended', async () => {
+  test('is ended completely, including process groups that it starts meanwhile', async () => {
     const { child, pid } = await start('set -m; while :; do sleep 600 & echo $!; done');
     const ended = once(child, 'close');
     await endAll(pid);
@@ -44,7 +44,7 @@ describe.runIf(process.platform === 'linux')('a session', () => {
     await ended;
   });
 
-  test('lives on without its first process', async () => {
+  test('stays alive after its first process exits', async () => {
     const { child, pid } = await start('sleep 600 & echo; exec sleep 600');
     process.kill(pid, 'SIGKILL');
     await once(child, 'exit');
@@ -52,7 +52,7 @@ describe.runIf(process.platform === 'linux')('a session', () => {
     await endAll(pid);
   });
 
-  test('of nothing but a zombie is gone', async () => {
+  test('that contains only a zombie counts as ended', async () => {
     // The parent execs sleep, which never reaps its child.
     const parent = await start('setsid sleep 600 & echo $!; exec sleep 600');
     while (!readFileSync(`/proc/${parent.pid}/cmdline`, 'utf8').startsWith('sleep')) {

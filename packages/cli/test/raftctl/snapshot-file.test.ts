@@ -57,7 +57,7 @@ async function read(path = file): Promise<readonly string[]> {
 }
 
 describe('a snapshot file', () => {
-  it('says in its first two lines what it is, and gives back the parts', async () => {
+  it('describes itself in its first two lines, and returns its parts', async () => {
     const saved = await writeBackup(file, header, parts());
     const checksum = crc32('firstsecondthird');
     expect(saved).toMatchObject({ parts: 3, checksum, replaced: false });
@@ -66,7 +66,7 @@ describe('a snapshot file', () => {
     expect(await read()).toEqual(PARTS);
   });
 
-  it('is written where a link leads, and never in place of a device, a pipe or a directory', async () => {
+  it('follows a symbolic link, and never replaces a device, a pipe or a directory', async () => {
     const link = join(scratch, 'link');
     writeFileSync(file, 'old');
     symlinkSync(file, link);
@@ -79,7 +79,7 @@ describe('a snapshot file', () => {
     expect(lstatSync('/dev/null').isCharacterDevice()).toBe(true);
   });
 
-  it('is refused with any one bit of it changed, with any byte lost or added', async () => {
+  it('is refused if any bit is flipped or any byte is lost or added', async () => {
     await writeBackup(file, header, parts());
     const whole = readFileSync(file);
     const altered = join(scratch, 'altered');
@@ -95,12 +95,12 @@ describe('a snapshot file', () => {
     await expect(read(altered)).rejects.toMatchObject({ exitCode: 11 });
   });
 
-  it('of a later version is not called damaged', async () => {
+  it('of a later version is not reported as damaged', async () => {
     writeFileSync(file, 'raftd snapshot 2\n{}\n');
     await expect(read()).rejects.toThrow(/newer raftctl/);
   });
 
-  it('takes the place of the one before only once it is whole', async () => {
+  it('replaces the previous file only once it is complete', async () => {
     await writeBackup(file, header, parts(['old']));
     const altered = parts(PARTS, 'SECOND');
     await expect(writeBackup(file, header, altered)).rejects.toMatchObject({ exitCode: 11 });

@@ -28,11 +28,11 @@ const guard = (token: unknown): string => {
 test.each([
   ['a number as value', put(1), /text in quotes.*base64.*then\[0\]\.value/],
   ['no value', put(undefined), /text in quotes.*then\[0\]\.value/],
-  ['base64 that is none', put({ base64: '%' }), /base64.*then\[0\]\.value/],
+  ['invalid base64', put({ base64: '%' }), /base64.*then\[0\]\.value/],
   ['a number as token', guard(12), /from 1 to 9007199254740991 in quotes.*guards\[0\]\.token/],
   ['a token that is too large', guard('9'.repeat(16)), /from 1 to 9007199254740991/],
   ['an unknown operation', '{"then":[{"type":"explode"}]}', /one of put, get.*then\[0\]\.type/],
-  ['bytes that are no UTF-8', Buffer.from('{"\u00ff"}', 'latin1'), /not UTF-8.*base64/],
+  ['invalid UTF-8', Buffer.from('{"\u00ff"}', 'latin1'), /not UTF-8.*base64/],
   ['no JSON', 'put k v', /not a JSON document.*etcdctl.*txn --help/],
   ['a trailing comma', '{\n"then": [],\n}', /line 2: remove the trailing comma/],
   ['a trailing comma in a list', '{"then": [{},]}', /line 1: remove the trailing comma/],
@@ -53,7 +53,7 @@ test.each([
     /"guards".*then\[0\]/,
   ],
   ['a second document', `${put('v')}\n${guard('1')}`, /line 2/],
-])('%s is refused with its place and what to write', async (_, document, says) => {
+])('%s is refused with its location and the expected form', async (_, document, says) => {
   await expect(read(document)).rejects.toThrow(says);
 });
 

@@ -28,7 +28,7 @@ test.each([
   { error: new NodeFault('STORAGE_FAILED', 'x'), exitCode: 12, name: 'STORAGE_FAILED' },
   { error: new TypeError('a bug'), exitCode: 1, name: 'INTERNAL' },
   { error: 'not even an error', exitCode: 1, name: 'INTERNAL' },
-])('$name ends the process with $exitCode', ({ error, exitCode, name }) => {
+])('$name exits with code $exitCode', ({ error, exitCode, name }) => {
   expect(exitReason(error)).toMatchObject({ exitCode, name });
 });
 

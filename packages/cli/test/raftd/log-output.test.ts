@@ -58,7 +58,7 @@ test('unread lines are buffered up to a limit, then counted', async () => {
   expect(pipe.read()).toBe('from now on as ever\n');
 });
 
-test('once a log is read again, a line of it says how many are lost', async () => {
+test('once the log is read again, a line reports the number of dropped lines', async () => {
   const pipe = new Pipe();
   const log = makeLogger({ id: 'n1' as NodeId, logLevel: 'info' }, new LogOutput(pipe.fd, 10_000));
   pipe.fill();

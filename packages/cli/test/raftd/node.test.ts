@@ -60,7 +60,7 @@ function start(): Promise<RunningNode> {
   return startNode(settings, { log, version: '1.2.3', fatal: (error) => faults.push(error) });
 }
 
-test('a node serves over real sockets and disk, and has what it acknowledged after a restart', async () => {
+test('a node serves over real sockets and disk, and keeps its data after a restart', async () => {
   const client = await TestClient.dial(settings.advertise);
   expect(await client.put('greeting', 'hello')).toMatchObject({ result: { type: 'put' } });
   const before = await client.get('greeting');
@@ -74,7 +74,7 @@ test('a node serves over real sockets and disk, and has what it acknowledged aft
   again.close();
 });
 
-test('a lease that nobody renews ends by itself: its key goes, its grant passes on', async () => {
+test('an unrenewed lease expires, which deletes its key and passes on its grant', async () => {
   const client = await TestClient.dial(settings.advertise);
   const [first, second] = ['lease-1', 'lease-2'] as never[];
   await client.command({ type: 'lease-grant', lease: first as never, ttlMs: 2_000 });
@@ -102,7 +102,7 @@ test('a lease that nobody renews ends by itself: its key goes, its grant passes 
   client.close();
 });
 
-test('a second node on the data directory is refused, the first goes on', async () => {
+test('a second node on the data directory is refused, and the first keeps running', async () => {
   await expect(start()).rejects.toMatchObject({ code: 'DATA_LOCKED' });
   const client = await TestClient.dial(settings.advertise);
   expect(await client.put('a', 'b')).toMatchObject({ result: { type: 'put' } });

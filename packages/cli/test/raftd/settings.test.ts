@@ -38,7 +38,7 @@ function configFile(content: unknown, name = 'raftd.json'): string {
 }
 
 describe('defaults', () => {
-  test('without --peers a node is alone, on the loopback address', () => {
+  test('without --peers a node runs alone on the loopback address', () => {
     const settings = settingsOf([]);
     expect(settings).toMatchObject({
       id: 'n1',
@@ -70,13 +70,13 @@ describe('defaults', () => {
   });
 });
 
-test('a node alone listens on all addresses once it says which one is for clients', () => {
+test('a single node may listen on all addresses if it advertises one', () => {
   const settings = settingsOf(['--listen', '0.0.0.0:9', '--advertise', 'outside:10']);
   expect(settings).toMatchObject({ listen: { host: '0.0.0.0', port: 9 }, advertise: 'outside:10' });
 });
 
 describe('a node that joins', () => {
-  test('says where it is reached, and names nodes of the cluster instead of all peers', () => {
+  test('advertises its address, and names existing nodes instead of all peers', () => {
     const settings = settingsOf(['--id', 'n4', '--advertise', 'd:1', '--join', 'ws://a:1,b:1']);
     expect(settings).toMatchObject({ join: 'ws://a:1,b:1', peers: [{ id: 'n4', address: 'd:1' }] });
     expect(settings.listen).toEqual({ host: 'd', port: 1 });
@@ -102,13 +102,13 @@ describe('a node that joins', () => {
 });
 
 describe('repairs', () => {
-  test('are asked for by flags alone, since a file or the environment would go on asking', () => {
+  test('can be requested only by flags, because a file or variable would repeat them', () => {
     expect(settingsOf(['--rejoin'], { RAFTD_REJOIN: 'true' }).repair.rejoin).toBe(true);
     expect(settingsOf([], { RAFTD_REJOIN: 'true' }).repair.rejoin).toBe(false);
     expect(errorOf(['--config', configFile({ rejoin: 'true' })]).code).toBe('UNKNOWN_KEY');
   });
 
-  test('--fence-above is a token, and goes with --force-new-cluster', () => {
+  test('--fence-above takes a token and requires --force-new-cluster', () => {
     const { repair } = settingsOf(['--force-new-cluster', '--fence-above', '9007199254740991']);
     expect(repair).toMatchObject({ forceNewCluster: true, fenceAbove: 9_007_199_254_740_991n });
     expect(errorOf(['--fence-above', '7']).message).toMatch(/--force-new-cluster/);
@@ -211,7 +211,7 @@ describe('refused, with the name of the field', () => {
   });
 });
 
-test('an election time-out below five heartbeats is warned about', () => {
+test('an election timeout below five heartbeats causes a warning', () => {
   expect(settingsWarnings(settingsOf(['--heartbeat', '100ms']))).toHaveLength(1);
   expect(settingsWarnings(settingsOf([]))).toEqual([]);
 });

@@ -248,7 +248,7 @@ interface FakeWatch {
   next: number;
 }
 
-/** One connection, seen from the node; the client holds it as a `Wire`. */
+/** The node's side of one connection. The client uses it as a `Wire`. */
 export class FakeConnection implements Wire {
   readonly node: FakeNode;
   readonly #options: DialOptions;

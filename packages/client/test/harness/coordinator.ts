@@ -9,7 +9,7 @@ const LIST_LIMIT = 10_000;
 /** Drives the real coordinator without Raft. Leases expire only when a test asks for it. */
 export class TestCoordinator {
   readonly machine = new Coordinator({ codec: commandCodec, snapshotCodec });
-  /** Client commands in order, without duplicates and those of expired sessions. */
+  /** The client commands in order, except duplicates and commands of expired sessions. */
   readonly applied: ClientCommand[] = [];
   /** The changes that watches receive. */
   readonly history: Changes[] = [];

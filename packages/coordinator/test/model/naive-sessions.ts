@@ -6,11 +6,11 @@ interface NaiveSession {
   touchedAtMs: number;
   mark: number;
   closed: boolean;
-  /** The first reply for every sequence ever run. */
+  /** The first reply to every sequence number that has run. */
   readonly replies: Map<number, string>;
 }
 
-/** Sessions as a list; nothing is pruned but by expiry. */
+/** Models sessions as a list. Only expiry removes data from it. */
 export class NaiveSessions {
   list: NaiveSession[] = [];
   readonly #ttlMs: number;

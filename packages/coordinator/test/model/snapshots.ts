@@ -8,12 +8,12 @@ import { same, World } from './world.js';
 interface Taken {
   /** The parts, read immediately. */
   readonly parts: readonly Uint8Array[];
-  /** Taken at the same moment, and read when much has changed. */
+  /** A second snapshot of the same state, which is read after later entries have changed it. */
   readonly slow: StateSnapshot;
   readonly slowParts: Uint8Array[];
 }
 
-/** A world in which snapshots are taken, read slowly, and restored much later. */
+/** A `World` that also takes snapshots, reads them slowly and restores them much later. */
 export class SnapshotWorld extends World {
   readonly #taken: Taken[] = [];
   /** A lazily filled cache of `outcomes` as text. */

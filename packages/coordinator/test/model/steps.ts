@@ -34,7 +34,7 @@ function ownerOf(world: World, model: NaiveModel, id: string, otherwise: number)
   return at === -1 ? otherwise : at;
 }
 
-/** The clients' rule: an expired session is replaced, never revived. */
+/** Sends a command. As a real client does, it replaces an expired session with a new one. */
 function send(world: World, model: NaiveModel, at: number, command: ClientCommand): void {
   const reply = world.run(model, at, command);
   if (reply === 'SESSION_EXPIRED') world.openSession(at);
@@ -305,8 +305,8 @@ const time: readonly fc.Arbitrary<Step>[] = [
     const deadlines = [...expiries, ...ends, ...delays].filter((atMs) => atMs > world.nowMs);
     world.nowMs = Math.max(world.nowMs, Math.min(...deadlines, world.nowMs + 1000));
   }),
-  // A leader decides now, perhaps by a clock that runs ahead; its commands may be applied later,
-  // by another term, or never.
+  // A leader computes the due commands now, possibly with a clock that runs ahead. They may be
+  // applied later, in another term, or never.
   step(
     'decide',
     fc.record({ aheadMs: fc.constantFrom(0, 0, 5000, 25_000) }),
@@ -342,7 +342,10 @@ const day: fc.Arbitrary<Step> = step(
   },
 );
 
-/** Weighted by repetition: shrinking keeps every step's own numbers. */
+/**
+ * A step's weight is the number of times it is listed. Each step carries its own generated
+ * parameters, so shrinking preserves them.
+ */
 export const steps: fc.Arbitrary<Step>[] = [
   ...writes,
   ...leases,

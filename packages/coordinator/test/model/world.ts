@@ -42,7 +42,7 @@ export class World {
   readonly replicas: readonly [Coordinator, Coordinator];
   readonly clients: ClientSide[] = [];
   readonly sent: Logged[] = [];
-  /** System commands that leaders decided on, also those of deposed ones. */
+  /** System commands that leaders have proposed, including deposed leaders. */
   readonly decided: SystemCommand[] = [];
   readonly attempts = new Map<string, number>();
   readonly renewers = new Renewers();
@@ -128,7 +128,7 @@ export class World {
       });
   }
 
-  /** A replica that was away applies the whole log and must be equal. */
+  /** Replays the whole log on a new replica and checks that it reaches the same state. */
   replay(): void {
     same('digests', this.replicas[1].stateHash(), this.replicas[0].stateHash());
     const late = new Coordinator({ codec: this.codec, snapshotCodec: jsonCodec });
@@ -229,7 +229,7 @@ function describeRenewal(
   return `${renewal.ending ? 'ending' : 'renewed'} ${moved} ${grants.join(',')}`;
 }
 
-/** Everything a client can see. */
+/** Describes all state that a client can see. */
 function describeState(coordinator: Coordinator): string {
   const lines: string[] = [];
   for (const name of ELECTIONS) {
