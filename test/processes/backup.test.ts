@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 import { leaderOf, PATIENT, type Ran, run, untilVoters } from '../src/index.js';
 
-test('a backup restored twice, and a wiped cluster: tokens are above every one granted before', async () => {
+test('tokens keep rising after two restores of one backup and after a wipe', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
   await leaderOf(cluster);
   const tokens = [await grantedToken(cluster)];
@@ -73,7 +73,7 @@ function raftctl(cluster: LocalCluster, ...args: readonly string[]): Promise<Ran
   return run('raftctl', args, { environment: { RAFTD_ENDPOINTS: cluster.endpoints } });
 }
 
-/** The same command line for every node but for its name and directory. */
+/** The restore command for one node. Only the id and the data directory differ between nodes. */
 function restoreOf(cluster: LocalCluster, id: string, file: string): readonly string[] {
   const peers = cluster.ids.map((one) => `${one}=${cluster.address(one)}`).join(',');
   const place = ['--id', id, '--data-dir', cluster.dataDirectory(id), '--peers', peers];

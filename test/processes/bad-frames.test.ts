@@ -20,7 +20,7 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-/** A linear congruential generator: the same bytes in every run. */
+/** Uses a linear congruential generator, so that every run gets the same bytes. */
 function bytesOf(seed: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
   let state = seed;
@@ -54,7 +54,7 @@ async function expectUnharmed(): Promise<void> {
 }
 
 test.each(['/client', '/peer'])(
-  'random bytes on %s close that connection with a reason and touch nothing else',
+  'random bytes on %s close only that connection, with a reason',
   async (path) => {
     for (let seed = 1; seed <= 200; seed += 1) {
       const { code, reason } = await send(path, bytesOf(seed, 1 + ((seed * 97) % 2_000)));
@@ -78,7 +78,7 @@ test.each(['/client', '/peer'])('an oversize frame on %s closes the connection',
   await expectUnharmed();
 });
 
-test('garbage instead of HTTP is answered or cut off, and touches nothing else', async () => {
+test('garbage instead of HTTP is answered or disconnected, and affects nothing else', async () => {
   const [host, port] = cluster.address(leader).split(':');
   for (let seed = 1; seed <= 50; seed += 1) {
     const socket = connectSocket(Number(port), host);

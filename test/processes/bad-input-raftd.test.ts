@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  // Whatever was thrown at it: the cluster still serves.
+  // The cluster must still serve requests after all the bad input.
   await using client = await connect(cluster.endpoints);
   await client.put('after', 'all');
   expect((await client.get('after'))?.valueText).toBe('all');
@@ -58,7 +58,7 @@ test.each<{ name: string; args: string[]; says: RegExp }>([
   expect(code).toBe(2);
 });
 
-test('a clock after which no cluster has tokens is refused before one begins', async () => {
+test('a clock so far ahead that no tokens remain is refused before a cluster forms', async () => {
   const leap = 'data:text/javascript,const now = Date.now; Date.now = () => now() + 2.5e12';
   const environment = { NODE_OPTIONS: `--import "${leap}"` };
   const directory = join(scratch, 'late');
@@ -75,7 +75,7 @@ test('an unknown key in the configuration file is refused with a suggestion', as
   expect(code).toBe(2);
 });
 
-test('a port in use ends raftd with exit code 10 and names the address', async () => {
+test('raftd exits with code 10 and names the address if its port is in use', async () => {
   const address = cluster.address('n1');
   const directory = join(scratch, 'port');
   const args = ['--id', 'x1', '--peers', `x1=${address}`, '--data-dir', directory];
@@ -84,7 +84,7 @@ test('a port in use ends raftd with exit code 10 and names the address', async (
   expect(code).toBe(10);
 });
 
-test('a second process on one data directory ends with exit code 10 and names it', async () => {
+test('a second process on one data directory exits with code 10 and names it', async () => {
   const directory = cluster.dataDirectory('n1');
   const args = ['--id', 'n1', '--peers', 'n1=127.0.0.1:29011', '--data-dir', directory];
   const { code, stderr } = await run('raftd', args);
@@ -92,7 +92,7 @@ test('a second process on one data directory ends with exit code 10 and names it
   expect(code).toBe(10);
 });
 
-test('a data directory that cannot be written ends raftd with exit code 12', async () => {
+test('raftd exits with code 12 if its data directory is not writable', async () => {
   const file = join(scratch, 'a-file');
   await writeFile(file, 'not a directory');
   const directory = join(file, 'n1.raftd');

@@ -13,12 +13,12 @@ const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
 const HARM_MS_MAX = 120_000;
 
 const ASKING = { timeoutMs: 60_000 };
-/** A node that gets a snapshot of later on never works out the checksum it was asked for. */
+/** A short timeout, because a node that installs a later snapshot never computes the checksum. */
 const CHECKING = { timeoutMs: 5_000 };
 const DAMAGED = 11;
 const VICTIM = 'n3';
 
-/** Whatever has content in the data directory of a node that has taken snapshots. */
+/** Every kind of non-empty file in the data directory of a node that has taken snapshots. */
 const KINDS = {
   'log/*.ldb': /^log\/\d+\.ldb$/,
   'log/*.log': /^log\/\d+\.log$/,
@@ -53,7 +53,7 @@ afterAll(async () => {
 });
 
 test(
-  'any file flipped or cut: a node has all it had, or refuses and names the way back',
+  'after a bit flip or truncation in any file, a node keeps its data or exits and names --rejoin',
   async () => {
     console.info(`RAFTD_HARMS=${HARMS} RAFTD_SEED=${SEED}`);
     const outcomes = new Map<string, number>();
@@ -71,7 +71,7 @@ test(
   (HARMS + 1) * HARM_MS_MAX,
 );
 
-/** Every kind in both ways before any comes again. */
+/** Covers every kind of file with both kinds of damage before it repeats a combination. */
 function plannedHarms(): readonly Harm[] {
   const kinds = Object.keys(KINDS) as Kind[];
   const all = kinds.flatMap((kind): Harm[] => [
@@ -89,7 +89,7 @@ async function outcomeOf({ kind, how }: Harm): Promise<string> {
   const before = await stored(directory);
   if (how === 'cut') await truncate(path, random.below((await stat(path)).size));
   else await flipOneBit(path);
-  // What it votes with and counts for: all that it had acknowledged, or nothing.
+  // The node must load all the state that it had acknowledged, or refuse to open the directory.
   const after = await stored(directory);
   expect([before, 'refused'], `${path} ${how}`).toContain(after);
   await write(20);
@@ -103,7 +103,7 @@ async function outcomeOf({ kind, how }: Harm): Promise<string> {
   return `refused with ${DAMAGED}, ${/raftd: (\w+):/.exec(refusal)?.[1]}`;
 }
 
-/** Stops the node once it has all that was written and there is a file of this kind. */
+/** Stops the node once it has caught up and has a file of this kind. Returns that file's path. */
 async function stopWith(kind: Kind): Promise<string> {
   const directory = cluster.dataDirectory(VICTIM);
   for (;;) {
@@ -115,7 +115,7 @@ async function stopWith(kind: Kind): Promise<string> {
     expect(files.filter((file) => !known.some((pattern) => pattern.test(file)))).toEqual([]);
     const ofKind = files.filter((file) => KINDS[kind].test(file));
     if (ofKind.length > 0) return join(directory, random.pick(ofKind));
-    // The next start makes a table of what is in the log.
+    // On the next start, LevelDB turns its write-ahead log into a table file.
     await cluster.startNode(VICTIM);
   }
 }
@@ -127,7 +127,7 @@ async function filesIn(directory: string): Promise<readonly string[]> {
     .map((one) => join(one.parentPath, one.name));
   const sizes = await Promise.all(paths.map(async (path) => (await stat(path)).size));
   const named = paths.filter((_, at) => sizes[at] !== 0).map((path) => relative(directory, path));
-  // Nothing relies on a snapshot before it is finished.
+  // Skip unfinished snapshots, because nothing depends on them.
   return named.filter((path) => !/^snapshots\/(making|receiving)/.test(path));
 }
 
@@ -138,7 +138,10 @@ async function flipOneBit(path: string): Promise<void> {
   await writeFile(path, bytes);
 }
 
-/** What the node would begin with, in one line. Asks a copy: opening changes a directory. */
+/**
+ * Returns the state that the node would load, as one line. Opens a copy, because opening modifies
+ * the directory.
+ */
 async function stored(directory: string): Promise<string> {
   const copy = `${directory}-copy`;
   await cp(directory, copy, { recursive: true, filter: (path) => !path.endsWith('ballast') });
@@ -154,7 +157,7 @@ async function stored(directory: string): Promise<string> {
   }
 }
 
-/** Undefined once it has the others' state; what it said last if it ended instead. */
+/** Starts the victim. Returns undefined once it has caught up, or its log if it exits instead. */
 async function start(): Promise<string | undefined> {
   try {
     const node = await cluster.startNode(VICTIM);
@@ -169,7 +172,7 @@ async function start(): Promise<string | undefined> {
   }
 }
 
-/** Once all have worked out the checksum of their state at one entry; false: the victim ended. */
+/** Waits until all nodes report the same checksum. Returns false if the victim exits first. */
 async function hasSameState(): Promise<boolean> {
   const node = cluster.node(VICTIM);
   while (node.running) {
@@ -181,14 +184,14 @@ async function hasSameState(): Promise<boolean> {
   return false;
 }
 
-/** A busy machine may be late with an election, or with the entry that is to be compared. */
+/** Ignores transient errors: a busy machine may delay an election or the entry to be compared. */
 function unlessItMayPass(error: unknown): undefined {
   const mayPass =
     error instanceof RaftdError && (error.retryable || error.class === 'indeterminate');
   if (!mayPass) throw error;
 }
 
-/** Large values, so that the nodes take snapshots and whoever is away needs one. */
+/** Writes large values, so that the nodes take snapshots and a stopped node needs one. */
 async function write(count: number): Promise<void> {
   for (let at = 0; at < count; at += 1) await client.put(`key/${at % 16}`, 'x'.repeat(65_536));
 }

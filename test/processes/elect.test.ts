@@ -28,7 +28,7 @@ async function elect(name: string, ...options: readonly string[]): Promise<Stubb
   return elected;
 }
 
-/** The next grant; at that very moment nothing of the old process group may run. */
+/** Takes the next grant and checks that no process of the old holder is running at that moment. */
 async function expectGoneAtNextGrant({ election, pids, token }: Stubborn): Promise<void> {
   const next = await shared.client.election(election).campaign({ candidate: 'next' });
   const running = pids.filter(isRunning);
@@ -42,9 +42,9 @@ async function revoke(election: string): Promise<void> {
   expect((await shared.client.revokeLease(lease ?? '')).outcome).toBe('ending');
 }
 
-// What the watchdog has to be in time for is a part of the TTL, or of the grace: long ones leave it
-// seconds, as a busy machine needs them. So the tests wait, and do that beside each other.
-describe.concurrent('a stubborn command and all that it started are gone before the next grant', () => {
+// The watchdog must react within a fraction of the TTL or grace period. Long values give it the
+// seconds that it needs on a busy machine. They make the tests slow, so these run concurrently.
+describe.concurrent('a command and its children are gone before the next grant', () => {
   test('when raftctl is frozen', async () => {
     const elected = await elect('frozen', '--ttl', '30s');
     elected.raftctl.kill('SIGSTOP');
@@ -59,7 +59,7 @@ describe.concurrent('a stubborn command and all that it started are gone before 
     await expectGoneAtNextGrant(elected);
   });
 
-  test('when all is killed that has raftctl or raftd in its command line', async () => {
+  test('when every process with raftctl or raftd in its command line is killed', async () => {
     const { raftctl, pids, ...elected } = await elect('by-name', '--ttl', '10s');
     const [child = 0] = pids;
     const family = [raftctl.pid ?? 0, parentOf(child), ...pids];
@@ -69,8 +69,8 @@ describe.concurrent('a stubborn command and all that it started are gone before 
     await expectGoneAtNextGrant({ raftctl, pids, ...elected });
   });
 
-  test('when raftctl is killed and its grace is over', async () => {
-    // Where the Raft leader changes right then, the TTL decides.
+  test('when raftctl is killed and its grace period ends', async () => {
+    // If the Raft leader changes at this moment, the TTL applies instead of the grace period.
     const elected = await elect('grace', '--ttl', '60s', '--grace', '3s');
     elected.raftctl.kill('SIGKILL');
     await expectGoneAtNextGrant(elected);
@@ -83,14 +83,14 @@ describe.concurrent('a stubborn command and all that it started are gone before 
     expect(await elected.exit).toBe(EXIT_GRANT_LOST);
   });
 
-  test('when raftctl is told to stop', async () => {
+  test('when raftctl gets SIGTERM', async () => {
     const elected = await elect('stopped');
     elected.raftctl.kill('SIGTERM');
     await expectGoneAtNextGrant(elected);
     expect(await elected.exit).not.toBe(0);
   });
 
-  test('when the watchdog is frozen, and raftctl has to end them', async () => {
+  test('when the watchdog is frozen and raftctl has to kill them', async () => {
     const elected = await elect('watchdog', '--ttl', '30s');
     const [child = 0] = elected.pids;
     process.kill(parentOf(child), 'SIGSTOP');
@@ -109,8 +109,8 @@ describe.concurrent('a stubborn command and all that it started are gone before 
 });
 
 /**
- * To give back so much memory takes the kernel a while, in which it still runs. What it prints is
- * its process id, for the test to look whether it does.
+ * The kernel takes a while to free this much memory, and the process counts as running until then.
+ * The script prints its process id, so that the test can check this.
  */
 const SLOW_TO_DIE =
   'const held = Buffer.alloc(5e8, 1); console.log(process.pid); setInterval(() => held, 1e6)';
@@ -125,7 +125,7 @@ test('a command that is slow to die is gone before the next grant when raftctl h
   expect(await elected.exit).toBe(128 + 9);
 });
 
-/** Says when it is told to end, and does not. */
+/** Prints `told` on SIGTERM and keeps running. */
 const LAST_WORK = 'trap "echo told" TERM; echo ready; while :; do sleep 0.05; done';
 
 interface Strike {
@@ -163,18 +163,19 @@ describe.concurrent('a command is', () => {
   );
 });
 
-test('a command goes on under a grace for as long as raftctl and the cluster live', async () => {
+test('with a grace period, a command runs as long as raftctl and the cluster do', async () => {
   const elected = await elect('lasting', '--ttl', '40s', '--grace', '3s');
   const lease = (await shared.client.election('lasting').show())?.leader?.lease ?? '';
-  // Before the first renewal pass several graces: the watchdog is told of every answer.
+  // Several grace periods pass before the first renewal. The command survives them because raftctl
+  // reports every response from the node to the watchdog.
   while (((await shared.client.showLease(lease))?.attempt ?? 1) < 1) await sleep(100);
   expect(elected.pids.every(isRunning)).toBe(true);
   elected.raftctl.kill('SIGKILL');
   await expectGoneAtNextGrant(elected);
 });
 
-test('a command has the environment of raftctl, and what tells it of its grant', async () => {
-  // A shell would drop those that it could not set itself.
+test('a command gets the environment of raftctl and the variables of its grant', async () => {
+  // A shell would drop these variables, because their names are not valid in it.
   const environment = {
     'spring.datasource.url': 'jdbc:x',
     'npm-config': '1',
@@ -212,14 +213,14 @@ test("elect passes on its command's exit code and resigns at once", async () => 
   expect((await shared.client.election('code').show())?.leader).toBeUndefined();
 });
 
-test('elect ends what its command left behind before it resigns', async () => {
+test('elect kills the remaining children of its command before it resigns', async () => {
   const script = 'sleep 600 & echo $!';
   const { code, stdout } = await shared.raftctl(['elect', 'left', '--', 'sh', '-c', script]);
   expect(code).toBe(0);
   expect(isRunning(Number(stdout.trim()))).toBe(false);
 });
 
-test('elect gives up with 121 when --wait passes, and leaves no candidate behind', async () => {
+test('elect exits with code 121 when --wait expires, and leaves no candidate behind', async () => {
   const holder = await shared.client.lock('busy').acquire();
   const { code } = await shared.raftctl(['elect', 'busy', '--wait', '300ms', '--', 'true']);
   expect(code).toBe(EXIT_WAIT_PASSED);
@@ -227,20 +228,20 @@ test('elect gives up with 121 when --wait passes, and leaves no candidate behind
   await holder.release();
 });
 
-test('elect ends with 122 when the cluster cannot be reached', async () => {
+test('elect exits with code 122 if the cluster cannot be reached', async () => {
   const args = ['--endpoints', 'ws://127.0.0.1:9', '--timeout', '500ms'];
   const { code } = await run('raftctl', [...args, 'elect', 'nobody', '--', 'true']);
   expect(code).toBe(EXIT_UNREACHABLE);
 });
 
-test('elect and campaign refuse a grace that is too short to be kept', async () => {
+test('elect and campaign refuse a grace period that is too short', async () => {
   const grace = ['--grace', '100ms'];
   const refused = { code: 2, stderr: expect.stringMatching(/--grace.*200ms/) as string };
   expect(await shared.raftctl(['elect', 'hasty', ...grace, '--', 'true'])).toMatchObject(refused);
   expect(await shared.raftctl(['election', 'campaign', 'hasty', ...grace])).toMatchObject(refused);
 });
 
-test('elect ends with 2 when its command cannot be started, and resigns at once', async () => {
+test('elect exits with code 2 and resigns at once if its command cannot be started', async () => {
   const args = ['elect', 'missing', '--ttl', '60s', '--', '/no/such/command'];
   const { code, stderr } = await shared.raftctl(args);
   expect(stderr).toContain('/no/such/command');

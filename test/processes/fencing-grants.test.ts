@@ -5,7 +5,7 @@ import { memoryStore } from '../suites/fencing/memory-level.js';
 
 const shared = new SharedCluster();
 
-test('the environment of raftctl elect fences the Leadership before it', async () => {
+test('the grant in the environment of raftctl elect fences an earlier Leadership', async () => {
   const fence = createFence(memoryStore().db);
   const leadership = await shared.client.election('billing').campaign({ candidate: 'a' });
   await fence.raise(leadership);

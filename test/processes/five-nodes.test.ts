@@ -6,7 +6,7 @@ import { leaderOf, Load } from '../src/index.js';
 
 const TIMEOUT_MS = 2_000;
 
-test('two of five killed, the leader among them: the other three go on', async () => {
+test('three of five nodes keep serving after the leader and one follower are killed', async () => {
   await using cluster = await startCluster({ nodes: 5 });
   const load = await Load.start(cluster);
   const first = await leaderOf(cluster);
@@ -21,7 +21,7 @@ test('two of five killed, the leader among them: the other three go on', async (
   expect(await load.verify(outcomes)).toEqual([]);
 });
 
-test('a majority killed: calls fail in time, nothing is granted, and all is there afterwards', async () => {
+test('with a majority killed, calls fail in time, grant nothing and lose no data', async () => {
   await using cluster = await startCluster({ nodes: 5 });
   const load = await Load.start(cluster);
   await load.progress();
@@ -36,7 +36,7 @@ test('a majority killed: calls fail in time, nothing is granted, and all is ther
   expect(await load.verify(outcomes)).toEqual([]);
 });
 
-/** Writes, linearizable reads and campaigns end within the caller's time-out, none succeeds. */
+/** Checks that writes, linearizable reads and campaigns all fail, and do not hang. */
 async function expectNoService(cluster: LocalCluster, alive: readonly string[]): Promise<void> {
   const endpoints = `ws://${alive.map((id) => cluster.address(id)).join(',')}`;
   await using client = await connect(endpoints);
@@ -59,9 +59,9 @@ async function expectNoService(cluster: LocalCluster, alive: readonly string[]):
     expect(error, name).toBeInstanceOf(RaftdError);
     const { code, class: kind } = error as RaftdError;
     const isHonest = code === 'UNAVAILABLE' || kind === 'indeterminate';
-    // A campaign that was not granted in time is withdrawn: that is all its caller must know.
+    // A campaign that is not granted in time is withdrawn, so TIMEOUT is also a correct result.
     expect(isHonest || (name === 'campaign' && code === 'TIMEOUT'), `${name}: ${code}`).toBe(true);
-    // Generous: it must end on its own, not when the test does.
+    // A generous bound: it only checks that the call ends before the test times out.
     expect(performance.now() - started).toBeLessThan(TIMEOUT_MS * 5);
   }
 }

@@ -8,7 +8,7 @@ import { leaderOf, PATIENT, run, untilVoters } from '../src/index.js';
 
 const ASKING = { timeoutMs: 60_000 };
 
-test('a survivor of three goes on alone, once, and the others come back to it', async () => {
+test('one survivor of three forms a new cluster once, and the others rejoin it', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
   await leaderOf(cluster);
   const first = await tokenAfterPut(cluster, 'kept');
@@ -40,7 +40,7 @@ test('a survivor of three goes on alone, once, and the others come back to it', 
   const second = ['--id', 'n1', '--data-dir', cluster.dataDirectory('n1'), ...cluster.flags('n1')];
   const rival = await run('raftd', [...second, '--force-new-cluster']);
   expect(rival.stderr, 'another survivor was first').toMatch(/CLUSTER_ALIVE.*--rejoin/);
-  // The power is back, and their supervisors start them as always.
+  // Restart the old nodes with their usual flags, as a supervisor would after a power failure.
   const old = ['n1', 'n3'].map((id) =>
     run('raftd', ['--id', id, '--data-dir', cluster.dataDirectory(id), ...cluster.flags(id)]),
   );
@@ -55,7 +55,7 @@ test('a survivor of three goes on alone, once, and the others come back to it', 
   expect(await working, 'it is told to start anew').toMatchObject({ code: 'WRONG_CLUSTER' });
   expect(await tokenAfterPut(cluster, 'more')).toBeGreaterThan(first);
 
-  // Left in a unit file, the flag does nothing more.
+  // The flag has no further effect if it is left in a unit file.
   await cluster.kill('n2');
   const again = await cluster.startNode('n2', ['--force-new-cluster']);
   expect(again.stderr).toMatch(/"event":"force_ignored"/);
@@ -72,12 +72,12 @@ async function tokenAfterPut(cluster: LocalCluster, value: string): Promise<bigi
   return leadership.token;
 }
 
-test('status tells nodes of another cluster from those that are out of reach', async () => {
+test('status distinguishes nodes of another cluster from unreachable ones', async () => {
   await using one = await startCluster({ nodes: 1 });
   await using other = await startCluster({ nodes: 1 });
   const endpoints = `${one.endpoints},${other.address('n1')}`;
   const status = async (): Promise<string> =>
     (await run('raftctl', ['--endpoints', endpoints, 'status'])).stdout;
-  // A busy machine may answer too late at first.
+  // On a busy machine, the first status requests may time out.
   await expect.poll(status, { timeout: 60_000 }).toMatch(/other cluster/);
 });

@@ -4,7 +4,7 @@ import { Contender, Random, SharedCluster, strikeLeader } from '../src/index.js'
 
 const KILLS = 10;
 const GRACE_MS = 300;
-/** By the TTL alone a single hand-over would take longer than all of them may. */
+/** Long enough that a single failover by TTL exceeds the time allowed for all of them. */
 const TTL_MS = 60_000;
 const HAND_OVER_MS_MAX = 5_000;
 const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
@@ -14,8 +14,9 @@ const shared = new SharedCluster();
 beforeAll(() => console.info(`RAFTD_SEED=${SEED}`));
 
 /**
- * Kills a worker that leads while another candidate waits; ms until that one leads. Undefined: the
- * machine was so busy that the worker had lost its lease before.
+ * Kills the leading worker while another candidate waits, and returns the milliseconds until that
+ * candidate leads. Returns undefined if the machine was so busy that the worker lost its lease
+ * before the kill.
  */
 async function killLeader(election: string): Promise<number | undefined> {
   const { client, cluster } = shared;
@@ -30,7 +31,7 @@ async function killLeader(election: string): Promise<number | undefined> {
   worker.stand(election, TTL_MS, GRACE_MS);
   await leads;
   let killedAtMs = 0;
-  // A renewal or two, so that it is not the grant alone that counts.
+  // Wait two grace periods, so that the worker must keep its lease alive after the grant.
   const onQueued = (): void => {
     setTimeout(() => {
       killedAtMs = performance.now();
@@ -44,7 +45,7 @@ async function killLeader(election: string): Promise<number | undefined> {
   return killedAtMs === 0 ? undefined : tookMs;
 }
 
-test('after kill -9 of the worker that leads, the next one leads soon after the grace', async () => {
+test('after kill -9 of the leading worker, the next leads soon after the grace', async () => {
   const tookMs: number[] = [];
   for (let kill = 1; tookMs.length < KILLS; kill += 1) {
     const handOverMs = await killLeader(`killed/${kill}`);
@@ -59,7 +60,7 @@ test('after kill -9 of the worker that leads, the next one leads soon after the 
   expect(median).toBeLessThan(HAND_OVER_MS_MAX);
 }, 240_000);
 
-test('a worker that does not hear its connections end has stopped before the grace is over', async () => {
+test('a worker unaware that its connections closed stops within the grace period', async () => {
   const options = { fault: 'dropped', elections: 10, random: new Random(SEED) } as const;
   const runs = await strikeLeader(shared.cluster, { ...options, graceMs: 600 });
   const tookMs = runs.map((run) => Math.round(run.tookMs)).toSorted((one, other) => one - other);

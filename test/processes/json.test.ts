@@ -10,7 +10,7 @@ const shared = new SharedCluster();
 
 type Arguments = readonly string[];
 
-/** What each command is called with, one after the other. */
+/** The arguments for each command. The commands run in this order. */
 const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> = {
   status: () => [],
   doctor: () => [],
@@ -97,7 +97,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   'member replace': () => ['n3', 'n5', '127.0.0.1:10'],
 };
 
-/** They go on until interrupted. */
+/** Commands that run until they are interrupted. */
 const STREAMS = new Set(['cron', 'watch', 'election campaign', 'election observe']);
 
 async function secretFile(secret: string): Promise<string> {
@@ -106,7 +106,7 @@ async function secretFile(secret: string): Promise<string> {
   return file;
 }
 
-/** The token of a grant that stays. */
+/** Acquires a lock that is never released, and returns its token. */
 async function held(name: string): Promise<string> {
   return (await shared.client.lock(name).acquire()).token.toString();
 }
@@ -118,7 +118,7 @@ function waiting(name: string, candidate: string): Promise<void> {
   });
 }
 
-/** All below `words` that have none below them, as raftctl itself lists them. */
+/** Lists the leaf commands under `words`, according to raftctl's own help. */
 async function commandsBelow(...words: readonly string[]): Promise<readonly string[]> {
   const { stdout } = await shared.raftctl([...words, '--help']);
   const [, list = ''] = stdout.split('\nCommands:\n');
@@ -135,7 +135,7 @@ async function commandsBelow(...words: readonly string[]): Promise<readonly stri
   return (await Promise.all(named)).flat();
 }
 
-test('every command of raftctl is called below', async () => {
+test('this file calls every raftctl command', async () => {
   expect(Object.keys(COMMANDS).sort()).toEqual([...(await commandsBelow())].sort());
 });
 

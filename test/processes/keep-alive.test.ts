@@ -6,9 +6,9 @@ import { Blocked, isRunning, SharedCluster } from '../src/index.js';
 import { BLOCKED_SCRIPT, type BlockedTask } from '../src/blocked.js';
 import { requireProgram } from '../src/require-program.js';
 
-/** What the margins of it leave has to be enough for a thread to get its turn on a busy machine. */
+/** The safety margins of this TTL must be long enough to schedule a thread on a busy machine. */
 const TTL_MS = 6_000;
-/** Three TTLs: whatever was renewed before the block has run out long before its end. */
+/** Long enough that a lease last renewed before the block expires well before the block ends. */
 const BLOCK_MS = 3 * TTL_MS;
 
 const shared = new SharedCluster();
@@ -27,7 +27,7 @@ test.concurrent('a worker thread keeps the lease of a main thread that is blocke
   expect((await shared.client.election('kept').show())?.leader?.token).toBe(kept.token);
 });
 
-test.concurrent('without it the same block loses the lease, and the next line says so', async () => {
+test.concurrent('without a worker thread, the block loses the lease, as seen at once', async () => {
   const task = { ttlMs: TTL_MS, blockedMaxMs: 4 * BLOCK_MS, blockMs: BLOCK_MS };
   using lost = await Blocked.start(shared.cluster.endpoints, {
     ...task,
@@ -37,7 +37,7 @@ test.concurrent('without it the same block loses the lease, and the next line sa
   expect(await lost.finding()).toEqual({ held: false, state: 'lost' });
 });
 
-test.concurrent('a worker thread lets go of a main thread that hangs for good', async () => {
+test.concurrent('a worker thread stops renewing for a main thread that hangs forever', async () => {
   using hung = await Blocked.start(shared.cluster.endpoints, {
     election: 'hung',
     ttlMs: TTL_MS,
@@ -46,12 +46,12 @@ test.concurrent('a worker thread lets go of a main thread that hangs for good', 
   });
   const successor = await next('hung');
   expect(successor.token).toBeGreaterThan(hung.token);
-  // Only the fencing token protects from it now.
+  // The old leader still runs, so only the fencing token can stop its writes.
   expect(isRunning(hung.pid)).toBe(true);
   await successor.resign();
 });
 
-test.concurrent('with onStuck exit it is gone before the next grant, though its main thread hangs', async () => {
+test.concurrent('with onStuck exit, a hung process is gone before the next grant', async () => {
   using hung = await Blocked.start(shared.cluster.endpoints, {
     election: 'killed',
     ttlMs: TTL_MS,
@@ -68,7 +68,7 @@ test.concurrent('with onStuck exit it is gone before the next grant, though its 
 const STUCK = { ttlMs: TTL_MS, keepAlive: 'worker', blockedMaxMs: 1_000, onStuck: 'exit' } as const;
 
 test.concurrent.for([['loop'], ['read'], ['write to stderr', 'SIGTRAP']] as const)(
-  'as PID 1, blocked in a %s, it is gone before the next grant',
+  'a process that is PID 1 and blocked in a %s is gone before the next grant',
   async ([blockIn, signal], context) => {
     const listensFor = process.arch === 'x64' ? signal : undefined;
     const flags = [process.getuid?.() === 0 ? '-pf' : '-rpf', '--kill-child'];

@@ -21,7 +21,7 @@ const KILL_MS_MAX = 60_000;
 const ASKING = { timeoutMs: 60_000 };
 const REMOVED = { code: 13, signal: null };
 
-/** What a killed node, or the cluster around it, was in the middle of. */
+/** The operations that a node or the cluster can be performing when a node is killed. */
 const PHASES = [
   'writing a snapshot',
   'compacting the log',
@@ -35,7 +35,7 @@ const PHASES = [
 type Phase = (typeof PHASES)[number];
 
 test(
-  'kill -9 in every phase: each start works, and nothing acknowledged is lost',
+  'after kill -9 in every phase, each node restarts and no acknowledged write is lost',
   async () => {
     console.info(`RAFTD_KILLS=${KILLS} RAFTD_SEED=${SEED}`);
     await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
@@ -49,7 +49,7 @@ test(
     await filling.stop();
     const outcomes = await load.stop();
     expect(await load.verify(outcomes)).toEqual([]);
-    // One that has never heard of those who are gone.
+    // Use a new client, which does not know the removed members.
     await using latecomer = await connect(cluster.endpoints, ASKING);
     const { agree, nodes } = await latecomer.checkState(ASKING);
     expect(agree).toBe(true);
@@ -58,7 +58,7 @@ test(
   (KILLS + PHASES.length) * KILL_MS_MAX,
 );
 
-/** Goes on until it has killed often enough, and in every phase at least once. */
+/** Kills nodes until there have been `KILLS` kills, and at least one in every phase. */
 class Killer {
   readonly #cluster: LocalCluster;
   readonly #client: Client;
@@ -103,7 +103,9 @@ class Killer {
     await this.#killSome(id, 'writing a snapshot', ({ making }) => making);
   }
 
-  /** The new snapshot is there and so is the one before, with which the log still begins. */
+  /**
+   * Kills a node that has finished a new snapshot while its log still starts at the previous one.
+   */
   async #compacting(): Promise<void> {
     const id = this.#random.pick(this.#cluster.ids);
     const isCompacting = ({ finished }: SnapshotFiles): boolean => finished.length > 1;
@@ -112,7 +114,9 @@ class Killer {
     await this.#killSome(id, 'compacting the log', isCompacting);
   }
 
-  /** One node, or all of them in the same moment: then only their disks know what they did. */
+  /**
+   * Kills and restarts one node, or sometimes all at once, so that only their disks have the state.
+   */
   async #killSome(id: string, phase: Phase, isIn: (files: SnapshotFiles) => boolean) {
     const { ids } = this.#cluster;
     const victims = this.#random.below(3) === 0 ? ids : [id];
@@ -121,7 +125,7 @@ class Killer {
     await Promise.all(victims.map((victim) => this.#cluster.startNode(victim)));
   }
 
-  /** Away until the others' logs begin after its own ends. */
+  /** Keeps a node down until the others have compacted the entries that it needs. */
   async #installing(): Promise<void> {
     const id = this.#random.pick(this.#cluster.ids);
     await this.#cluster.kill(id);
@@ -132,10 +136,13 @@ class Killer {
     await this.#killReceiver(id, 'installing a snapshot, behind');
   }
 
-  /** Sometimes more than once: what has arrived is kept. It gets along without one in the end. */
+  /**
+   * Kills a node while it downloads a snapshot, sometimes repeatedly. The node keeps the parts that
+   * it has received, and may eventually catch up without a snapshot.
+   */
   async #killReceiver(id: string, phase: Phase): Promise<void> {
     do {
-      // Whoever writes one down itself had nothing to install any more.
+      // A node that writes its own snapshot has nothing left to install.
       await this.#until(id, ({ receiving, making }) => receiving || making);
       await pause(this.#random.below(20));
       await this.#cluster.kill(id);
@@ -167,7 +174,7 @@ class Killer {
     await this.#leave(replaced);
   }
 
-  /** A random one of `ids`, while `change` has no answer yet. */
+  /** Kills a random one of `ids` while `change` is in progress. */
   async #killDuring(phase: Phase, ids: readonly string[], change: Promise<unknown>): Promise<void> {
     let isUnderWay = true;
     const changed = change.then(() => {
@@ -180,7 +187,7 @@ class Killer {
     await Promise.all([changed, killed]);
   }
 
-  /** A new node starts and is killed on its way to its vote, and so is somebody else perhaps. */
+  /** Starts a new node and kills it before it is promoted. Then kills a random node. */
   async #join(id: string, phase: Phase): Promise<void> {
     await this.#cluster.startNode(id);
     await this.#killReceiver(id, 'installing a snapshot, new');
@@ -196,11 +203,11 @@ class Killer {
     await this.#cluster.startNode(id);
   }
 
-  /** Ends by itself, also if it was killed before it heard that it is no member. */
+  /** Waits for a removed node to exit, which it must do even if it was down during its removal. */
   async #leave(id: string): Promise<void> {
     expect(await this.#cluster.node(id).exited).toEqual(REMOVED);
     this.#cluster.forgetNode(id);
-    // The next one to come may get its name, and is another machine.
+    // The next new node may reuse this id, and must start with an empty directory.
     await rm(this.#cluster.dataDirectory(id), { recursive: true });
     await untilVoters(this.#client, this.#cluster.ids);
   }
@@ -221,11 +228,11 @@ class Killer {
     }
   }
 
-  /** Looks often enough to see what takes some milliseconds. */
+  /** Polls the snapshot files often enough to see a state that lasts only a few milliseconds. */
   async #until(id: string, isSo: (files: SnapshotFiles) => boolean): Promise<void> {
     const node = this.#cluster.node(id);
     while (!isSo(this.#files(id))) {
-      if (!node.running) throw new Error(`${id} ended by itself:\n${node.stderr}`);
+      if (!node.running) throw new Error(`${id} exited unexpectedly:\n${node.stderr}`);
       await pause(1);
     }
   }

@@ -10,10 +10,10 @@ const EXIT_UNREACHABLE = 122;
 
 const shared = new SharedCluster();
 
-/** Says when it begins and ends, and under which token, in the file it is given. */
+/** Appends a line with its token to the given file when it starts and when it ends. */
 const JOB = 'echo "begin $RAFTD_TOKEN" >> "$0"; sleep 0.1; echo "end $RAFTD_TOKEN" >> "$0"';
 
-test('jobs started at once run one after the other, each under a greater token', async () => {
+test('jobs started at once run one at a time, each with a higher token', async () => {
   const file = join(shared.cluster.directory, 'jobs');
   const job = ['lock', 'jobs', '--', 'sh', '-c', JOB, file];
   const ended = await Promise.all([job, job, job, job].map((args) => shared.raftctl(args)));
@@ -25,7 +25,7 @@ test('jobs started at once run one after the other, each under a greater token',
   expect(tokens.map(BigInt)).toEqual(tokens.map(BigInt).sort((a, b) => Number(a - b)));
 });
 
-test('a stubborn job and its child are gone before the lock passes on when raftctl is killed', async () => {
+test('if raftctl is killed, a job and its child are gone before the next grant', async () => {
   const job = await startStubborn(shared.cluster.endpoints, ['lock', 'killed', '--ttl', '10s']);
   const { token, holder } = (await shared.client.election('killed').show())?.leader ?? {};
   expect(job).toMatchObject({ token, holder, election: 'killed' });
@@ -36,13 +36,13 @@ test('a stubborn job and its child are gone before the lock passes on when raftc
   expect(next.token).toBeGreaterThan(job.token);
 });
 
-/** Has a last work of one second when it is told to end. */
+/** On SIGTERM, works for one more second and then exits. */
 const WORKER =
   'trap "trap : TERM; sleep 1; touch $0; exit" TERM; echo $$; while :; do sleep 0.05; done';
 
-test('what a job runs under `timeout` ends its work before the lock passes on when raftctl is told to stop', async () => {
+test('on SIGTERM, a process under `timeout` finishes before the next grant', async () => {
   const file = join(shared.cluster.directory, 'last-work');
-  // The shell dies at once.
+  // The outer shell exits immediately on SIGTERM.
   const script = 'timeout 600 bash -c "$0" "$1"; echo unreachable';
   const job = shared.startRaftctl(['lock', 'bounded', '--', 'sh', '-c', script, WORKER, file]);
   const pid = Number(await job.next());
@@ -62,7 +62,7 @@ test("lock passes on its job's exit code, and is free at once", async () => {
 });
 
 test.each(['0', '300ms'])(
-  'lock --wait %s ends with 121 while another job runs, without running its own',
+  'lock --wait %s exits with code 121 without running its job while another job runs',
   async (wait) => {
     await using lock = await shared.client.lock('busy').acquire();
     const job = ['lock', 'busy', '--wait', wait, '--', 'echo', 'ran'];
@@ -77,16 +77,16 @@ test.each(['0', '300ms'])(
   },
 );
 
-test('lock --wait 0 runs its job where the lock is free', async () => {
+test('lock --wait 0 runs its job if the lock is free', async () => {
   const job = ['lock', 'free', '--wait', '0', '--', 'echo', 'ran'];
   const { code, stdout } = await shared.raftctl(job);
   expect({ code, stdout }).toEqual({ code: 0, stdout: 'ran\n' });
 });
 
-/** Ends once the other one has begun, too: only jobs that run at the same time ever end. */
+/** Exits once the other job has started too, so the jobs finish only if they run concurrently. */
 const MEET = 'touch "$0.$1"; until [ -e "$0.$2" ]; do sleep 0.05; done';
 
-test.each(['--shared', '--permits 2'])('jobs under lock %s run beside each other', async (how) => {
+test.each(['--shared', '--permits 2'])('jobs under lock %s run concurrently', async (how) => {
   const name = `beside${how.replace(' ', '')}`;
   const file = join(shared.cluster.directory, name);
   const job = (own: string, other: string): ReturnType<typeof run> =>
@@ -95,7 +95,7 @@ test.each(['--shared', '--permits 2'])('jobs under lock %s run beside each other
   expect(ended.map(({ code }) => code)).toEqual([0, 0]);
 });
 
-test('lock --permits 2 runs no third job, and lock --shared none beside one that is alone', async () => {
+test('lock --permits 2 runs no third job, and --shared none beside an exclusive one', async () => {
   const semaphore = shared.client.semaphore('exports', { permits: 2 });
   await semaphore.acquire();
   await semaphore.acquire();
@@ -106,12 +106,12 @@ test('lock --permits 2 runs no third job, and lock --shared none beside one that
   expect(await shared.raftctl(reader)).toMatchObject({ code: EXIT_WAIT_PASSED, stdout: '' });
 });
 
-test('a command that no -- sets apart is refused, as its options would be taken from it', async () => {
+test('a command without -- is refused, because raftctl would take its options', async () => {
   const { code, stderr } = await shared.raftctl(['lock', 'apart', 'echo', '--timeout', '5s']);
   expect([code, stderr]).toEqual([2, expect.stringMatching(/put -- before the command/)]);
 });
 
-test('lock ends with 122 when the cluster cannot be reached', async () => {
+test('lock exits with code 122 if the cluster cannot be reached', async () => {
   const args = ['--endpoints', 'ws://127.0.0.1:9', '--timeout', '500ms'];
   const { code } = await run('raftctl', [...args, 'lock', 'nobody', '--', 'true']);
   expect(code).toBe(EXIT_UNREACHABLE);

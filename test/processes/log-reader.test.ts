@@ -16,7 +16,7 @@ function temporaryDirectory(): string {
   return directory;
 }
 
-/** A node on its own, whose log goes to `stderr`: it serves, and ends in order when told to. */
+/** Checks that a single node that logs to `stderr` serves requests and exits cleanly on SIGTERM. */
 async function expectAlive(stderr: number): Promise<void> {
   const [port] = await allocatePorts(1);
   const address = `127.0.0.1:${port}`;
@@ -32,13 +32,13 @@ async function expectAlive(stderr: number): Promise<void> {
   expect(await exited).toEqual([0, null]);
 }
 
-test('a node lives on when the disk of its log is full', async () => {
+test('a node keeps running if the disk of its log output is full', async () => {
   const full = openSync('/dev/full', 'w');
   onTestFinished(() => closeSync(full));
   await expectAlive(full);
 });
 
-test('a node serves and stops while the reader of its log stands still', async () => {
+test('a node serves and stops while the reader of its log output is stalled', async () => {
   const path = join(temporaryDirectory(), 'pipe');
   execFileSync('mkfifo', [path]);
   const reader = openSync(path, constants.O_RDWR | constants.O_NONBLOCK);
@@ -46,7 +46,7 @@ test('a node serves and stops while the reader of its log stands still', async (
   expect(() => {
     for (;;) writeSync(reader, 'x'.repeat(1_024));
   }).toThrow('EAGAIN');
-  // As a shell hands it over: whoever writes would wait.
+  // Open the pipe in blocking mode, as a shell would.
   const stderr = openSync(path, 'w');
   onTestFinished(() => closeSync(stderr));
   await expectAlive(stderr);

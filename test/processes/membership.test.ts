@@ -29,12 +29,12 @@ test('one node grows to three and five, and shrinks to three, under load: nothin
   await load.progress(20);
   await grow(cluster, 2);
   await load.progress(20);
-  // The first of all among them: whoever only knew that one has learned of the others.
+  // This removes the original node. A client that knew only n1 must have discovered the others.
   await shrink(cluster, client, 'n1');
   await shrink(cluster, client, 'n2');
   await load.progress(20);
   const outcomes = await load.stop();
-  // Each with the flags it joined with, and nobody there to ask.
+  // Each node restarts with the flags it joined with, while no member is running to answer a join.
   await cluster.killAll();
   await cluster.start();
   expect(await load.verify(outcomes)).toEqual([]);
@@ -60,7 +60,7 @@ test('a dead node is replaced by one command, and cannot disturb the others when
   const returned = await cluster.startNode('n3');
   expect(await returned.exited).toEqual({ code: 13, signal: null });
   expect(returned.stderr).toMatch(/REMOVED.*--rejoin/);
-  // Whoever stands for election stores the new term first.
+  // An unchanged hard state shows that n3 did not campaign, which would have stored a new term.
   const after = await storedBy('n3', cluster.dataDirectory('n3'));
   expect(after.hardState).toEqual(before.hardState);
   expect((await client.get('before'))?.valueText).toBe('kept');
@@ -81,14 +81,14 @@ test('check shows states that differ, with exit code 11', async () => {
   expect(new Set(nodes.map(({ checksum }) => checksum)).size).toBe(2);
 });
 
-test('a cluster whose machines all move to new addresses goes on there', async () => {
+test('a cluster keeps working after all its nodes move to new addresses', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'raftd-moved-'));
   try {
     const former = await startCluster({ nodes: 3, flags: PATIENT, directory });
     await leaderOf(former);
     await using before = await connect(former.endpoints);
     await before.put('kept', 'yes');
-    // From the first change on, the log names the members and their addresses.
+    // After the first membership change, the log records the members and their addresses.
     await onceAllKnowIt(() => before.members.add({ id: 'n4', address: '127.0.0.1:1' }));
     await before.members.remove('n4');
     await former.stop();

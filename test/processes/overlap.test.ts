@@ -5,7 +5,7 @@ import { type FaultName, type HandOver, leaderOf, Random, strikeLeader } from '.
 
 const OVERLAPS = Number(process.env['RAFTD_OVERLAPS'] ?? 5);
 const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
-/** Elections of one batch; all are led by the one process that is struck. */
+/** The number of elections per batch. One process leads all of them and receives the fault. */
 const BATCH = 10;
 const BATCH_MS_MAX = 120_000;
 
@@ -42,7 +42,7 @@ function report(fault: FaultName, runs: readonly HandOver[]): void {
   const gapMs = Math.min(...counted.map(({ gapNs }) => Number(gapNs) / 1e6));
   const tookMs = counted.map((run) => Math.round(run.tookMs)).toSorted((a, b) => a - b);
   const cells = [
-    // Rounded up: the shortest shows.
+    // Round up, so that even the shortest overlap is visible.
     `${Math.ceil(overlapMs)} ms`,
     `${Math.round(gapMs)} ms`,
     String(sum(runs.map(({ staleRefused }) => staleRefused))),
@@ -57,9 +57,9 @@ test.for<readonly [who: string, fault: FaultName]>([
   ['K-081: a worker that is frozen', 'frozen'],
   ['K-062: a worker whose event loop is blocked', 'blocked'],
   ['K-060, K-080: a worker that is cut off', 'cut off'],
-  ['a worker whose wall clock leaps', 'clock stepped'],
+  ['a worker whose wall clock jumps', 'clock stepped'],
 ])(
-  '%s never holds beside its successor, and its stale writes are refused',
+  '%s never overlaps its successor, and its stale writes are refused',
   { timeout: (2 + OVERLAPS / BATCH) * BATCH_MS_MAX },
   async ([, fault]) => {
     const runs: HandOver[] = [];
@@ -73,12 +73,12 @@ test.for<readonly [who: string, fault: FaultName]>([
   },
 );
 
-test('a worker that ignores its deadline is caught holding beside its successor, and still refused', async () => {
+test('a worker that ignores its deadline is caught overlapping, and still fenced', async () => {
   const options = { fault: 'frozen', elections: 2, random, isBlind: true } as const;
   const runs = await strikeLeader(cluster, options);
   expect(runs).toHaveLength(2);
   expect(runs.filter(({ overlapNs }) => overlapNs === 0n)).toEqual([]);
-  // What it believes changes nothing: the cluster refuses it all the same.
+  // The cluster refuses the stale writes even though the worker believes that it leads.
   expect(runs.map(({ staleAccepted, counts }) => [staleAccepted, counts])).toEqual([
     [0, true],
     [0, true],

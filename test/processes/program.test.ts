@@ -20,8 +20,8 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 /**
- * Resolves with what it printed once it has ended by itself. The programs below print on purpose:
- * it is how a test sees how far they came.
+ * Runs a program until it exits and returns its stdout. The programs below print their progress, so
+ * that the tests can check it.
  */
 async function run(program: string, flags: readonly string[] = []): Promise<string> {
   const env = { ...process.env, RAFTD_ENDPOINTS: cluster.endpoints };
@@ -30,7 +30,7 @@ async function run(program: string, flags: readonly string[] = []): Promise<stri
   return stdout;
 }
 
-test('a program that does not close its client ends after unref(), once its calls are answered', async () => {
+test('after unref(), a program with an open client exits once its calls settle', async () => {
   const printed = await run(`
     import { connect } from '@raftd/client';
     const client = await connect();
@@ -42,7 +42,7 @@ test('a program that does not close its client ends after unref(), once its call
   expect(printed).toBe('v\n');
 });
 
-test('what is held keeps the process of such a client alive until it is released', async () => {
+test('after unref(), a held grant keeps the process alive until it is released', async () => {
   const printed = await run(`
     import { connect } from '@raftd/client';
     const client = await connect();
@@ -54,7 +54,7 @@ test('what is held keeps the process of such a client alive until it is released
   expect(printed).toBe('released\n');
 });
 
-test('a program that computes for three seconds loses no leadership over what it did not read', async () => {
+test('a program that computes for 3 s keeps its leadership despite unread replies', async () => {
   const printed = await run(`
     import { connect } from '@raftd/client';
     const client = await connect();
@@ -111,7 +111,7 @@ test.each(['row-1', 'export'])(
   },
 );
 
-test('its second one does the same where it is compiled', async () => {
+test("the second example of the client's page compiles and releases its lock", async () => {
   vi.stubEnv('RAFTD_ENDPOINTS', cluster.endpoints);
   const [, example = ''] = /^```ts\n(.*?)^```$/ms.exec(PAGE) ?? [];
   const here = readFileSync(new URL(import.meta.url), 'utf8');

@@ -19,7 +19,7 @@ interface Written {
   readonly stderr: string;
 }
 
-/** As `raftctl ARGS > PATH` in a shell, after `before`. */
+/** Runs `raftctl ARGS > PATH` in a shell, after the shell commands in `before`. */
 async function writeTo(path: string, args: readonly string[], before = ''): Promise<Written> {
   const words = [process.execPath, BIN, '--endpoints', shared.cluster.endpoints, ...args];
   const script = `${before}exec "$@" > '${path}'`;
@@ -31,10 +31,10 @@ async function endOf(child: ChildProcessByStdio<null, Readable, Readable>): Prom
   return { code: code as number | null, stderr };
 }
 
-/** Larger than what a pipe and those at its ends hold. */
+/** Larger than the pipe's buffer plus the buffers of its reader and writer. */
 const LARGE = randomBytes(1_000_000);
 
-/** All that prints: what ends by itself, and what goes on. */
+/** Commands that print to stdout, both those that exit and those that stream. */
 const COMMANDS = [
   '--help',
   'put key value',
@@ -47,7 +47,7 @@ const COMMANDS = [
   'election campaign held',
 ];
 
-test.each(COMMANDS)('raftctl %s > /dev/full ends with 12 and says why', async (command) => {
+test.each(COMMANDS)('raftctl %s > /dev/full exits with code 12 and says why', async (command) => {
   await shared.client.put('large', LARGE);
   const { code, stderr } = await writeTo('/dev/full', command.split(' '));
   expect(stderr).toMatch(/^raftctl: the output was not written completely: .*ENOSPC[^\n]*\n$/);
@@ -55,7 +55,7 @@ test.each(COMMANDS)('raftctl %s > /dev/full ends with 12 and says why', async (c
 });
 
 test.each(['get large', '-o json range'])(
-  'raftctl %s ends with 12 where the disk takes only a part of it',
+  'raftctl %s exits with code 12 if only part of its output fits on the disk',
   async (command) => {
     await shared.client.put('large', LARGE);
     const path = join(shared.cluster.directory, 'part');
@@ -66,20 +66,20 @@ test.each(['get large', '-o json range'])(
   },
 );
 
-test('a campaign that cannot say that it was won gives the grant back', async () => {
+test('a campaign that cannot print its grant releases it', async () => {
   const { code } = await writeTo('/dev/full', ['election', 'campaign', 'told', '--ttl', '1h']);
   expect(code).toBe(12);
   const record = await shared.client.election('told').show();
   expect(record).toMatchObject({ leader: undefined, holders: [] });
 });
 
-test('who has nothing to print needs no room for it', async () => {
+test('a command without output is not affected by a full disk', async () => {
   expect((await writeTo('/dev/full', ['no-such-command'])).code).toBe(2);
   await shared.client.put('empty', '');
   expect(await writeTo('/dev/full', ['get', 'empty'])).toEqual({ code: 0, stderr: '' });
 });
 
-test('what cannot be told on stderr is told by the exit code', async () => {
+test('the exit code reports an error even if stderr cannot be written', async () => {
   expect(await writeTo('/dev/null', ['get', 'none'], 'exec 2>/dev/full; ')).toEqual({
     code: 3,
     stderr: '',
@@ -99,7 +99,7 @@ test('get writes exactly the bytes of the value, and put reads them back', async
 });
 
 test.each(['get large', 'range', 'watch large --from 1'])(
-  'raftctl %s is quiet about a reader who has enough, and waits for none once interrupted',
+  'raftctl %s exits quietly if its reader closes, and does not wait for it after a signal',
   async (command) => {
     await shared.client.put('large', LARGE);
     const leave = await startReading(command);
@@ -117,7 +117,7 @@ interface Reading {
   readonly end: Promise<Written>;
 }
 
-/** Has got the first bytes, and reads no further. */
+/** Starts a command, waits for its first output and then stops reading. */
 async function startReading(command: string): Promise<Reading> {
   const words = [BIN, '--endpoints', shared.cluster.endpoints, ...command.split(' ')];
   const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'pipe'] });

@@ -63,7 +63,7 @@ test('status still answers, with exit code 0, when one node is down', async () =
   await cluster.startNode('n3');
 });
 
-test('members, hand-over and check have the documented JSON', async () => {
+test('members, leadership transfer and check print the documented JSON', async () => {
   const to = (await leaderOf(cluster)) === 'n1' ? 'n2' : 'n1';
   expect(await json('leader', 'transfer', '--to', to)).toEqual({ leader: to });
   const member = { id: 'n1', address: cluster.address('n1'), role: 'voter', joined: true };
@@ -74,7 +74,7 @@ test('members, hand-over and check have the documented JSON', async () => {
   expect({ agree, nodes: nodes.length }).toEqual({ agree: true, nodes: 3 });
 });
 
-test('put, get, range and delete do what they say and share one JSON shape', async () => {
+test('put, get, range and delete work and share one JSON shape', async () => {
   expect(await json('put', 'jobs/1', 'one')).toMatchObject({ version: 1 });
   const record = await json<object>('get', 'jobs/1');
   expect(record).toMatchObject({ key: 'jobs/1', value: 'one', version: 1, lease: null });
@@ -88,7 +88,7 @@ test('put, get, range and delete do what they say and share one JSON shape', asy
   expect(await json('delete', '--prefix', 'jobs/')).toEqual({ deleted: 1 });
 });
 
-test('a transaction that compares runs one branch; exit code 4 when it is the other', async () => {
+test('a transaction runs one branch, and exits with code 4 if its comparison fails', async () => {
   const file = join(scratch, 'txn.json');
   const create = {
     compare: [{ key: 'once', target: 'version', operator: '=', operand: 0 }],
@@ -121,13 +121,13 @@ test('a lease is granted, shown, renewed and revoked with the keys it carries', 
   expect((await raftctl('lease', 'show', lease)).code).toBe(3);
 });
 
-/** A command that goes on: its JSON lines as they come. */
+/** A streaming command, whose output is read one JSON line at a time. */
 interface Stream {
   next: () => Promise<Record<string, unknown>>;
   interrupt: () => Promise<number | null>;
-  /** Reads no more, as `head` does; how it ends once there is something to write. */
+  /** Closes the pipe as `head` does, calls `cause` to produce output and returns the exit code. */
   leave: (cause: () => Promise<unknown>) => Promise<number | null>;
-  /** How it ends by itself. */
+  /** Waits for the command to exit and returns its exit code. */
   ended: () => Promise<number | null>;
 }
 
@@ -148,7 +148,7 @@ function stream(...args: readonly string[]): Stream {
   };
 }
 
-test('a stream whose reader leaves ends in peace', async () => {
+test('a stream exits with code 0 when its reader closes the pipe', async () => {
   const put = (): Promise<{ revision: number }> => json('put', 'left', 'a');
   const { revision } = await put();
   const watch = stream('watch', 'left', '--from', String(revision));
@@ -156,7 +156,7 @@ test('a stream whose reader leaves ends in peace', async () => {
   expect(await watch.leave(put)).toBe(0);
 });
 
-test('campaign, show, observe, guarded writes, fence advance and resign tell one story', async () => {
+test('campaign, show, observe, guarded writes, fence advance and resign agree', async () => {
   const observer = stream('election', 'observe', 'story');
   expect(await observer.next()).toMatchObject({ election: 'story', leader: null });
   const campaign = stream('election', 'campaign', 'story', '--id', 'me', '--metadata', 'rack 7');
@@ -185,7 +185,7 @@ test('campaign, show, observe, guarded writes, fence advance and resign tell one
   expect((await raftctl('election', 'show', 'never')).code).toBe(3);
 });
 
-test('an operator evicts, moves, stops and resumes leadership, and sees why it changed', async () => {
+test('an operator evicts, transfers, pauses, resumes and sees why leaders changed', async () => {
   const [name, reason] = ['charges', 'double charges'];
   const [a, b, c] = ['a', 'b', 'c'].map((id) => {
     return stream('election', 'campaign', name, '--id', id, '--ttl', '30s');
@@ -206,7 +206,7 @@ test('an operator evicts, moves, stops and resumes leadership, and sees why it c
   expect(await observer.next()).toMatchObject({ leader: { token, ending: false } });
   const moved = ['transfer', name, '--to', last, '--expect-token', token, '--reason', reason];
   const ended = await json<{ waitMs: number }>('election', ...moved);
-  // The holder hears of it, stops and says so: nobody waits for its lease.
+  // The holder is notified, stops and withdraws, so the successor does not wait for its lease.
   expect(ended.waitMs).toBeGreaterThan(10_000);
   const second = await leaderBecomes(name, last);
   expect(await observer.next()).toMatchObject({ leader: { token, ending: true } });
@@ -239,7 +239,7 @@ test('an operator evicts, moves, stops and resumes leadership, and sees why it c
   expect(await Promise.all([a, b, c].map((each) => each.ended()))).toEqual([4, 4, 4]);
 });
 
-test('what is bound to an election is written by its holder only', async () => {
+test('only the holder can write keys that are bound to an election', async () => {
   expect(await json('election', 'bind', 'ledger', 'ledger/')).toMatchObject({
     prefixes: ['ledger/'],
   });
@@ -257,7 +257,7 @@ test('what is bound to an election is written by its holder only', async () => {
   await holder.interrupt();
 });
 
-test('election set is kept, shown, and wakes who waits for a permit', async () => {
+test('election set stores and shows settings, and wakes those waiting for a permit', async () => {
   const settings = { permits: 1, lockDelayMs: 5_000, prefixes: [] };
   const set = ['election', 'set', 'pool', '--permits', '1', '--lock-delay', '5s'];
   expect(await json(...set)).toEqual({ election: 'pool', ...settings });
@@ -299,7 +299,7 @@ async function waitingIn(name: string, count: number): Promise<void> {
   }, PATIENCE);
 }
 
-/** Its token, once it leads. */
+/** Waits until the candidate leads and returns its token. */
 function leaderBecomes(name: string, candidate: string): Promise<string> {
   return vi.waitFor(async () => {
     const { leader } = await json<Shown>('election', 'show', name);
@@ -321,7 +321,7 @@ test('watch prints each change of a prefix once, in order, from the revision ask
   expect(await watch.interrupt()).toBe(0);
 });
 
-test('watch shows only puts, or only deletes, and with --previous what was there before', async () => {
+test('watch shows only puts or only deletes, and the previous value with --previous', async () => {
   const { revision } = await json<{ revision: number }>('put', 'kept', 'a');
   await json('put', 'kept', 'b');
   await json('delete', 'kept');
@@ -345,7 +345,7 @@ test('one observer sees every election with a prefix', async () => {
   expect((await raftctl('election', 'observe')).code).toBe(2);
 });
 
-test('bytes that are no UTF-8 appear as base64', async () => {
+test('bytes that are not UTF-8 appear as base64', async () => {
   const file = join(scratch, 'binary.json');
   const value = { base64: '/wA=' };
   await writeFile(file, JSON.stringify({ then: [{ type: 'put', key: 'binary', value }] }));
@@ -377,7 +377,7 @@ test.each<{ name: string; args: string[]; code: number; says: RegExp }>([
   },
   { name: 'an empty prefix', args: ['delete', '--prefix', ''], code: 2, says: /every key/ },
   {
-    name: 'a duration no timer runs',
+    name: 'a duration above the timer limit',
     args: ['--timeout', '597h', 'status'],
     code: 2,
     says: /596h/,
@@ -397,7 +397,7 @@ test.each<{ name: string; args: string[]; code: number; says: RegExp }>([
   expect(ran.code).toBe(code);
 });
 
-test('an interrupt ends a call that waits, as shells say it', async () => {
+test('SIGINT ends a waiting call with exit code 130', async () => {
   const silent = createServer();
   silent.listen(0, '127.0.0.1');
   await once(silent, 'listening');
@@ -413,7 +413,7 @@ test('an interrupt ends a call that waits, as shells say it', async () => {
   silent.close();
 });
 
-test('an unreachable cluster is exit code 5 within the time-out', async () => {
+test('an unreachable cluster gives exit code 5 within the timeout', async () => {
   const args = ['--endpoints', 'ws://127.0.0.1:9', '--timeout', '500ms', 'get', 'k'];
   const { code, stderr } = await run('raftctl', args);
   expect(stderr).toMatch(/none of 127\.0\.0\.1:9 .*ECONNREFUSED/);

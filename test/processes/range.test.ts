@@ -4,7 +4,7 @@ import { SharedCluster } from '../src/index.js';
 
 const shared = new SharedCluster();
 
-test('range lists all keys of one revision, and says where --limit leaves some out', async () => {
+test('range lists all keys at one revision, and reports if --limit omits some', async () => {
   const keys = Array.from({ length: 2_600 }, (_, index) => `many/${index}`).sort();
   for (let first = 0; first < keys.length; first += 100) {
     const puts = keys

@@ -24,7 +24,7 @@ test("the README's two commands are npm start and npm test", () => {
   expect(commandsUnder('Run and test')).toEqual(['npm start', 'npm test']);
 });
 
-test("npm start is up, the README's minute works on it, and a second one is refused", async () => {
+test("npm start runs the README's examples, and a second instance is refused", async () => {
   const start = spawn('npm', ['start'], {
     cwd: ROOT,
     detached: true,
@@ -48,7 +48,7 @@ test("npm start is up, the README's minute works on it, and a second one is refu
     expect(stdout).toMatch(/^hello/m);
     expect(stdout).toMatch(/I lead with token \d+/);
     await runProgram();
-    // Its ports are taken now.
+    // The first instance is using the ports.
     const second = await startRefused();
     expect(second).toMatchObject({ code: 10, stderr: expect.stringMatching(ONE_LINE) as string });
     expect(second.stderr).toMatch(/127\.0\.0\.1:740\d is in use/);
@@ -60,7 +60,7 @@ test("npm start is up, the README's minute works on it, and a second one is refu
   }
 });
 
-/** Word for word, as a module of this clone. */
+/** Runs the README's example program unchanged, as a module of this checkout. */
 async function runProgram(): Promise<void> {
   const [program = '', ...others] = blocksUnder('Try it', 'js');
   expect(others).toEqual([]);
@@ -71,7 +71,7 @@ async function runProgram(): Promise<void> {
 
 const ONE_LINE = /^npm start: [^\n]+\n$/;
 
-/** What `npm start` runs, where it is to end by itself. */
+/** Runs the script of `npm start` in a case in which it must exit with an error. */
 function startRefused(...args: readonly string[]): Promise<{ code: unknown; stderr: string }> {
   const main = fileURLToPath(new URL('../../scripts/dist/start/main.js', import.meta.url));
   return new Promise((resolve) => {
@@ -82,7 +82,7 @@ function startRefused(...args: readonly string[]): Promise<{ code: unknown; stde
 }
 
 test.each(['--halp', '--nodes 0', '--nodes', 'five'])(
-  'npm start -- %s is told in one line what it takes',
+  'npm start -- %s exits with code 2 and a one-line error',
   async (line) => {
     const { code, stderr } = await startRefused(...line.split(' '));
     expect(stderr).toMatch(ONE_LINE);

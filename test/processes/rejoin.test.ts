@@ -24,7 +24,7 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-test('a damaged data directory is refused by name; --rejoin brings the node back, and may stay', async () => {
+test('a damaged data directory is refused; --rejoin repairs it and can stay set', async () => {
   await damage('n3');
   expect(await start('n3')).toMatchObject({ code: 11, stderr: says(/DATA_DAMAGED.*--rejoin/) });
   await cluster.startNode('n3', ['--rejoin']);
@@ -37,7 +37,7 @@ test('a damaged data directory is refused by name; --rejoin brings the node back
   expect(await incarnationOf('n3')).toBe(incarnation);
 });
 
-test('a damaged note about the directory is refused like other damage, and gone after --rejoin', async () => {
+test('a damaged marker file is refused like other damage, and --rejoin removes it', async () => {
   for (const note of ['unfit.json', 'begun.json']) {
     await cluster.kill('n3', 'SIGTERM');
     await writeFile(join(cluster.dataDirectory('n3'), note), '{"incarn');
@@ -49,7 +49,7 @@ test('a damaged note about the directory is refused like other damage, and gone 
   await cluster.startNode('n3');
 });
 
-test('killed at any step of its return, a node goes on with the next start', async () => {
+test('a node that is killed at any step of a rejoin continues on its next start', async () => {
   await damage('n2');
   for (const step of ['"rejoining"', '"data_archived"', '"cluster_joined"']) {
     await killAt('n2', step);
@@ -60,7 +60,7 @@ test('killed at any step of its return, a node goes on with the next start', asy
   expect(content.filter((name) => name.startsWith('retired'))).toEqual(['retired-1']);
 });
 
-test('a node whose state has diverged ends, and stays down until it is told to rejoin', async () => {
+test('a node whose state has diverged exits, and stays down without --rejoin', async () => {
   await alterState(cluster, 'n3', 'right', 'wrong');
   await untilVoters(client, cluster.ids);
   const { exited } = cluster.node('n3');
@@ -94,13 +94,13 @@ test('a node on an older copy of its data directory exits, and --rejoin brings i
   expect(await client.checkState()).toMatchObject({ agree: true });
 });
 
-/** Stops a node and takes from its disk what it had acknowledged. */
+/** Stops a node and truncates its mark file, which records the writes that it has acknowledged. */
 async function damage(id: string): Promise<void> {
   await cluster.kill(id, 'SIGTERM');
   await truncate(join(cluster.dataDirectory(id), 'mark'), 0);
 }
 
-/** As a supervisor would, to its end. */
+/** Starts a node as a supervisor would, and waits for it to exit. */
 function start(id: string): Promise<Ran> {
   const place = ['--id', id, '--data-dir', cluster.dataDirectory(id)];
   return run('raftd', [...place, ...cluster.flags(id)]);

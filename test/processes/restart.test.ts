@@ -9,9 +9,9 @@ const EXIT_GRANT_LOST = 120;
 
 const shared = new SharedCluster();
 
-/** Says its token, and goes on until it is told to end. */
+/** Prints its token and runs until it is signaled. */
 const SERVICE = 'echo "$RAFTD_TOKEN"; exec sleep 600';
-/** Says its token, and ends: with 3 the first time, with 0 from then on. */
+/** Prints its token and exits with code 3 the first time and with code 0 afterwards. */
 const FAILS_ONCE = 'echo "$RAFTD_TOKEN"; [ -e "$0" ] && exit 0; touch "$0"; exit 3';
 
 function start(name: string, restart: string, ...script: readonly string[]): RaftctlProcess {
@@ -28,7 +28,7 @@ async function evict(name: string, expectToken: bigint): Promise<void> {
 }
 
 test.each(['on-lost', 'on-failure', 'always'])(
-  '--restart %s: a command whose grant is lost starts anew under a greater token',
+  '--restart %s: a command whose grant is lost restarts with a higher token',
   async (restart) => {
     const elected = start(`lost/${restart}`, restart, SERVICE);
     const first = await tokenOf(elected);
@@ -37,14 +37,14 @@ test.each(['on-lost', 'on-failure', 'always'])(
     expect(second).toBeGreaterThan(first);
     const { leader } = (await shared.client.election(`lost/${restart}`).show()) ?? {};
     expect(leader?.token).toBe(second);
-    // Told to stop it does not begin again.
+    // After SIGTERM, raftctl does not restart the command.
     elected.process.kill('SIGTERM');
     expect(await elected.exit).toBe(128 + 15);
     expect(await elected.next()).toBeUndefined();
   },
 );
 
-test('--restart never: it does not', async () => {
+test('--restart never: a command whose grant is lost does not restart', async () => {
   const elected = start('lost/never', 'never', SERVICE);
   await evict('lost/never', await tokenOf(elected));
   expect(await elected.exit).toBe(EXIT_GRANT_LOST);
@@ -56,7 +56,7 @@ test.each([
   { restart: 'on-lost', runs: 1, code: 3 },
   { restart: 'on-failure', runs: 2, code: 0 },
 ])(
-  '--restart $restart: a command that fails once runs $runs times, and ends with $code',
+  '--restart $restart: a command that fails once runs $runs times and exits with $code',
   async ({ restart, runs, code }) => {
     const file = join(shared.cluster.directory, restart);
     const args = ['lock', restart, '--restart', restart, '--', 'sh', '-c', FAILS_ONCE, file];
@@ -66,13 +66,13 @@ test.each([
   },
 );
 
-test('--restart always: also a command that ends with 0, and others have their turn in between', async () => {
+test('--restart always: a command that exits with 0 queues again behind the others', async () => {
   const elected = start('turns', 'always', 'echo "$RAFTD_TOKEN"');
   const first = await tokenOf(elected);
   const other = await shared.client.election('turns').campaign({ candidate: 'other' });
   expect(other.token).toBeGreaterThan(first);
   await other.resign();
-  // One of its runs may have come before the other's turn.
+  // The command may have run again before the other candidate was granted.
   let last = first;
   while (last < other.token) last = await tokenOf(elected);
   elected.process.kill('SIGTERM');
@@ -95,7 +95,7 @@ test('--restart on-lost: a command comes back after an outage of the whole clust
   expect(await elected.exit).toBe(128 + 15);
 });
 
-test('a command starts anew also where nobody reads any more what raftctl says of it', async () => {
+test('a command restarts even if the stderr of raftctl is closed', async () => {
   const elected = start('unheard', 'always', 'echo "$RAFTD_TOKEN"; exit 1');
   elected.process.stderr?.destroy();
   const tokens = [await tokenOf(elected), await tokenOf(elected), await tokenOf(elected)];
@@ -114,7 +114,7 @@ test.each(['', '/etc/passwd', '/etc/passwd/none', '/tmp', 'no-such-program'])(
   },
 );
 
-test('a command that kills its watchdog with its first step does not outlive its grant', async () => {
+test('a command that immediately kills its watchdog does not outlive its grant', async () => {
   const elected = start('orphan', 'never', 'echo $$; kill -9 $PPID; exec sleep 600');
   const pid = Number(await elected.next());
   expect(await elected.exit).toBe(128 + 9);

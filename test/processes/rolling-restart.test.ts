@@ -6,10 +6,10 @@ import { leaderOf, PATIENT } from '../src/index.js';
 
 const WRITERS = 4;
 
-/** Never a matter of speed: a cluster that had to elect without a hand-over is slower by far. */
+/** Generous, so that the result does not depend on the speed of the machine. */
 const SLOWEST_MAX_MS = 15_000;
 
-test('three nodes restarted one after the other under load: no write is lost, none waits for long', async () => {
+test('a rolling restart under load loses no write and delays none for long', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
   await leaderOf(cluster);
   await using client = await connect(cluster.endpoints);
@@ -29,7 +29,7 @@ test('three nodes restarted one after the other under load: no write is lost, no
   expect(slowest).toBeLessThan(SLOWEST_MAX_MS);
 });
 
-/** Puts to one key, one after the other; every put must succeed. */
+/** Writes one key, one put at a time. Every put must succeed. */
 class Writer {
   readonly key: string;
   acknowledged = 0;
@@ -42,7 +42,7 @@ class Writer {
     this.#writing = this.#write(client);
   }
 
-  /** Rejects as the writing does. */
+  /** Waits for `count` more acknowledged puts. Rejects if a put fails. */
   async more(count: number): Promise<void> {
     const goal = this.acknowledged + count;
     const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 10));

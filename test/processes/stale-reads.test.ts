@@ -7,7 +7,7 @@ import { leaderOf } from '../src/index.js';
 const ROUNDS = 20;
 
 test.concurrent.for(['quorum', 'lease'])(
-  'a leader that was frozen never serves the old value when it wakes (--reads %s)',
+  'a leader that was frozen never serves the old value when it resumes (--reads %s)',
   async (reads, { expect }) => {
     await using cluster = await startCluster({ nodes: 3, flags: ['--reads', reads] });
     let answered = 0;
@@ -19,7 +19,7 @@ test.concurrent.for(['quorum', 'lease'])(
       const others = cluster.ids.filter((id) => id !== old).map((id) => cluster.address(id));
       await using writer = await connect(`ws://${others.join(',')}`);
       await writer.put('account', `new ${round}`, { timeoutMs: 30_000 });
-      // Asked while it is frozen: the very first thing that it finds when it wakes.
+      // Sent while the old leader is frozen, so that it is the first request it reads on resuming.
       const early = reader.get('account', { timeoutMs: 30_000 });
       cluster.node(old).kill('SIGCONT');
       const late = reader.get('account', { timeoutMs: 30_000 });

@@ -12,9 +12,9 @@ const root = mkdtempSync(join(tmpdir(), 'raftd-kill-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /**
- * Appends the writes of a file from a given one on, each after the snapshot that it begins the log
- * with, and prints the number of each once it is acknowledged. It runs the built package, in a
- * process of its own, until it is killed.
+ * Appends the writes listed in a file, starting at a given one, and prints the number of each once
+ * it is acknowledged. If a write starts the log at a snapshot, the script creates that snapshot
+ * first. It uses the built package and runs in a separate process until it is killed.
  */
 const APPENDER = `
 import { readFileSync, writeSync } from 'node:fs';
@@ -47,10 +47,10 @@ next(Number(first));
 `;
 
 const KILLS = 8;
-/** More than all kills together get to see. */
+/** More writes than all runs together can complete. */
 const STEPS = 1800;
 
-it('kill -9 in the middle of its writes never costs a store what it had acknowledged', async () => {
+it('a store keeps all acknowledged writes after kill -9 during a write', async () => {
   const writes = makeWrites();
   const directory = join(root, 'data');
   const file = join(root, 'writes.json');
@@ -60,7 +60,7 @@ it('kill -9 in the middle of its writes never costs a store what it had acknowle
     const acknowledged = await appendAndKill(directory, file, done, 20 + 37 * kill);
     expect(acknowledged).toBeGreaterThan(done);
     const { loaded, state } = await load(directory);
-    // The promise counts the writes: all that was acknowledged, at most the one in flight more.
+    // `promiseMs` counts the writes. All acknowledged ones must be stored, plus at most one more.
     const landed = loaded.hardState.promiseMs;
     expect(landed).toBeGreaterThanOrEqual(acknowledged);
     expect(landed).toBeLessThanOrEqual(acknowledged + 1);
@@ -74,7 +74,7 @@ it('kill -9 in the middle of its writes never costs a store what it had acknowle
   }
 });
 
-/** Runs the appender from write `first` on; after `count` acknowledgements kills it. */
+/** Runs the appender starting at write `first`, and kills it after `count` acknowledgements. */
 function appendAndKill(
   directory: string,
   file: string,
@@ -95,12 +95,12 @@ function appendAndKill(
     child.on('error', reject);
     child.on('close', (code, signal) => {
       if (signal === 'SIGKILL') resolve(acknowledged);
-      else reject(new Error(`the appender ended by itself, code ${code}`));
+      else reject(new Error(`the appender exited unexpectedly with code ${code}`));
     });
   });
 }
 
-/** What is there, and the one part of the snapshot that the log begins with. */
+/** Returns the stored state and the only part of the snapshot at which the log starts. */
 async function load(
   directory: string,
 ): Promise<{ readonly loaded: LoadedStore; readonly state: string | undefined }> {
@@ -124,12 +124,12 @@ function readState(store: LogStore, position: LogPosition): Promise<string> {
 }
 
 /**
- * Every seventh write starts a term and replaces the last entries; the others add some. Of these,
- * some let the log begin after a snapshot of what no later one replaces.
+ * Every seventh write starts a new term and replaces the last entries. The others append entries,
+ * and some of them also compact the log at an index that no later write replaces.
  */
 function makeWrites(): readonly LogWrite[] {
   const writes: LogWrite[] = [];
-  /** By index, of the log as it stands. */
+  /** The term of each entry in the current log, by index. */
   const terms: number[] = [0];
   let last = 0;
   for (let step = 0; step < STEPS; step += 1) {
@@ -154,7 +154,7 @@ function makeWrites(): readonly LogWrite[] {
   return writes;
 }
 
-/** The log begins ten entries before the snapshot's end. */
+/** The log starts ten entries before the snapshot's last index. */
 function startAt(index: number, terms: readonly number[]): LogStart {
   const at = (place: number): LogPosition => ({
     index: place as LogIndex,

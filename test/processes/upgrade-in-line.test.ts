@@ -10,7 +10,7 @@ const EXIT_INTERNAL = 1;
 
 const shared = new SharedCluster();
 
-/** Resolves once it stands in line, and the Node.js that runs it is gone from the disk. */
+/** Starts a standby, waits until it is queued, then deletes the Node.js executable that runs it. */
 async function startStandby(name: string, script: string): Promise<RaftctlProcess> {
   const { client, cluster } = shared;
   const node = join(cluster.directory, `node-${name}`);
@@ -33,7 +33,7 @@ test('a standby leads, and leads again, though Node.js was replaced while it wai
   await standby.exit;
 });
 
-test('a standby that cannot start its watchdog again says so in one line, and gives the grant back', async () => {
+test('a standby that cannot restart its watchdog prints one line and resigns', async () => {
   const first = await shared.client.election('unwatched').campaign({ candidate: 'first' });
   const standby = await startStandby('unwatched', 'echo ran');
   let said = '';

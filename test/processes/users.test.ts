@@ -86,7 +86,7 @@ test('the recipes need only the documented permissions, and fail without them', 
   }
 });
 
-test('raftctl exits with code 7 when it is denied, and the nodes log who was', async () => {
+test('raftctl exits with code 7 when it is denied, and the nodes log the user', async () => {
   const { token } = await addUser('cli');
   const wrong = { RAFTD_USER: 'cli', RAFTD_PASSWORD: PASSWORD };
   for (const [args, environment] of [

@@ -42,7 +42,9 @@ export class Load {
       .filter((line) => line.startsWith('a')).length;
   }
 
-  /** Waits until `more` further writes were acknowledged: proof that the cluster serves again. */
+  /**
+   * Waits until `more` further writes are acknowledged, which shows that the cluster is serving.
+   */
   async progress(more = 200): Promise<void> {
     const goal = this.acknowledged() + more;
     while (this.acknowledged() < goal) await new Promise((resolve) => setTimeout(resolve, 20));

@@ -17,12 +17,14 @@ export function childrenOf(pid: number): readonly number[] {
   return pids.map(Number).filter((child) => Number(statOf(child)[1]) === pid);
 }
 
-/** As `pkill -f` matches it. */
+/** The command line in the form that `pkill -f` matches. */
 export function commandLineOf(pid: number): string {
   return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
 }
 
-/** `state ppid …` of /proc/PID/stat; the name before it may hold blanks and parentheses. */
+/**
+ * The fields of /proc/PID/stat after the process name, which may contain spaces and parentheses.
+ */
 function statOf(pid: number): readonly string[] {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');

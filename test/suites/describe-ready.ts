@@ -7,7 +7,7 @@ import {
   type Ready,
 } from '@raftd/raft';
 
-/** All of it in one line; parts that are empty are left out. */
+/** Formats a `Ready` as one line and omits its empty parts. */
 export function describeReady(ready: Ready): string {
   const parts: string[] = [];
   if (ready.write !== undefined) parts.push(`write ${describeWrite(ready.write)}`);

@@ -9,7 +9,7 @@ import {
   staleWrites,
 } from '../src/index.js';
 
-/** What the process test of overlaps counts, on logs whose answer is known. */
+/** Tests the analysis that the overlap process test uses, on logs with known results. */
 const OLD = 7n;
 const NEW = 9n;
 
@@ -21,24 +21,24 @@ const committed = (type: Committed['type'], token: bigint, revision: number): Co
   return { type, election: 'e', token, revision };
 };
 
-describe('two workers that held at once', () => {
-  it('are found for as long as both did', () => {
+describe('overlaps between two workers', () => {
+  it('last as long as both held the election', () => {
     expect(longestOverlapNs([hold('old', 0n, 500n), hold('new', 401n, 900n)])).toBe(100n);
     expect(longestOverlapNs([hold('new', 401n, 900n), hold('old', 0n, 500n)])).toBe(100n);
   });
 
-  it('are found where one of them passed only once', () => {
+  it('are found even if one worker passed only a single check', () => {
     expect(longestOverlapNs([hold('old', 0n, 500n), hold('new', 500n, 900n)])).toBe(1n);
     const slip = [hold('old', 0n, 100n), hold('new', 400n, 900n), hold('old', 600n, 600n)];
     expect(longestOverlapNs(slip)).toBe(1n);
   });
 
-  it('are the longest of several', () => {
+  it('are reported by the longest one', () => {
     const holds = [hold('old', 0n, 500n), hold('new', 491n, 700n), hold('old', 601n, 650n)];
     expect(longestOverlapNs(holds)).toBe(50n);
   });
 
-  it('are not two that followed each other, nor leaders of two elections, nor one worker', () => {
+  it('exclude consecutive leaders, leaders of different elections and a single worker', () => {
     expect(longestOverlapNs([hold('old', 0n, 499n), hold('new', 500n, 900n)])).toBe(0n);
     expect(longestOverlapNs([hold('old', 0n, 500n), hold('new', 0n, 500n, 'other')])).toBe(0n);
     expect(longestOverlapNs([hold('old', 0n, 500n), hold('old', 100n, 200n)])).toBe(0n);
@@ -46,7 +46,7 @@ describe('two workers that held at once', () => {
 });
 
 describe('a stale write', () => {
-  it('is one that was accepted after a newer grant, whoever wrote first since', () => {
+  it('is one accepted after a newer grant, even if the new leader has not written yet', () => {
     const stale = committed('write', OLD, 5);
     const order = [committed('grant', OLD, 1), committed('write', OLD, 2)];
     expect(staleWrites([...order, committed('grant', NEW, 3), stale])).toEqual([stale]);
@@ -65,22 +65,22 @@ describe('a hand-over', () => {
     ],
   });
 
-  it('is measured from the strike that led to it', () => {
+  it('is measured from the fault that caused it', () => {
     const overlap = { overlapNs: 0n, gapNs: 600n };
     const writes = { staleAccepted: 0, staleRefused: 1, counts: true };
     expect(handOverOf('e', evidence(1_001n))).toEqual({ ...overlap, ...writes, tookMs: 0.0005 });
   });
 
-  it('counts only if the old leader wrote when it was awake again', () => {
+  it('counts only if the old leader wrote after it resumed', () => {
     expect(handOverOf('e', evidence(399n))?.counts).toBe(false);
   });
 
-  it('is judged, but does not count, where no strike led to it', () => {
+  it('is checked but not counted if no fault caused it', () => {
     const slow = handOverOf('e', { ...evidence(1_001n), strikes: [] });
     expect(slow).toMatchObject({ overlapNs: 0n, tookMs: 0, counts: false });
   });
 
-  it('is none where nobody followed', () => {
+  it('is undefined if there was no successor', () => {
     expect(handOverOf('e', { ...evidence(0n), holds: [hold('old', 0n, 300n)] })).toBeUndefined();
   });
 });

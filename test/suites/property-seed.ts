@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 
 /**
- * Every property that names no seed of its own draws the same cases each time, so that what turns
- * a build red is its change. RAFTD_SEED looks elsewhere.
+ * Property tests without their own seed generate the same cases in every run, so that a build fails
+ * only because of a code change. Set RAFTD_SEED to generate other cases.
  */
 fc.configureGlobal({ seed: Number(process.env['RAFTD_SEED'] ?? 2025) });

@@ -17,41 +17,42 @@ import {
 } from '@raftd/raft';
 import { describeReady } from './describe-ready.js';
 
-/** One node of a trace: the core and the write its disk has not finished. */
+/** One node of a trace: its Raft core and its disk write in flight. */
 interface TracedNode {
   readonly id: NodeId;
   readonly raft: Raft;
   writing: { readonly write: LogWrite; readonly after: readonly Message[] } | undefined;
-  /** The snapshot that it was last told to fetch. */
+  /** The snapshot that the node was last told to fetch. */
   fetching: SnapshotFetch | undefined;
 }
 
-/** Nothing is kept of what a snapshot covers, so that short logs show what follows. */
+/** Keeps no entries that a snapshot covers, so that even short logs need snapshot transfers. */
 const LIMITS = { ...DEFAULT_LIMITS, logTailBytesMax: 1 };
 
 /**
- * Runs the commands of a golden trace against real cores and prints all that comes out.
+ * Runs the commands of a golden trace against real Raft cores and prints all their output.
  *
  *   nodes a b c                three empty nodes; `a=4:1,1,4` has term 4 and entries of these terms
- *   join d                     a node starts that is no member yet, and knows the founders
+ *   join d                     d starts as a non-member that knows the initial configuration
  *   elect a                    a becomes the leader of a quiet cluster; only the result is shown
  *   timeout a                  a's election timer fires
  *   heartbeat a                a heartbeat is due at a
  *   propose a 12               12 bytes are proposed at a
- *   read a                     a linearizable read is asked for at a
- *   change a b c d             a is told that the voters are to be b, c and d
- *   transfer a b               a is told to hand over to b
- *   snapshot a                 a has a durable snapshot of what it has applied
- *   fetch c                    the snapshot that c was told to fetch has arrived there
- *   persist a                  the write that a has in flight is durable
- *   deliver                    everything under way arrives, in order
- *   lose                       everything under way is lost
- *   settle                     persist and deliver until nothing moves
- *   pass 400                   so many milliseconds pass; no timer fires
+ *   read a                     a linearizable read is requested at a
+ *   change a b c d             a proposes b, c and d as the voters
+ *   transfer a b               a transfers leadership to b
+ *   snapshot a                 a takes a durable snapshot of its applied state
+ *   fetch c                    c receives the snapshot that it was told to fetch
+ *   persist a                  a's write in flight becomes durable
+ *   deliver                    all messages in flight arrive, in order
+ *   lose                       all messages in flight are lost
+ *   settle                     persist and deliver until the cluster is idle
+ *   pass 400                   400 ms pass; no timer fires
  *   tick                       timers that are due fire, node by node
- *   cut a b · heal             messages between a and b are lost · no longer
- *   status                     one line a node
- *   members                    whom each node takes for the members: +d joins, -c leaves
+ *   cut a b                    messages between a and b are lost from now on
+ *   heal                       all cuts are removed
+ *   status                     prints one line per node
+ *   members                    prints each node's configuration: +d joins, -c leaves
  */
 export class RaftTrace {
   readonly #nodes = new Map<string, TracedNode>();
@@ -61,7 +62,7 @@ export class RaftTrace {
   #nowMs = 0;
   #lines: string[] = [];
 
-  /** The output of one command, line by line. */
+  /** Runs one command and returns its output lines. */
   run(command: string): readonly string[] {
     this.#lines = [];
     const [verb = '', ...words] = command.split(' ');
@@ -249,7 +250,7 @@ function compact(raft: Raft): void {
   if (snapshot !== undefined) raft.compact(snapshot);
 }
 
-/** `a b +d -c`: d is to take the place of c. */
+/** Formats a configuration. In `a b +d -c`, d is replacing c. */
 function describeMembers({ members }: Configuration): string {
   const signs = { voter: '', learner: '?', joining: '+', leaving: '-' };
   return members.map(({ id, role }) => `${signs[role]}${id}`).join(' ');

@@ -7,8 +7,8 @@ const TRACES = join(import.meta.dirname, '..', 'traces');
 const FILES = readdirSync(TRACES).filter((name) => /^raft-.*\.txt$/.test(name));
 
 /**
- * Keeps comments, blank lines and commands, and puts what the core answers now after each
- * command: the command, `----`, the output, a blank line.
+ * Reruns a trace. Keeps its comments, blank lines and commands, and follows each command with
+ * `----`, the core's current output and a blank line.
  */
 function renderAnew(text: string): string {
   const trace = new RaftTrace();
@@ -32,8 +32,8 @@ test('there are traces', () => {
   expect(FILES.length).toBeGreaterThanOrEqual(4);
 });
 
-// A changed trace is a changed behaviour: `npm test -- -u` rewrites them, and a reader judges.
-test.each(FILES)('%s shows what the core does', async (name) => {
+// A changed trace means changed behavior. `npm test -- -u` rewrites the traces; review the diff.
+test.each(FILES)('%s matches the output of the Raft core', async (name) => {
   const file = join(TRACES, name);
   await expect(renderAnew(readFileSync(file, 'utf8'))).toMatchFileSnapshot(file);
 });

@@ -15,7 +15,7 @@ export function at(index: number, term: number): LogPosition {
   return { index: index as LogIndex, term: term as Term };
 }
 
-/** In the middle of a change of members, so that each field means something. */
+/** A snapshot taken during a membership change, so that every field has a meaningful value. */
 export function snapshotAt(index: number, term: number): Snapshot {
   return {
     ...at(index, term),
@@ -36,7 +36,7 @@ function member(id: string, role: MemberRole): ConfigurationMember {
   return { id: id as NodeId, incarnation: `of ${id}`, address, role, replaces: undefined };
 }
 
-/** Nothing but a new beginning, of a log that ends at `last`. */
+/** A write that only moves the start of a log that ends at `last`. */
 export function compaction(snapshot: Snapshot, base: LogPosition, last: LogPosition): LogWrite {
   return {
     hardState: undefined,
@@ -48,7 +48,7 @@ export function compaction(snapshot: Snapshot, base: LogPosition, last: LogPosit
   };
 }
 
-/** The snapshot in place of the whole log, and the `count` entries that follow it already. */
+/** A write that replaces the whole log with the snapshot and appends `count` entries after it. */
 export function installation(snapshot: Snapshot, count: number): LogWrite {
   const { index, term } = snapshot;
   const start = { snapshot, base: { index, term } };
@@ -56,14 +56,14 @@ export function installation(snapshot: Snapshot, count: number): LogWrite {
   return { ...addition(index + 1, index + count, term), start };
 }
 
-/** Of different lengths, one empty; the same for the same place in the log. */
+/** Parts of different lengths, one of them empty. The same position always gives the same parts. */
 export function partsOf({ index, term }: LogPosition): readonly Uint8Array[] {
   return [3, 0, 40, 1, 2000].map(
     (times, part) => new Uint8Array(Buffer.from(`part ${part} of ${index}/${term} `.repeat(times))),
   );
 }
 
-/** Makes the whole file, as a node does for its own state. */
+/** Writes and finishes a snapshot file, as a node does for its own state. */
 export async function take(store: LogStore, snapshot: Snapshot): Promise<void> {
   const writer = store.snapshots.create(snapshot);
   await writeParts(writer, partsOf(snapshot));
@@ -90,7 +90,7 @@ export function resume(store: LogStore, snapshot: Snapshot): Promise<SnapshotWri
   });
 }
 
-/** Undefined: the store has none of this place. */
+/** Returns undefined if the store has no snapshot at this position. */
 export function openSnapshot(
   store: LogStore,
   position: LogPosition,
@@ -109,7 +109,7 @@ export function nextPart(reader: SnapshotReader): Promise<Uint8Array | undefined
   });
 }
 
-/** All that is left to read, as text. Undefined: there is no such snapshot. */
+/** Reads the remaining parts as text. Returns undefined if there is no reader. */
 export async function readAll(reader: SnapshotReader | undefined): Promise<string[] | undefined> {
   if (reader === undefined) return undefined;
   const parts: string[] = [];

@@ -13,11 +13,11 @@ import {
   suffix,
 } from './storage-contract-steps.js';
 
-/** What a schedule may ask for next, each relative to the log as it stands. */
+/** Generates one step of a schedule. Its numbers are relative to the current log. */
 const step = fc.oneof(
   { weight: 3, arbitrary: fc.record({ type: fc.constant('add' as const), count: fc.nat(30) }) },
   fc.record({ type: fc.constant('replace' as const), cut: fc.nat(20), count: fc.nat(20) }),
-  // A snapshot so many entries before the end, and a tail before it.
+  // Takes a snapshot `back` entries before the end, and keeps `tail` entries before it.
   fc.record({ type: fc.constant('compact' as const), back: fc.nat(20), tail: fc.nat(10) }),
   fc.record({ type: fc.constant('install' as const), ahead: fc.nat(20), count: fc.nat(5) }),
   fc.record({ type: fc.constant('restart' as const) }),
@@ -25,7 +25,7 @@ const step = fc.oneof(
 
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
-/** The obvious twin of a store: an array, and where it begins. */
+/** A reference model of a store: an array of entries and the log start. */
 class Model {
   start: LogStart | undefined = undefined;
   entries: Entry[] = [];
@@ -51,7 +51,7 @@ class Model {
 }
 
 export function beginsAsAModelDoes(make: () => StorePlace): void {
-  it('holds what an array would that loses its front, whatever comes in which order', async () => {
+  it('matches an array model under any sequence of writes, compactions and restarts', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 20 }), async (schedule) => {
         const place = make();
@@ -83,7 +83,7 @@ function expectSame(loaded: LoadedStore, model: Model): void {
   if (model.entries.length > 0) expect(loaded.hardState).toEqual(model.hardState);
 }
 
-/** Undefined: there is nothing to do it with. */
+/** Returns undefined if the step does not apply to the current log. */
 function writeFor(next: Exclude<Step, { type: 'restart' }>, model: Model): LogWrite | undefined {
   const { last, hardState, start } = model;
   const covered = start?.snapshot.index ?? 0;

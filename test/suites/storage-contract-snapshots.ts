@@ -21,7 +21,7 @@ import { beginsAsAModelDoes } from './storage-contract-model.js';
 import type { StorePlace } from './storage-contract-steps.js';
 import { addition, append, close, reopen, suffix } from './storage-contract-steps.js';
 
-/** What a replica that takes, sends and receives snapshots relies on besides. */
+/** The additional store behavior that a replica needs to take, send and receive snapshots. */
 export function snapshotContract(name: string, make: () => StorePlace): void {
   describe(`the snapshot contract: ${name}`, () => {
     compactions(make);
@@ -34,7 +34,7 @@ export function snapshotContract(name: string, make: () => StorePlace): void {
 }
 
 function compactions(make: () => StorePlace): void {
-  it('begins the log where a write says, and names what stands for the rest', async () => {
+  it('starts the log at the given base and records its snapshot', async () => {
     const place = make();
     const { store, loaded } = await place.open();
     expect(loaded.start).toBeUndefined();
@@ -53,7 +53,7 @@ function compactions(make: () => StorePlace): void {
     });
   });
 
-  it('keeps nothing of a log that ends with its snapshot, and goes on from there', async () => {
+  it('keeps no entries if the snapshot covers the whole log, and appends after it', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 9, 2));
@@ -66,7 +66,7 @@ function compactions(make: () => StorePlace): void {
     expect(third.loaded.entries).toEqual(addition(10, 11, 2).entries);
   });
 
-  it('cuts, begins elsewhere and adds in one write', async () => {
+  it('truncates, compacts and appends in one write', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 20, 1));
@@ -80,7 +80,7 @@ function compactions(make: () => StorePlace): void {
     expect(loaded.entries).toEqual([...suffix(8, 14, 1).entries, ...write.entries]);
   });
 
-  it('begins where the log does not reach: the entries between never came here', async () => {
+  it('starts the log beyond its previous end, without the entries in between', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 5, 1));
@@ -92,7 +92,7 @@ function compactions(make: () => StorePlace): void {
     expect(loaded.entries).toEqual(addition(8, 12, 1).entries);
   });
 
-  it('begins later and later, and is cut right after its snapshot', async () => {
+  it('compacts repeatedly, and truncates directly after its snapshot', async () => {
     const place = make();
     const { store } = await place.open();
     for (let round = 1; round <= 12; round += 1) {
@@ -113,7 +113,7 @@ function compactions(make: () => StorePlace): void {
 }
 
 function installations(make: () => StorePlace): void {
-  it('takes a later snapshot in place of a log that conflicts with it (R-034)', async () => {
+  it('replaces a conflicting log with a later snapshot (R-034)', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 50, 1));
@@ -130,7 +130,7 @@ function installations(make: () => StorePlace): void {
     expect(loaded.entries).toEqual([...addition(91, 91, 4).entries, ...suffix(92, 99, 5).entries]);
   });
 
-  it('takes one into an empty log, and another one after it', async () => {
+  it('installs a snapshot into an empty log, and another one after it', async () => {
     const place = make();
     const { store } = await place.open();
     for (const index of [100, 2 ** 33, 2 ** 53 - 10]) {
@@ -146,7 +146,7 @@ function installations(make: () => StorePlace): void {
 }
 
 function mistakes(make: () => StorePlace): void {
-  it('refuses what only a bug can ask for', async () => {
+  it('throws on invalid writes', async () => {
     const { store } = await make().open();
     const refuse = (write: LogWrite, message: RegExp): void => {
       expect(() => store.append(write, () => undefined)).toThrow(message);
@@ -168,7 +168,7 @@ function mistakes(make: () => StorePlace): void {
 }
 
 function files(make: () => StorePlace): void {
-  it('gives back the parts of a snapshot, and one checksum for all of them', async () => {
+  it('returns the parts of a snapshot and one checksum for all of them', async () => {
     const place = make();
     const { store } = await place.open();
     const snapshot = snapshotAt(10, 1);
@@ -184,7 +184,7 @@ function files(make: () => StorePlace): void {
     await close(second.store);
   });
 
-  it('has one without parts, too', async () => {
+  it('supports a snapshot without parts', async () => {
     const { store } = await make().open();
     await finish(store.snapshots.create(snapshotAt(3, 1)));
     const reader = await openSnapshot(store, at(3, 1));
@@ -193,7 +193,7 @@ function files(make: () => StorePlace): void {
     await close(store);
   });
 
-  it('goes straight to a later part, and says when there is none', async () => {
+  it('seeks to a later part, and returns nothing past the last one', async () => {
     const { store } = await make().open();
     const snapshot = snapshotAt(10, 1);
     await take(store, snapshot);
@@ -206,7 +206,7 @@ function files(make: () => StorePlace): void {
     await close(store);
   });
 
-  it('has none before it is finished, nor of another place in the log', async () => {
+  it('does not open an unfinished snapshot or one at another position', async () => {
     const { store } = await make().open();
     const writer = store.snapshots.create(snapshotAt(10, 1));
     await writeParts(writer, partsOf(at(10, 1)));
@@ -218,7 +218,7 @@ function files(make: () => StorePlace): void {
     await close(store);
   });
 
-  it('lets a reader finish when a newer one takes its place (R-082)', async () => {
+  it('lets a reader finish when a newer snapshot replaces the one it reads (R-082)', async () => {
     const { store } = await make().open();
     const [older, newer] = [snapshotAt(10, 1), snapshotAt(15, 1)];
     await takeAndBegin(store, older);
@@ -236,7 +236,7 @@ function files(make: () => StorePlace): void {
     await close(store);
   });
 
-  it('forgets a finished one that no write has named before a restart', async () => {
+  it('discards on restart a finished snapshot that no write refers to', async () => {
     const place = make();
     const { store } = await place.open();
     await takeAndBegin(store, snapshotAt(10, 1));
@@ -247,7 +247,7 @@ function files(make: () => StorePlace): void {
     await close(second.store);
   });
 
-  it('drops an own one that another own one follows', async () => {
+  it('discards an unfinished local snapshot when another one is started', async () => {
     const { store } = await make().open();
     const dropped = store.snapshots.create(snapshotAt(10, 1));
     await writeParts(dropped, partsOf(at(10, 1)));
@@ -262,7 +262,7 @@ function files(make: () => StorePlace): void {
     await close(store);
   });
 
-  it('takes one call of a writer or a reader at a time, and answers later', async () => {
+  it('allows one asynchronous call at a time per writer or reader', async () => {
     const { store } = await make().open();
     const writer = store.snapshots.create(snapshotAt(10, 1));
     let isReturned = false;
@@ -290,7 +290,7 @@ function files(make: () => StorePlace): void {
 }
 
 function receivedFiles(make: () => StorePlace): void {
-  it('goes on with a received one where it was left, also after a restart', async () => {
+  it('resumes a partly received snapshot, also after a restart', async () => {
     const place = make();
     const { store } = await place.open();
     const snapshot = snapshotAt(10, 1);
@@ -312,7 +312,7 @@ function receivedFiles(make: () => StorePlace): void {
     await close(opened.store);
   });
 
-  it('begins anew with another one, and after an abort', async () => {
+  it('starts over for a different snapshot and after an abort', async () => {
     const { store } = await make().open();
     const first = await resume(store, snapshotAt(10, 1));
     await writeParts(first, partsOf(at(10, 1)));
@@ -325,7 +325,7 @@ function receivedFiles(make: () => StorePlace): void {
     await close(store);
   });
 
-  it('receives one while it makes one of its own', async () => {
+  it('receives a snapshot while it writes a local one', async () => {
     const { store } = await make().open();
     const [own, received] = [snapshotAt(10, 1), snapshotAt(30, 2)];
     const ownWriter = store.snapshots.create(own);
@@ -343,7 +343,7 @@ function receivedFiles(make: () => StorePlace): void {
   });
 }
 
-/** A log up to 20 that begins after `snapshot`. */
+/** Writes entries 1 to 20, takes `snapshot` and compacts the log up to entry 5. */
 async function takeAndBegin(store: LogStore, snapshot: Snapshot): Promise<void> {
   await append(store, suffix(1, 20, 1));
   await take(store, snapshot);

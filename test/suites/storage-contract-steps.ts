@@ -2,16 +2,18 @@ import { crc32 } from 'node:zlib';
 import type { ClusterIdentity, Entry, LogIndex, LogWrite, NodeId, Term } from '@raftd/raft';
 import type { LoadedStore, LogStore } from '@raftd/storage';
 
-/** Every store: a log, a hard state, an identity. */
+/**
+ * The part of a store that does not involve snapshots: the log, the hard state and the identity.
+ */
 export type LogOnly = Pick<LogStore, 'append' | 'saveIdentity' | 'close'>;
 export type LoadedLog = Omit<LoadedStore, 'start'>;
 
-/** One place where data lives. `open` again after `close` is a restart on the same data. */
+/** One storage location. Calling `open` again after `close` simulates a restart. */
 export interface LogOnlyPlace {
   open(): Promise<{ readonly store: LogOnly; readonly loaded: LoadedLog }>;
 }
 
-/** The same with snapshots. */
+/** A storage location whose store also supports snapshots. */
 export interface StorePlace {
   open(): Promise<{ readonly store: LogStore; readonly loaded: LoadedStore }>;
 }
@@ -34,7 +36,7 @@ export function entry(index: number, term: number): Entry {
   };
 }
 
-/** Entries `from` to `to` of `term`, in place of whatever was there. */
+/** A write of entries `from` to `to` in `term`, which truncates the log at `from` first. */
 export function suffix(from: number, to: number, term: number): LogWrite {
   const entries: Entry[] = [];
   for (let index = from; index <= to; index += 1) entries.push(entry(index, term));
@@ -48,7 +50,7 @@ export function suffix(from: number, to: number, term: number): LogWrite {
   };
 }
 
-/** The same, only on top of what is there. */
+/** A write that only appends entries. */
 export function addition(from: number, to: number, term: number): LogWrite {
   return { ...suffix(from, to, term), hardState: undefined, truncateFrom: undefined };
 }
@@ -88,7 +90,7 @@ export async function reopen<Opened>(
   return place.open();
 }
 
-/** One line an entry: many entries compare fast, and differ readably. */
+/** One line per entry, which is fast to compare and gives readable diffs. */
 export function describeEntries(entries: readonly Entry[]): readonly string[] {
   return entries.map(
     ({ index, term, kind, clusterTimeMs, payload }) =>

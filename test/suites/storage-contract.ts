@@ -15,7 +15,7 @@ import {
   suffix,
 } from './storage-contract-steps.js';
 
-/** What a replica relies on, whatever it persists through. `make`: a new, empty place. */
+/** The behavior that a replica needs from any store. `make` returns a new, empty location. */
 export function storageContract(name: string, make: () => LogOnlyPlace): void {
   describe(`the store contract: ${name}`, () => {
     aNewStore(make);
@@ -26,7 +26,7 @@ export function storageContract(name: string, make: () => LogOnlyPlace): void {
 }
 
 function aNewStore(make: () => LogOnlyPlace): void {
-  it('holds nothing at first but an incarnation, which stays', async () => {
+  it('initially holds only an incarnation, which does not change', async () => {
     const place = make();
     const { store, loaded } = await place.open();
     expect(loaded.incarnation).not.toBe('');
@@ -48,7 +48,7 @@ function aNewStore(make: () => LogOnlyPlace): void {
 }
 
 function writes(make: () => LogOnlyPlace): void {
-  it('gives back term, vote, promise and entries as they were written', async () => {
+  it('returns term, vote, promise and entries as they were written', async () => {
     const place = make();
     const { store } = await place.open();
     const entries: readonly Entry[] = [
@@ -90,7 +90,7 @@ function writes(make: () => LogOnlyPlace): void {
     );
   });
 
-  it('changes the hard state alone, and leaves the log', async () => {
+  it('changes the hard state without changing the log', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 3, 1));
@@ -100,7 +100,7 @@ function writes(make: () => LogOnlyPlace): void {
     expect(loaded.entries).toEqual(suffix(1, 3, 1).entries);
   });
 
-  it('keeps the hard state of before when a write brings none', async () => {
+  it('keeps the previous hard state if a write has none', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 3, 1));
@@ -124,7 +124,7 @@ function writes(make: () => LogOnlyPlace): void {
     ]);
   });
 
-  it('removes a suffix that nothing replaces, and goes on from there', async () => {
+  it('truncates a suffix without replacing it, and appends after that', async () => {
     const place = make();
     const { store } = await place.open();
     await append(store, suffix(1, 9, 1));
@@ -176,7 +176,7 @@ function completion(make: () => LogOnlyPlace): void {
     await close(store);
   });
 
-  it('tells of the write in flight before it tells of its own closing', async () => {
+  it('completes the write in flight before it completes closing', async () => {
     const place = make();
     const { store } = await place.open();
     const told: string[] = [];
@@ -188,7 +188,7 @@ function completion(make: () => LogOnlyPlace): void {
   });
 }
 
-/** What a schedule may ask for next, each relative to the log as it stands. */
+/** Generates one step of a schedule. Its numbers are relative to the current log. */
 const step = fc.oneof(
   fc.record({ type: fc.constant('add' as const), count: fc.integer({ min: 1, max: 40 }) }),
   fc.record({
@@ -201,7 +201,7 @@ const step = fc.oneof(
 );
 
 function agreesWithTheModel(make: () => LogOnlyPlace): void {
-  it('holds what an array would, whatever is written and however often it restarts', async () => {
+  it('matches an array model under any sequence of writes and restarts', async () => {
     const steps = fc.array(step, { minLength: 1, maxLength: 25 });
     await fc.assert(
       fc.asyncProperty(steps, async (schedule) => {

@@ -68,7 +68,7 @@ export function longestOverlapNs(holds: readonly Hold[]): bigint {
   return longestNs;
 }
 
-/** Writes that were accepted though a newer token had been granted before them. */
+/** Returns the writes that were accepted after a newer token had been granted. */
 export function staleWrites(committed: readonly Committed[]): readonly Committed[] {
   const grants = committed.filter(({ type }) => type === 'grant');
   return committed.filter(({ type, election, token, revision }) => {

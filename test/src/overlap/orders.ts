@@ -8,11 +8,11 @@ export type Order =
       readonly ttlMs: number;
       readonly graceMs: number | undefined;
     }
-  /** Holds up the event loop for so long. */
+  /** Blocks the event loop for `ms`. */
   | { readonly type: 'block'; readonly ms: number }
-  /** From that moment of the host's monotonic clock on the wall clock is off by so much more. */
+  /** Steps the wall clock by `byMs` when the host's monotonic clock reaches `atNs`. */
   | { readonly type: 'step-clock'; readonly atNs: bigint; readonly byMs: number }
-  /** Writers may go on until they have been refused, but no longer than this. */
+  /** Requests the report. The writers first continue until refused, for at most `patienceMs`. */
   | { readonly type: 'report'; readonly patienceMs: number };
 
 export type Answer =

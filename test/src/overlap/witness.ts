@@ -13,7 +13,7 @@ export class Witness {
   readonly #watching: Promise<unknown>;
   #isAtEnd = false;
 
-  /** Elections are named `BATCH/…`, and so is the one key that each of their leaders writes to. */
+  /** Elections are named `BATCH/…`. Each leader writes to the key with the name of its election. */
   constructor(client: Client, batch: string, elections: readonly string[]) {
     this.#client = client;
     this.#batch = batch;

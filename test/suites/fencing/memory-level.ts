@@ -29,7 +29,7 @@ export class MemoryLevel implements LevelLike {
     this.batches += 1;
     apply(operations, this.#cache);
     if (!options.sync) return;
-    // A log is synced up to its end: what was written before goes to disk with it.
+    // As in a write-ahead log, a sync also persists all earlier writes.
     for (const [key, value] of this.#cache) this.#disk.set(key, value);
     for (const key of this.#disk.keys()) if (!this.#cache.has(key)) this.#disk.delete(key);
   }

@@ -13,10 +13,10 @@ interface SqlFence extends Omit<Guard, 'write'> {
 }
 
 interface SqlAdapter extends Omit<Adapter, 'guard' | 'log'> {
-  /** On the pool, unless a connection is given. */
+  /** Creates a fence on the pool, or on `connection` if it is given. */
   fence(options?: SqlFenceOptions, connection?: Connection): SqlFence;
   connect(): Promise<Connection>;
-  /** The column named `value`. */
+  /** Runs a query and returns its `value` column. */
   values(sql: string, connection?: Connection): Promise<string[]>;
   readonly killSelf: string;
   /** Returns one row per transaction that waits for a lock. */
