@@ -31,7 +31,7 @@ it.each(Object.entries(DURING_OUTAGE))(
   },
 );
 
-it('does not take writes that succeed just after the fault for a recovery', async () => {
+it('does not mistake writes that succeed just after the fault for a recovery', async () => {
   expect(await measure(3_000, DURING_OUTAGE.fail, 50)).toBeGreaterThanOrEqual(3_000);
 });
 

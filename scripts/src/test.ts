@@ -56,7 +56,7 @@ async function runVitest(name: string, vitestArgs: readonly string[]): Promise<v
   const run = readCounts(countsFile);
   // If the run failed for another reason, the summary must still report a failure.
   const isTold = code === 0 || run.failed > 0;
-  const untold = failure(`${name}: ended with exit code ${code}`);
+  const untold = failure(`${name}: exited with code ${code}`);
   counts.push(isTold ? run : { ...untold, passed: run.passed });
 }
 

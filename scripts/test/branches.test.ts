@@ -31,17 +31,17 @@ const file = {
   b: { 0: [1, 0], 1: [1, 0] },
 };
 
-test('an arm that only calls assertNever is not a branch; one that no test takes is', () => {
+test('an arm that only calls assertNever is not counted, but an untested arm is', () => {
   const report = reportBranches('raft', [file], () => source);
   expect(report.missed).toEqual(['packages/raft/src/a.ts:3']);
   expect(describeBranches(report)).toBe('raft 66.66 % (2 of 3)');
 });
 
-test('a package whose branches were not measured has not passed', () => {
+test('a package whose branches were not measured fails', () => {
   expect(branchPercentage(reportBranches('coordinator', [file], () => source))).toBe(0);
 });
 
-test('an if without else counts its absent arm at the place of the if', () => {
+test('an if without else reports its missing arm at the position of the if', () => {
   const absent = { ...file, branchMap: { 0: { loc: { start: { line: 3 } }, locations: [{}] } } };
   const report = reportBranches('raft', [{ ...absent, b: { 0: [0] } }], () => source);
   expect(report.missed).toEqual(['packages/raft/src/a.ts:3']);

@@ -1,12 +1,12 @@
 import { connect } from '@raftd/client';
 
-/** Puts that go round the keys, as fast as the cluster takes them. */
+/** The options of a process that writes the keys round-robin, as fast as the cluster allows. */
 export interface FillOptions {
   readonly endpoints: string;
   readonly keys: number;
   readonly valueBytes: number;
   readonly inFlight: number;
-  /** Undefined: until it is told to stop. */
+  /** If undefined, the process writes until it is told to stop. */
   readonly puts: number | undefined;
 }
 

@@ -22,20 +22,22 @@ export interface GrowthOptions {
   readonly say: (line: string) => void;
 }
 
-/** What a cluster with default limits comes to after many writes. */
+/** The resource use and timings of a cluster with default limits after many writes. */
 export interface GrowthSummary {
   readonly puts: number;
   readonly keys: number;
   readonly perSecond: number;
-  /** The most that any node took at any moment. */
+  /** The peak over all nodes. */
   readonly diskMaxMiB: number;
   readonly memoryMaxMiB: number;
-  /** From the start of a stopped node's process until it serves, and until it has all writes. */
+  /** From the start of a stopped node's process until it serves, and until it has caught up. */
   readonly restartMs: number;
   readonly caughtUpMs: number;
-  /** Of the leader, while it takes a snapshot and sends one to a new member, under light load. */
+  /**
+   * The leader's delays under light load, while it takes a snapshot and sends one to a new node.
+   */
   readonly snapshotLoop: LoopDelays;
-  /** Meanwhile, of a process that has nothing to do: what the machine adds. */
+  /** The delays of an idle process during the same time, which show the machine's own noise. */
   readonly idleLoop: LoopDelays;
 }
 
@@ -50,20 +52,16 @@ export async function measureGrowth(options: GrowthOptions): Promise<GrowthSumma
     const perSecond = Math.round((puts / (performance.now() - started)) * 1000);
     const { diskMaxMiB, memoryMaxMiB } = most;
     const use = `disk ${diskMaxMiB}, memory ${memoryMaxMiB} MiB`;
-    say(`${perSecond} puts a second; the most that a node took: ${use}`);
+    say(`${perSecond} puts per second; peak per node: ${use}`);
     await using client = await connect(cluster.endpoints);
-    // To load what watches a loop, and to watch it, is no part of a start.
+    // Restart without the event loop monitor, so that its cost is not counted as start-up time.
     isWatched = false;
     const restarted = await restartFollower(cluster, client);
-    say(
-      `restart: serves after ${restarted.restartMs} ms, has all after ${restarted.caughtUpMs} ms`,
-    );
+    say(`restart: serving in ${restarted.restartMs} ms, caught up in ${restarted.caughtUpMs} ms`);
     const loops = await takeAndSendSnapshot(cluster, client);
     const { snapshotLoop: leader, idleLoop: idle } = loops;
-    say(
-      `snapshot taken and sent: the leader's loop p99.9 ${leader.p999Ms}, max ${leader.maxMs} ms`,
-    );
-    say(`meanwhile a process without work: p99.9 ${idle.p999Ms}, max ${idle.maxMs} ms`);
+    say(`snapshot transfer: leader loop delay p99.9 ${leader.p999Ms}, max ${leader.maxMs} ms`);
+    say(`idle process at the same time: p99.9 ${idle.p999Ms}, max ${idle.maxMs} ms`);
     return { puts, keys, perSecond, ...most, ...restarted, ...loops };
   } finally {
     await cluster.stop();
@@ -77,7 +75,7 @@ export function delaysWrapper(id: string): readonly string[] {
 
 const delaysFile = (id: string): string => join('/tmp', `bench-loop-${process.pid}-${id}`);
 
-/** Those since the last call. */
+/** Returns the node's event loop delays since the last call. */
 export async function loopDelays(cluster: LocalCluster, id: string): Promise<LoopDelays> {
   const file = delaysFile(id);
   await rm(file, { force: true });
@@ -135,12 +133,12 @@ async function restartFollower(
 }
 
 /**
- * Of large values, so that the log is soon worth a snapshot though the nodes, which share one
- * machine here, have little to do; to few keys, so that the state stays what it is.
+ * Large values make the log reach the snapshot threshold soon, with little work for the nodes,
+ * which share one machine. Few keys keep the size of the state constant.
  */
 const LIGHT_LOAD = { keys: 64, valueBytes: 16 * 1024, inFlight: 4, puts: undefined };
 
-/** Light load goes on until the new member has the state and the leader a newer snapshot. */
+/** Applies light load until a new member has caught up and the leader has a newer snapshot. */
 async function takeAndSendSnapshot(
   cluster: LocalCluster,
   client: Client,
@@ -164,8 +162,7 @@ async function takeAndSendSnapshot(
   filler.send('end');
   await once(filler, 'close');
   const { id } = await untilLeader(client);
-  if (id !== leader.id)
-    throw new Error(`${leader.id}, which was measured, has lost its leadership`);
+  if (id !== leader.id) throw new Error(`${leader.id} lost its leadership during the measurement`);
   return { snapshotLoop, idleLoop };
 }
 

@@ -1,16 +1,16 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 
-/** How long an event loop had other work when a timer was due. */
+/** How late timers fired because the event loop was busy. */
 export interface LoopDelays {
   readonly p999Ms: number;
   readonly maxMs: number;
 }
 
-/** A nanosecond histogram of the time between two timers that are this far apart. */
+/** The sampling interval. The histogram records the time between two samples in nanoseconds. */
 const RESOLUTION_MS = 1;
 
-/** Of this process, from now on; each call answers for the time since the last. */
+/** Starts monitoring this process. The returned function reports the delays since its last call. */
 export function watchLoop(): () => LoopDelays {
   const histogram = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
   histogram.enable();
@@ -26,8 +26,8 @@ export function watchLoop(): () => LoopDelays {
 }
 
 /**
- * Loaded into a node before its program, so that the program measured is the one that ships.
- * SIGUSR2 writes the delays to a file and starts anew.
+ * This module is preloaded into a node, so that the measured program is the one that ships. On
+ * SIGUSR2, it writes the delays to a file and resets them.
  */
 function record(file: string): void {
   const delays = watchLoop();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 const MIB = 1024 * 1024;
 
-/** What the files of a directory take on disk, MiB; those that vanish meanwhile take nothing. */
+/** The disk usage of a directory in MiB. Files that are deleted during the scan count as zero. */
 export async function diskMiB(directory: string): Promise<number> {
   const names = await readdir(directory, { recursive: true });
   const sizes = names.map(async (name) => {
@@ -15,7 +15,7 @@ export async function diskMiB(directory: string): Promise<number> {
   return Math.round((await Promise.all(sizes)).reduce((sum, size) => sum + size, 0) / MIB);
 }
 
-/** What a process has in memory, MiB, as Linux tells it. */
+/** The resident memory of a process in MiB, as Linux reports it. */
 export async function memoryMiB(pid: number): Promise<number> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8');
   const kib = Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]);
@@ -23,8 +23,9 @@ export async function memoryMiB(pid: number): Promise<number> {
 }
 
 /**
- * As if it had a machine to itself, which is how nodes are run: what it waits for is then its own.
- * What `others` start later stays with them. Linux, two cores at least.
+ * Pins `pid` to its own core, as if it had its own machine like a production node, so that other
+ * processes do not cause its delays. `others`, and any processes they start later, share another
+ * core. Requires Linux and at least two cores.
  */
 export function giveOwnCore(pid: number, others: readonly number[]): void {
   const pin = (core: string, process: number): void => {

@@ -1,31 +1,31 @@
 import { connect, type Leadership } from '@raftd/client';
 
-/** Candidates that wait in one election, and hand it on to each other. */
+/** The options of a process whose candidates queue in one election and lead in turn. */
 export interface CandidatesOptions {
   readonly endpoints: string;
   readonly election: string;
-  /** As many wait at every moment. */
+  /** The queue length, which stays constant. */
   readonly waiting: number;
   readonly handOvers: number;
   readonly deaths: number;
 }
 
 export interface CandidatesAnswer {
-  /** From the call that releases the grant until the next candidate holds it, ms each. */
+  /** The time from each resignation call until the next candidate holds the grant. */
   readonly handOverMs: readonly number[];
-  /** From the last sign of life of a leader whose lease has `DYING_TTL_MS`, ms each. */
+  /** The time from each death of a leader, whose TTL is `DYING_TTL_MS`, until the next grant. */
   readonly afterDeathMs: readonly number[];
   /** The most candidates that one release or death woke. */
   readonly wokenMax: number;
 }
 
-/** Long enough that renewals of thousands of leases are not what is measured. */
+/** Long enough that renewing thousands of leases does not affect the measurement. */
 const TTL_MS = 60_000;
 const DYING_TTL_MS = 1_000;
 const AT_ONCE = 500;
-/** More candidates are refused: CAPACITY_REACHED. */
+/** The cluster refuses further candidates with CAPACITY_REACHED. */
 const QUEUE_MAX = 10_000;
-/** Who else would be woken by mistake has heard of it by then. */
+/** How long to wait after a grant, to see whether other candidates were woken by mistake. */
 const LISTEN_MS = 20;
 
 const options = JSON.parse(process.argv[2] ?? '{}') as CandidatesOptions;
@@ -34,7 +34,7 @@ const won: { readonly leadership: Leadership; readonly atMs: number }[] = [];
 let onWon = (): void => undefined;
 let entered = 0;
 
-/** Resolves once the candidate has its place in line, or the grant. */
+/** Adds a candidate, and resolves once it is queued or granted. */
 function enter(): Promise<void> {
   entered += 1;
   return new Promise((resolve, reject) => {
@@ -60,7 +60,7 @@ async function next(): Promise<(typeof won)[number]> {
   await new Promise((resolve) => setTimeout(resolve, LISTEN_MS));
   wokenMax = Math.max(wokenMax, won.length);
   const [first] = won.splice(0);
-  if (first === undefined) throw new Error('nobody has won');
+  if (first === undefined) throw new Error('no candidate was granted');
   return first;
 }
 
@@ -78,7 +78,7 @@ for (let done = 0; done < options.handOvers; done += 1) {
   handOverMs.push(successor.atMs - releasedAtMs);
   await released;
   leadership = successor.leadership;
-  // At the end of a full queue one place is left to those that will die.
+  // After the last handover, leave one place in a full queue for the candidates that will die.
   const isLast = done === options.handOvers - 1;
   if (!isLast || options.waiting < QUEUE_MAX) await enter();
 }
@@ -93,7 +93,7 @@ for (let done = 0; done < options.deaths; done += 1) {
   });
   await leadership.resign();
   await winning;
-  // What is held is left to expire, as where the process was killed.
+  // Closing the client leaves its lease to expire, as if the process had been killed.
   await dying.close();
   const diedAtMs = performance.now();
   const successor = await next();

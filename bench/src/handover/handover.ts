@@ -9,21 +9,21 @@ import type { CandidatesAnswer, CandidatesOptions } from './candidates.js';
 
 const CANDIDATES = fileURLToPath(new URL('./candidates.js', import.meta.url));
 
-/** What a queue of `waiting` candidates costs whoever is next. */
+/** The handover times in an election with `waiting` queued candidates. */
 export interface HandOverRow {
   readonly waiting: number;
   readonly handOvers: number;
   readonly medianMs: number;
   readonly maxMs: number;
-  /** After the death of a leader with a lease of one second: the median of `DEATHS`. */
+  /** The median time to the next grant over `DEATHS` deaths of a leader with a 1 s TTL. */
   readonly afterDeathMs: number;
-  /** 1: each release woke nobody but the next candidate. */
+  /** The most candidates that one release woke. 1 means only the next candidate. */
   readonly wokenMax: number;
 }
 
 const DEATHS = 9;
 
-/** One cluster, one election after the other. */
+/** Measures each queue length in turn, in its own election on one cluster. */
 export async function measureHandOvers(
   queues: readonly number[],
   handOvers: number,
@@ -43,7 +43,7 @@ export async function measureHandOvers(
       });
       const { medianMs, maxMs, afterDeathMs, wokenMax } = row;
       const released = `${handOvers} hand-overs, median ${medianMs} ms, max ${maxMs} ms`;
-      const others = `${afterDeathMs} ms after a death; woken at once: ${wokenMax}`;
+      const others = `${afterDeathMs} ms after a leader died; most woken at once: ${wokenMax}`;
       say(`${waiting.toLocaleString('en')} waiting: ${released}; ${others}`);
       rows.push(row);
     }
@@ -58,7 +58,7 @@ async function measureQueue(options: CandidatesOptions): Promise<HandOverRow> {
   const [answer] = (await Promise.race([
     once(candidates, 'message'),
     once(candidates, 'exit').then(([code]) => {
-      throw new Error(`the candidates ended with ${code}`);
+      throw new Error(`the candidates process exited with code ${code}`);
     }),
   ])) as [CandidatesAnswer];
   const { waiting, handOvers } = options;

@@ -1,4 +1,4 @@
-/** One connected client. Only raftd's has the optional methods: peers run those from Go. */
+/** One connected client. Only raftd's has the optional methods; other systems run those from Go. */
 export interface Driver {
   put(key: string, value: Uint8Array): Promise<unknown>;
   /** Resolves to undefined if the key is missing. */

@@ -3,7 +3,7 @@ import WebSocket from 'ws';
 
 import type { Driver } from './driver.js';
 
-/** The client half of the floor: requests of one turn travel in one frame, as raftd's do. */
+/** The client of the floor system. Like raftd's, it sends the requests of one turn in one frame. */
 export async function connectFloor(addresses: readonly string[]): Promise<Driver> {
   const socket = new WebSocket(`ws://${addresses[0]}`, { perMessageDeflate: false });
   await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject));

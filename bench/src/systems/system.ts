@@ -28,7 +28,7 @@ export interface SystemOptions {
   readonly name?: string;
   /** Further flags of each raftd or etcd node. */
   readonly flags?: readonly string[];
-  /** Put before the command line of each node, such as a system call counter. */
+  /** A prefix for each node's command line, such as a system call counter. */
   readonly wrapper?: (node: string) => readonly string[];
   /** Returns the port through which peers reach a node's `port`. */
   readonly proxy?: (port: number) => Promise<number>;

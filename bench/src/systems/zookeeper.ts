@@ -66,7 +66,7 @@ export async function startZooKeeper(options: SystemOptions = {}): Promise<Clust
     restart: start,
     probe: async (node, key) => {
       // Waiting clients reconnect every 10 ms, so more of them would only add load.
-      if (connecting >= CONNECTING_MAX) throw new Error('enough clients are waiting');
+      if (connecting >= CONNECTING_MAX) throw new Error('too many clients are connecting');
       connecting += 1;
       const client = await connectZooKeeper(addresses.slice(node, node + 1), { hasNewKeys: true });
       connecting -= 1;

@@ -65,7 +65,7 @@ async function freezeLeader(run: Run, print: (line: string) => void): Promise<Ru
   print(`${first.worker} is elected with token ${first.token} and charges the customers.`);
   const isOfFirst = ({ worker }: Progress): boolean => worker === first.worker;
   let charged = 0;
-  await events.next('it has charged a few', (progress) => {
+  await events.next('the leader makes its first charges', (progress) => {
     if (isOfFirst(progress) && progress.type === 'charged') charged += 1;
     return charged === FROZEN_AFTER_CHARGES;
   });

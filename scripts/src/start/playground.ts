@@ -16,7 +16,7 @@ const NODE_TIMEOUT_MS = 2_000;
 export interface PlaygroundParts {
   readonly nodes: NodeFaults;
   readonly workers: Workers;
-  /** If it is in use, any free port is taken. */
+  /** If this port is in use, a free one is chosen. */
   readonly port: number;
   /** The client certificate for a secure cluster. */
   readonly tls: SecureContextOptions | undefined;

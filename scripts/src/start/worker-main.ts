@@ -65,7 +65,7 @@ async function bill(leadership: Leadership): Promise<void> {
   }
 }
 
-/** The visitor can stop the cluster for any length of time. */
+/** Retries after errors, because the user can stop the cluster for any length of time. */
 async function keepRunning(task: () => Promise<unknown>): Promise<void> {
   for (;;) {
     await task().catch((error: unknown) => {

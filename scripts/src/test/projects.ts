@@ -10,7 +10,10 @@ export interface TestProject {
   readonly branches?: Readonly<Record<string, number>>;
 }
 
-/** Package tests that take more than about five CPU seconds, except those of the covered cores. */
+/**
+ * Package tests that take more than about five CPU seconds, except in packages with required
+ * coverage.
+ */
 const SLOW = [
   'packages/client/test/crowd.test.ts',
   'packages/client/test/fail-closed.test.ts',

@@ -10,7 +10,7 @@ import { checkFaultTests, checkIds } from '../../src/tidy/ids.js';
 import { checkReadmes, checkVersions } from '../../src/tidy/manifests.js';
 import { messages } from './messages.js';
 
-test('a page has one title, and a # in a code block is none', () => {
+test('a page has one title, and a # in a code block is not a title', () => {
   expect(messages(checkTitles, { 'a.md': '# A\n\n## B\n\n```sh\n# comment\n```\n' })).toEqual([]);
   expect(messages(checkTitles, { 'a.md': '# A\n\n# B\n' })).toEqual([
     'a.md:3 2 titles: a page has one line with a single #',
@@ -20,7 +20,7 @@ test('a page has one title, and a # in a code block is none', () => {
   ]);
 });
 
-test('a source file that a page names is there', () => {
+test('a source file that a page names must exist', () => {
   const files = {
     'README.md': '| `raft/src/log.ts` → `scripts/src/a.ts` | `raft/src/gone.ts` |',
     'packages/raft/src/log.ts': '',
@@ -31,7 +31,7 @@ test('a source file that a page names is there', () => {
   ]);
 });
 
-test('every error code stands in the table of the protocol page', () => {
+test('every error code must be in the table of the protocol page', () => {
   const files = {
     'packages/protocol/src/errors.ts':
       `export type A = 'FENCED' | 'NOT_LEADER' | 'rejected';\n` +
@@ -44,7 +44,7 @@ test('every error code stands in the table of the protocol page', () => {
   ]);
 });
 
-test('every option of the commands stands on a page', () => {
+test('every command option must be documented', () => {
   const files = {
     'packages/cli/src/a.ts':
       `program.option('-o, --output <format>', 'a').requiredOption('--id <id>');\n` +
@@ -92,7 +92,7 @@ test('relative links must resolve', () => {
   ]);
 });
 
-test('every workspace has its page', () => {
+test('every workspace must have a README', () => {
   const pages = ['packages/raft', 'packages/protocol', 'packages/server', 'scripts'];
   const files = Object.fromEntries(pages.map((page) => [`${page}/README.md`, '# A\n']));
   expect(messages(checkReadmes, files)).toEqual([
@@ -100,7 +100,7 @@ test('every workspace has its page', () => {
   ]);
 });
 
-test('a version is exact, save that of a peer', () => {
+test('a version must be exact, except for a peer dependency', () => {
   const manifest = {
     name: '@raftd/raft',
     dependencies: { ws: '^8.23.0', level: '10.0.0', '@raftd/protocol': 'workspace:*' },

@@ -8,21 +8,21 @@ test.each([
   'sim/src/common.ts',
   'test/helpers/a.ts',
   'docs/helper.md',
-])('no drawer: %s', (path) => {
+])('a generic name is rejected: %s', (path) => {
   expect(messages(checkNames, { [path]: '' })).toEqual([
     `${path}:1 generic name: name the file after its purpose`,
   ]);
 });
 
 test.each(['packages/raft/src/raftLog.ts', 'packages/raft/src/Raft.ts', 'sim/src/a_b.ts'])(
-  'file names are kebab-case: not %s',
+  'a name that is not kebab-case is rejected: %s',
   (path) => {
     expect(messages(checkNames, { [path]: '' })).toEqual([`${path}:1 file names are kebab-case`]);
   },
 );
 
 test.each(['packages/raft/src/raft-log.ts', 'a/raft-log.test.ts', 'vitest.config.ts', 'README.md'])(
-  'a good name: %s',
+  'a specific name is accepted: %s',
   (path) => {
     expect(messages(checkNames, { [path]: '' })).toEqual([]);
   },

@@ -17,12 +17,12 @@ test.each([
     'try.example.org/a',
     'a registry host: name the package, and leave the host to the client',
   ],
-])('no tracked file holds %s%s', (first, second, message) => {
+])('no tracked file may contain %s%s', (first, second, message) => {
   const text = `fine\n${first}${second}\n`;
   expect(messages(checkWords, { 'README.md': text })).toEqual([`README.md:2 ${message}`]);
 });
 
-test('words that only look alike are fine', () => {
+test('similar words are allowed', () => {
   const text = 'todos, network/' + 'work/a, ./' + 'work/b, a registry. Then more';
   expect(messages(checkWords, { 'README.md': text })).toEqual([]);
 });
@@ -33,7 +33,7 @@ test.each([
   `/* ${V8} next */\ndefault:\n  return assertNever(message);`,
   `/* ${V8} next */\ndefault: {\n  assertNever(message);`,
   `// ${V8} next\nelse assertNever(message);`,
-])('an assertNever arm may be left out of the coverage: %j', (text) => {
+])('an assertNever arm may be excluded from coverage: %j', (text) => {
   expect(messages(checkCoverageIgnores, { [path]: text })).toEqual([]);
 });
 
@@ -42,7 +42,7 @@ test.each([
   `/* ${V8} next */\ndefault:\n  return 1;`,
   `/* ${V8} start */\ndefault:\n  return assertNever(message);`,
   `/* istanbul ${'ignore'} next */\ndefault:\n  return assertNever(message);`,
-])('nothing else may: %j', (text) => {
+])('no other code may be excluded from coverage: %j', (text) => {
   expect(messages(checkCoverageIgnores, { [path]: text })).toEqual([
     `${path}:1 add a test: only a single assertNever branch may be excluded from coverage`,
   ]);
