@@ -41,11 +41,12 @@ export class NodeStates {
     const node = this.#cluster.node(id);
     const { view, disk } = node;
     const logLast = view?.lastIndex ?? disk.lastIndex;
+    const baseIndex = (view?.base ?? disk.start?.base)?.index ?? 0;
     return {
       mark: this.mark(node),
       role: view?.role ?? 'down',
       term: view?.term ?? disk.hardState.term,
-      logFirst: logLast === 0 ? 0 : 1,
+      logFirst: Math.min(baseIndex + 1, logLast),
       logLast,
       commit: view?.commitIndex ?? 0,
       applied: view?.appliedIndex ?? 0,
