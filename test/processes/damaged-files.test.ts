@@ -8,9 +8,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { leaderOf, PATIENT, Random, storedBy, untilVoters } from '../src/index.js';
 
-const HARMS = Number(process.env['RAFTD_HARMS'] ?? 3);
+const CASES = Number(process.env['RAFTD_HARMS'] ?? 3);
 const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
-const HARM_MS_MAX = 120_000;
+const CASE_MS_MAX = 120_000;
 
 const ASKING = { timeoutMs: 60_000 };
 /** A short timeout, because a node that installs a later snapshot never computes the checksum. */
@@ -31,7 +31,7 @@ const KINDS = {
 } as const;
 type Kind = keyof typeof KINDS;
 
-interface Harm {
+interface Damage {
   readonly kind: Kind;
   readonly how: 'flipped' | 'cut';
 }
@@ -55,10 +55,10 @@ afterAll(async () => {
 test(
   'after a bit flip or truncation in any file, a node keeps its data or exits and names --rejoin',
   async () => {
-    console.info(`RAFTD_HARMS=${HARMS} RAFTD_SEED=${SEED}`);
+    console.info(`RAFTD_HARMS=${CASES} RAFTD_SEED=${SEED}`);
     const outcomes = new Map<string, number>();
-    for (const harm of plannedHarms()) {
-      const outcome = `${harm.kind} ${harm.how}: ${await outcomeOf(harm)}`;
+    for (const damage of plannedDamage()) {
+      const outcome = `${damage.kind} ${damage.how}: ${await outcomeOf(damage)}`;
       outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     }
     console.info(
@@ -68,22 +68,22 @@ test(
         .join('\n'),
     );
   },
-  (HARMS + 1) * HARM_MS_MAX,
+  (CASES + 1) * CASE_MS_MAX,
 );
 
 /** Covers every kind of file with both kinds of damage before it repeats a combination. */
-function plannedHarms(): readonly Harm[] {
+function plannedDamage(): readonly Damage[] {
   const kinds = Object.keys(KINDS) as Kind[];
-  const all = kinds.flatMap((kind): Harm[] => [
+  const all = kinds.flatMap((kind): Damage[] => [
     { kind, how: 'flipped' },
     { kind, how: 'cut' },
   ]);
-  const planned: Harm[] = [];
-  while (planned.length < HARMS) planned.push(...random.shuffled(all));
-  return planned.slice(0, HARMS);
+  const planned: Damage[] = [];
+  while (planned.length < CASES) planned.push(...random.shuffled(all));
+  return planned.slice(0, CASES);
 }
 
-async function outcomeOf({ kind, how }: Harm): Promise<string> {
+async function outcomeOf({ kind, how }: Damage): Promise<string> {
   const directory = cluster.dataDirectory(VICTIM);
   const path = await stopWith(kind);
   const before = await stored(directory);

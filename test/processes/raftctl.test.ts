@@ -245,7 +245,7 @@ test('only the holder can write keys that are bound to an election', async () =>
   });
   const refused = await raftctl('put', 'ledger/1', 'x');
   expect(refused.code).toBe(4);
-  expect(refused.stderr).toMatch(/bound to ledger: guard the write with its token/);
+  expect(refused.stderr).toMatch(/require the fencing token of election ledger/);
   const holder = stream('election', 'campaign', 'ledger');
   const token = (await holder.next())['token'] as string;
   await json('put', 'ledger/1', 'x', '--guard', `ledger:${token}`);

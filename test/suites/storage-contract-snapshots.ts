@@ -161,7 +161,7 @@ function mistakes(make: () => StorePlace): void {
     refuse(begin(9, 5), /snapshot 9/);
     refuse(begin(10, 11), /snapshot 10 is before base 11/);
     refuse(compaction(snapshotAt(21, 1), at(20, 1), at(20, 1)), /snapshot 21 is past log end 20/);
-    refuse(suffix(10, 12, 2), /truncateFrom 10, but 10 was committed/);
+    refuse(suffix(10, 12, 2), /truncating at 10, but 10 is committed/);
     await append(store, suffix(11, 12, 2));
     await close(store);
   });

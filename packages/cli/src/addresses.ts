@@ -12,7 +12,7 @@ export const NODE_ID_PATTERN: RegExp = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 
 /** The advice in the error message for an invalid node id. */
 export const NODE_ID_RULE =
-  'use 1 to 63 letters, digits, dots, dashes and underscores, a letter or digit first';
+  'use 1 to 63 letters, digits, dots, dashes and underscores, starting with a letter or digit';
 
 export const ADDRESS_RULE =
   'use HOST:PORT, ws://HOST:PORT or wss://HOST:PORT, with a port from 1 to 65535';
@@ -52,7 +52,7 @@ export function parseAddress(text: string): string | undefined {
   return endpoint?.path === '' ? endpoint.address : undefined;
 }
 
-/** As `parseAddress`, in the form that `listen()` takes. */
+/** Parses a node's address into the host and port that `listen()` takes. Undefined if invalid. */
 export function parseHostPort(text: string): HostPort | undefined {
   const endpoint = parseEndpoint(text);
   return endpoint?.path === '' ? { host: endpoint.host, port: endpoint.port } : undefined;

@@ -7,5 +7,8 @@ export function parseFenceAbove(text: string | undefined): bigint | undefined {
   const token = parseToken(text);
   if (token !== undefined) return token;
   const rule = `a whole number up to ${TOKEN_MAX}`;
-  throw new UsageError('INVALID_VALUE', `--fence-above: "${text}" is not a token, ${rule}`);
+  throw new UsageError(
+    'INVALID_VALUE',
+    `--fence-above: "${text}" must be a fencing token: ${rule}`,
+  );
 }

@@ -32,7 +32,8 @@ export function parseJson(text: string): ParsedDocument {
     if (line === undefined) throw new SyntaxError(message);
     const before = text.slice(0, offset).trimEnd();
     const rest = text.slice(offset);
-    // The parser points at either the comma or the bracket after it.
+    // For a trailing comma, the parser reports the position of the comma or of the bracket after
+    // it.
     if (/^,\s*[}\]]/.test(before.endsWith(',') ? `,${rest}` : rest)) {
       throw new SyntaxError(`line ${before.split('\n').length}: remove the trailing comma`);
     }

@@ -5,19 +5,19 @@ import type { FaultCode } from '@raftd/server';
 import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
- * Marker files: small files in the data directory that record the state of a recovery. Each
- * `NAME.json` has one line of JSON and one with its CRC-32. `unfit.json` names a data directory id
- * (incarnation) and `begun.json` names clusters, so neither file affects data that replaces the
- * data it was written for.
+ * Marker files are small files in the data directory that record the state of a disaster recovery.
+ * Each `NAME.json` has one line of JSON and one with its CRC-32. `unfit.json` stores the id of the
+ * data that it describes (`incarnation`) and `begun.json` stores cluster ids, so both files are
+ * ignored once that data has been replaced.
  */
 export interface Markers {
-  /** The data with this directory id is invalid and must not be served. */
+  /** The node's data has diverged or was rolled back, and must not be served. */
   readonly unfit: {
     readonly incarnation: string;
     readonly code: FaultCode;
     readonly message: string;
   };
-  /** Clusters that this node created in a recovery, oldest first. */
+  /** The clusters that this node created by a restore or `--force-new-cluster`, oldest first. */
   readonly begun: { readonly beginnings: readonly Recovery[] };
   /** A node without data joins the cluster at these endpoints instead of forming a new one. */
   readonly join: { readonly endpoints: string };
@@ -34,7 +34,9 @@ export interface Recovery {
   readonly supersedes?: string | undefined;
 }
 
-/** How many recoveries `begun.json` keeps. An interrupted and repeated recovery adds several. */
+/**
+ * The number of recoveries kept in `begun.json`. Each retry of an interrupted recovery adds one.
+ */
 const RECOVERIES_KEPT = 8;
 
 /** The recovery that created this cluster on this node, if any. */

@@ -14,9 +14,10 @@ import { clusterHash, drawIncarnation } from './system.js';
 import { UsageError } from './usage-error.js';
 
 /**
- * Ends all leases, grants and sessions, and returns the number above which new fencing tokens
- * start. That number is the highest of three values: `above`, a value derived from the clock, and
- * the highest token that may have been issued after an earlier recovery in `directory`.
+ * Prepares the state for a restored or forced cluster: ends all leases, locks, leaderships and
+ * sessions. Returns the number above which new fencing tokens start, which is the highest of
+ * `above`, a value derived from the clock, and the highest token that may have been issued after an
+ * earlier recovery in `directory`.
  */
 export function resetForNewCluster(
   machine: Coordinator,
@@ -30,14 +31,15 @@ export function resetForNewCluster(
   if (refusal === undefined) return tokenBase;
   const reason = refusal.code === 'INVALID_ARGUMENT' ? `${refusal.field} ${refusal.reason}` : '';
   const message =
-    `${reason}. This machine's clock (${new Date().toISOString()}) starts tokens above ` +
+    `${reason}. By this machine's clock (${new Date().toISOString()}), tokens start above ` +
     `${byClock}: correct the clock, or pass --fence-above with a token above all issued ones`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
 /**
- * An upper bound for the fencing tokens issued since a recovery. It assumes that tokens grow more
- * slowly than the clock-derived value that `tokenBaseAt` returns.
+ * Returns an upper bound for the fencing tokens issued since a recovery. A recovery derives its
+ * first token from the clock (`tokenBaseAt`), and a cluster is assumed to issue tokens more slowly
+ * than that value grows.
  */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
@@ -66,7 +68,7 @@ export interface NewClusterOptions {
 export async function seedNewCluster(options: NewClusterOptions): Promise<ClusterIdentity> {
   const { directory, member, machine, term } = options;
   const incarnation = drawIncarnation();
-  const identity = formAlone(member, incarnation);
+  const identity = bootstrapSingleNode(member, incarnation);
   const configuration: Configuration = {
     members: [{ ...member, incarnation, role: 'voter', replaces: undefined }],
   };
@@ -97,11 +99,11 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
   return identity;
 }
 
-function formAlone({ id }: MemberAddress, incarnation: string): ClusterIdentity {
+function bootstrapSingleNode({ id }: MemberAddress, incarnation: string): ClusterIdentity {
   const bootstrap = new Bootstrap({ self: { id, incarnation }, listed: [id], hash: clusterHash });
   const { outcome } = bootstrap;
   if (outcome.type !== 'formed')
-    throw new Error(`a single-node bootstrap ended as ${outcome.type}`);
+    throw new Error(`could not create the single-node cluster; bootstrap result: ${outcome.type}`);
   return outcome.identity;
 }
 

@@ -1,7 +1,10 @@
 import type { Command } from 'commander';
 import { UsageError } from './usage-error.js';
 
-/** Flags that set a safety condition. Ignoring one of their values would weaken the check. */
+/**
+ * Flags that make a command conditional. If one is repeated, silently dropping a value would skip a
+ * safety check.
+ */
 const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
 
 /**

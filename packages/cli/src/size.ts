@@ -15,7 +15,7 @@ export function parseSizeBytes(text: string): number | undefined {
 }
 
 /** Formats a size, such as `900 B` or `64.0 MiB`. */
-export function shownSize(bytes: number | undefined): string | undefined {
+export function formatSize(bytes: number | undefined): string | undefined {
   if (bytes === undefined || bytes < 1024) return bytes === undefined ? undefined : `${bytes} B`;
   const power = Math.min(Math.floor(Math.log2(bytes) / 10), UNITS.length);
   return `${(bytes / 1024 ** power).toFixed(1)} ${UNITS[power - 1]}`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseSizeBytes, shownSize } from '../src/size.js';
+import { parseSizeBytes, formatSize } from '../src/size.js';
 
 test.each([
   ['1KiB', 1024],
@@ -27,5 +27,5 @@ test.each([
   [67_108_864, '64.0 MiB'],
   [1_610_612_736, '1.5 GiB'],
 ])('%j bytes are shown as %j', (bytes, expected) => {
-  expect(shownSize(bytes)).toBe(expected);
+  expect(formatSize(bytes)).toBe(expected);
 });

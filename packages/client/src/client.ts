@@ -280,8 +280,8 @@ export class Client {
     const lease = kv.checkLeaseId('id', id);
     checkCall(options);
     this.#core.keepAlive.loseBefore(lease);
-    // Revoke as a third party, not as the holder, so that the cluster makes the next candidate
-    // wait. Work under this lease may still be running.
+    // Revoke the lease as another client would, not as its holder. The cluster then delays the next
+    // holder, because work under this lease may still be running.
     return revokeLease(this.#core, lease, options, 'anybody');
   }
 
@@ -342,8 +342,8 @@ export class Client {
   }
 
   /**
-   * Lets the process exit while the client is idle or only watching. Pending calls, leases and
-   * grants still keep it alive.
+   * Lets the process exit while the client is idle or only watching. Pending calls and held leases,
+   * leaderships and locks still keep it alive.
    */
   unref(): void {
     this.#core.unref();

@@ -151,10 +151,13 @@ function keeping(ports: ClientPorts, options: ConnectOptions): ClientPorts {
   const { keepAlive = 'main', blockedMaxMs } = options;
   if (keepAlive === 'main') return { ...ports, startKeeper: undefined };
   if (keepAlive !== 'worker') {
-    throw invalidArgument('keepAlive', `must be main or worker, not ${String(keepAlive)}`);
+    throw invalidArgument('keepAlive', `must be 'main' or 'worker', not ${String(keepAlive)}`);
   }
   if (ports.startKeeper === undefined) {
-    throw invalidArgument('keepAlive', 'cannot be worker: this client cannot start threads');
+    throw invalidArgument(
+      'keepAlive',
+      'cannot be "worker", because this client cannot start threads',
+    );
   }
   checkWait('blockedMaxMs', blockedMaxMs, 1);
   return ports;

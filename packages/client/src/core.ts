@@ -37,7 +37,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly #closing = new AbortController();
   readonly #onHandshakeRefused = new Set<(error: RaftdError) => void>();
   readonly #connectionErrorListeners = new Set<() => void>();
-  /** The last TLS error, and the addresses that failed for any reason since the first TLS error. */
+  /** The most recent TLS error, and every address that has failed since the first TLS error. */
   #tlsFailure: { readonly error: ErrorBody; readonly addresses: Set<string> } | undefined;
   #lastRequestId = 0;
   #lastWatchId = 0;
@@ -55,7 +55,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.loop = new LoopWatch(ports);
     this.metrics = new Metrics(ports.clock);
     const clusterTime = new ClusterTime(ports, {
-      ask: (turn) => this.router.welcomeAgain(turn),
+      ask: (turn) => this.router.repeatHandshake(turn),
       wanted: () => this.requests.commandsWait,
     });
     const nextRequestId = (): number => this.nextRequestId();

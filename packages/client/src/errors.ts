@@ -42,13 +42,13 @@ export class RaftdError extends Error {
   }
 }
 
-/** Why a grant or a lease ended for this process. */
+/** Why this process lost a leadership, lock or lease. */
 export type LossReason =
   /** No renewal was acknowledged before the local deadline. */
   | 'expired'
   /** Another client or the cluster ended it. */
   | 'revoked'
-  /** A guarded write was refused: the grant is not current. */
+  /** A write was refused because the fencing token is no longer current. */
   | 'fenced'
   /** Renewals went unacknowledged, and the campaign uses `onSuspect: 'abort'`. */
   | 'suspect'
@@ -68,7 +68,7 @@ export class LeadershipLostError extends RaftdError {
   readonly reason: LossReason;
 
   constructor(election: string, token: bigint, reason: LossReason, cause?: unknown) {
-    super('LEADERSHIP_LOST', `the grant of ${election} is lost: ${reason}`, {
+    super('LEADERSHIP_LOST', `the leadership or lock ${election} is lost: ${reason}`, {
       details: { election, token: token.toString(), reason },
       cause,
     });
@@ -76,7 +76,9 @@ export class LeadershipLostError extends RaftdError {
   }
 }
 
-/** Whether the error reports a `run()` callback that is still running after its grant ended. */
+/**
+ * Whether the error reports a `run()` callback that is still running after its leadership ended.
+ */
 export function isStuck(error: unknown): boolean {
   return error instanceof RaftdError && error.details['reason'] === 'stuck';
 }

@@ -43,15 +43,18 @@ export interface ClientMetrics {
   readonly leaderships: readonly LeadershipMetrics[];
   readonly campaigns: readonly CampaignMetrics[];
   readonly renewals: RenewalMetrics;
-  /** The number of grants won. `acquireMs` is how long the last campaign took. */
+  /** The number of leaderships and locks acquired. `acquireMs` is how long the last one took. */
   readonly acquired: number;
   readonly acquireMs: number | undefined;
-  /** How often a grant became `suspect`. `suspectMs` totals the periods that have ended. */
+  /**
+   * How often a leadership or lock became `suspect` because its renewals were not acknowledged.
+   * `suspectMs` is the total time in that state, without periods that are still in progress.
+   */
   readonly suspects: number;
   readonly suspectMs: number;
-  /** The number of ended grants by reason, including `resigned`. */
+  /** The number of leaderships and locks that ended, by reason, including `resigned`. */
   readonly ended: Readonly<Partial<Record<LossReason, number>>>;
-  /** Guarded writes that the cluster refused. */
+  /** Writes that the cluster refused because of an outdated fencing token. */
   readonly fencedWrites: number;
   /** How often `schedule()` started a job again for the same scheduled time. */
   readonly duplicateJobAttempts: number;

@@ -100,7 +100,7 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ].slice(0, ELECTIONS_MAX);
   };
   return [
-    ['client_leading', 'Grants held per election; 0 while campaigning.', leading, 'election'],
+    ['client_leading', 'Leaderships or locks held, by election.', leading, 'election'],
     ['client_grants', 'Grants held.', () => read().leaderships.length],
     ['client_campaigns', 'Campaigns that are waiting.', () => read().campaigns.length],
     ['client_grants_acquired_total', 'Grants won.', () => read().acquired],
@@ -108,7 +108,11 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ['client_renewals_total', 'Renewals acknowledged.', () => read().renewals.acknowledged],
     ['client_renewals_missed_total', 'Renewals missed.', () => read().renewals.missed],
     ['client_renewal_round_trip_seconds', 'Round-trip time of the latest renewal.', roundTrip],
-    ['client_suspect_seconds_total', 'Time in the suspect state.', () => read().suspectMs / 1_000],
+    [
+      'client_suspect_seconds_total',
+      'Time with unacknowledged renewals.',
+      () => read().suspectMs / 1_000,
+    ],
     ['client_fenced_writes_total', 'Writes refused for a stale token.', () => read().fencedWrites],
     ['client_duplicate_job_attempts_total', 'Job reruns.', () => read().duplicateJobAttempts],
   ];
@@ -124,7 +128,7 @@ function guardMetrics(guards: Readonly<Record<string, CountingGuard>>): readonly
     );
   return [
     ['guard_admitted_total', 'Calls accepted.', each('admitted'), 'guard'],
-    ['guard_unfenced_total', 'Calls accepted without a token.', each('unfenced'), 'guard'],
+    ['guard_unfenced_total', 'Calls accepted without a fencing token.', each('unfenced'), 'guard'],
     ['guard_refused_total', 'Calls refused.', refused, 'guard', 'code'],
   ];
 }

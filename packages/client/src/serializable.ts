@@ -1,6 +1,6 @@
 /**
- * Returns a copy that `JSON.stringify` accepts, as a whole or in part: each object that holds a
- * token gets a hidden `toJSON`, which writes the token as a decimal string.
+ * Returns a copy that `JSON.stringify` accepts even though fencing tokens are bigints. Each nested
+ * object that holds a token gets a hidden `toJSON`, which writes the token as a decimal string.
  */
 export function serializable<T>(value: T): T {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;

@@ -42,7 +42,8 @@ function run(callback: (() => void) | undefined, slot: number, all: Group['callb
   try {
     callback?.();
   } catch (error) {
-    // As with separate timers, the error is uncaught and the other callbacks still run.
+    // Rethrow in a microtask, so that the error is uncaught, as from a normal timer, and the
+    // remaining callbacks still run.
     queueMicrotask(() => {
       throw error;
     });

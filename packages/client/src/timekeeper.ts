@@ -10,12 +10,13 @@ export interface CorePorts extends ClientPorts {
  * If the wall clock advances this much further than the monotonic clock, the difference is treated
  * as a system suspend or a clock change.
  */
-const LEAP_MS = 5;
+const CLOCK_JUMP_MS = 5;
 
 /**
- * Combines the monotonic and wall clocks. Forward jumps of the wall clock count as elapsed time and
- * backward ones are ignored, so a clock step can only shorten a lease. A suspend that neither clock
- * shows cannot be detected; only the fencing token protects against it.
+ * Measures elapsed time for lease deadlines with both the monotonic and the wall clock. Forward
+ * jumps of the wall clock count as elapsed time and backward ones are ignored, so a clock change
+ * can only shorten a lease. A suspend that neither clock shows cannot be detected; only the fencing
+ * token protects against it.
  */
 export class Timekeeper {
   readonly #clock: Clock;
@@ -37,7 +38,7 @@ export class Timekeeper {
     const monotonicMs = this.#clock.monotonicMs();
     const offsetMs = this.#clock.wallMs() - monotonicMs;
     const grownMs = offsetMs - this.#offsetMs;
-    if (grownMs >= 0 && grownMs <= LEAP_MS) {
+    if (grownMs >= 0 && grownMs <= CLOCK_JUMP_MS) {
       return { monotonicMs, asleepMs: this.#asleepMs, aheadMs: grownMs };
     }
     this.#offsetMs = offsetMs;

@@ -395,13 +395,13 @@ describe('a campaign', () => {
     await world.advance(5_010);
     expect(errorOf(known)).toMatchObject({ class: 'rejected', retryable: true });
     expect(errorOf(known).message).toContain('withdrawn');
-    const doubtful = wait('c', { timeoutMs: 5_000 });
+    const uncertain = wait('c', { timeoutMs: 5_000 });
     await world.advance(1_000);
     cluster.leader = undefined;
     await world.advance(4_010);
-    expect(doubtful.now.state).toBe('pending');
+    expect(uncertain.now.state).toBe('pending');
     await world.advance(3_100);
-    const error = errorOf(doubtful);
+    const error = errorOf(uncertain);
     expect(error).toMatchObject({ code: 'TIMEOUT', class: 'indeterminate', retryable: true });
     expect(error.message).toContain('not confirmed');
     expect(queue()).toHaveLength(1);

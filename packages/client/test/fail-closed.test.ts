@@ -80,7 +80,7 @@ const schedules = fc
 const rate = fc.constantFrom(0.99, 1, 1.01);
 
 /** Totals over all runs. A zero means that the case was never exercised. */
-const seen = { grants: 0, losses: 0, handovers: 0, held: 0, suspects: 0, overtaken: 0 };
+const seen = { grants: 0, losses: 0, handovers: 0, held: 0, suspects: 0, superseded: 0 };
 
 class Trial {
   readonly world = new World();
@@ -194,7 +194,7 @@ describe('a client fails closed', () => {
         await trial.start([one, other]);
         for (const fault of schedule) await trial.apply(fault);
         await trial.pass(2_500);
-        seen.overtaken += trial.cluster.state.overtaken;
+        seen.superseded += trial.cluster.state.superseded;
       }),
       { numRuns: 200, endOnFailure: true },
     );

@@ -81,7 +81,7 @@ class Path {
         deadlineMs: this.world.nowMs + TTL,
         single: true,
         via: undefined,
-        vital: true,
+        urgent: true,
         keepsAlive: true,
         resolve: ignore,
         reject: ignore,

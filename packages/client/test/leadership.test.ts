@@ -52,8 +52,8 @@ describe('a leadership', () => {
   });
 
   it.each([
-    [{}, 'must be below 8601, the most that a TTL of 10000 ms leaves'],
-    [{ graceMs: 1_000 }, 'must be below 860, the most that a grace of 1000 ms leaves'],
+    [{}, 'must be below 8601, the maximum for a TTL of 10000 ms'],
+    [{ graceMs: 1_000 }, 'must be below 860, the maximum for a grace of 1000 ms'],
   ])('rejects a minimum remaining time that it can never have: %j', async (options, limit) => {
     const leadership = await lead(world, client, options);
     const ask = (): void => leadership.assertHeld(9_000);

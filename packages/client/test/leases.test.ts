@@ -131,8 +131,8 @@ describe('a lease', () => {
     cluster.state.renewAll(3);
     cluster.node(1).answerDelayMs = 400;
     while (cluster.commands('lease-renew').length < 2) await world.advance(10);
-    const [overtaken, above] = cluster.commands('lease-renew').map(({ atMs }) => atMs);
-    expect((above ?? 0) - (overtaken ?? 0)).toBe(402);
+    const [superseded, above] = cluster.commands('lease-renew').map(({ atMs }) => atMs);
+    expect((above ?? 0) - (superseded ?? 0)).toBe(402);
     // The reply did not extend the deadline.
     expect(sentAt(lease)).toBeCloseTo(counted, 6);
     expect(cluster.state.leases.get(lease.id)?.attempt).toBe(4);

@@ -125,7 +125,7 @@ describe('a lock', () => {
   it('K-076: reports a loss with a typed error and can still be released', async () => {
     const lock = await held();
     world.block(TTL);
-    expect(() => lock.assertHeld()).toThrow('the grant of nightly is lost: expired');
+    expect(() => lock.assertHeld()).toThrow('the leadership or lock nightly is lost: expired');
     expect(lock.signal.reason).toMatchObject({ code: 'LEADERSHIP_LOST', reason: 'expired' });
     const releasing = watchOutcome(lock.release());
     await world.settle();

@@ -137,7 +137,7 @@ describe('run', () => {
     const written: string[] = [];
     run(async (leadership) => {
       await aborted(leadership);
-      expect(() => leadership.assertHeld()).toThrow('the grant of e is lost: aborted');
+      expect(() => leadership.assertHeld()).toThrow('the leadership or lock e is lost: aborted');
       for (let cursor = 1; ; cursor += 1) {
         await leadership.guard.put('cursor', String(cursor));
         written.push(`${cursor}`);

@@ -50,7 +50,7 @@ describe('a session', () => {
   it('is not trusted after nine minutes without an applied command, on either clock', () => {
     const session = open();
     session.applied(at(60_000));
-    expect(session.doubtful(at(60_000 + 539_000))).toBe(false);
-    expect(session.doubtful(at(60_000, 540_000))).toBe(true);
+    expect(session.mayHaveExpired(at(60_000 + 539_000))).toBe(false);
+    expect(session.mayHaveExpired(at(60_000, 540_000))).toBe(true);
   });
 });

@@ -25,7 +25,7 @@ export const AUTH_FROM_LEVEL = 5;
 export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 
-/** The id prefix of the leases that `lease-release` accepts. */
+/** Leases of HTTP API candidates have this id prefix. Only they can be ended by `lease-release`. */
 export const HTTP_LEASE_PREFIX = 'http:';
 
 /** The shortest disconnect grace period. Changing it requires a new feature level. */
@@ -82,5 +82,7 @@ export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
  */
 export const ELECTION_VACANT_CROWDED_MS = 10_000;
 
-/** How many expiries, ended grants or removals one entry carries at most (K-009). */
+/**
+ * The most items that one system command may expire or remove, such as leases or sessions (K-009).
+ */
 export const SYSTEM_BATCH_MAX = 1000;

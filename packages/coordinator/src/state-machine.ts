@@ -90,8 +90,8 @@ export interface Applied {
   readonly checksState?: boolean;
   /**
    * The leases with a disconnect grace period that this entry created, renewed or ended, in order.
-   * The leader tracks which connection last renewed each lease, and starts the grace period when
-   * that connection closes.
+   * The leader uses this list to track which connection last renewed each lease, so that it can
+   * start the grace period when that connection closes.
    */
   readonly carried?: readonly Carried[] | undefined;
   /** The audit log record, if the command is administrative. */
@@ -181,9 +181,10 @@ export class Coordinator {
   }
 
   /**
-   * The encoded commands that the leader should propose now. A command is returned by every call
-   * until it has been applied. The leader must propose nothing else until `initialized` is true. In
-   * an idle cluster, an empty payload that advances cluster time is returned about once a minute.
+   * Returns the encoded commands that the leader should propose now, such as lease expiries. A
+   * command is returned by every call until it has been applied. The leader must propose nothing
+   * else until `initialized` is true. In an idle cluster, an empty payload that advances cluster
+   * time is returned about once a minute.
    */
   due(
     clusterTimeMs: number,
@@ -209,8 +210,8 @@ export class Coordinator {
   }
 
   /**
-   * Rejects a command above the cluster's feature level. The leader must check this before
-   * proposing, because an older member would exit on the entry.
+   * Rejects a command that needs a higher feature level than the cluster has. The leader must check
+   * this before proposing, because an older member could not apply the entry and would exit.
    */
   unavailable(command: ClientCommand): Refusal | undefined {
     return levelRefusal(this.#state, command);
@@ -223,8 +224,8 @@ export class Coordinator {
   }
 
   /**
-   * The command that starts these leases' grace periods. Propose it only after the connections that
-   * delivered the renewals have closed.
+   * Returns the command that starts the grace periods of these leases. Propose it only after the
+   * connections that last renewed them have closed.
    */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array {
     return this.#codec.encode({ stamp: undefined, command: { type: 'shorten-leases', leases } });
@@ -265,9 +266,9 @@ export class Coordinator {
   }
 
   /**
-   * Ends all leases, grants and sessions, and restarts tokens at `tokenBase`, which must exceed the
-   * last token (see `tokenBaseAt`). Call it only offline, when restoring a backup or forcing a new
-   * cluster.
+   * Ends all leases, leaderships, locks and sessions, and restarts fencing tokens at `tokenBase`,
+   * which must exceed the last token (see `tokenBaseAt`). Call it only offline, when restoring a
+   * backup or forcing a new cluster.
    */
   beginNewCluster({ tokenBase }: { readonly tokenBase: FencingToken }): Refusal | undefined {
     return beginNewCluster(this.#state, tokenBase);

@@ -15,11 +15,14 @@ export type CampaignId = string & { readonly brand: 'CampaignId' };
 
 /**
  * A random id, chosen by the client, within which requests are deduplicated. A session's expiry
- * does not end any lease or grant.
+ * does not end any lease, leadership or lock.
  */
 export type SessionId = string & { readonly brand: 'SessionId' };
 
-/** Increases with every grant in the cluster. Always below 2^53; a decimal string in JSON. */
+/**
+ * Increases each time any election or lock gets a new holder. Always below 2^53, and written as a
+ * decimal string in JSON.
+ */
 export type FencingToken = bigint & { readonly brand: 'FencingToken' };
 
 export interface KeyRecord {
@@ -41,16 +44,16 @@ export interface HolderRecord {
   readonly lease: LeaseId;
   readonly token: FencingToken;
   readonly grantedAtMs: number;
-  /** Unix time of the grant in milliseconds, for display only. */
+  /** When the holder won, in Unix milliseconds. For display only. */
   readonly grantedAtWallMs: number;
   /**
-   * Whether another session is revoking the grant. If so, writes with its token fail, but no
+   * Whether another session is removing this holder. If so, writes with its token fail, but no
    * successor is promoted yet.
    */
   readonly ending: boolean;
 }
 
-/** A grant. The holder of an exclusive grant is the election's leader. */
+/** The full record of a holder. An exclusive holder is the election's leader. */
 export interface LeaderRecord extends HolderRecord {
   readonly election: string;
   readonly metadata: Uint8Array;
@@ -63,8 +66,8 @@ export interface ElectionSettings {
   /** The maximum number of shared holders, or 0 for no limit. */
   readonly permits: number;
   /**
-   * How long successors wait after a grant ends without a release by its holder. This lets
-   * in-flight writes drain from resources that do not check tokens.
+   * How long successors wait after a holder is removed without having released the lock. This gives
+   * its in-flight writes time to finish at resources that do not check fencing tokens.
    */
   readonly lockDelayMs: number;
   /** Key prefixes under which writes require this election's fencing token. They never overlap. */
@@ -77,7 +80,7 @@ export interface QueuedCandidate {
   readonly campaignId: CampaignId;
   readonly lease: LeaseId;
   readonly position: number;
-  /** Whether the candidate requested a shared grant. */
+  /** Whether the candidate requested shared access. */
   readonly shared: boolean;
 }
 
@@ -122,7 +125,7 @@ export interface HistoryLimits {
 
 /** Why an election's holder changed. */
 export type HandOverCause =
-  /** A candidate took a free slot. */
+  /** A candidate won a free slot, without a previous holder leaving. */
   | 'campaigned'
   | 'resigned'
   /** Another session withdrew the holder's campaign. */
@@ -149,7 +152,7 @@ export interface PastLeader {
 
 /**
  * A change of holder. `from` and `to` are both undefined for an operator action that changed no
- * grant, such as pausing a vacant election.
+ * holder, such as pausing a vacant election.
  */
 export interface HandOver {
   readonly election: string;

@@ -170,7 +170,7 @@ test('one request compares or sorts at most 100,000 keys', () => {
   }
 });
 
-test('permissions and the quota account for nested branches', () => {
+test('K-032: permissions and the quota account for nested branches', () => {
   const { log } = filled();
   const whole = txn([range()], [ALL], [txn([put('x', { previous: true }), remove()])]);
   expect(etcdAccesses(whole).map(({ reads, writes }) => [reads, writes])).toEqual([

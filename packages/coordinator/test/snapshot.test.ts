@@ -221,7 +221,7 @@ describe('invalid snapshots are rejected:', () => {
 
   test.each<[string, Change, RegExp]>([
     ['a session twice', only('session', twice), /records are missing before session|duplicate/],
-    ['a reply too many', only('reply', twice), /no parent session/],
+    ['a reply too many', only('reply', twice), /lacks its preceding session/],
     [
       'a reply in place of another',
       only('reply', (record) => [{ ...record, sequence: 1 } as SnapshotRecord]),
@@ -229,9 +229,9 @@ describe('invalid snapshots are rejected:', () => {
     ],
     ['a reply lost', only('reply', gone), /records are missing before/],
     ['a lease twice', only('lease', twice), /records are missing before lease/],
-    ['a lease lost', only('lease', gone), /no parent lease/],
+    ['a lease lost', only('lease', gone), /lacks its preceding lease/],
     ['a campaign id twice', only('campaign-id', twice), /duplicate/],
-    ['an election lost', only('election', gone), /no parent election/],
+    ['an election lost', only('election', gone), /lacks its preceding election/],
     ['a candidate twice', only('candidate', twice), /duplicate/],
     ['a candidate lost', only('candidate', gone), /records are missing before/],
     ['a fence twice', only('fence', twice), /duplicate fence db/],
@@ -243,7 +243,7 @@ describe('invalid snapshots are rejected:', () => {
         { type: 'key', key: { ...plainRecord, key: key('early') } },
         fence,
       ]),
-      /fence db comes after a key/,
+      /fence db is out of order: it follows a key/,
     ],
     [
       'a key with an unknown lease',
@@ -259,7 +259,7 @@ describe('invalid snapshots are rejected:', () => {
           ? [{ ...record, fence: { ...record.fence, token: 9_000n as never } }]
           : [],
       ),
-      /is too high/,
+      /exceeds the counter/,
     ],
     [
       'a leader above all tokens',
@@ -284,14 +284,14 @@ describe('invalid snapshots are rejected:', () => {
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, vacantSinceMs: 1 }] : [],
       ),
-      /inconsistent vacancy/,
+      /must have a vacancy time/,
     ],
     [
       'an ending grant without an end time',
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, ending: undefined }] : [],
       ),
-      /audit has an inconsistent ending flag/,
+      /revocation record of audit disagree/,
     ],
     [
       'a campaign that is missing from its election',

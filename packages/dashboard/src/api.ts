@@ -95,7 +95,7 @@ export type ActivityEvent =
 
 export interface JobRow {
   readonly name: string;
-  /** The worker that leads the job. Null if there is none, undefined if the user may not see it. */
+  /** The worker that currently runs the job. Null if none, undefined if the user may not see it. */
   readonly worker: string | null | undefined;
   readonly atMs: number;
   readonly attempt: number;

@@ -13,7 +13,7 @@ export type FenceMode = 'enforce' | 'observe';
 export interface FenceOptions {
   /** Default: `enforce`. A token that is present is checked in both modes. */
   readonly mode?: FenceMode;
-  /** Accept grants of this election or lock only. Set it when grants come from other programs. */
+  /** Accept tokens of this election or lock only. Set it if tokens come from other programs. */
   readonly lock?: string;
   /** Called for each refused write, before the error reaches the writer. It must not throw. */
   readonly onRefused?: (refusal: FenceError) => void;
@@ -25,7 +25,9 @@ export interface ParsedSource {
   readonly grant: Grant | undefined;
 }
 
-/** Throws for unknown options, because ignoring a misspelled `lock` would weaken the guard. */
+/**
+ * Throws for unknown options, because ignoring a misspelled `lock` would accept any lock's token.
+ */
 export function checkOptionNames(options: object, ...extra: string[]): void {
   const known = ['mode', 'lock', 'onRefused', ...extra];
   const unknown = Object.keys(options).find((name) => !known.includes(name));
@@ -42,7 +44,10 @@ export function checkDriver(db: unknown, method: string, expected: string): void
   throw new TypeError(`createFence needs ${expected}`);
 }
 
-/** What all guards share: grant validation, modes, counters and refusal reporting. */
+/**
+ * The base class of all guards, which protect a resource by checking fencing tokens. It implements
+ * token validation, modes, counters and the reporting of refused writes.
+ */
 export abstract class BaseFence {
   readonly #options: FenceOptions;
   readonly #counters = new Counters();
@@ -63,8 +68,8 @@ export abstract class BaseFence {
   }
 
   /**
-   * Rejects if a write with this grant would be refused now. It does not store the token, and a
-   * later write may still be refused.
+   * Rejects if a write with this fencing token would be refused now. It does not store the token,
+   * and a later write may still be refused.
    */
   async precheck(source: GrantSource): Promise<void> {
     const { grant } = this.parse(source);
@@ -81,7 +86,7 @@ export abstract class BaseFence {
         throw new FenceError('TOKEN_REQUIRED', `a fencing token is required${suffix}`, { lock });
       }
       if (grant !== undefined && grant.lock !== lock) {
-        const message = `the lock must be ${lock}, not ${grant.lock}`;
+        const message = `expected a fencing token of lock ${lock}, not of ${grant.lock}`;
         throw new FenceError('INVALID_GRANT', message, { lock });
       }
       return { lock, grant };

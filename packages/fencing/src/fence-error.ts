@@ -10,7 +10,7 @@ export type FenceErrorCode =
   | 'PARTIAL_WRITE'
   | 'OUTCOME_UNKNOWN';
 
-/** The codes with which a guard refuses a grant. */
+/** The codes with which a guard refuses a fencing token. */
 export type RefusalCode = 'FENCED' | 'TOKEN_CONFLICT' | 'TOKEN_REQUIRED' | 'INVALID_GRANT';
 
 export interface FenceErrorDetails {

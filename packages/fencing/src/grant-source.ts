@@ -1,7 +1,10 @@
 import { FenceError } from './fence-error.js';
 import { parseGrant, type PresentedGrant } from './grant.js';
 
-/** A grant, a `Leadership`, the environment of `raftctl elect`, or request or message headers. */
+/**
+ * Anything that carries a fencing token: `{ lock, token, holder }`, a `Leadership`, the environment
+ * variables that `raftctl elect` sets, or the headers of a request or message.
+ */
 export type GrantSource =
   | PresentedGrant
   | { readonly election: string; readonly token: bigint | string; readonly holder: string }
@@ -12,11 +15,11 @@ export type GrantHeaders = Record<'fencing-lock' | 'fencing-token' | 'fencing-ho
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Finds the grant in a source, without validating it. Returns `undefined` if there is none. */
+/** Extracts the lock, token and holder without validating them. Returns `undefined` if absent. */
 export function readGrant(source: GrantSource): PresentedGrant | undefined {
   if (typeof source !== 'object' || source === null || source instanceof Promise) {
     const expected = 'a Leadership, process.env, headers or { lock, token, holder }';
-    throw new FenceError('INVALID_GRANT', `the grant must be ${expected}`);
+    throw new FenceError('INVALID_GRANT', `the fencing token must be passed as ${expected}`);
   }
   const fields = source as Fields;
   const { lock, election, token, holder } = fields;
@@ -27,11 +30,11 @@ export function readGrant(source: GrantSource): PresentedGrant | undefined {
   return fromHeaders(fields) ?? fromEnvironment(fields) ?? (isDirect ? direct : undefined);
 }
 
-/** The headers that carry a grant. The lock and the holder are percent-encoded. */
+/** Returns the headers that carry a fencing token. The lock and the holder are percent-encoded. */
 export function fenceHeaders(source: GrantSource): GrantHeaders {
   const presented = readGrant(source);
   const grant = presented && parseGrant(presented);
-  if (grant === undefined) throw new FenceError('TOKEN_REQUIRED', 'the grant has no token');
+  if (grant === undefined) throw new FenceError('TOKEN_REQUIRED', 'a fencing token is required');
   return {
     'fencing-lock': encodeURIComponent(grant.lock),
     'fencing-token': String(grant.token),

@@ -1,6 +1,6 @@
 import { FenceError } from './fence-error.js';
 
-/** The grant that accompanies a write, before validation. */
+/** The lock name, fencing token and holder that accompany a write, before validation. */
 export interface PresentedGrant {
   /** The name of the election or lock. Tokens are compared only within one name. */
   readonly lock: string;
@@ -10,7 +10,7 @@ export interface PresentedGrant {
   readonly holder?: string | undefined;
 }
 
-/** A validated grant. */
+/** A validated lock name, fencing token and holder. */
 export interface Grant {
   readonly lock: string;
   /** From 1 to 2^53 − 1. */

@@ -43,7 +43,7 @@ export interface FastifyFence {
 
 const STATUS = { FENCED: 412, TOKEN_CONFLICT: 412, TOKEN_REQUIRED: 428, INVALID_GRANT: 400 };
 
-/** The response to a refused grant, or `undefined` for any other error. */
+/** The HTTP response for a refused fencing token, or `undefined` for any other error. */
 export function refusalResponse(error: unknown): RefusalResponse | undefined {
   if (!isRefusal(error)) return undefined;
   const { code, message, lock } = error;
@@ -55,7 +55,7 @@ export function refusalResponse(error: unknown): RefusalResponse | undefined {
 
 /**
  * Wraps a `node:http` handler, which must write with `fence.write(request.headers, …)`. A refused
- * grant gets an HTTP error response. Other errors get status 500 and are passed to `onError`.
+ * token gets an HTTP error response. Other errors get status 500 and are passed to `onError`.
  */
 export function fenceHandler(
   fence: Guard,

@@ -4,7 +4,9 @@ import { fenceHeaders, type GrantHeaders, type GrantSource } from './grant-sourc
 export { FenceError } from './fence-error.js';
 export type { GrantHeaders, GrantSource } from './grant-source.js';
 
-/** Returns a copy of the fields or headers of a message, with the grant added. */
+/**
+ * Returns a copy of a message's fields or headers, with the lock, fencing token and holder added.
+ */
 export function stamp<Fields extends object>(
   source: GrantSource,
   fields: Fields,
@@ -26,8 +28,9 @@ export type Consumed =
   | { readonly accepted: false; readonly refusal: FenceError };
 
 /**
- * Runs `fence.write` with the grant that a message carries. A refusal is returned instead of
- * thrown, because redelivery cannot help. If this function throws, do not acknowledge the message.
+ * Runs `fence.write` with the fencing token that a message carries. A refusal is returned instead
+ * of thrown, because redelivery cannot help. If this function throws, do not acknowledge the
+ * message.
  */
 export async function consume<Work>(
   fence: { write(source: GrantSource, work: Work): unknown },

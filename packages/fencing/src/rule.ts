@@ -11,9 +11,9 @@ export interface Maximum {
 export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 /**
- * Checks a grant against the highest stored token. A greater token raises the maximum, and an equal
- * token from the same holder is accepted. Throws for a smaller token, or an equal one from another
- * holder.
+ * Checks a fencing token against the highest stored one. A greater token becomes the new maximum,
+ * and an equal token from the same holder is accepted. Throws for a smaller token, or an equal one
+ * from another holder.
  */
 export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };
@@ -21,11 +21,11 @@ export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   const presented = `${grant.token} of ${grant.holder}`;
   if (grant.token < maximum.token) {
     const current = `${maximum.token} of ${maximum.holder}`;
-    const message = `token ${presented} is below ${current} for lock ${grant.lock}`;
+    const message = `token ${presented} is stale: lock ${grant.lock} has reached ${current}`;
     throw new FenceError('FENCED', message, details);
   }
   if (grant.holder !== maximum.holder) {
-    const message = `token ${presented} is held by ${maximum.holder} for lock ${grant.lock}`;
+    const message = `token ${presented} of lock ${grant.lock} belongs to holder ${maximum.holder}`;
     throw new FenceError('TOKEN_CONFLICT', message, details);
   }
   return { type: 'hold' };

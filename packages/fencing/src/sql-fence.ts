@@ -29,7 +29,7 @@ export abstract class SqlFence extends BaseFence {
 
   abstract write(source: GrantSource, work: () => void): Promise<void>;
 
-  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, () => undefined);
   }
@@ -44,9 +44,9 @@ export abstract class SqlFence extends BaseFence {
   }
 
   /**
-   * Rethrows the error of a failed write. If the writer has lost its grant and the database has a
-   * newer token, throws FENCED instead, so that `election.run()` campaigns again. This happens when
-   * the server closes the connection of a leader that paused during a write.
+   * Rethrows the error of a failed write. If the writer has lost its leadership and the database
+   * has a newer token, throws FENCED instead, so that `election.run()` campaigns again. This
+   * happens when the database closes the connection of a leader that paused during a write.
    */
   protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
     if (error instanceof FenceError || !('held' in source) || source.held !== false) throw error;

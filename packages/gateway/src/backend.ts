@@ -69,14 +69,14 @@ export class Backend {
     asked: ClientCommand,
   ): Promise<Result<CommandResult, T>> {
     const lane = WRITES.has(asked.type) ? 'data' : 'control';
-    const vital = asked.type === 'lease-renew';
+    const urgent = asked.type === 'lease-renew';
     for (let retries = 0; ; retries += 1) {
       try {
         // Use `start` because `submit` copies the options, which adds a few percent of CPU per put.
         const answer = await new Promise<{ readonly type: string }>((resolve, reject) => {
           this.core.requests.start(
             { type: 'command', lane, command: asked },
-            { vital, resolve, reject },
+            { urgent, resolve, reject },
           );
         });
         if (answer.type !== type) throw new Error(`unexpected reply to ${asked.type}`);

@@ -2,8 +2,8 @@ import type { NodeStatus } from '@raftd/protocol';
 import type { GatewayOptions } from './options.js';
 
 /**
- * A placeholder address for this node. `Caller.dial` connects to the local node for any address
- * that belongs to no member.
+ * A placeholder address that stands for this node. `Caller.dial` connects in-process to the local
+ * node when it is given an address that no member has.
  */
 export const LOCAL_ADDRESS = 'this-node.invalid:1';
 

@@ -66,7 +66,8 @@ export class MemoryLimit {
   }
 
   #closeLargest(): void {
-    // A connection's rank is its memory plus that of the same user's smaller connections.
+    // Rank each connection by its memory plus that of the same user's smaller connections. The
+    // largest connection of the heaviest user then ranks highest.
     const totals = new Map<string | undefined, number>();
     const ranked = [...this.#connections.values()]
       .sort((a, b) => a.bytes - b.bytes)

@@ -5,7 +5,10 @@ const STEPS_PER_CLOCK_READ = 32;
 
 let lastSlice: Promise<void> = Promise.resolve();
 
-/** Yields to the event loop. Waiting callers resume one per iteration, to keep each one short. */
+/**
+ * Yields to the event loop. Only one waiting caller resumes per event loop iteration, so that
+ * concurrent scans cannot add up to a long stall.
+ */
 export function nextSlice(): Promise<void> {
   lastSlice = lastSlice.then(() => setImmediate());
   return lastSlice;

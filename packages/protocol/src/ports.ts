@@ -40,7 +40,7 @@ export interface PeerHandlers {
    * `Listener.reviewPeers` calls it again for existing connections.
    */
   onHello(hello: PeerHello): ErrorBody | undefined;
-  /** Called each time this node connects to peer `by`'s address and its hello is rejected. */
+  /** Called each time peer `by` rejects this node's handshake on an outgoing connection. */
   onRefused(by: NodeId, error: ErrorBody): void;
   onMessages(from: NodeId, messages: readonly Message[]): void;
   /** Called, possibly repeatedly, when a peer's connection closed and its port refuses new ones. */

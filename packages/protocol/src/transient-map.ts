@@ -1,9 +1,8 @@
 /**
- * An insertion-ordered map for short-lived values, such as requests in flight.
- *
- * A `Map` with constant insertions and deletions keeps replacing its hash table. V8 frees the old
- * tables only in a full collection, so all values that they refer to are promoted to the old
- * generation. Here the hash table holds only positions in an array.
+ * An insertion-ordered map for short-lived values, such as requests in flight. A plain `Map` with
+ * constant insertions and deletions keeps replacing its hash table. V8 frees the old tables only in
+ * a full garbage collection, and until then they keep their values alive. This class avoids that by
+ * storing the values in an array and only their positions in the hash table.
  */
 export class TransientMap<Value> {
   readonly #slots = new Map<number, number>();

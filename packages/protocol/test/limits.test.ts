@@ -58,6 +58,12 @@ test('keys and values are accepted up to their limits, and the error names field
   );
 });
 
+test('the message of an exceeded limit says what was counted', () => {
+  expect(validate(command(1, put(new Uint8Array(9))), { valueBytesMax: 8 })).toMatchObject({
+    error: { message: 'value has 9 bytes, above its limit of 8' },
+  });
+});
+
 test('the operation limit of a transaction covers both branches', () => {
   const txn = (success: number, failure: number): ClientRequest => {
     const get = { type: 'get', key } as const;

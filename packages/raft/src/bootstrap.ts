@@ -3,7 +3,9 @@ import type { Member, NodeId } from './types.js';
 
 /** Which cluster a node belongs to; stored once, before its first vote. */
 export interface ClusterIdentity {
-  /** Hash of the sorted (id, incarnation) pairs. */
+  /**
+   * A hash of the initial members' node ids and data directory ids (incarnations), in sorted order.
+   */
   readonly clusterId: string;
   readonly members: readonly Member[];
 }
@@ -25,7 +27,9 @@ export type BootstrapOutcome =
   | { readonly type: 'refused'; readonly reason: string };
 
 export interface BootstrapOptions {
-  /** This node. Its incarnation must be durable before it replies to peers. */
+  /**
+   * This node. Its data directory id (`incarnation`) must be on disk before it replies to peers.
+   */
   readonly self: Member;
   /** The nodes of `--peers`, this one included. */
   readonly listed: readonly NodeId[];
@@ -34,9 +38,10 @@ export interface BootstrapOptions {
 }
 
 /**
- * Determines which cluster an empty node belongs to. No node votes until all listed nodes have
- * replied, so two subsets of the list cannot form separate clusters. A node that lost its disk has
- * a new incarnation, which an existing cluster rejects, so it cannot vote twice.
+ * Determines which cluster a node with an empty data directory belongs to. No node votes until all
+ * nodes in `--peers` have replied, so two subsets of that list cannot form separate clusters. A
+ * node that lost its disk has a new data directory id (incarnation), which an existing cluster
+ * rejects, so it cannot vote twice.
  */
 export class Bootstrap {
   readonly #self: Member;
@@ -76,7 +81,8 @@ export class Bootstrap {
       return { type: 'waiting' };
     }
     if (cluster !== undefined) return join(this.#self, cluster);
-    // If a peer lost its disk before the cluster formed, use its latest incarnation.
+    // If a peer lost its disk before the cluster formed, its new data directory id replaces the
+    // old.
     this.#heard.set(member.id, member);
     return this.#formIfComplete();
   }
@@ -89,7 +95,7 @@ export class Bootstrap {
   }
 }
 
-/** Adopts an existing cluster if it includes this node with its current incarnation. */
+/** Adopts an existing cluster if it lists this node with its current data directory id. */
 function join(self: Member, cluster: ClusterIdentity): BootstrapOutcome {
   const known = cluster.members.find(({ id }) => id === self.id);
   if (known === undefined) {
@@ -101,9 +107,9 @@ function join(self: Member, cluster: ClusterIdentity): BootstrapOutcome {
   }
   if (known.incarnation !== self.incarnation) {
     const reason =
-      `cluster ${cluster.clusterId} knows ${self.id} with another incarnation: its data ` +
-      'directory was emptied or replaced, and it may have voted. Restore the directory, ' +
-      'or start it with --rejoin to add it as a new member';
+      `cluster ${cluster.clusterId} knows ${self.id} with a different data directory. The ` +
+      'directory was emptied or replaced, so the node may have forgotten a vote. Restore it, ' +
+      'or start the node with --rejoin to add it as a new member';
     return { type: 'refused', reason };
   }
   return { type: 'adopted', identity: cluster };

@@ -6,8 +6,8 @@ import type { Entry, LogIndex } from './types.js';
 /**
  * Commits the highest current-term entry that is durable on a quorum. Older entries commit
  * indirectly (§3.6.2, Figure 3.7; R-019, R-023). The leader counts only its own durable entries and
- * need not be in the quorum (R-024, R-079). Also runs after each write, so a configuration with
- * fewer voters commits without further messages (R-010).
+ * need not be in the quorum (R-024, R-079). This also runs after each local write, because removing
+ * a voter can make an entry committed without any new acknowledgement (R-010).
  */
 export function advanceCommit(state: RaftState, role: LeaderState): void {
   const own = state.persistence.durableIndex;

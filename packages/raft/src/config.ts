@@ -20,9 +20,9 @@ export interface RaftLimits {
    */
   readonly uncommittedBytesMax: number;
   /**
-   * Bytes of in-memory log after the last snapshot. Above this limit the leader returns OVERLOADED.
-   * At 12.5% above it, followers stop accepting entries. No-ops are exempt because a new leader
-   * needs one to commit. `limitLog` changes the limit at run time.
+   * The limit on the in-memory log after the last snapshot. Above it, the leader returns
+   * OVERLOADED, and at 12.5% above it followers stop accepting entries. No-ops are exempt, because
+   * a new leader must commit one. `limitLog` changes the limit at run time.
    */
   readonly logBytesMax: number;
   /** Bytes of log kept before the snapshot index, for lagging followers. */
@@ -51,14 +51,14 @@ export interface RaftOptions {
    */
   readonly heartbeatMs: number;
   /**
-   * Base election timeout. Default 300; each timer is drawn from [base, 2 · base). Also sets how
-   * long votes are withheld after leader contact, the CheckQuorum period and how long voters
-   * promise not to vote for others when lease reads are on. Use the same value on all nodes.
+   * The base election timeout. Default 300; each timer is drawn from [base, 2 · base). It is also
+   * the CheckQuorum period, the time for which a follower ignores vote requests after hearing from
+   * the leader, and the basis of the leader lease. Use the same value on all nodes.
    */
   readonly electionTimeoutMs: number;
   /**
-   * Serve reads from the leader lease. Even with this option off, a follower keeps its promise to
-   * the leader not to vote for other nodes.
+   * Serve reads from the leader lease. This affects only leaders: a follower always honors a
+   * leader's lease by not voting for other nodes.
    */
   readonly leaseReads: boolean;
   /** Maximum drift rate of a monotonic clock, as a fraction below 0.1. Default 0.01. */

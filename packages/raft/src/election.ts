@@ -37,7 +37,8 @@ export function electionTimeout(state: RaftState): void {
     if (!isAnsweredByQuorum(state, role)) state.failedCandidacies += 1;
   }
   if (promise !== undefined && nowMs < promise.untilMs) {
-    // Until `promise.untilMs`, this node may vote only for the leader, so it must not campaign.
+    // This node has promised, for the leader's lease, to vote for no other node until
+    // `promise.untilMs`. That includes itself, so postpone the election.
     role.electionDeadlineMs =
       promise.untilMs + state.options.random() * state.options.electionTimeoutMs;
     return;
@@ -99,9 +100,9 @@ export function onPreVoteRequest(state: RaftState, message: PreVoteRequest): voi
 }
 
 /**
- * After the leader is reported down, several nodes may start pre-votes at once. Of two
- * pre-candidates with equal logs, only the one with the lower id gets the other's pre-vote, so that
- * they do not split the vote.
+ * Breaks a tie between two pre-candidates. When the leader is reported down, several nodes may
+ * start pre-votes at once. If their logs are equal, only the node with the lower id gets the
+ * other's pre-vote, so that they do not split the vote.
  */
 function winsTie(state: RaftState, rival: PreVoteRequest): boolean {
   if (state.role.type !== 'pre-candidate' || !isFastElection(state)) return false;
@@ -114,7 +115,7 @@ export function onPreVoteResponse(state: RaftState, message: PreVoteResponse): v
     if (message.term > hardState.term) enterTerm(state, message.term);
     return;
   }
-  // Ignore grants from an earlier round, or that arrive after the election started (R-003).
+  // Ignore pre-votes from an earlier round, or that arrive after the real election started (R-003).
   if (role.type !== 'pre-candidate' || message.term !== hardState.term + 1) return;
   addVoter(role.granted, message.from);
   if (isQuorum(state.membership, role.granted)) campaign(state, { transfer: false });
@@ -167,9 +168,9 @@ function settleElection(state: RaftState, role: CandidateState): void {
 }
 
 /**
- * Whether a quorum replied, granting or refusing. The election back-off grows only when too few
- * nodes reply. If it also grew after split votes, two surviving nodes out of three could take a
- * long time to elect a leader.
+ * Whether a quorum replied, either granting or refusing the vote. The election timeout is doubled
+ * only if too few nodes reply. If it also grew after split votes, two surviving nodes out of three
+ * could take a long time to elect a leader.
  */
 function isAnsweredByQuorum(state: RaftState, role: CandidateState): boolean {
   return isQuorum(state.membership, [...role.granted, ...role.refused]);

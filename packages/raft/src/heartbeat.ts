@@ -10,7 +10,7 @@ import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { noteGoal } from './up-to-date.js';
 
-/** The round number of a heartbeat that needs no reply. Other heartbeats are numbered from 1. */
+/** Heartbeats carry a round number, from 1. This value marks one that needs no reply. */
 const NO_ROUND = 0;
 
 /** Sends every peer a heartbeat with the next round number. */
@@ -60,8 +60,8 @@ export function sendScheduledHeartbeats(state: RaftState, role: LeaderState): vo
 }
 
 /**
- * Updates a follower's match and commit indexes. The reply says how long the follower promises not
- * to vote for other nodes.
+ * Updates a follower's match and commit indexes. The reply says for how long the follower will not
+ * vote for other nodes, which the leader uses for its lease.
  */
 export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: Heartbeat): void {
   noteGoal(state, leader, message.commitIndex);
@@ -71,7 +71,8 @@ export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: H
   }
   followCommit(state, leader, message.commitIndex);
   if (message.round === NO_ROUND) return;
-  // A follower with a full log does not acknowledge repeated appends, so resend a lost ack here.
+  // Resend a lost acknowledgement here. A follower whose log is at its size limit does not
+  // acknowledge repeated appends, so the leader would not learn of its progress otherwise.
   if (message.matchIndex < leader.matchedIndex && isLogFull(state)) leader.ackDue = true;
   sendDurably(state, {
     type: 'heartbeat-response',

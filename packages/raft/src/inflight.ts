@@ -1,8 +1,8 @@
 import type { LogIndex } from './types.js';
 
 /**
- * Appends sent and not yet acknowledged, oldest first, counted in messages and bytes. A plain
- * queue with a moving head, so that an acknowledgement costs no copy.
+ * The appends that were sent and not yet acknowledged, oldest first, with their count and size. It
+ * is an array with a head index, so that an acknowledgement copies nothing.
  */
 export interface Inflight {
   /** Last index of each message. */
@@ -46,11 +46,11 @@ export function freeInflight(inflight: Inflight, matchIndex: LogIndex): void {
     inflight.bytes -= inflight.sizes[inflight.head] as number;
     inflight.head += 1;
   }
-  if (inflight.head === inflight.lastIndexes.length) emptySpent(inflight, inflight.head);
-  else if (inflight.head >= COMPACT_AT) emptySpent(inflight, inflight.head);
+  if (inflight.head === inflight.lastIndexes.length) compactInflight(inflight, inflight.head);
+  else if (inflight.head >= COMPACT_AT) compactInflight(inflight, inflight.head);
 }
 
-function emptySpent(inflight: Inflight, count: number): void {
+function compactInflight(inflight: Inflight, count: number): void {
   inflight.lastIndexes.splice(0, count);
   inflight.sizes.splice(0, count);
   inflight.head = 0;

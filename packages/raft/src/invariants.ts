@@ -22,9 +22,12 @@ export function checkInvariants(state: Readonly<RaftState>): void {
 function checkOrder(state: Readonly<RaftState>): void {
   const { log, appliedIndex, handedIndex, commitIndex } = state;
   assert(appliedIndex >= 0, 'applied index is negative');
-  assert(appliedIndex <= handedIndex, 'appliedIndex exceeds handedIndex');
-  assert(handedIndex <= commitIndex, 'handedIndex exceeds commitIndex');
-  assert(handedIndex <= state.persistence.durableIndex, 'handedIndex exceeds durableIndex');
+  assert(appliedIndex <= handedIndex, 'applied an entry that ready() has not returned');
+  assert(handedIndex <= commitIndex, 'ready() returned an uncommitted entry');
+  assert(
+    handedIndex <= state.persistence.durableIndex,
+    'ready() returned an entry not yet on disk',
+  );
   assert(commitIndex <= lastIndex(log), 'commitIndex exceeds the last index');
 }
 
@@ -38,11 +41,11 @@ function checkLog(state: Readonly<RaftState>): void {
   assert(entries.length === bytesThrough.length, 'entry and size counts differ');
   assert(lastTerm(state.log) <= state.hardState.term, 'last log term exceeds the current term');
   const [first] = entries;
-  assert(first === undefined || first.index === base.index + 1, 'log has a gap after its base');
+  assert(first === undefined || first.index === base.index + 1, 'log has a gap at its start');
   const last = entries.at(-1);
   assert(last === undefined || last.index === lastIndex(state.log), 'log has a gap');
   const snapshotIndex = state.start?.snapshot.index ?? NO_INDEX;
-  assert(base.index <= snapshotIndex, 'log base exceeds the snapshot index');
+  assert(base.index <= snapshotIndex, 'log was compacted beyond the snapshot');
   assert(snapshotIndex <= state.commitIndex, 'snapshot index exceeds commitIndex');
 }
 
@@ -73,15 +76,21 @@ function checkPersistence(state: Readonly<RaftState>): void {
   assert(durableIndex <= writtenIndex, 'durableIndex exceeds writtenIndex');
   assert(writtenIndex <= lastIndex(log), 'writtenIndex exceeds the last index');
   assert(writtenIndex <= persistence.diskLastIndex, 'writtenIndex exceeds diskLastIndex');
-  assert(persistence.durableHardState.term <= hardState.term, 'durable term is too high');
+  assert(
+    persistence.durableHardState.term <= hardState.term,
+    'term on disk exceeds the current term',
+  );
   if (inFlight === undefined) {
-    assert(durableIndex === writtenIndex, 'writtenIndex is not durable after the write');
+    assert(durableIndex === writtenIndex, 'entries are still unsynced, but no write is in flight');
     assert(
       persistence.afterWriteInFlight.length === 0,
       'messages are still queued after their write finished',
     );
   } else {
-    assert(inFlight.claimIndex <= inFlight.lastIndex, 'claimIndex exceeds the end of the write');
+    assert(
+      inFlight.claimIndex <= inFlight.lastIndex,
+      'the write in flight would mark entries as durable that it does not contain',
+    );
     assert(inFlight.claimIndex === writtenIndex, 'claimIndex differs from writtenIndex');
   }
 }
@@ -115,18 +124,18 @@ function checkCandidate(state: Readonly<RaftState>, role: CandidateState): void 
   const isDurable = state.hardState === state.persistence.durableHardState;
   assert(
     role.granted.includes(id) === isDurable,
-    'own vote must be counted if and only if it is durable',
+    'a candidate must count its own vote if and only if it is durable',
   );
   assert(
     (role.electionDeadlineMs !== undefined) === isDurable,
-    'election timer must run if and only if the vote is durable',
+    'a candidate must have an election timer if and only if its own vote is durable',
   );
 }
 
 function checkLeader(state: Readonly<RaftState>, role: LeaderState): void {
   const { members } = state.membership.configuration;
   const others = members.filter(({ id }) => id !== state.options.id);
-  assert(role.progress.length === others.length, 'progress and peer counts differ');
+  assert(role.progress.length === others.length, 'leader must track progress of every peer');
   for (const progress of role.progress) checkProgress(state, role, progress);
   const { limits } = state.options;
   assert(role.reads.pending.length <= limits.pendingReadsMax, 'too many pending reads');
@@ -144,9 +153,9 @@ function checkLeader(state: Readonly<RaftState>, role: LeaderState): void {
 function checkProgress(state: Readonly<RaftState>, role: LeaderState, progress: Progress): void {
   const { match, next, flow } = progress;
   assert(match >= 0, 'match index is negative');
-  assert(match < next, 'next must exceed match');
-  assert(match <= lastIndex(state.log), 'match exceeds the last index');
-  assert(next <= lastIndex(state.log) + 1, 'next is beyond the end of the log');
+  assert(match < next, 'nextIndex must exceed matchIndex');
+  assert(match <= lastIndex(state.log), 'matchIndex exceeds the last index');
+  assert(next <= lastIndex(state.log) + 1, 'nextIndex is beyond the end of the log');
   assert(
     progress.ackedRound <= role.reads.startedRound,
     'a peer acknowledged a heartbeat round that the leader never started',
@@ -158,6 +167,12 @@ function checkProgress(state: Readonly<RaftState>, role: LeaderState, progress: 
   }
   const { inflight } = flow;
   assert(inflightCount(inflight) >= 0 && inflight.bytes >= 0, 'in-flight count is negative');
-  assert((inflightCount(inflight) === 0) === (inflight.bytes === 0), 'in-flight counts disagree');
-  assert(inflightCount(inflight) <= state.options.limits.inflightMessagesMax, 'too many appends');
+  assert(
+    (inflightCount(inflight) === 0) === (inflight.bytes === 0),
+    'in-flight bytes must be 0 if and only if no append is in flight',
+  );
+  assert(
+    inflightCount(inflight) <= state.options.limits.inflightMessagesMax,
+    'more appends are in flight than inflightMessagesMax allows',
+  );
 }

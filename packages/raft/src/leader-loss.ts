@@ -9,9 +9,9 @@ import type { NodeId } from './types.js';
 const STAGGER = 0.2;
 
 /**
- * Forgets a leader whose process is gone, and shortens the election timer. The effect equals an
- * early election timeout, so it is safe even if the leader is still running. A promise not to vote
- * for other nodes stays in force.
+ * Handles a report that a peer's process is gone. If it was the leader, forgets it and shortens the
+ * election timer. This is equivalent to an early election timeout, so it is safe even if the leader
+ * is still running. A promise not to vote for others during its lease stays in force.
  */
 export function onPeerDown(state: RaftState, peer: NodeId): void {
   const { role, options } = state;

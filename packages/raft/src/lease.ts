@@ -20,17 +20,17 @@ export function leaseMs(options: RaftOptions): number {
 }
 
 /**
- * How long a leader asks voters not to vote for others: the base election timeout, not a randomized
- * one (R-063). 0 if lease reads are off.
+ * How long a leader asks voters not to vote for others, which is what its lease relies on. This is
+ * the base election timeout, not a randomized one (R-063). It is 0 if lease reads are off.
  */
 export function askedPromiseMs(options: RaftOptions): number {
   return options.leaseReads ? options.electionTimeoutMs : 0;
 }
 
 /**
- * Promises to vote for no node except `leader` for `promiseMs`, regardless of local options.
- * Returns `promiseMs`, or 0 if it is out of range and no promise was made. Never shortens an
- * earlier promise (R-062).
+ * Promises to vote for no node except `leader` for `promiseMs`, so that the leader can hold a
+ * lease. This applies even if lease reads are off on this node. Returns `promiseMs`, or 0 if it is
+ * out of range and no promise was made. Never shortens an earlier promise (R-062).
  */
 export function makePromise(state: RaftState, leader: NodeId, promiseMs: number): number {
   if (promiseMs <= 0 || promiseMs > state.options.limits.promiseMsMax) return 0;
@@ -41,9 +41,9 @@ export function makePromise(state: RaftState, leader: NodeId, promiseMs: number)
 }
 
 /**
- * After a restart, assumes that this node promised not to vote for others just before the crash
- * (R-062). This applies even to the only voter, because a removed leader may still rely on its
- * lease.
+ * After a restart, assumes that this node promised a leader not to vote for others just before the
+ * crash (R-062). This applies even if it is the only voter, because a leader that was just removed
+ * from the cluster may still hold a lease based on that promise.
  */
 export function restorePromise(state: RaftState): void {
   const { promiseMs } = state.hardState;
@@ -52,7 +52,7 @@ export function restorePromise(state: RaftState): void {
 }
 
 /** Whether a promise made for a leader lease still forbids this node to vote for `candidate`. */
-export function isPromisedAway(state: RaftState, candidate: NodeId): boolean {
+export function isBoundByPromise(state: RaftState, candidate: NodeId): boolean {
   const { promise } = state;
   return promise !== undefined && state.nowMs < promise.untilMs && promise.to !== candidate;
 }
@@ -84,17 +84,20 @@ export function extendLease(
 
 /** Whether no other node can have become leader by `nowMs`. */
 export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number): boolean {
-  if (!state.options.leaseReads || mayBeSucceeded(state, role)) return false;
+  if (!state.options.leaseReads || mayTransferTargetWin(state, role)) return false;
   if (isSingleVoter(state)) return true;
   return role.leaseEndMs !== undefined && nowMs < role.leaseEndMs;
 }
 
 /**
- * Whether a leadership transfer target could become leader despite the lease. Voters accept the
- * target's vote request however late TimeoutNow arrives, so the target can win until an entry that
- * it lacks is committed (R-051).
+ * Whether the target of a leadership transfer could still become leader, which makes the lease
+ * unsafe. Voters accept its vote request despite the lease, however late TimeoutNow arrives. So the
+ * target can win until an entry that it lacks is committed (R-051).
  */
-function mayBeSucceeded(state: RaftState, { transfer, handedOverIndex }: LeaderState): boolean {
+function mayTransferTargetWin(
+  state: RaftState,
+  { transfer, handedOverIndex }: LeaderState,
+): boolean {
   if (transfer !== undefined) return true;
   return handedOverIndex !== undefined && state.commitIndex <= handedOverIndex;
 }

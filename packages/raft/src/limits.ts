@@ -31,9 +31,9 @@ export function metLimit(
 }
 
 /**
- * Whether a follower must reject entries until it has taken a snapshot. Only committed entries
- * count, because only they can be compacted. Otherwise, after a full cluster restart, full logs
- * would stop the new leader from ever committing.
+ * Whether a follower's log is at its size limit, so that it must reject entries until it has taken
+ * a snapshot. Only committed entries count, because only they can be compacted. If uncommitted ones
+ * counted, a new leader might never commit after a full cluster restart.
  */
 export function isLogFull(state: RaftState): boolean {
   const { log, start, commitIndex, logBytesMax } = state;

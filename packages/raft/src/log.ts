@@ -18,8 +18,8 @@ export const ENTRY_OVERHEAD_BYTES = 192;
 export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };
 
 /**
- * The log in memory, contiguous after `base`: entry `i` is at position `i − base.index − 1`. Plain
- * data; the functions of this file are its only writers.
+ * The in-memory log. It holds the entries after `base` without gaps, so entry `i` is at position `i
+ * − base.index − 1`. Only the functions in this file may modify it.
  */
 export interface RaftLog {
   /** Index and term of the last compacted entry. */
@@ -108,7 +108,7 @@ export function truncateEntries(log: RaftLog, from: LogIndex): void {
 /** Removes the entries up to and at `through`, which becomes the base (§5.1). */
 export function dropEntries(log: RaftLog, through: LogIndex): void {
   const term = termAt(log, through);
-  assert(term !== undefined, 'new base is not in the log');
+  assert(term !== undefined, 'compaction point is not in the log');
   const count = through - log.base.index;
   log.bytesBefore = bytesThrough(log, through);
   log.base = { index: through, term };
@@ -129,7 +129,7 @@ export function restartLog(log: RaftLog, base: LogPosition): void {
   log.bytesThrough.length = 0;
 }
 
-/** The entries of (after, through]: references, never copies of payloads. */
+/** Returns the entries in the range (after, through]. Payloads are shared, not copied. */
 export function sliceEntries(log: RaftLog, after: LogIndex, through: LogIndex): readonly Entry[] {
   const { index } = log.base;
   assert(after >= index, 'cannot read compacted entries');

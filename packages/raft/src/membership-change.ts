@@ -68,7 +68,7 @@ export function settleMembership(state: RaftState, role: LeaderState): void {
   if (membership.index > commitIndex) return;
   if (isJoint(membership)) {
     if (hasOwnTermCommit(state))
-      appendConfiguration(state, withoutHalves(membership.configuration));
+      appendConfiguration(state, withoutJointRoles(membership.configuration));
   } else if (!isVoter(membership, options.id)) {
     sendCommitNotices(state, role);
     resign(state, role);
@@ -76,7 +76,7 @@ export function settleMembership(state: RaftState, role: LeaderState): void {
   }
 }
 
-function withoutHalves({ members }: Configuration): Configuration {
+function withoutJointRoles({ members }: Configuration): Configuration {
   return {
     members: members
       .filter(({ role }) => role !== 'leaving')

@@ -13,14 +13,14 @@ export interface Membership {
 }
 
 export function makeMembership(configuration: Configuration, index: LogIndex): Membership {
-  const before = votersWho(configuration, 'leaving');
+  const before = votersWhere(configuration, 'leaving');
   const isJoint = configuration.members.some(({ role }) => role === 'joining');
   const isLeaving = configuration.members.some(({ role }) => role === 'leaving');
-  const halves = isJoint || isLeaving ? [before, votersWho(configuration, 'joining')] : [before];
+  const halves = isJoint || isLeaving ? [before, votersWhere(configuration, 'joining')] : [before];
   return { configuration, index, halves, voters: [...new Set(halves.flat())] };
 }
 
-function votersWho({ members }: Configuration, role: 'joining' | 'leaving'): readonly NodeId[] {
+function votersWhere({ members }: Configuration, role: 'joining' | 'leaving'): readonly NodeId[] {
   const half = members.filter((member) => member.role === 'voter' || member.role === role);
   assert(half.length > 0, 'configuration has no voters');
   return half.map(({ id }) => id);

@@ -39,8 +39,8 @@ export function isQuorum({ halves }: Membership, ids: readonly NodeId[]): boolea
   });
 }
 
-/** Whether this node is a voter, comparing its incarnation as well as its id. */
-export function isOwnVote(membership: Membership, { id, incarnation }: RaftOptions): boolean {
+/** Whether this node is a voter. Both its node id and its data directory id must match. */
+export function isSelfVoter(membership: Membership, { id, incarnation }: RaftOptions): boolean {
   const member = membership.configuration.members.find((one) => one.id === id);
   const isNamed = incarnation !== '' && member !== undefined && member.incarnation !== '';
   return isVoter(membership, id) && (!isNamed || member.incarnation === incarnation);
@@ -51,7 +51,7 @@ export function isOwnVote(membership: Membership, { id, incarnation }: RaftOptio
  */
 export function isSingleVoter({ membership, options }: RaftState): boolean {
   const isAlone = membership.halves.every((half) => half.length === 1 && half[0] === options.id);
-  return isAlone && isOwnVote(membership, options);
+  return isAlone && isSelfVoter(membership, options);
 }
 
 export function otherVoters({ membership, options }: RaftState): readonly NodeId[] {
@@ -87,9 +87,9 @@ export function agreedValue(
  */
 export function mayCampaign(state: RaftState): boolean {
   const { membership, supersededMemberships, commitIndex, options } = state;
-  if (isOwnVote(membership, options)) return true;
+  if (isSelfVoter(membership, options)) return true;
   const before = supersededMemberships.at(-1);
-  return membership.index > commitIndex && before !== undefined && isOwnVote(before, options);
+  return membership.index > commitIndex && before !== undefined && isSelfVoter(before, options);
 }
 
 /** Activates the configuration in `entry`. It applies once appended, not once committed (§4.1). */
@@ -141,8 +141,8 @@ export function forgetConfigurations(state: RaftState, index: LogIndex): void {
 }
 
 /**
- * Starts replicating to added members and stops for removed ones. A member with a new incarnation
- * has lost its data, so its progress is reset.
+ * Starts replicating to added members and stops for removed ones. A member with a new data
+ * directory id (incarnation) has lost its data, so its progress is reset.
  */
 function trackMembers(state: RaftState, role: LeaderState): void {
   const { members } = state.membership.configuration;
@@ -159,6 +159,6 @@ function trackMembers(state: RaftState, role: LeaderState): void {
     kept.push(makeProgress(id, next, state.nowMs));
   }
   role.progress.splice(0, role.progress.length, ...kept);
-  // The lease relied on promises from the old voters. The next heartbeat round renews it.
+  // Drop the leader lease, which was based on the old voters. The next heartbeats renew it.
   role.leaseEndMs = undefined;
 }

@@ -28,7 +28,7 @@ export interface VoteRequest extends Envelope {
   readonly type: 'vote-request';
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** The leader requested this election, so voters ignore their promise not to vote for others. */
+  /** True for a leadership transfer. Voters then answer even though they have a live leader. */
   readonly transfer: boolean;
 }
 
@@ -79,7 +79,10 @@ export interface Heartbeat extends Envelope {
    * heartbeat that only updates the commit index and gets no reply.
    */
   readonly round: number;
-  /** How long the receiver should refuse to vote for other nodes; 0 for no promise. */
+  /**
+   * How long the receiver should refuse to vote for other nodes, for the leader's lease; 0 if lease
+   * reads are off.
+   */
   readonly promiseMs: number;
 }
 

@@ -31,8 +31,8 @@ export interface WriteInFlight {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   /**
-   * The durable index once this write completes: `lastIndex`, lowered by any truncation since the
-   * write started (R-074, R-081).
+   * The index that is durable once this write completes. It is `lastIndex`, unless the log was
+   * truncated after the write started (R-074, R-081).
    */
   claimIndex: LogIndex;
   readonly hardState: HardState;

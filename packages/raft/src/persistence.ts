@@ -187,7 +187,8 @@ export function completeWrite(state: RaftState, term: Term, index: LogIndex): bo
   if (inFlight === undefined) return false;
   if (inFlight.lastIndex !== index || inFlight.lastTerm !== term) return false;
   persistence.inFlight = undefined;
-  // `claimIndex` is never below `durableIndex`. The two are equal if the write has no entries.
+  // This never lowers `durableIndex`, because `claimIndex` is at least as high. The two are equal
+  // if the write has no entries.
   persistence.durableIndex = inFlight.claimIndex;
   persistence.durableHardState = inFlight.hardState;
   for (const message of persistence.afterWriteInFlight) outbox.messages.push(message);

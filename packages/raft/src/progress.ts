@@ -29,9 +29,12 @@ export interface Progress {
   /** The index of the next entry to send. */
   next: LogIndex;
   flow: Flow;
-  /** Whether a periodic heartbeat followed the last append. If so, the append may be retried. */
+  /**
+   * Whether a periodic heartbeat was sent after the last append. If the peer answers that heartbeat
+   * but not the append, the append was probably lost and is retried.
+   */
   beatSinceSent: boolean;
-  /** Whether a retry is due. When pipelining, the retry is an empty append. */
+  /** Whether an append must be resent. In `replicate` mode, an empty append is sent instead. */
   nudge: boolean;
   /** Time of the peer's last non-duplicate response in this term, for CheckQuorum. */
   contactMs: number;
@@ -105,14 +108,14 @@ function isUnanswered({ flow, match, next }: Progress): boolean {
 }
 
 /** Resets the retry state after sending an append or a snapshot offer. */
-export function noteAsked(progress: Progress): void {
+export function resetRetry(progress: Progress): void {
   progress.nudge = false;
   progress.beatSinceSent = false;
 }
 
 export function noteSent(progress: Progress, lastSent: LogIndex, bytes: number): void {
   const { flow } = progress;
-  noteAsked(progress);
+  resetRetry(progress);
   if (flow.type === 'probe') {
     flow.sent = true;
   } else if (flow.type === 'replicate' && lastSent >= progress.next) {

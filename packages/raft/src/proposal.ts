@@ -45,7 +45,8 @@ const EMPTY = new Uint8Array(0);
 export function appendProposal(state: RaftState, role: LeaderState, proposal: Proposal): Proposed {
   const { kind, payload, clusterTimeMs, urgent } = proposal;
   if (role.transfer !== undefined) return { type: 'rejected', code: 'TRANSFERRING' };
-  // No-ops bypass the limits because they advance cluster time, which expires leases.
+  // No-ops are exempt from the size limits, because leases could not expire if no entry advanced
+  // the cluster time.
   const limit = kind === 'no-op' ? undefined : metLimit(state, payload, urgent);
   if (limit !== undefined) return { type: 'rejected', code: 'OVERLOADED', limit };
   return appendOwn(state, kind, payload, clusterTimeMs);
@@ -73,7 +74,7 @@ export function lastClusterTimeMs({ log, start }: Readonly<RaftState>): number {
 
 /**
  * Becomes leader, sends heartbeats and appends the no-op that commits earlier entries (§6.4). The
- * no-op does not advance cluster time.
+ * no-op reuses the previous entry's timestamp.
  */
 export function lead(state: RaftState): void {
   const role = becomeLeader(state);

@@ -334,11 +334,11 @@ export class Raft {
   /** Returns an independent copy that shares the `random` function. */
   fork(): Raft {
     const { options, membership, nowMs, hardState } = this.#state;
-    // Do not consume a random number: forking must not affect the original.
-    const undrawn = { ...options, random: () => 0 };
+    // Use a stub for `random`, so that building the copy does not advance the original's generator.
+    const withoutRandom = { ...options, random: () => 0 };
     const { configuration } = membership;
     const loaded = { hardState, start: undefined, entries: [], configuration };
-    const copy = new Raft(undrawn, loaded, nowMs);
+    const copy = new Raft(withoutRandom, loaded, nowMs);
     copy.#state = forkState(this.#state);
     return copy;
   }

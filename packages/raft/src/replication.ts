@@ -85,7 +85,8 @@ export function onAppendRequest(
   noteGoal(state, leader, message.commitIndex);
   const { base } = state.log;
   if (message.prevIndex < base.index) {
-    // Compacted entries are committed and so match the leader's. Acknowledge up to the base.
+    // Entries that were already compacted are committed, so they match the leader's. Acknowledge
+    // them.
     leader.matchedIndex = maxIndex(leader.matchedIndex, base.index);
     leader.ackDue = true;
     return;
@@ -98,8 +99,8 @@ export function onAppendRequest(
   const taken = isFull ? countKnown(state, message.entries) : message.entries.length;
   if (!isFull) adoptEntries(state, leader, message.prevIndex, message.entries);
   const matched = (message.prevIndex + taken) as LogIndex;
-  // Every acknowledgement triggers more appends, so a follower whose log is at its size limit
-  // replies only if its match index advanced.
+  // If the log is at its size limit, reply only when the match index advanced. Each acknowledgement
+  // makes the leader send more entries, which would only be dropped.
   if (!isFull || matched > leader.matchedIndex) leader.ackDue = true;
   leader.matchedIndex = maxIndex(leader.matchedIndex, matched);
   followCommit(state, leader, message.commitIndex);

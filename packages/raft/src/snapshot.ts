@@ -5,7 +5,7 @@ import { makeMembership } from './membership-state.js';
 import { forgetConfigurations, membershipAt } from './membership.js';
 import type { SnapshotOffer } from './messages.js';
 import { replaceLog, sendNow } from './persistence.js';
-import { becomeSnapshot, noteAsked, type Progress } from './progress.js';
+import { becomeSnapshot, resetRetry, type Progress } from './progress.js';
 import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex, Snapshot } from './types.js';
 
@@ -43,9 +43,9 @@ export function compactLog(state: RaftState, snapshot: Snapshot): void {
 }
 
 /**
- * Chooses the log base for a snapshot at `end`, keeping a tail for lagging followers. A leader also
- * keeps the entries after a snapshot that a peer is fetching. Otherwise, under load, that peer
- * would need one snapshot after another.
+ * Chooses how far to compact the log after a snapshot at `end`, keeping a tail for lagging
+ * followers. A leader also keeps the entries after a snapshot that a peer is fetching. Otherwise,
+ * under load, that peer would need one snapshot after another.
  */
 function newBase(state: RaftState, end: LogIndex): LogIndex {
   const { log, options, role, logBytesMax } = state;
@@ -68,7 +68,7 @@ export function offerSnapshot(state: RaftState, progress: Progress): void {
   assert(start !== undefined, 'compacted log has no snapshot');
   if (progress.flow.type !== 'snapshot') becomeSnapshot(progress, start.snapshot.index);
   else if (!progress.nudge) return;
-  noteAsked(progress);
+  resetRetry(progress);
   sendNow(state, {
     type: 'snapshot-offer',
     from: state.options.id,

@@ -79,10 +79,14 @@ export interface FollowedLeader {
   readonly id: NodeId;
   /** When the last heartbeat or append arrived. */
   contactMs: number;
-  /** The leader commit index that this node must apply to count as up to date (`isUpToDate`). */
+  /**
+   * A recent commit index of the leader. This node counts as up to date (`isUpToDate`) only if it
+   * applies that index soon enough.
+   */
   goalIndex: LogIndex | undefined;
   /**
-   * When `goalIndex` was set. If undefined, the node is not up to date until it applies that index.
+   * When `goalIndex` was set. Undefined if the node counts as stale until it has applied
+   * `goalIndex`.
    */
   goalMs: number | undefined;
   /** The log is known to match this leader's up to this index. */
@@ -130,7 +134,7 @@ export interface LeaderState {
 
 export interface VoterPromise {
   untilMs: number;
-  /** The leader that may still get this node's vote. Unknown after a restart. */
+  /** The only node that this node may vote for meanwhile: the leader. Undefined after a restart. */
   to: NodeId | undefined;
 }
 

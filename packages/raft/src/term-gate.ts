@@ -25,12 +25,12 @@ export function passTermGate(state: RaftState, message: Message): boolean {
 }
 
 /** A message whose `term` is the sender's current term. */
-type OfEnteredTerm = Exclude<Message, PreVoteRequest | PreVoteResponse>;
+type RealTermMessage = Exclude<Message, PreVoteRequest | PreVoteResponse>;
 
 /**
  * Replies to stale requests with the current term, so the sender steps down. Drops stale responses.
  */
-function answerStale(state: RaftState, message: OfEnteredTerm): void {
+function answerStale(state: RaftState, message: RealTermMessage): void {
   const envelope = { from: state.options.id, to: message.from, term: state.hardState.term };
   switch (message.type) {
     case 'vote-request':
@@ -38,7 +38,7 @@ function answerStale(state: RaftState, message: OfEnteredTerm): void {
     case 'append-request':
     case 'snapshot-offer':
     case 'heartbeat':
-      // Heartbeat rounds start at 1, so a response with round 0 cannot confirm a read.
+      // Reply with heartbeat round 0. Real rounds start at 1, so this reply cannot confirm a read.
       return sendDurably(state, {
         type: 'heartbeat-response',
         ...envelope,

@@ -1,6 +1,6 @@
 import { campaign } from './election.js';
 import { lastIndex, lastTerm } from './log.js';
-import { isOwnVote, isVoter } from './membership.js';
+import { isSelfVoter, isVoter } from './membership.js';
 import type { TimeoutNow } from './messages.js';
 import { sendNow } from './persistence.js';
 import type { Progress } from './progress.js';
@@ -78,5 +78,5 @@ function sendTimeoutNow(state: RaftState, role: LeaderState, target: Progress): 
 export function onTimeoutNow(state: RaftState, message: TimeoutNow): void {
   const { log, membership, options } = state;
   if (lastIndex(log) !== message.lastIndex || lastTerm(log) !== message.term) return;
-  if (isOwnVote(membership, options)) campaign(state, { transfer: true });
+  if (isSelfVoter(membership, options)) campaign(state, { transfer: true });
 }

@@ -3,10 +3,10 @@ import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex } from './types.js';
 
 /**
- * Whether the applied state lags by no more than normal replication delay. An entry of the current
- * term must be applied. A follower must also reach the first commit index that it received, and
- * each later one within two election timeouts. This detects a one-way partition, in which a
- * follower receives heartbeats but no more entries.
+ * Whether the applied state lags by no more than normal replication delay. The node must have
+ * applied an entry of the current term. A follower must also have applied the first commit index
+ * that the leader sent it, and must apply later ones within two election timeouts. This detects a
+ * follower that still receives heartbeats but no more entries.
  */
 export function isUpToDate(state: RaftState, nowMs: number): boolean {
   const { role, log, appliedIndex, hardState } = state;
@@ -21,8 +21,8 @@ export function isUpToDate(state: RaftState, nowMs: number): boolean {
 }
 
 /**
- * Sets `goalIndex` to the leader's commit index, unless the previous `goalIndex` is not applied
- * yet. A follower must apply `goalIndex` to count as up to date.
+ * Records the leader's commit index as the next index (`goalIndex`) that this follower must apply
+ * to count as up to date. Does nothing until the previous one has been applied.
  */
 export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: LogIndex): void {
   if (leader.goalIndex === undefined) {
@@ -31,8 +31,8 @@ export function noteGoal(state: RaftState, leader: FollowedLeader, commitIndex: 
     const sinceMs = state.nowMs - (leader.goalMs ?? state.nowMs);
     leader.goalIndex = maxIndex(leader.goalIndex, commitIndex);
     leader.goalMs = state.nowMs;
-    // The previous `goalIndex` was set too long ago, so the node counts as stale until it has
-    // applied the new one.
+    // The follower took too long to apply the previous `goalIndex`, so it counts as stale until it
+    // has applied the new one.
     if (sinceMs >= 2 * state.options.electionTimeoutMs) leader.goalMs = undefined;
   }
 }

@@ -1,4 +1,4 @@
-import { isLeaseValid, isPromisedAway } from './lease.js';
+import { isLeaseValid, isBoundByPromise } from './lease.js';
 import { agreedValue } from './membership.js';
 import type { VoteRequest } from './messages.js';
 import type { LeaderState, RaftState } from './state.js';
@@ -13,7 +13,7 @@ export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   const { role } = state;
   if (role.type === 'leader') return isActiveLeader(state, role);
   if (role.type === 'follower' && isHeard(state, role.leader, candidate)) return true;
-  return isPromisedAway(state, candidate);
+  return isBoundByPromise(state, candidate);
 }
 
 /**

@@ -61,7 +61,9 @@ test('a node whose data directory was emptied is rejected with a hint to use --r
   const bootstrap = bootstrapOf('n3', 'wiped');
   const outcome = bootstrap.hear({ member: member('n1', 'i1'), cluster: FORMED });
   expect(outcome).toMatchObject({ type: 'refused' });
-  expect(outcome.type === 'refused' && outcome.reason).toMatch(/another incarnation.*--rejoin/);
+  expect(outcome.type === 'refused' && outcome.reason).toMatch(
+    /a different data directory.*--rejoin/,
+  );
 });
 
 test('a node that the cluster does not list is refused', () => {

@@ -38,13 +38,13 @@ function breaks(state: RaftState, damage: (state: never) => void, rule: RegExp):
 type Loose = Record<string, never>;
 
 test('each broken invariant is reported', () => {
-  breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: 9 }), /exceeds handed/);
+  breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: 9 }), /has not returned/);
   breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: -1 }), /negative/);
-  breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 1 }), /exceeds commit/);
+  breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 1 }), /uncommitted entry/);
   breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 9 }), /last index/);
   breaks(followerState(), (s: RaftState) => s.log.entries.pop(), /size counts/);
   breaks(followerState(), (s: RaftState) => (s.persistence.writtenIndex = 9 as never), /written/);
-  breaks(followerState(), (s: RaftState) => (s.persistence.inFlight = undefined), /durable/);
+  breaks(followerState(), (s: RaftState) => (s.persistence.inFlight = undefined), /unsynced/);
   breaks(
     leaderState(),
     (s: RaftState) => (s.hardState = { ...s.hardState, term: 0 as never }),
@@ -58,12 +58,12 @@ test('each broken invariant is reported', () => {
   breaks(
     leaderState(),
     (s: RaftState) => s.role.type === 'leader' && (s.role.progress[0] as { next: number }).next++,
-    /next is beyond/,
+    /nextIndex is beyond/,
   );
   breaks(
     leaderState(),
     (s: RaftState) => s.role.type === 'leader' && s.role.progress.pop(),
-    /peer counts/,
+    /every peer/,
   );
   breaks(
     candidateState(),

@@ -172,7 +172,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       return;
     }
     this.#administration.handOver(() => {
-      if (this.#replica.role !== 'leader') this.#redirectUndone();
+      if (this.#replica.role !== 'leader') this.#redirectQueued();
       this.stop(done);
     });
   }
@@ -214,7 +214,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#requests.onRequests(connection, requests);
   }
 
-  /** Releases a closed connection's watches and backups, and starts its leases' grace periods. */
+  /**
+   * Cleans up after a closed connection: ends its watches and backups, and starts the grace periods
+   * of the leases that it was renewing.
+   */
   forget(connection: Connection): void {
     for (const watch of [...connection.watches.values()]) this.#watches.unsubscribe(watch);
     this.#administration.forget(connection);
@@ -322,7 +325,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#proposeLost(nowMs);
     this.members.observe(this.#replica);
     this.#administration.observe();
-    this.#settleUndone();
+    this.#settleQueued();
   }
 
   #proposeLost(nowMs: number): void {
@@ -333,19 +336,20 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   /**
-   * On a follower, redirects pending reads and unproposed commands to the leader. On a leader,
-   * proposes those commands. Both wait until any leadership transfer has ended. The role is polled
-   * because no callback fires if a node wins and loses leadership within one loop iteration.
+   * Handles requests that were queued during a leader change. A follower redirects the reads and
+   * commands to the leader, and a leader proposes the commands. Nothing happens during a leadership
+   * transfer. The role is polled, because no callback fires if a node wins and loses leadership
+   * within one loop iteration.
    */
-  #settleUndone(): void {
+  #settleQueued(): void {
     if (this.#replica.role !== 'leader') {
-      if (!this.#administration.isTransferPending) this.#redirectUndone();
+      if (!this.#administration.isTransferPending) this.#redirectQueued();
     } else if (this.#requests.heldCount > 0 && !this.#replica.isTransferring) {
       if (this.#leadership.serving) this.#requests.proposeHeld();
     }
   }
 
-  #redirectUndone(): void {
+  #redirectQueued(): void {
     if (this.#reads.count === 0 && this.#requests.heldCount === 0) return;
     const error = notLeader(this.leaderHint());
     this.#reads.rejectAll(error);

@@ -72,8 +72,9 @@ export interface ServerLimits {
   /** The maximum number of watches on this node. More fail with TOO_MANY_WATCHES. */
   readonly watchesMax: number;
   /**
-   * The maximum number of distinct watched key ranges, because every change is checked against each
-   * range. All prefixes of the same length count as one. More fail with TOO_MANY_WATCHES.
+   * The maximum number of distinct watched key ranges, which is limited because every change is
+   * checked against each range. Prefix watches need one lookup per prefix length, so all prefixes
+   * of the same length count as one range. More fail with TOO_MANY_WATCHES.
    */
   readonly watchedRangesMax: number;
   /** Events kept for resuming watches. Older revisions fail with COMPACTED. */
@@ -97,8 +98,8 @@ export interface ServerLimits {
    */
   readonly bufferedBytesMax: number;
   /**
-   * The limit on reply bytes built per loop iteration. It applies separately to new queries and to
-   * deferred replies. The remaining replies wait for later iterations.
+   * How many bytes of replies may be built per event loop iteration. Replies to new queries and
+   * deferred replies each get this amount. The rest wait for later iterations.
    */
   readonly answerBytesPerTurn: number;
   /** Total size of pending queries. More fail with OVERLOADED. */
@@ -116,7 +117,10 @@ export interface ServerLimits {
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
-  /** From this log size on, a snapshot is taken if the log is over eight times the state's size. */
+  /**
+   * Takes a snapshot early if the log has reached this size and is over eight times the state's
+   * size.
+   */
   readonly earlySnapshotLogBytes?: number | undefined;
   /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;

@@ -241,7 +241,7 @@ export class Server {
 
 function takesRequests(connection: Connection): boolean {
   if (!connection.welcomed) {
-    connection.close(errorBody('MALFORMED_FRAME', 'received requests before the hello'));
+    connection.close(errorBody('MALFORMED_FRAME', 'received requests before the handshake'));
   }
   return connection.open;
 }

@@ -65,11 +65,11 @@ describe('a check of the state', () => {
     const levels = new PeerAnnouncements(['a', 'b'] as NodeId[], 'a' as NodeId, {
       featureLevel: 3,
     });
-    expect(levels.areAlike()).toBe(false);
+    expect(levels.haveSameLevel()).toBe(false);
     levels.heard('b' as NodeId, { featureLevel: 4 });
-    expect(levels.areAlike()).toBe(false);
+    expect(levels.haveSameLevel()).toBe(false);
     levels.heard('b' as NodeId, { featureLevel: 3 });
-    expect(levels.areAlike()).toBe(true);
+    expect(levels.haveSameLevel()).toBe(true);
   });
 
   test('stops no member if no quorum agrees', () => {

@@ -27,7 +27,7 @@ export interface LevelStoreParts {
   readonly space: Pick<Space, 'freeBytes' | 'close'>;
   readonly runs: RunIndex;
   /** Keys (first entry indexes) of compacted log records that have not been deleted yet. */
-  readonly passed: readonly number[];
+  readonly compacted: readonly number[];
   readonly start: LogStart | undefined;
   readonly seal: Seal;
 }
@@ -47,13 +47,13 @@ export class LevelStore implements LogStore {
   #failure: StorageError | undefined = undefined;
 
   constructor(parts: LevelStoreParts) {
-    const { database, runs, start, passed, seal } = parts;
+    const { database, runs, start, compacted, seal } = parts;
     this.snapshots = parts.snapshots;
     this.#parts = parts;
     this.#log = new StoredLog(database, runs, start);
-    this.#purge = new Purge(database, passed);
+    this.#purge = new Purge(database, compacted);
     this.#seal = seal;
-    this.#purgeMeanwhile();
+    this.#purgeInBackground();
   }
 
   append(write: LogWrite, done: Done): void {
@@ -69,7 +69,7 @@ export class LevelStore implements LogStore {
       this.#fail(cause, 'writing the log', done);
       return;
     }
-    this.#purge.add(change.passed);
+    this.#purge.add(change.compacted);
     this.#purge.addToBatch(change.operations);
     this.#write(change.operations, change.seal, (error) => {
       if (error === undefined && record !== undefined) snapshots.keep(record.file);
@@ -110,8 +110,8 @@ export class LevelStore implements LogStore {
   }
 
   /**
-   * Syncs a batch with the new store summary (`Seal`), copies the summary to the `MarkFile` outside
-   * LevelDB, then calls `done`.
+   * Writes and syncs a batch together with the new store summary (`Seal`). Then copies the summary
+   * to the `MarkFile`, which is outside LevelDB, and calls `done`.
    */
   #write(operations: Operation[], seal: Seal, done: Done): void {
     this.#isWriting = true;
@@ -169,10 +169,10 @@ export class LevelStore implements LogStore {
     this.#whenIdle = undefined;
     done(error);
     whenIdle?.();
-    this.#purgeMeanwhile();
+    this.#purgeInBackground();
   }
 
-  #purgeMeanwhile(): void {
+  #purgeInBackground(): void {
     if (this.#isWriting || this.#isClosed || this.#failure !== undefined) return;
     this.#purge.run((cause) => {
       this.#failure = diskError(cause, 'deleting compacted log entries');
@@ -193,8 +193,8 @@ export class LevelStore implements LogStore {
 }
 
 /**
- * Whether the term or vote changed. Such a change must also be synced to the file `mark` before
- * messages that depend on it are sent.
+ * Whether the term or vote changed. Such a change must also be synced to the `MarkFile`, the copy
+ * outside LevelDB, before messages that depend on it are sent.
  */
 function changesVote(before: HardState, after: HardState): boolean {
   return before.term !== after.term || before.votedFor !== after.votedFor;

@@ -93,10 +93,10 @@ export class MemoryStore implements LogStore {
   }
 
   /** Applies a change atomically and calls `done` asynchronously. */
-  #later(done: (error: StorageError | undefined) => void, land: () => void): void {
+  #later(done: (error: StorageError | undefined) => void, apply: () => void): void {
     this.#isWriting = true;
     queueMicrotask(() => {
-      land();
+      apply();
       this.#isWriting = false;
       done(undefined);
       const whenIdle = this.#whenIdle;

@@ -109,7 +109,8 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
   try {
     await whileLocked(directory, () => checkpoint.take());
   } catch (error) {
-    // Taking the lock needs a symbolic link. If the file system has none, skip the checkpoint.
+    // `whileLocked` needs symbolic links. If the file system lacks them, continue without a
+    // checkpoint.
     if ((error as NodeJS.ErrnoException).syscall !== 'symlink' || !lacksLinks(error)) throw error;
     checkpoint.assertReadable();
   }
@@ -117,7 +118,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
 
 async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
   const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
-  // An existing file `mark` means that a log was created earlier. If that log is missing, fail
+  // If the file `mark` exists, this directory has had a log. Fail if that log is now missing,
   // instead of creating an empty one.
   const create = !existsSync(place.mark);
   const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
@@ -145,18 +146,18 @@ async function openLocked(
   const begun = readStart(database, found);
   const whole = { ...UNCOMPACTED, chain: crc32(meta.incarnation) };
   const origin = begun === undefined ? whole : found.origin;
-  const { entries, runs, passed } = await scanLog(database, found, origin, begun?.start.base);
+  const { entries, runs, compacted } = await scanLog(database, found, origin, begun?.start.base);
   const cluster = readIdentity(database, found);
   checkpoint.discard();
   const snapshots = await SnapshotDirectory.open(place.snapshots, begun?.file);
-  const seal = meta.format === FORMAT_VERSION ? found : await renew(database, meta, found);
+  const seal = meta.format === FORMAT_VERSION ? found : await upgradeFormat(database, meta, found);
   const mark = MarkFile.open(place.mark, content);
   if (seal.sequence > content.seal.sequence) catchUp(mark, seal);
   const space = new Space(directory, place.ballast);
   const start = begun?.start;
   const { incarnation } = meta;
   return {
-    store: new LevelStore({ database, mark, snapshots, space, runs, passed, start, seal }),
+    store: new LevelStore({ database, mark, snapshots, space, runs, compacted, start, seal }),
     loaded: { incarnation, cluster, hardState: seal.hardState, start, entries },
   };
 }
@@ -173,7 +174,7 @@ function catchUp(mark: MarkFile, seal: Seal): void {
 }
 
 /** Upgrades a validated format 1 directory in one batch. */
-async function renew(database: LevelDatabase, meta: Meta, found: Seal): Promise<Seal> {
+async function upgradeFormat(database: LevelDatabase, meta: Meta, found: Seal): Promise<Seal> {
   const seal: Seal = { ...found, sequence: found.sequence + 1 };
   await database.writeSynced([
     { type: 'put', key: META_KEY, value: encodeDocument({ ...meta, format: FORMAT_VERSION }) },

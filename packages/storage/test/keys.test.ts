@@ -48,8 +48,8 @@ describe('the keys of the log', () => {
       [...EDGES.toReversed().map(logKey), ...others].map((key) => ({ type: 'put', key, value })),
     );
     const found: number[] = [];
-    for await (const portion of database.portions(LOG_RANGE)) {
-      for (const [key] of portion) found.push(logKeyIndex(key));
+    for await (const records of database.batches(LOG_RANGE)) {
+      for (const [key] of records) found.push(logKeyIndex(key));
     }
     await database.close();
     expect(found).toEqual([...new Set(EDGES)].toSorted((a, b) => a - b));

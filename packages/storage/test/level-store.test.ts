@@ -55,8 +55,8 @@ class Bench {
   purgeEnds: Promise<void> | undefined = undefined;
   readonly store: LevelStore;
 
-  /** `passed` is the number of compacted runs left over from before a restart. */
-  constructor(passed: number = 0) {
+  /** `compacted` is the number of compacted runs left over from before a restart. */
+  constructor(compacted: number = 0) {
     const database: Database = {
       writeSynced: async (operations: Operation[]) => {
         this.writes += 1;
@@ -106,7 +106,7 @@ class Bench {
       snapshots,
       space,
       runs: new RunIndex(),
-      passed: Array.from({ length: passed }, (_, run) => run + 1),
+      compacted: Array.from({ length: compacted }, (_, run) => run + 1),
       start: undefined,
       seal: EMPTY,
     });
@@ -229,16 +229,16 @@ describe('invalid use throws', () => {
     ['a gap', addition(5, 5, 2), /entry 5 follows 3/],
     ['an overlap', addition(3, 3, 2), /entry 3 follows 3/],
     ['a cut beyond the end', suffix(5, 5, 2), /leaves a gap/],
-    ['a cut at 0', suffix(0, 0, 2), /truncateFrom 0, but 0/],
+    ['a cut at 0', suffix(0, 0, 2), /truncating at 0, but 0/],
     ['an older term at the end', addition(4, 4, 1), /term 1 of 4 after 2/],
-    ['a wrong last index', { ...addition(4, 4, 2), lastIndex: 5 as LogIndex }, /lastIndex 5/],
+    ['a wrong last index', { ...addition(4, 4, 2), lastIndex: 5 as LogIndex }, /lastIndex is 5/],
     ['a wrong last term', { ...addition(4, 4, 2), lastTerm: 1 as Term }, /lastTerm is 1/],
     ['a term above the hard state', addition(4, 4, 3), /above term 2/],
     ['a hard state that goes back', suffix(4, 4, 1), /term decreased to 1/],
     [
       'terms that go back within a write',
       { ...addition(4, 5, 2), entries: [entry(4, 2), entry(5, 1)], lastTerm: 1 as Term },
-      /term 1 of entry 5/,
+      /entry 5 has term 1/,
     ],
   ];
 

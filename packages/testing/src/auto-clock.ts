@@ -17,9 +17,9 @@ export interface AutoClockOptions {
 }
 
 /**
- * Drives a scheduler from the real event loop, jumping from one event to the next. Promise
+ * Runs virtual time on the real event loop, jumping from one scheduled event to the next. Promise
  * callbacks run between events. Time advances only after an idle turn of the event loop, so that
- * immediates run first too.
+ * `setImmediate` callbacks run first too.
  */
 export class AutoClock {
   readonly #options: AutoClockOptions;
@@ -91,7 +91,8 @@ export class AutoClock {
   };
 
   readonly #runEvent = (): void => {
-    // Run no event if an `until()` call has just resolved, or if the due event was canceled.
+    // Skip this event if an `until()` call has just resolved, so that the test can act first, or if
+    // the event was canceled.
     if (this.#resolveWaits() || this.scheduler.countDue() === 0) return;
     try {
       this.scheduler.runNext(this.nowMs);

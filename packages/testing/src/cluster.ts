@@ -90,7 +90,7 @@ export class TestCluster {
       nodeAt: (address) => this.#nodeAt(address),
     });
     const addresses = this.#members.map(({ address }) => address);
-    // Virtual processes have no threads, so freezing a client also stops its renewals.
+    // Virtual processes have no worker threads, so leases are always renewed on the main thread.
     const withoutThread = { ...options, keepAlive: 'main' } as const;
     const client = await connectWith(worker.ports(options.logger), addresses, withoutThread);
     this.#workers.set(client, worker);

@@ -78,7 +78,7 @@ export class TestNode {
     const peers = this.#transport(process, () => server);
     const server: Server = createServer(this.#options(), this.#ports(process, peers));
     this.#running = { server, peers };
-    // Start synchronously: a server that is contacted before `start` answers as a new node.
+    // Call `start` right away, because a server that is contacted earlier behaves like a new node.
     server.start();
     peers.setPeers(this.#dependencies.members);
   }

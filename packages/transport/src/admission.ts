@@ -12,7 +12,7 @@ export class Admission {
   #pending = 0;
   #clients = 0;
   #windowStartMs = 0;
-  #windowBegun = 0;
+  #windowHandshakes = 0;
 
   constructor(settings: TransportSettings, clock: Clock) {
     this.#settings = settings;
@@ -26,21 +26,21 @@ export class Admission {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#windowStartMs >= handshakeWindowMs) {
       this.#windowStartMs = nowMs;
-      this.#windowBegun = 0;
+      this.#windowHandshakes = 0;
     }
-    if (this.#windowBegun >= handshakesPerWindowMax) {
+    if (this.#windowHandshakes >= handshakesPerWindowMax) {
       return tooMany(`handshakes within ${handshakeWindowMs} ms`, handshakesPerWindowMax);
     }
     const refusal = this.#beginHandshake(this.#settings.pendingHandshakesMax);
     if (refusal !== undefined) return refusal;
-    this.#windowBegun += 1;
+    this.#windowHandshakes += 1;
     this.#clients += 1;
     return undefined;
   }
 
   /**
-   * Starts a peer handshake, or returns an error if too many are pending. The limit is twice that
-   * for clients, so that clients cannot take every slot.
+   * Starts a peer handshake, or returns an error if too many handshakes are pending. Peers get
+   * twice the limit of clients, so that clients cannot take every slot.
    */
   enterPeer(): ErrorBody | undefined {
     return this.#beginHandshake(2 * this.#settings.pendingHandshakesMax);

@@ -57,7 +57,7 @@ export function dialClient(options: ClientDialOptions): ClientDial {
   const socketOptions = socketLimits(limits.frameBytesMax, settings.closeTimeoutMs);
   const masking = options.node === undefined ? {} : { generateMask: zeroMask };
   const socket = dial(address, '/client', { ...socketOptions, ...masking }, options);
-  if (socket !== undefined) return new Dialled(options, socket);
+  if (socket !== undefined) return new OutboundClient(options, socket);
   const error = errorBody('INVALID_ARGUMENT', `${address} is not HOST:PORT`, { address });
   timers.defer(() => handlers.onClose(error));
   const ignore = (): undefined => undefined;
@@ -71,7 +71,7 @@ export function dialClient(options: ClientDialOptions): ClientDial {
   };
 }
 
-class Dialled implements ClientDial {
+class OutboundClient implements ClientDial {
   readonly #options: ClientDialOptions;
   readonly #frames: FrameSocket;
   readonly #cancelHandshake: () => void;
@@ -167,7 +167,7 @@ class Dialled implements ClientDial {
 
   #onWelcome(welcome: Welcome): void {
     if (this.#keepAlive !== undefined) {
-      this.#frames.refuse(errorBody('MALFORMED_FRAME', 'received a second welcome frame'));
+      this.#frames.refuse(errorBody('MALFORMED_FRAME', 'received a second handshake reply'));
       return;
     }
     this.#cancelHandshake();
@@ -201,7 +201,7 @@ class Dialled implements ClientDial {
     this.#keepAlive?.stop();
     const error = this.#goodbye ?? endError(end, this.#options.address);
     const isMismatch = ['NOT_TLS', 'TLS_REQUIRED'].includes(String(error.details['reason']));
-    // With optional TLS, the next attempt switches between TLS and plain text, so it can succeed.
+    // With optional TLS, a TLS mismatch is temporary, because the next attempt uses the other mode.
     const isTemporary = isMismatch && this.#options.tls?.isOptional === true;
     this.#options.handlers.onClose(isTemporary ? { ...error, code: 'UNAVAILABLE' } : error);
   }

@@ -10,7 +10,7 @@ export function pathOf(request: IncomingMessage): string {
 }
 
 const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
-const SPOKEN = SUBPROTOCOLS.join(' or ');
+const SUPPORTED_SUBPROTOCOLS = SUBPROTOCOLS.join(' or ');
 
 /** A reverse proxy may leave its path prefix in front of `/client`. */
 function isUpgradePath(path: string): boolean {
@@ -23,7 +23,8 @@ interface HttpRefusal {
 }
 
 export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefusal | undefined {
-  if (!isUpgradePath(path)) return { status: 404, text: 'not found: /peer and /client are served' };
+  if (!isUpgradePath(path))
+    return { status: 404, text: 'not found: the WebSocket paths are /peer and /client' };
   // Reject browsers, so that a web page cannot reach a local node. Nodes and clients send no
   // Origin. WebSocket version 8, which `ws` accepts, uses a different header name.
   if ((request.headers.origin ?? request.headers['sec-websocket-origin']) !== undefined) {
@@ -31,7 +32,7 @@ export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefu
   }
   const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
   if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {
-    return { status: 426, text: `a subprotocol is required: ${SPOKEN}` };
+    return { status: 426, text: `a subprotocol is required: ${SUPPORTED_SUBPROTOCOLS}` };
   }
   return undefined;
 }
@@ -48,7 +49,9 @@ export function answerHttp(
     response.writeHead(status, { ...plain, ...headers }).end(`${body}\n`);
   };
   if (isUpgradePath(path)) {
-    return send(426, `upgrade to WebSocket, subprotocol ${SPOKEN}`, { upgrade: 'websocket' });
+    return send(426, `upgrade to WebSocket, subprotocol ${SUPPORTED_SUBPROTOCOLS}`, {
+      upgrade: 'websocket',
+    });
   }
   if (notReady === undefined || !PROBES.includes(path)) return send(404, 'not found');
   const reason = path === '/livez' ? undefined : notReady();

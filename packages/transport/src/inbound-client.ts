@@ -80,7 +80,8 @@ export class InboundClient implements ClientConnection {
     const bytes = encodeServerFrame(frame, this.#socket.version);
     const { frameBytesMax } = this.#options.limits;
     if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);
-    // Each watch has its own frames, so a connection may get thousands at once.
+    // Batch watch frames, because each watch has its own and a connection may get thousands at
+    // once.
     else if ('watchId' in frame) this.#socket.sendBatched(bytes);
     else this.#socket.send(bytes);
   }
@@ -111,7 +112,7 @@ export class InboundClient implements ClientConnection {
       this.#handlers = this.#options.client(this);
       this.#handlers.onHello(frame);
     } else {
-      this.close(errorBody('MALFORMED_FRAME', 'received a second hello frame'));
+      this.close(errorBody('MALFORMED_FRAME', 'received a second handshake (hello) frame'));
     }
     return undefined;
   }

@@ -15,7 +15,7 @@ export class InboundLog {
   readonly #log: Logger;
   #windowStartMs = 0;
   #lines = 0;
-  #unsaid = 0;
+  #suppressed = 0;
 
   constructor(settings: TransportSettings, clock: Clock, log: Logger) {
     this.#settings = settings;
@@ -62,12 +62,12 @@ export class InboundLog {
       this.#lines = 0;
     }
     if (this.#lines >= doorLinesMax) {
-      this.#unsaid += 1;
+      this.#suppressed += 1;
       return undefined;
     }
     this.#lines += 1;
-    const unsaid = this.#unsaid;
-    this.#unsaid = 0;
+    const unsaid = this.#suppressed;
+    this.#suppressed = 0;
     return unsaid === 0 ? {} : { unsaid };
   }
 }

@@ -120,13 +120,21 @@ export class InboundPeer {
         break;
       case 'snapshot-taken':
         if (this.#sender !== undefined) this.#sender.taken(frame.parts);
-        else this.#logAndRefuse(errorBody('MALFORMED_FRAME', 'no snapshot was requested'));
+        else
+          this.#logAndRefuse(
+            errorBody(
+              'MALFORMED_FRAME',
+              'received a snapshot acknowledgement, but no snapshot was requested',
+            ),
+          );
         break;
       case 'goodbye':
         log.goodbye(hello.from.id, frame.error);
         break;
       case 'peer-hello':
-        this.#logAndRefuse(errorBody('MALFORMED_FRAME', 'received a second hello frame'));
+        this.#logAndRefuse(
+          errorBody('MALFORMED_FRAME', 'received a second handshake (hello) frame'),
+        );
         break;
       case 'snapshot-part':
       case 'snapshot-end':

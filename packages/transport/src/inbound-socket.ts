@@ -37,7 +37,7 @@ export class InboundSocket {
   readonly #keepAlive: KeepAlive;
   #cancelHandshake: (() => void) | undefined;
   /** What the latest read completed: a message (`frame`), a ping or pong (`beat`), or neither. */
-  #came: 'frame' | 'beat' | undefined;
+  #lastRead: 'frame' | 'beat' | undefined;
   #unfinishedBytes = 0;
   readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };
 
@@ -51,12 +51,12 @@ export class InboundSocket {
       goodbye: options.goodbye,
       onOpen: () => undefined,
       onBytes: (bytes) => {
-        this.#came = 'frame';
+        this.#lastRead = 'frame';
         this.#keepAlive.heard();
         options.onBytes(bytes);
       },
       onBeat: () => {
-        this.#came ??= 'beat';
+        this.#lastRead ??= 'beat';
         this.#keepAlive.heard();
       },
       onClosed: () => this.#onClosed(),
@@ -73,7 +73,9 @@ export class InboundSocket {
       dead: () => this.terminate(errorBody('UNAVAILABLE', `the ${who} stopped responding`)),
     });
     this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
-      this.refuse(errorBody('TIMEOUT', `no hello within ${settings.handshakeTimeoutMs} ms`));
+      this.refuse(
+        errorBody('TIMEOUT', `no handshake received within ${settings.handshakeTimeoutMs} ms`),
+      );
     });
   }
 
@@ -142,12 +144,12 @@ export class InboundSocket {
    * exempt, so that client load cannot disconnect them.
    */
   #onRead(bytes: number): void {
-    const came = this.#came;
-    this.#came = undefined;
-    if (came === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
+    const lastRead = this.#lastRead;
+    this.#lastRead = undefined;
+    if (lastRead === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
     const { who, unfinished } = this.#options;
     const isCounted = this.isOpen && (who === 'client' || this.#cancelHandshake !== undefined);
-    this.#unfinishedBytes = came === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
+    this.#unfinishedBytes = lastRead === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
     unfinished.update(this, this.#unfinishedBytes);
   }
 

@@ -93,7 +93,7 @@ const SPARE_SOCKETS = 1_024;
 
 const NOT_A_NODE = errorBody(
   'TLS_FAILED',
-  `/peer requires a node certificate, with the usage serverAuth and OU=${NODE_UNIT}`,
+  `/peer requires a node certificate: extended key usage serverAuth and OU=${NODE_UNIT}`,
 );
 
 interface Inbound {

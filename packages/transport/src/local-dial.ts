@@ -33,8 +33,8 @@ export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 
       handlers.onClose(error);
     });
   const send = (frame: ServerToClientFrame): void => later(() => deliver(frame, handlers));
-  // Report no buffered bytes: frames are delivered before the next event loop iteration, and the
-  // receiver limits what it keeps.
+  // Always report an empty send buffer. Frames are delivered before the next event loop iteration,
+  // and the receiver has its own memory limit.
   const server = accept({ remote, send, close, bufferedBytes: () => 0 });
   later(() => server.onHello(hello));
   return {

@@ -19,9 +19,9 @@ export interface PeerLinkOptions extends PeerContext {
 }
 
 /**
- * The delays of the first attempts to reconnect after the connection for heartbeats and votes
- * closes. If an attempt is refused, the peer is reported down. One attempt is not enough, because
- * an exiting process may close its listening socket last.
+ * When the connection for heartbeats and votes closes, the link tries to reconnect after each of
+ * these delays. If the port refuses the connection, the peer is reported down. One attempt is not
+ * enough, because an exiting process may close its listening socket last.
  */
 const PROBE_DELAYS_MS: readonly number[] = [1, 10, 25];
 
@@ -46,7 +46,10 @@ export class PeerLink {
   #misses = 0;
   #dialled: string;
   #isReached = false;
-  /** Quick reconnect attempts since the connection was last open. Infinity once they are over. */
+  /**
+   * The number of quick reconnect attempts (`PROBE_DELAYS_MS`) since the connection closed.
+   * Infinity after the last one.
+   */
   #redials = Number.POSITIVE_INFINITY;
 
   constructor(options: PeerLinkOptions) {

@@ -59,8 +59,8 @@ export function pendingLookup(address: string): string | undefined {
 }
 
 /**
- * Puts a different address first on each attempt, rotating through those with the same IP version
- * as the first address in the DNS answer.
+ * Rotates the addresses, so that each connection attempt starts with a different one. Only those
+ * with the same IP version as the first address in the DNS answer are moved to the front.
  */
 function rotated(addresses: readonly LookupAddress[], turn: number): LookupAddress[] {
   const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);

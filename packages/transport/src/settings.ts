@@ -21,11 +21,11 @@ export interface TransportSettings {
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
   /**
-   * The ping interval for outbound peer connections, and how many intervals without a reply close
-   * them. With the defaults, the control connection (heartbeats and votes) detects an unresponsive
-   * peer in 2 to 2.5 s, and both connections are then reopened. The bulk connection (appends) waits
-   * longer, because pings queue behind appends. The accepting side closes after
-   * `peerSilenceMissesMax` silent intervals.
+   * The ping interval for outbound peer connections, and the number of unanswered intervals after
+   * which each is closed. With the defaults, the control connection (heartbeats and votes) detects
+   * an unresponsive peer in 2 to 2.5 s, and both connections are then reopened. The bulk connection
+   * (appends) waits longer, because its pings queue behind appends. The accepting side closes a
+   * connection after `peerSilenceMissesMax` silent intervals.
    */
   readonly peerPingMs: number;
   readonly controlMissesMax: number;

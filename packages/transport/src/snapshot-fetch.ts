@@ -20,8 +20,8 @@ export class SnapshotFetch {
   #received: number;
   #taken: number;
   /** Bytes received but not written yet. */
-  #untakenBytes = 0;
-  readonly #untakenBytesMax: number;
+  #unwrittenBytes = 0;
+  readonly #unwrittenBytesMax: number;
   #end: SnapshotEnd | undefined;
   #isOver = false;
 
@@ -30,7 +30,7 @@ export class SnapshotFetch {
     this.#options = options;
     this.#received = options.fromPart;
     this.#taken = options.fromPart;
-    this.#untakenBytesMax = WINDOWS_MAX * context.settings.snapshotWindowBytes;
+    this.#unwrittenBytesMax = WINDOWS_MAX * context.settings.snapshotWindowBytes;
     const { from } = options;
     const fail = (error: ErrorBody): void => {
       onClosed();
@@ -53,7 +53,7 @@ export class SnapshotFetch {
 
   cancel(): void {
     this.#isOver = true;
-    this.#hangUp();
+    this.#disconnect();
   }
 
   #ask(): void {
@@ -73,15 +73,15 @@ export class SnapshotFetch {
 
   #onPart({ part, bytes }: SnapshotPartFrame): void {
     this.#received += 1;
-    this.#untakenBytes += bytes.length;
-    if (this.#untakenBytes > this.#untakenBytesMax) {
-      const message = `sender exceeded the snapshot window with ${this.#untakenBytes} bytes`;
+    this.#unwrittenBytes += bytes.length;
+    if (this.#unwrittenBytes > this.#unwrittenBytesMax) {
+      const message = `sender exceeded the flow control window with ${this.#unwrittenBytes} bytes`;
       this.#dial?.close(errorBody('MALFORMED_FRAME', message));
       return;
     }
     this.#options.onPart(part, bytes, () => {
       this.#taken += 1;
-      this.#untakenBytes -= bytes.length;
+      this.#unwrittenBytes -= bytes.length;
       this.#send({ type: 'snapshot-taken', parts: this.#taken });
       this.#finishIfTaken();
     });
@@ -89,7 +89,7 @@ export class SnapshotFetch {
 
   #onEnd(end: SnapshotEnd): void {
     this.#end = end;
-    this.#hangUp();
+    this.#disconnect();
     this.#finishIfTaken();
   }
 
@@ -105,7 +105,7 @@ export class SnapshotFetch {
     this.#options.onEnd(result);
   }
 
-  #hangUp(): void {
+  #disconnect(): void {
     this.#dial?.terminate(errorBody('UNAVAILABLE', 'snapshot fetch ended'));
   }
 

@@ -22,8 +22,8 @@ export interface SnapshotSenderOptions {
 export class SnapshotSender implements SnapshotStream {
   readonly #options: SnapshotSenderOptions;
   /** Sizes of the unacknowledged parts, oldest first. */
-  readonly #underWay: number[] = [];
-  #bytesUnderWay = 0;
+  readonly #inFlight: number[] = [];
+  #inFlightBytes = 0;
   /** The number of parts that the peer has acknowledged. */
   #taken: number;
   #next: (() => void) | undefined;
@@ -37,8 +37,8 @@ export class SnapshotSender implements SnapshotStream {
 
   send(part: number, bytes: Uint8Array, next: () => void): void {
     if (this.#isClosed) return;
-    this.#underWay.push(bytes.length);
-    this.#bytesUnderWay += bytes.length;
+    this.#inFlight.push(bytes.length);
+    this.#inFlightBytes += bytes.length;
     this.#next = next;
     this.#send({ type: 'snapshot-part', part, bytes });
     this.#askForNext();
@@ -59,13 +59,13 @@ export class SnapshotSender implements SnapshotStream {
 
   /** Handles a cumulative acknowledgement. */
   taken(parts: number): void {
-    const sent = this.#taken + this.#underWay.length;
+    const sent = this.#taken + this.#inFlight.length;
     if (parts <= this.#taken || parts > sent) {
-      const message = `invalid ack of ${parts} parts: ${sent} sent, ${this.#taken} acknowledged`;
+      const message = `the peer acknowledged ${parts} parts; expected ${this.#taken} to ${sent}`;
       this.fail(errorBody('MALFORMED_FRAME', message));
       return;
     }
-    for (const bytes of this.#underWay.splice(0, parts - this.#taken)) this.#bytesUnderWay -= bytes;
+    for (const bytes of this.#inFlight.splice(0, parts - this.#taken)) this.#inFlightBytes -= bytes;
     this.#taken = parts;
     this.#askForNext();
   }
@@ -80,7 +80,7 @@ export class SnapshotSender implements SnapshotStream {
   #askForNext(): void {
     const { settings, timers } = this.#options;
     const next = this.#next;
-    if (next === undefined || this.#bytesUnderWay >= settings.snapshotWindowBytes) return;
+    if (next === undefined || this.#inFlightBytes >= settings.snapshotWindowBytes) return;
     this.#next = undefined;
     timers.defer(() => {
       if (!this.#isClosed) next();

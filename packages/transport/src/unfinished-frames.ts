@@ -11,7 +11,7 @@ export interface Sender {
  */
 export class UnfinishedFrames {
   readonly #bytesMax: number;
-  readonly #begun = new Map<Sender, number>();
+  readonly #buffered = new Map<Sender, number>();
   #bytes = 0;
 
   constructor(bytesMax: number) {
@@ -20,18 +20,18 @@ export class UnfinishedFrames {
 
   /** Records how many bytes `sender` currently has buffered. */
   update(sender: Sender, bytes: number): void {
-    const before = this.#begun.get(sender) ?? 0;
+    const before = this.#buffered.get(sender) ?? 0;
     if (bytes === before) return;
     this.#bytes += bytes - before;
-    if (bytes === 0) this.#begun.delete(sender);
-    else this.#begun.set(sender, bytes);
+    if (bytes === 0) this.#buffered.delete(sender);
+    else this.#buffered.set(sender, bytes);
     if (this.#bytes > this.#bytesMax) this.#refuseLargest();
   }
 
   #refuseLargest(): void {
     let largest: Sender | undefined;
     let most = 0;
-    for (const [sender, bytes] of this.#begun) {
+    for (const [sender, bytes] of this.#buffered) {
       if (bytes <= most) continue;
       largest = sender;
       most = bytes;
@@ -39,7 +39,7 @@ export class UnfinishedFrames {
     if (largest === undefined) return;
     this.update(largest, 0);
     const limit = this.#bytesMax;
-    const message = `buffered client frames exceed ${limit} bytes; connect again`;
+    const message = `the node has buffered over ${limit} bytes of requests; connect again`;
     largest.refuse(errorBody('OVERLOADED', message, { limit }));
   }
 }

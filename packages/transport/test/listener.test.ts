@@ -175,7 +175,7 @@ test('a second hello closes the connection', async () => {
   client.socket.send(encodeClientFrame(clientHello));
   expect(await client.end).toMatchObject({
     code: 1002,
-    reason: expect.stringMatching(/second hello/),
+    reason: expect.stringMatching(/second handshake/),
   });
   const peer = await rawSocket(node.address, '/peer');
   const hello = encodePeerFrame(new PeerSide(n2).hello(n1, 'control'));
@@ -183,7 +183,7 @@ test('a second hello closes the connection', async () => {
   peer.socket.send(hello);
   expect(await peer.end).toMatchObject({
     code: 1002,
-    reason: expect.stringMatching(/second hello/),
+    reason: expect.stringMatching(/second handshake/),
   });
 });
 

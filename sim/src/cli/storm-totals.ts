@@ -49,7 +49,7 @@ export class StormTally {
   readonly #sometimes: Record<string, number> = Object.fromEntries(
     SOMETIMES.map((name) => [name, 0]),
   );
-  readonly #yardsticksMs: number[] = [];
+  readonly #calibrationsMs: number[] = [];
   readonly #nodeCounts: number[] = [];
   readonly #clientCounts: number[] = [];
   #slowest: SlowSeed[] = [];
@@ -75,7 +75,7 @@ export class StormTally {
   add(report: SeedReport): void {
     const { seed, failure, result, nodeCount, clientCount, wallMs } = report;
     this.#seeds += 1;
-    if (report.yardstickMs !== undefined) this.#yardsticksMs.push(report.yardstickMs);
+    if (report.yardstickMs !== undefined) this.#calibrationsMs.push(report.yardstickMs);
     if (failure !== undefined) this.#failed.push({ seed, failure });
     if (result === undefined) return;
     this.#simulatedMs += result.simulatedMs;
@@ -101,7 +101,7 @@ export class StormTally {
       simulatedMs: this.#simulatedMs,
       clusterHours: this.#simulatedMs / MS_PER_HOUR,
       cpuSeconds,
-      yardstickMs: medianOf(this.#yardsticksMs),
+      yardstickMs: medianOf(this.#calibrationsMs),
       events: this.#events,
       leaderChanges: this.#leaderChanges,
       operations: this.#operations,

@@ -11,15 +11,15 @@ import { measureCalibration } from './calibration.js';
 Error.stackTraceLimit = 2;
 
 /** The number of seeds between calibration runs. The first few runs only warm up the JIT. */
-const YARDSTICK_EVERY = 16;
-const COLD_YARDSTICKS = 3;
+const CALIBRATE_EVERY = 16;
+const WARM_UP_CALIBRATIONS = 3;
 
 const orders = workerData as StormOrders;
-for (let cold = 0; cold < COLD_YARDSTICKS; cold += 1) measureCalibration();
+for (let cold = 0; cold < WARM_UP_CALIBRATIONS; cold += 1) measureCalibration();
 let seeds = 0;
 
 parentPort?.on('message', ({ index, job }: PoolJob<number>) => {
-  const yardstickMs = seeds % YARDSTICK_EVERY === 0 ? measureCalibration() : undefined;
+  const yardstickMs = seeds % CALIBRATE_EVERY === 0 ? measureCalibration() : undefined;
   seeds += 1;
   void runSeed(STORM_ENGINE, job, orders).then((report) => {
     const answer: PoolResult<SeedReport> = { index, result: { ...report, yardstickMs } };

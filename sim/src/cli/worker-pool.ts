@@ -38,13 +38,13 @@ interface Member<Job> {
 
 /** Runs jobs on one thread per core. Results come in job order, so the output is deterministic. */
 export function runPool<Job, Result>(options: PoolOptions<Job, Result>): Promise<void> {
-  return new SimulatedClientPool(options).run();
+  return new WorkerPool(options).run();
 }
 
 /** Most objects are short-lived, so a large young generation makes collection cheap. */
 const ROOM = { maxYoungGenerationSizeMb: 64 };
 
-class SimulatedClientPool<Job, Result> {
+class WorkerPool<Job, Result> {
   readonly #options: PoolOptions<Job, Result>;
   readonly #members = new Set<Member<Job>>();
   /** Buffers results that arrive before those of earlier jobs. */

@@ -11,7 +11,7 @@ const INBOX_MAX = 4_096;
 export class SimProcess {
   readonly name: string;
   readonly clock: ProcessClock;
-  readonly #agenda: EventQueue;
+  readonly #eventQueue: EventQueue;
   /** Called after any code ran in the process, so that its promises can be settled. */
   readonly #afterRun: (() => void) | undefined;
   #life = 0;
@@ -20,9 +20,9 @@ export class SimProcess {
   #timersDue: (() => void)[] = [];
   #inbox: (() => void)[] = [];
 
-  constructor(name: string, agenda: EventQueue, clock: ProcessClock, afterRun?: () => void) {
+  constructor(name: string, eventQueue: EventQueue, clock: ProcessClock, afterRun?: () => void) {
     this.name = name;
-    this.#agenda = agenda;
+    this.#eventQueue = eventQueue;
     this.clock = clock;
     this.#afterRun = afterRun;
   }
@@ -77,11 +77,11 @@ export class SimProcess {
 
   /** Runs the callback after pending input and `laterMs` of true time. */
   defer(callback: () => void, laterMs = 0): void {
-    this.#schedule(this.#agenda.nowMs + laterMs, callback);
+    this.#schedule(this.#eventQueue.nowMs + laterMs, callback);
   }
 
   freeze(): void {
-    if (this.#isUp) this.#frozenAtMs ??= this.#agenda.nowMs;
+    if (this.#isUp) this.#frozenAtMs ??= this.#eventQueue.nowMs;
   }
 
   /** Simulates SIGCONT. Timers or input may run first. Returns the time spent frozen. */
@@ -97,12 +97,12 @@ export class SimProcess {
     for (const run of timersFirst ? [...timers, ...inbox] : [...inbox, ...timers]) {
       if (this.#isUp && this.#life === life) this.#run(run);
     }
-    return this.#agenda.nowMs - frozenAtMs;
+    return this.#eventQueue.nowMs - frozenAtMs;
   }
 
   #schedule(dueMs: number, run: () => void): Booking {
     const life = this.#life;
-    return this.#agenda.at(dueMs, () => {
+    return this.#eventQueue.at(dueMs, () => {
       if (!this.#isUp || this.#life !== life) return;
       if (this.isFrozen) this.#timersDue.push(run);
       else this.#run(run);

@@ -34,7 +34,7 @@ export function describeSize({ nodeCount, spareCount = 0, clientCount }: WorldSi
  */
 export function describeFaults(plan: StormPlan): string {
   const byChance = chancesOf(plan);
-  const scheduled = harmOf(plan);
+  const scheduled = faultsOf(plan);
   const parts = [
     ...(byChance.length === 0 ? [] : [`random faults: ${byChance.join(', ')}`]),
     ...(scheduled.length === 0 ? [] : [`scheduled faults: ${scheduled.join(', ')}`]),
@@ -56,7 +56,7 @@ function chancesOf({ profile }: StormPlan): readonly string[] {
   return isSkewed ? [...ofMessages, 'clock-rate'] : ofMessages;
 }
 
-function harmOf({ commands }: StormPlan): readonly string[] {
+function faultsOf({ commands }: StormPlan): readonly string[] {
   const counts = new Map<string, number>();
   for (const { command } of commands) {
     const isEnd = command.type === 'stall-disk' && command.extraMs === 0;

@@ -154,7 +154,7 @@ describe('the page of a failure', () => {
   });
 });
 
-describe('the yardstick', () => {
+describe('the calibration', () => {
   it('is the same work every time', () => {
     expect(runCalibration()).toBe(runCalibration());
   });

@@ -36,7 +36,7 @@ async function squares(
   return results;
 }
 
-describe('a crew of threads', () => {
+describe('the worker pool', () => {
   it('gives results in the order of the jobs, whichever thread was faster', async () => {
     const jobs = Array.from({ length: 30 }, (_, at) => at + 20);
     expect(await squares(jobs)).toEqual(jobs.map((job) => job * job));

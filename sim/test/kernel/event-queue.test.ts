@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../src/kernel/event-queue.js';
 
-function runAll(agenda: EventQueue): void {
-  while (agenda.step(Number.POSITIVE_INFINITY)) continue;
+function runAll(eventQueue: EventQueue): void {
+  while (eventQueue.step(Number.POSITIVE_INFINITY)) continue;
 }
 
-describe('the agenda', () => {
+describe('the event queue', () => {
   it('lets things happen in order of time, and in order of planning at one moment', () => {
-    const agenda = new EventQueue();
+    const eventQueue = new EventQueue();
     const seen: string[] = [];
     for (const [ms, name] of [
       [5, 'c'],
@@ -16,33 +16,33 @@ describe('the agenda', () => {
       [3, 'b'],
       [5, 'e'],
     ] as const) {
-      agenda.at(ms, () => seen.push(`${name}@${agenda.nowMs}`));
+      eventQueue.at(ms, () => seen.push(`${name}@${eventQueue.nowMs}`));
     }
-    runAll(agenda);
+    runAll(eventQueue);
     expect(seen).toEqual(['a@1', 'b@3', 'c@5', 'd@5', 'e@5']);
   });
 
   it('skips what was cancelled and counts what happened', () => {
-    const agenda = new EventQueue();
+    const eventQueue = new EventQueue();
     const seen: number[] = [];
     const bookings = Array.from({ length: 100 }, (_, at) =>
-      agenda.at(100 - at, () => seen.push(at)),
+      eventQueue.at(100 - at, () => seen.push(at)),
     );
     for (const [at, booking] of bookings.entries()) if (at % 3 !== 0) booking.cancel();
-    runAll(agenda);
+    runAll(eventQueue);
     expect(seen).toEqual(Array.from({ length: 34 }, (_, at) => 99 - 3 * at));
-    expect(agenda.happened).toBe(34);
+    expect(eventQueue.happened).toBe(34);
   });
 
   it('stops at the given end, and what is planned for the past happens now', () => {
-    const agenda = new EventQueue();
+    const eventQueue = new EventQueue();
     const seen: number[] = [];
-    agenda.at(10, () => {
-      agenda.at(4, () => seen.push(agenda.nowMs));
+    eventQueue.at(10, () => {
+      eventQueue.at(4, () => seen.push(eventQueue.nowMs));
     });
-    agenda.at(11, () => seen.push(agenda.nowMs));
-    while (agenda.step(10)) continue;
+    eventQueue.at(11, () => seen.push(eventQueue.nowMs));
+    while (eventQueue.step(10)) continue;
     expect(seen).toEqual([10]);
-    expect(agenda.step(10)).toBe(false);
+    expect(eventQueue.step(10)).toBe(false);
   });
 });

@@ -49,14 +49,14 @@ describe('a core', () => {
         },
       },
     );
-    const dice = new RandomStream(1, 'copies');
+    const rng = new RandomStream(1, 'copies');
     const roles = new Set<string>();
     for (let count = 0; count < 60; count += 1) {
       if (count % 20 === 10) world.partition((node) => node === leaderOf(world), 'drop');
       if (count % 20 === 19) world.heal();
       const leader = world.leader();
       if (leader !== undefined) world.propose(leader, 8);
-      world.advance(dice.between(0, 300));
+      world.advance(rng.between(0, 300));
       for (const core of cores.values()) {
         const before = JSON.stringify(core.state, plain);
         const copy = core.fork();

@@ -3,37 +3,41 @@ import { EventQueue } from '../../src/kernel/event-queue.js';
 import { ProcessClock } from '../../src/kernel/process-clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
 
-function createProcess(rate = 1): { agenda: EventQueue; process: SimProcess; clock: ProcessClock } {
-  const agenda = new EventQueue();
-  const clock = new ProcessClock(agenda.clock, { rate, bootOffsetMs: 500, wallOffsetMs: 0 });
-  return { agenda, clock, process: new SimProcess('p', agenda, clock) };
+function createProcess(rate = 1): {
+  eventQueue: EventQueue;
+  process: SimProcess;
+  clock: ProcessClock;
+} {
+  const eventQueue = new EventQueue();
+  const clock = new ProcessClock(eventQueue.clock, { rate, bootOffsetMs: 500, wallOffsetMs: 0 });
+  return { eventQueue, clock, process: new SimProcess('p', eventQueue, clock) };
 }
 
-function runUntil(agenda: EventQueue, ms: number): void {
-  agenda.at(ms, () => undefined);
-  while (agenda.step(ms)) continue;
+function runUntil(eventQueue: EventQueue, ms: number): void {
+  eventQueue.at(ms, () => undefined);
+  while (eventQueue.step(ms)) continue;
 }
 
 describe('a process', () => {
   it('fires its timers by its own clock, which may be fast', () => {
-    const { agenda, process, clock } = createProcess(1.25);
+    const { eventQueue, process, clock } = createProcess(1.25);
     let firedMs = 0;
     process.start(() => {
       process.after(100, () => (firedMs = clock.monotonicMs()));
     });
-    runUntil(agenda, 81);
+    runUntil(eventQueue, 81);
     expect(firedMs).toBeGreaterThanOrEqual(600);
     expect(firedMs).toBeLessThan(600.01);
   });
 
   it('handles nothing while frozen, and everything in order at the thaw', () => {
-    const { agenda, process } = createProcess();
+    const { eventQueue, process } = createProcess();
     const seen: string[] = [];
     process.start(() => {
       process.after(10, () => seen.push('timer'));
     });
     process.freeze();
-    runUntil(agenda, 20);
+    runUntil(eventQueue, 20);
     process.deliver(() => seen.push('input 1'));
     process.deliver(() => seen.push('input 2'));
     expect(seen).toEqual([]);
@@ -42,7 +46,7 @@ describe('a process', () => {
   });
 
   it('takes nothing of an old life into a new one', () => {
-    const { agenda, process } = createProcess();
+    const { eventQueue, process } = createProcess();
     const seen: string[] = [];
     process.start(() => {
       process.after(10, () => seen.push('old'));
@@ -53,13 +57,13 @@ describe('a process', () => {
     process.start(() => {
       process.after(10, () => seen.push('new'));
     });
-    runUntil(agenda, 30);
+    runUntil(eventQueue, 30);
     expect(seen).toEqual(['new']);
     expect(process.life).toBe(2);
   });
 
   it('a timer cancelled while the process was frozen does not fire at the thaw', () => {
-    const { agenda, process } = createProcess();
+    const { eventQueue, process } = createProcess();
     let cancel = (): void => undefined;
     let fired = false;
     process.start(() => {
@@ -67,7 +71,7 @@ describe('a process', () => {
     });
     process.freeze();
     process.deliver(() => cancel());
-    runUntil(agenda, 20);
+    runUntil(eventQueue, 20);
     process.thaw({ timersFirst: false });
     expect(fired).toBe(false);
   });
@@ -85,8 +89,8 @@ describe('a process', () => {
 
 describe('the clocks of a machine', () => {
   it('a step of the wall clock leaves the monotonic one alone', () => {
-    const { agenda, clock } = createProcess();
-    runUntil(agenda, 10);
+    const { eventQueue, clock } = createProcess();
+    runUntil(eventQueue, 10);
     const wallMs = clock.wallMs();
     clock.jumpWall(-3_600_000);
     expect(clock.wallMs()).toBe(wallMs - 3_600_000);
@@ -94,11 +98,11 @@ describe('the clocks of a machine', () => {
   });
 
   it('a reboot begins the monotonic clock anew', () => {
-    const { agenda, clock } = createProcess();
-    runUntil(agenda, 10);
+    const { eventQueue, clock } = createProcess();
+    runUntil(eventQueue, 10);
     clock.reboot(3);
     expect(clock.monotonicMs()).toBe(3);
-    runUntil(agenda, 30);
+    runUntil(eventQueue, 30);
     expect(clock.monotonicMs()).toBe(23);
   });
 });

@@ -20,8 +20,8 @@ function use(world: World): void {
 
 /** Alters one message of ten. */
 function sometimes(alter: (message: Message) => Message): (message: Message) => Message {
-  const dice = new RandomStream(5, 'liar');
-  return (message) => (dice.percent(10) ? alter(message) : message);
+  const rng = new RandomStream(5, 'liar');
+  return (message) => (rng.percent(10) ? alter(message) : message);
 }
 
 describe('a cluster keeps its word and goes on', () => {

@@ -19,7 +19,7 @@ function returned(seen: Seen, operation: number): OperationReturned['outcome'] |
   return seen.of('operation-returned').find((event) => event.operation === operation)?.outcome;
 }
 
-describe('a crew of real clients', () => {
+describe('a pool of real clients', () => {
   it('records a put that crossed, and a get that sees it', async () => {
     const seen = await playScript({
       commands: [

@@ -13,7 +13,7 @@ const ADDRESS = 'n1:7400';
 
 /** One client, one node that answers every request with `unwatched`, and the cable between. */
 class Pair {
-  readonly agenda = new EventQueue();
+  readonly eventQueue = new EventQueue();
   readonly client = this.#process('c1');
   readonly node = this.#process('n1');
   readonly cable: Duplex;
@@ -28,14 +28,14 @@ class Pair {
   #onDown: (() => void) | undefined;
 
   constructor(seed = 1, encoded = false) {
-    const { agenda } = this;
+    const { eventQueue } = this;
     const drawn = planStorm(seed, { faults: [], clientCount: 1 });
     const profile = { ...drawn.profile, latencyMs: [1, 20] as const };
     this.cable = new Duplex({
       client: 'c1',
       address: ADDRESS,
       plan: { ...drawn, profile },
-      agenda,
+      eventQueue,
       listeners: { listenerAt: () => (this.#listens ? this.#listener : undefined) },
       carriage: { encoded, inspect: (frame) => this.frames.push(frame) },
     });
@@ -73,9 +73,9 @@ class Pair {
   }
 
   advance(ms: number): void {
-    const endMs = this.agenda.nowMs + ms;
-    while (this.agenda.step(endMs));
-    this.agenda.clock.moveTo(endMs);
+    const endMs = this.eventQueue.nowMs + ms;
+    while (this.eventQueue.step(endMs));
+    this.eventQueue.clock.moveTo(endMs);
   }
 
   crashNode(): void {
@@ -116,7 +116,7 @@ class Pair {
 
   #process(name: string): SimProcess {
     const options = { rate: 1, bootOffsetMs: 0, wallOffsetMs: 0 };
-    return new SimProcess(name, this.agenda, new ProcessClock(this.agenda.clock, options));
+    return new SimProcess(name, this.eventQueue, new ProcessClock(this.eventQueue.clock, options));
   }
 }
 

@@ -29,7 +29,7 @@ function answersTo(seen: Seen, type: string): readonly unknown[] {
   });
 }
 
-describe('a crew of real clients, keys on leases and looks', () => {
+describe('queries and leased keys with real clients', () => {
   it('records a put on a lease with its lease, and gets that see it come and go', async () => {
     const read: ClientOperation = { type: 'get-leased', key: 2, stale: false };
     const seen = await playScript({

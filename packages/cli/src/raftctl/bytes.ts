@@ -13,12 +13,12 @@ export function jsonBytes(bytes: Uint8Array): JsonBytes {
 }
 
 /** Formats bytes as text if they are valid UTF-8, otherwise as `base64:…`. */
-export function shownBytes(bytes: Uint8Array): string {
+export function formatBytes(bytes: Uint8Array): string {
   const json = jsonBytes(bytes);
   return typeof json === 'string' ? json : `base64:${json.base64}`;
 }
 
 /** Formats a checksum as eight hexadecimal digits. */
-export function shownChecksum(checksum: number): string {
+export function formatChecksum(checksum: number): string {
   return checksum.toString(16).padStart(8, '0');
 }

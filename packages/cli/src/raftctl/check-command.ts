@@ -2,7 +2,7 @@ import type { CheckedNode, ClusterCheck } from '@raftd/client';
 import type { Command } from 'commander';
 
 import { EXIT } from '../exit-codes.js';
-import { shownChecksum } from './bytes.js';
+import { formatChecksum } from './bytes.js';
 import { ExitError } from './exit.js';
 import { type GlobalOptions, withSession } from './session.js';
 
@@ -21,7 +21,7 @@ function check(globals: GlobalOptions): Promise<void> {
       { index, agree, nodes: nodes.map(jsonNode) },
       ['NODE', 'ADDRESS', 'ENTRY', 'CHECKSUM'],
       nodes.map(({ id, address, checksum }) => {
-        const shown = checksum === undefined ? 'unknown' : shownChecksum(checksum);
+        const shown = checksum === undefined ? 'unknown' : formatChecksum(checksum);
         return [id, address, checked.index, shown];
       }),
     );
@@ -31,14 +31,17 @@ function check(globals: GlobalOptions): Promise<void> {
 
 function jsonNode(node: CheckedNode): object {
   const { id = null, address, checksum, error } = node;
-  const shown = checksum === undefined ? null : shownChecksum(checksum);
+  const shown = checksum === undefined ? null : formatChecksum(checksum);
   return { id, address, checksum: shown, error: error?.message ?? null };
 }
 
 function assertEqualStates({ agree, nodes }: ClusterCheck): void {
   if (!agree) {
     const fact = "the nodes' states differ, so reads depend on which node is the leader";
-    throw new ExitError(EXIT.damaged, `${fact}; start the minority nodes with --rejoin`);
+    throw new ExitError(
+      EXIT.damaged,
+      `${fact}; restart the nodes that differ from the majority with --rejoin`,
+    );
   }
   const silent = nodes.filter(({ checksum }) => checksum === undefined);
   if (silent.length === 0) return;

@@ -4,7 +4,7 @@ import { bytesOf, type ElectionSettings, utf8ByteString } from '@raftd/protocol'
 import type { Command } from 'commander';
 
 import { EXIT } from '../exit-codes.js';
-import { shownBytes } from './bytes.js';
+import { formatBytes } from './bytes.js';
 import { ExitError } from './exit.js';
 import { durationWithin, wholeNumber } from './option-values.js';
 import type { Output } from './output.js';
@@ -19,9 +19,9 @@ interface ConfigureOptions {
 export function addConfigureCommand(election: Command, globals: () => GlobalOptions): void {
   election
     .command('set <NAME>')
-    .description("set an election's limit on holders, or its delay after a holder fails")
+    .description('set how many clients may share a lock, or the delay before failover')
     .option('--permits <N>', 'maximum number of shared holders, or `any`', permitsOf)
-    .option('--lock-delay <DURATION>', 'delay the successor after a holder fails', lockDelayMs)
+    .option('--lock-delay <DURATION>', 'extra wait before replacing a failed holder', lockDelayMs)
     .action((name: string, options: ConfigureOptions) => configure(name, options, globals()));
   election
     .command('bind <NAME> <PREFIX>')
@@ -29,9 +29,7 @@ export function addConfigureCommand(election: Command, globals: () => GlobalOpti
     .action((name: string, prefix: string) => bind(name, prefix, globals()));
   election
     .command('unbind <NAME> <PREFIX>')
-    .description(
-      "stop requiring this election's fencing token under PREFIX; exit code 3 if not required",
-    )
+    .description('undo `election bind` for PREFIX; exit code 3 if PREFIX is not bound')
     .action((name: string, prefix: string) => unbind(name, prefix, globals()));
 }
 
@@ -80,14 +78,14 @@ function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<v
   });
 }
 
-/** The settings to print if the election was removed between changing and reading them. */
+/** Default settings, printed if the election was deleted right after its settings were changed. */
 const UNSET: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 async function show(election: Election, output: Output): Promise<void> {
   const settings = (await election.show())?.settings ?? UNSET;
   const { permits, lockDelayMs, prefixes } = settings;
   const many = permits === 0 ? 'any number' : permits;
-  const bound = prefixes.map((prefix) => shownBytes(bytesOf(prefix))).join(' ') || 'none';
+  const bound = prefixes.map((prefix) => formatBytes(bytesOf(prefix))).join(' ') || 'none';
   const words = `permits: ${many}; lock delay: ${lockDelayMs} ms; bound prefixes: ${bound}`;
   await output.value({ election: election.name, ...jsonSettings(settings) }, words);
 }

@@ -15,7 +15,8 @@ export interface ConnectionOptions {
 }
 
 /**
- * The delay before raftctl looks for the cause of a slow connection. Also that search's timeout.
+ * How long connecting may take before raftctl probes the nodes to find out why. It is also the
+ * timeout of the probe.
  */
 const PROBE_MS = 500;
 
@@ -56,7 +57,7 @@ async function explainWait(endpoints: string, signal: AbortSignal): Promise<void
   }
 }
 
-/** The latest failure at each address. */
+/** Lists the most recent connection error for each address. */
 function reasonsOf({ attempts }: RaftdError): string {
   const latest = new Map(attempts.map(({ address, message }) => [address, message]));
   return [...latest]

@@ -40,7 +40,7 @@ export function addElectionCommands(program: Command, globals: () => GlobalOptio
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
     .addOption(ttlOption('time to live of the lease'))
     .addOption(graceOption())
-    .option('--metadata <TEXT>', 'text to store in the leader record', '')
+    .option('--metadata <TEXT>', 'text that observers of the election see, such as an address', '')
     .action((name: string, options: CampaignOptions) => campaign(name, options, globals()));
   election
     .command('resign <NAME>')
@@ -103,7 +103,7 @@ function observe(
 function describeLeader(leader: LeaderRecord | undefined): string {
   if (leader === undefined) return 'vacant';
   const { candidate, token, ending } = leader;
-  if (ending) return `${candidate} is stopping: token ${token} is refused from now on`;
+  if (ending) return `${candidate} must stop leading; its token ${token} is no longer valid`;
   return `${candidate} leads with token ${token}`;
 }
 
@@ -156,7 +156,7 @@ function resign(
       throw new ExitError(EXIT.notFound, `election '${name}' has no matching holder`);
     }
     const { outcome, waitMs } = await client.election(name).withdraw(leader.lease, leader.holder);
-    const wait = `the current token is now refused; the successor waits at most ${waitMs} ms`;
+    const wait = `the holder's token is now invalid; the next holder starts within ${waitMs} ms`;
     await output.value(
       { election: name, holder: leader.holder, outcome, waitMs },
       outcome === 'ending' ? wait : outcome,

@@ -24,7 +24,8 @@ export function exitCodeOf(error: unknown): number {
   if (isStorageError(error)) return STORAGE_EXITS[error.code];
   if (!(error instanceof RaftdError)) return EXIT.internal;
   if (error.class === 'indeterminate') return EXIT.outcomeUnknown;
-  // QUOTA_EXCEEDED has an `id` if a node's disk is nearly full, and none for the state quota.
+  // QUOTA_EXCEEDED carries a node `id` if that node's disk is nearly full. Without an `id`, it
+  // means that the state has reached `--state-quota`.
   if (error.code === 'QUOTA_EXCEEDED' && !('id' in error.details)) return EXIT.refused;
   // The request had no effect and may succeed later.
   if (error.retryable) return EXIT.unavailable;

@@ -8,7 +8,9 @@ export function addFenceCommand(program: Command, globals: () => GlobalOptions):
   const fence = program.command('fence').description('protect a resource with fencing tokens');
   fence
     .command('advance <RESOURCE> <ELECTION> <TOKEN>')
-    .description('record TOKEN as the highest for RESOURCE; exit code 4 if TOKEN is not current')
+    .description(
+      'make RESOURCE refuse tokens lower than TOKEN; exit code 4 if TOKEN is not current',
+    )
     .action((resource: string, election: string, token: string) => {
       return advance(resource, election, tokenArgument(token), globals());
     });
@@ -32,6 +34,6 @@ function advance(
   return withSession(globals, async ({ client, output }) => {
     await client.fenceAdvance(resource, election, token);
     const json = { resource, election, token: token.toString() };
-    await output.value(json, `${resource} refuses tokens below ${token}`);
+    await output.value(json, `${resource} now refuses fencing tokens below ${token}`);
   });
 }

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 
 import { parseHostPort } from '../addresses.js';
 import { EXIT } from '../exit-codes.js';
-import { jsonBytes, shownBytes } from './bytes.js';
+import { jsonBytes, formatBytes } from './bytes.js';
 import { ExitError } from './exit.js';
 import { printable } from './printable.js';
 import { Progress } from './progress.js';
@@ -58,7 +58,7 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
       const fact = `${mismatched.length} keys differ from etcd after the copy`;
       throw new ExitError(
         EXIT.refused,
-        `${fact}, starting with ${shownBytes(mismatched[0])}; stop other writers`,
+        `${fact}, starting with ${formatBytes(mismatched[0])}; stop other writers`,
       );
     }
     await output.text(
@@ -85,8 +85,8 @@ function summaryOf({
   revision,
 }: Omit<ImportResult, 'mismatched'>): string {
   return [
-    ...skipped.map((key) => `skipped (has a lease): ${printable(shownBytes(key))}`),
-    ...extra.map((key) => `kept (not in etcd): ${printable(shownBytes(key))}`),
+    ...skipped.map((key) => `skipped (has a lease): ${printable(formatBytes(key))}`),
+    ...extra.map((key) => `kept (not in etcd): ${printable(formatBytes(key))}`),
     `keys copied and verified: ${keys}, skipped: ${skipped.length}, not in etcd: ${extra.length}`,
     `etcd revision: ${etcdRevision}, raftd revision: ${revision}`,
   ].join('\n');

@@ -38,7 +38,11 @@ export function addInterventionCommands(election: Command, globals: () => Global
     .command('transfer <NAME>')
     .description('transfer leadership to a candidate; exit code 3 if the candidate is not queued')
     .requiredOption('--to <CANDIDATE>', 'candidate name, or holder id if the name is not unique')
-    .option('--expect-token <TOKEN>', 'only if this fencing token is current', tokenArgument)
+    .option(
+      '--expect-token <TOKEN>',
+      'transfer only if the leader has this fencing token',
+      tokenArgument,
+    )
     .option(...REASON, '')
     .option(...NOW, false)
     .action((name: string, options: TransferOptions) => transfer(name, options, globals()));

@@ -53,7 +53,7 @@ function addWrites(program: Command, globals: () => GlobalOptions): void {
     .command('delete [KEY]')
     .alias('del')
     .description('delete KEY, or every key with --prefix; exit code 3 if none exists')
-    .option('--prefix [PREFIX]', 'delete all keys with this prefix; also written KEY --prefix')
+    .option('--prefix [PREFIX]', 'delete all keys that begin with PREFIX (default: KEY)')
     .addOption(guardOption())
     .action((key: string | undefined, options: WriteOptions & { prefix?: PrefixFlag }) => {
       const target = keyOrPrefix(key, options.prefix);

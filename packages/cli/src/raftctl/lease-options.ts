@@ -15,7 +15,8 @@ export function ttlMs(text: string): number {
 
 /** The `--grace` option, for commands that stay connected while they hold a lease. */
 export function graceOption(): Option {
-  const description = 'fail over this long after the connection is lost; less than --ttl';
+  const description =
+    'expire the lease this long after its connection is lost; must be less than --ttl';
   return new Option('--grace <DURATION>', description).argParser(graceMs);
 }
 

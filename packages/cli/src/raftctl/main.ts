@@ -1,9 +1,10 @@
 import { codeOfSignal, onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 import { readVersion } from '../version.js';
 
-// Install signal handlers before loading the commands. SIGUSR1 and SIGUSR2 are ignored. SIGQUIT
-// exits without a core dump. PID 1 has no default signal actions, so there the handler exits on
-// every stop signal. A command that adds its own listener for a signal handles the exit itself.
+// Install signal handlers before loading the commands, so that early signals are handled too.
+// SIGUSR1 and SIGUSR2 are ignored, and SIGQUIT exits without a core dump. As PID 1, the process
+// gets no default signal actions, so the handler exits on any stop signal. If a command listens for
+// a signal itself, that command decides when to exit.
 onSignals(USER_SIGNALS, () => undefined);
 onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
   if (process.listenerCount(signal) === 1) process.exit(codeOfSignal(signal));

@@ -44,7 +44,7 @@ export function addMemberCommands(program: Command, globals: () => GlobalOptions
     );
   member
     .command('promote <ID>')
-    .description('make a learner that has caught up a voter (this also happens automatically)')
+    .description('promote a caught-up learner to voter (normally automatic)')
     .action((id: string) => change(globals(), (client) => client.members.promote(id)));
 }
 

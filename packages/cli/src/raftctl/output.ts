@@ -1,4 +1,4 @@
-import { shownBytes } from './bytes.js';
+import { formatBytes } from './bytes.js';
 import { LongList } from './long-list.js';
 import { printable, printableLines } from './printable.js';
 import { type Cell, type Table, table } from './table.js';
@@ -41,7 +41,7 @@ export function outputTo(sink: Sink, format: OutputFormat): Output {
     rows: async (_, headings, rows) => sink.write(await table(headings, rows)),
     tables: async (_, tables) => sink.write((await Promise.all(tables.map(drawn))).join('\n')),
     text: (_, lines) => text(lines),
-    bytes: (_, bytes) => (isRead ? text(shownBytes(bytes)) : sink.write(bytes)),
+    bytes: (_, bytes) => (isRead ? text(formatBytes(bytes)) : sink.write(bytes)),
     list,
   };
 }

@@ -1,4 +1,4 @@
-import { shownSize } from '../size.js';
+import { formatSize } from '../size.js';
 
 const WIDTH = 30;
 const EVERY_MS = 100;
@@ -20,7 +20,7 @@ export class Progress {
   at(bytes: number): void {
     if (!process.stderr.isTTY || performance.now() - this.#drawnAtMs < EVERY_MS) return;
     this.#drawnAtMs = performance.now();
-    const shown = `${bar(bytes, this.#totalBytes)}${shownSize(bytes)}`;
+    const shown = `${bar(bytes, this.#totalBytes)}${formatSize(bytes)}`;
     process.stderr.write(`\r${this.#doing} ${shown}${REST_OF_LINE}`);
   }
 

@@ -1,7 +1,7 @@
 import type { Client, KeyRange, KeyValue } from '@raftd/client';
 import { type Command, Option } from 'commander';
 
-import { shownBytes } from './bytes.js';
+import { formatBytes } from './bytes.js';
 import { wholeNumber } from './option-values.js';
 import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
 import type { LongList } from './long-list.js';
@@ -24,7 +24,7 @@ export function addRangeCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('range [START]')
     .description('list keys in byte order, from START to --end or by --prefix')
-    .option('--prefix [PREFIX]', 'list the keys with this prefix; also written START --prefix')
+    .option('--prefix [PREFIX]', 'list the keys that begin with PREFIX (default: START)')
     .option('--end <KEY>', 'stop before KEY')
     .option('--limit <N>', 'list at most N keys', wholeNumber)
     .addOption(staleOption())
@@ -91,5 +91,5 @@ async function print(
 }
 
 function rowOf({ key, value, version, modRevision, lease }: KeyValue): Cell[] {
-  return [shownBytes(key), shownBytes(value), version, modRevision, lease];
+  return [formatBytes(key), formatBytes(value), version, modRevision, lease];
 }

@@ -44,7 +44,7 @@ export interface JsonHolder {
   /** A decimal string, as for all tokens in JSON. */
   readonly token: string;
   readonly grantedAt: string;
-  /** The holder's token is already refused, and its successor is waiting for it to stop. */
+  /** True if the holder has been told to stop. Its token is already invalid. */
   readonly ending: boolean;
 }
 

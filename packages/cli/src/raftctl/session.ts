@@ -60,8 +60,8 @@ async function connected(
   const interrupt = new AbortController();
   const { signal } = interrupt;
   const unlisten = onSignals(STOP_SIGNALS, (name) => {
-    // Stop listening, so that a second signal ends the process at once. Keep listening after
-    // SIGHUP, which a closing terminal may send twice.
+    // Remove the signal listeners, so that a second signal ends the process at once. The exception
+    // is SIGHUP, which a closing terminal may send twice.
     if (name !== 'SIGHUP') unlisten();
     interrupt.abort(new Interrupted(name));
   });

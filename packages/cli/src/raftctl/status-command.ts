@@ -6,7 +6,7 @@ import type { Cell } from './table.js';
 import type { Output } from './output.js';
 import { type GlobalOptions, withSession, withStream } from './session.js';
 import { EXIT } from '../exit-codes.js';
-import { shownSize } from '../size.js';
+import { formatSize } from '../size.js';
 import { ExitError } from './exit.js';
 
 export function addStatusCommand(program: Command, globals: () => GlobalOptions): void {
@@ -89,7 +89,7 @@ function rowOf(node: NodeReport): Cell[] {
     return [node.id, node.address, isForeign ? 'other cluster' : 'unreachable'];
   }
   const { role, term, commitIndex, appliedIndex, lag, snapshotIndex, version } = node;
-  const sizes = [node.logBytes, node.stateBytes, node.freeBytes].map(shownSize);
+  const sizes = [node.logBytes, node.stateBytes, node.freeBytes].map(formatSize);
   const log = [commitIndex, appliedIndex, lag, snapshotIndex];
   return [
     node.id,
@@ -99,11 +99,11 @@ function rowOf(node: NodeReport): Cell[] {
     ...log,
     ...sizes,
     version,
-    shownQuota(node.quotaUsedBytes, node.quotaBytes),
+    formatQuota(node.quotaUsedBytes, node.quotaBytes),
   ];
 }
 
-function shownQuota(used: number | undefined, limit: number | undefined): Cell {
+function formatQuota(used: number | undefined, limit: number | undefined): Cell {
   if (used === undefined || limit === undefined) return undefined;
-  return `${Math.floor((100 * used) / limit)}% of ${shownSize(limit)}`;
+  return `${Math.floor((100 * used) / limit)}% of ${formatSize(limit)}`;
 }

@@ -31,7 +31,7 @@ export class GrowingTable {
 
   /** Formats the rows, with the headings before the first batch. Escapes control characters. */
   async draw(rows: readonly (readonly Cell[])[]): Promise<string> {
-    const texts = rows.map((row) => this.#headings.map((_, column) => shownCell(row[column])));
+    const texts = rows.map((row) => this.#headings.map((_, column) => formatCell(row[column])));
     if (!this.#hasHeadings) texts.unshift([...this.#headings]);
     this.#hasHeadings = true;
     const widthOf = await widthFunction(texts);
@@ -56,7 +56,7 @@ export class GrowingTable {
   }
 }
 
-function shownCell(cell: Cell): string {
+function formatCell(cell: Cell): string {
   return cell === undefined ? '-' : printable(String(cell));
 }
 

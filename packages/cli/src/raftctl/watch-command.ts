@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 
 import type { WatchEvent, WatchProgress } from '@raftd/client';
 
-import { jsonBytes, shownBytes } from './bytes.js';
+import { jsonBytes, formatBytes } from './bytes.js';
 import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
 import { jsonRecord } from './records.js';
 import { type GlobalOptions, withStream } from './session.js';
@@ -22,7 +22,7 @@ export function addWatchCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('watch [KEY]')
     .description('print every change of KEY, or of all keys with --prefix, until interrupted')
-    .option('--prefix [PREFIX]', 'watch all keys with this prefix; also written KEY --prefix')
+    .option('--prefix [PREFIX]', 'watch all keys that begin with PREFIX (default: KEY)')
     .option('--from <REVISION>', 'start at this revision (default: the next)', wholeNumber)
     .addOption(choiceOption('--only <CHANGE>', 'print only this type of change', ['put', 'delete']))
     .option('--previous', 'include the previous value in JSON output', false)
@@ -64,7 +64,7 @@ function describeEvent(event: WatchEvent | WatchProgress): string {
   if (event.type === 'progress') return `${event.revision} progress: no further changes`;
   if (event.type === 'put') {
     const { key, value } = event.record;
-    return `${event.revision} put ${shownBytes(key)} = ${shownBytes(value)}`;
+    return `${event.revision} put ${formatBytes(key)} = ${formatBytes(value)}`;
   }
-  return `${event.revision} delete ${shownBytes(event.key)} (${event.reason})`;
+  return `${event.revision} delete ${formatBytes(event.key)} (${event.reason})`;
 }

@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { dirname } from 'node:path';
 import { parseHostPort } from '../addresses.js';
 import { CERTIFICATE_WARN_MS, certificateExpiryMs } from '../certificate-expiry.js';
-import { shownSize } from '../size.js';
+import { formatSize } from '../size.js';
 import { UsageError } from '../usage-error.js';
 import { type LoadedSettings, startsSingleNodeCluster } from './load-settings.js';
 import { NodeCertificates } from './node-certificates.js';
@@ -32,8 +32,8 @@ export function checkConfig({ settings, warnings }: LoadedSettings): string {
     reads: settings.reads,
     heartbeat: `${settings.heartbeatMs}ms`,
     'election-timeout': `${settings.electionTimeoutMs}ms`,
-    'snapshot-log': shownSize(settings.snapshotLogBytes),
-    'state-quota': shownSize(limitsFor(settings, readResources()).server.stateQuotaBytes),
+    'snapshot-log': formatSize(settings.snapshotLogBytes),
+    'state-quota': formatSize(limitsFor(settings, readResources()).server.stateQuotaBytes),
     'log-level': settings.logLevel,
     'etcd-api': settings.etcdApi === false ? 'off' : 'on',
     monitoring: settings.monitoring === false ? 'off' : 'on',

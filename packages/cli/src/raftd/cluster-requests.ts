@@ -60,8 +60,8 @@ export async function requestOnce<T>(
 }
 
 /**
- * Whether the error is temporary. `details.alive` means that the cluster recently heard from the
- * node that this one would replace.
+ * Whether the error is temporary. This includes a refusal to replace a member that still seems to
+ * be running (`details.alive`), because that member may have just stopped.
  */
 function isTransient({ retryable, code, details }: RaftdError): boolean {
   return retryable || code === 'QUORUM_AT_RISK' || details['alive'] === true;

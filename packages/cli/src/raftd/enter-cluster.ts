@@ -1,4 +1,4 @@
-import { LAST_BEGINNING_MS } from '@raftd/coordinator';
+import { LAST_BOOTSTRAP_MS } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { ClusterIdentity } from '@raftd/raft';
 import { type Logger, NodeFault } from '@raftd/server';
@@ -58,8 +58,8 @@ function assertDataValid(
  */
 function assertClock(): void {
   const now = Date.now();
-  if (now <= LAST_BEGINNING_MS) return;
-  const last = new Date(LAST_BEGINNING_MS).toISOString();
+  if (now <= LAST_BOOTSTRAP_MS) return;
+  const last = new Date(LAST_BOOTSTRAP_MS).toISOString();
   const message =
     `the system clock shows ${new Date(now).toISOString()}, and a cluster cannot be created ` +
     `after ${last}: correct the clock`;

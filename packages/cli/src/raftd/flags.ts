@@ -60,7 +60,10 @@ export function makeCommand(version: string): Command {
       '--force-new-cluster',
       "after losing the majority, start a cluster from this node's data",
     )
-    .option('--fence-above <token>', 'with --force-new-cluster: start new tokens above this value')
+    .option(
+      '--fence-above <token>',
+      'with --force-new-cluster: start new fencing tokens above this value',
+    )
     .option('--reads <mode>', 'how the leader confirms reads: quorum (default) or lease')
     .option('--heartbeat <duration>', 'time between heartbeats (default: 50ms)')
     .option('--election-timeout <duration>', 'minimum election timeout (default: 300ms)')
@@ -74,7 +77,7 @@ export function makeCommand(version: string): Command {
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')
     .option('--tls-key <file>', 'private key for --tls-cert')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
-    .option('--tls-mode <mode>', 'required (default), or optional while moving a cluster to TLS')
+    .option('--tls-mode <mode>', 'required (default), or optional while migrating a cluster to TLS')
     .option('--monitoring <mode>', 'serve /metrics, /status and the dashboard: on (default) or off')
     .option('--http-hosts <list>', 'extra host names to accept in HTTP requests without TLS')
     .option('--check-config', 'validate and print the settings, then exit')

@@ -49,7 +49,7 @@ export async function forceNewCluster(settings: RaftdSettings, log: Logger): Pro
     entry: machine.appliedIndex,
     tokenBase: tokenBase.toString(),
   };
-  log.warn(details, WHAT_IS_LOST);
+  log.warn(details, RECOVERY_NOTICE);
 }
 
 function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log: Logger): boolean {
@@ -97,11 +97,12 @@ function loggedAddresses({ id }: RaftdSettings, { start, entries }: LoadedStore)
   return others.map(({ address }) => address);
 }
 
-const WHAT_IS_LOST =
+const RECOVERY_NOTICE =
   'started a new one-node cluster. Writes that never reached this node are lost, and ' +
-  'unacknowledged writes in its log are kept. All leases, grants and ' +
-  'sessions have ended, and new tokens start above tokenBase. Start the other nodes only ' +
-  'with --rejoin. The old data was moved to retired-N in the data directory';
+  'unacknowledged writes in its log are kept. All leases, locks, leaderships and ' +
+  'sessions have ended, and new fencing tokens start above the logged tokenBase. ' +
+  'Start the other nodes only with --rejoin. The old data was moved to retired-N in the data ' +
+  'directory';
 
 /** Restores the snapshot and applies the whole log. */
 async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinator> {

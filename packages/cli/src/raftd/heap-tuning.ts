@@ -3,13 +3,20 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 const MIB = 1024 * 1024;
 
-/** Flags are set only up to this V8 version. A later one might lack a flag and print an error. */
+/**
+ * V8 flags are set only up to this V8 version, because a later version may have removed a flag and
+ * would then print an error.
+ */
 const V8_VERSION_MAX = 13;
 
-/** The minimum heap growth between full collections. V8's default allows up to 300%. */
+/**
+ * The least that the heap may grow between full garbage collections. V8's default is up to 300%.
+ */
 const HEAP_GROWING_PERCENT = 30;
 
-/** A node uses more memory than this only with a large state or many events kept for watches. */
+/**
+ * A node's memory use exceeds this only if it has a large state or keeps many events for watches.
+ */
 const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
 const ADJUST_EVERY_MS = 2_000;
@@ -32,15 +39,15 @@ export function tuneHeapForGrowth(storedBytes: () => number): void {
 }
 
 /**
- * Runs `load` and then tunes V8's heap. The young generation may not grow during `load`, because an
- * idle node would never shrink it again.
+ * Runs `load`, which imports the server's modules, and then tunes V8's heap. Growth of the young
+ * generation is disabled during `load`, because an idle node would never shrink it again.
  */
 export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
   const loaded = await load();
   setDefault('semi-space-growth-factor', 2);
-  // The same decoder code allocates both long-lived and short-lived objects. With pretenuring on,
-  // V8 would allocate them all in the old generation.
+  // Disable pretenuring. The decoder allocates both long-lived and short-lived objects at the same
+  // places in the code, so V8 would allocate all of them in the old generation.
   setDefault('allocation-site-pretenuring', false);
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const roomMax = Math.min(EXTRA_ROOM_BYTES_MAX, memoryBytes / 32);
@@ -51,9 +58,9 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * How much the heap may grow before the next full collection, in percent. If that growth (`room`,
- * in bytes) is less than the young generation's size, V8 runs its marking phase almost constantly.
- * A node with more data is therefore allowed more growth.
+ * Returns how much the heap may grow before the next full garbage collection, in percent. A node
+ * with more data is allowed more growth (`room`, in bytes), because V8 runs its marking phase
+ * almost constantly if the room is smaller than the young generation.
  */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

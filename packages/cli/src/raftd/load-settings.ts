@@ -70,8 +70,8 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // A repeated name that is not in `KEYS` is `--config` or a node id in `peers`. Either can
-    // change the list of peers.
+    // Ignoring a repeated `peers` can change the peer list. So can a name that is not in `KEYS`,
+    // which is either `--config` or a node id within `peers`.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

@@ -95,7 +95,10 @@ export function makeLogger(
   return log;
 }
 
-/** Makes `log` write audit events, which are warnings, even if the level is `error` or `fatal`. */
+/**
+ * Makes `log` write audit events even if the log level is `error` or `fatal`. They are logged at
+ * the `warn` level and would otherwise be dropped.
+ */
 function keepAuditLines(log: Logger): void {
   const audit = log.child({}, { level: 'warn' });
   log.warn = (details: { readonly event?: string }, message?: string): void => {

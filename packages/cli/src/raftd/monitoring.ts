@@ -38,7 +38,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
   return [readiness, monitor.start(sources, { gateway, log, isKnownHost })];
 }
 
-/** Returns a function that checks whether an unencrypted HTTP request may use a host name. */
+/** Returns a function that checks the Host header of unencrypted HTTP requests. */
 function knownHosts(settings: RaftdSettings, server: Server): (host: string) => boolean {
   const { httpHosts = [], advertise, listen, peers } = settings;
   const fixed = [...httpHosts, hostname(), advertise, listen.host];

@@ -69,7 +69,10 @@ export class NodeCertificates {
       const reason = describe(error, this.#files);
       if (!isRequested && reason === this.#lastProblem) return;
       this.#lastProblem = reason;
-      log.error({ event: 'tls_reload_failed', reason }, 'keeping the previous certificates');
+      log.error(
+        { event: 'tls_reload_failed', reason },
+        'could not reload the certificates; keeping the previous ones',
+      );
     }
   }
 

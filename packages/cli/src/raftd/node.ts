@@ -212,7 +212,7 @@ function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
   if (stateQuotaBytes > Math.min(resources.heapBytes, resources.memoryBytes) / 2) {
     log.warn(
       { event: 'quota_too_high' },
-      '--state-quota is above half of the heap or memory limit; memory may run out',
+      '--state-quota is more than half of the heap or memory limit; the node may run out of memory',
     );
   }
   if (clientConnectionsMax < DEFAULT_TRANSPORT_SETTINGS.clientConnectionsMax) {

@@ -80,7 +80,7 @@ export function limitsFor(
       heldBytesMax: least(defaults.heldBytesMax, budget / 8),
       queryBytesMax: least(defaults.queryBytesMax, budget / 16),
       bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),
-      // One user may take four fifths of the client connections, so that others can still connect.
+      // One user may use at most 80% of the client connections, so that others can still connect.
       connectionsPerUserMax: least(defaults.connectionsMax * 0.8, sockets / 2),
       relaysMax: least(defaults.connectionsMax, sockets / 4),
     },

@@ -57,8 +57,8 @@ const DEFAULT_ADDRESS = '127.0.0.1:7400';
 const DEFAULT_ID = 'n1';
 
 /**
- * The maximum for `--heartbeat` and `--election-timeout`. Timers use multiples of these values and
- * overflow above 2^31 ms.
+ * The maximum for `--heartbeat` and `--election-timeout`. Timers are set to multiples of these
+ * values, and Node.js timers overflow above 2^31 ms.
  */
 const TIMING_MAX_MS = 3_600_000;
 
@@ -234,8 +234,8 @@ function checkReachable(address: string | undefined): void {
   throw new UsageError('ADDRESS_MISSING', message);
 }
 
-function checkId(id: string | undefined, isOneOfMany: boolean): NodeId {
-  if (id === undefined && isOneOfMany) {
+function checkId(id: string | undefined, isRequired: boolean): NodeId {
+  if (id === undefined && isRequired) {
     throw new UsageError('ID_MISSING', '--id is missing: it is required with --peers and --join');
   }
   return (id ?? DEFAULT_ID) as NodeId;

@@ -20,7 +20,8 @@ export function handleSignals(): SignalHandlers {
     onStop: () => process.exit(EXIT.ok),
     onIgnored: () => undefined,
   };
-  // Without a terminal, SIGHUP comes from log rotation, a reload or a logout under nohup.
+  // If there is no terminal, SIGHUP means log rotation, a reload or a logout under nohup, so it
+  // must not stop the node.
   const hasTerminal = isatty(1) || isatty(2);
   onSignals(STOP_SIGNALS, (signal) => {
     const hasHungUp = hasTerminal && !isatty(1) && !isatty(2);

@@ -12,7 +12,10 @@ import type { EnteredCluster } from './enter-cluster.js';
 export class StoredAuth {
   readonly #server: Pick<Server, 'hasState'>;
   readonly #machine: Coordinator;
-  /** Users and roles are unknown until this index is applied or the node has caught up. */
+  /**
+   * The stored users and roles may be incomplete until the node has applied this log index or has
+   * caught up with the leader.
+   */
   #knownFrom: number;
   #changes: readonly Entry[];
   #preview: AuthTable | undefined;

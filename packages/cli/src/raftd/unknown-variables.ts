@@ -37,7 +37,7 @@ function letters(name: string): string {
  * Matches a likely typo: one wrong letter, swapped letters, or a longer form such as CONFIG_FILE.
  */
 function resembles(name: string, key: string): boolean {
-  // No near matches for `id`: PID and UID differ from it by one letter but are not typos.
+  // Require an exact match for `id`, because PID and UID differ from it by one letter.
   if (key === 'id') return name === 'id' || name === 'nodeid';
   const sorted = (word: string): string => [...word].sort().join('');
   return editDistance(name, key) <= 1 || sorted(name) === sorted(key) || name.startsWith(key);

@@ -22,12 +22,12 @@ function told(reason: LossReason, ...looks: readonly object[][]): Promise<string
 }
 
 test('an eviction is reported with its reason from the history', async () => {
-  const words = "the grant of 'svc' was lost: evicted with the reason 'deploy 17'";
+  const words = "lost the leadership or lock 'svc': evicted with the reason 'deploy 17'";
   expect(await told('revoked', [earlier], [earlier, evicted])).toBe(words);
 });
 
 test('the local reason is reported if the cluster does not answer', async () => {
-  expect(await told('revoked')).toBe("the grant of 'svc' was lost: revoked");
-  const words = "the grant of 'svc' was lost: its lease was not renewed in time";
+  expect(await told('revoked')).toBe("lost the leadership or lock 'svc': revoked");
+  const words = "lost the leadership or lock 'svc': its lease was not renewed in time";
   expect(await told('expired', [evicted])).toBe(words);
 });

@@ -15,8 +15,8 @@ import type { Session, WindowShare } from './session.js';
 import type { Instant } from '../instant.js';
 
 /**
- * Selects a command's session: `data` for key writes, `control` for lease and election commands.
- * The sessions are separate so that control commands never wait for writes.
+ * The two client sessions that a command can use: `data` for key writes, and `control` for lease
+ * and election commands. They are separate so that control commands never wait for writes.
  */
 export type Lane = 'data' | 'control';
 
@@ -64,13 +64,15 @@ export class Call implements ReplySink {
   readonly deadlineMs: number;
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single: boolean;
-  /** Pins the call to a connection, because a cursor exists only on the node that created it. */
+  /**
+   * If set, the call must use this connection. A range cursor exists only on the node that made it.
+   */
   readonly via: Connection | undefined;
   /**
    * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
    * renewals, releases and session maintenance.
    */
-  readonly vital: boolean;
+  readonly urgent: boolean;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
   readonly #owner: CallOwner;
@@ -91,7 +93,7 @@ export class Call implements ReplySink {
   /** The connections of earlier attempts, on which a reply may still arrive. */
   earlier: Connection[] | undefined;
   /** The number of attempts that may have been applied. */
-  doubts = 0;
+  uncertainAttempts = 0;
   attempts: readonly Attempt[] = [];
   settled = false;
   unlisten: (() => void) | undefined;
@@ -105,7 +107,7 @@ export class Call implements ReplySink {
       readonly deadlineMs: number;
       readonly single: boolean;
       readonly via: Connection | undefined;
-      readonly vital: boolean;
+      readonly urgent: boolean;
       readonly keepsAlive: boolean;
       readonly resolve: (answer: Answer) => void;
       readonly reject: (error: unknown) => void;
@@ -119,7 +121,7 @@ export class Call implements ReplySink {
     this.deadlineMs = fields.deadlineMs;
     this.single = fields.single;
     this.via = fields.via;
-    this.vital = fields.vital;
+    this.urgent = fields.urgent;
     this.keepsAlive = fields.keepsAlive;
     this.#resolve = fields.resolve;
     this.#reject = fields.reject;
@@ -150,20 +152,20 @@ export class Call implements ReplySink {
   }
 
   /**
-   * How much of the session's limit on unanswered commands this call may use. Lease renewals and
-   * session closes do not count. Key writes and releases may use all of it, and other lease and
-   * election commands only half.
+   * The share of the session's window (its limit on unanswered commands) that this call may fill.
+   * Key writes and releases may fill all of it, and other lease and election commands half. Lease
+   * renewals and session closes do not count against the window.
    */
   get windowShare(): WindowShare {
-    const { body, vital } = this;
+    const { body, urgent } = this;
     if (body.type !== 'command') return 'none';
     if (body.command.type === 'lease-renew' || this.endsSession) return 'none';
-    return vital || body.lane === 'data' ? 'all' : 'half';
+    return urgent || body.lane === 'data' ? 'all' : 'half';
   }
 
   /**
-   * Frees the call's session sequence number. This is safe only if every attempt was rejected
-   * before it reached the Raft log.
+   * Releases the call's sequence number, so that a retry gets a new one. This is safe only if every
+   * attempt was rejected before it reached the Raft log.
    */
   unstamp(): void {
     this.session?.settled(this.sequence);

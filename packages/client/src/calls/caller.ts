@@ -22,7 +22,7 @@ export interface SubmitOptions extends CallOptions {
    * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
    * renewals, releases and session maintenance.
    */
-  readonly vital?: boolean;
+  readonly urgent?: boolean;
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single?: boolean;
   /** Whether the pending call keeps the process alive. */

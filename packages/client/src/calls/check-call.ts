@@ -55,8 +55,8 @@ export function foreignField(body: CallBody): string | undefined {
   if (asked.type === 'etcd-read') return undefined;
   const fields = asked.type === 'member-change' ? asked.change : asked;
   const values = fields as unknown as Readonly<Record<string, unknown>>;
-  for (const field in values) if (!CARRIED.has(typeof values[field])) return field;
+  for (const field in values) if (!ENCODABLE_TYPES.has(typeof values[field])) return field;
   return undefined;
 }
 
-const CARRIED: ReadonlySet<string> = new Set(['string', 'number', 'boolean', 'undefined']);
+const ENCODABLE_TYPES: ReadonlySet<string> = new Set(['string', 'number', 'boolean', 'undefined']);

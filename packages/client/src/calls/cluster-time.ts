@@ -11,7 +11,10 @@ export interface TimeSample {
 }
 
 export interface WelcomeSource {
-  /** Reconnects to get a node's cluster time. Each value of `turn` selects a different node. */
+  /**
+   * Reconnects to a node, whose handshake reports the cluster time. `turn` selects the node in
+   * round-robin order.
+   */
   ask(turn: number): void;
   /** Whether a call is still waiting for the cluster time. */
   wanted(): boolean;
@@ -29,8 +32,11 @@ export class ClusterTime {
   readonly #ports: CorePorts;
   readonly #source: WelcomeSource;
   #reported: TimeSample | undefined;
-  /** The cluster would treat a session opened at or before this cluster time as already expired. */
-  #spentMs = -1;
+  /**
+   * The start time of the latest expired session. A new session must start at a later cluster time,
+   * or the cluster would treat it as expired too.
+   */
+  #expiredMs = -1;
   #turn = 0;
   #cancelPause: Cancel | undefined;
 
@@ -40,7 +46,7 @@ export class ClusterTime {
   }
 
   onWelcome({ clusterTimeMs: timeMs }: Welcome, at: Instant): void {
-    if (timeMs === undefined || timeMs <= this.#spentMs) return;
+    if (timeMs === undefined || timeMs <= this.#expiredMs) return;
     const reported = this.#reported;
     if (reported !== undefined && timeMs < reported.timeMs && isFresh(reported, at)) return;
     this.#reported = { timeMs, at };
@@ -57,9 +63,9 @@ export class ClusterTime {
     return undefined;
   }
 
-  spend(timeMs: number): void {
-    this.#spentMs = Math.max(this.#spentMs, timeMs);
-    if (this.#reported !== undefined && this.#reported.timeMs <= this.#spentMs)
+  markExpired(timeMs: number): void {
+    this.#expiredMs = Math.max(this.#expiredMs, timeMs);
+    if (this.#reported !== undefined && this.#reported.timeMs <= this.#expiredMs)
       this.#reported = undefined;
   }
 

@@ -68,8 +68,11 @@ export class Connection {
   #heardAtMs: number;
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
-  /** True if the timer is waiting for a reply, and false if it only schedules the next ping. */
-  #watchdogStrict = false;
+  /**
+   * True while the inactivity timer is a reply timeout. False while it only schedules the next
+   * ping.
+   */
+  #awaitsReply = false;
 
   constructor(ports: CorePorts, options: ConnectionOptions, events: ConnectionEvents) {
     this.address = options.address;
@@ -134,8 +137,8 @@ export class Connection {
   }
 
   /**
-   * When the latest answered ping or lease renewal was sent. The reply proves that the node
-   * considered the connection open at that time.
+   * When the most recently answered ping or lease renewal was sent. The reply proves that the node
+   * still considered the connection open at that time.
    */
   get answeredAt(): Instant | undefined {
     return this.#answeredAt;
@@ -171,7 +174,7 @@ export class Connection {
     if (this.#pending.size === 0) this.#heardAtMs = this.#ports.clock.monotonicMs();
     this.#pending.set(request.requestId, sink);
     if (this.#outgoing.push(request) === 1) this.#ports.timers.defer(() => this.#flush());
-    if (!this.#watchdogStrict) this.#armWatchdog('silence', this.#options.silenceMs);
+    if (!this.#awaitsReply) this.#armWatchdog('silence', this.#options.silenceMs);
   }
 
   /** Drops any later reply to the request. */
@@ -210,7 +213,8 @@ export class Connection {
   }
 
   /**
-   * Ends this connection's watches, so that they reopen on another. Late replies are still read.
+   * Stops using the connection after a timeout. Its watches end, so that they reopen on another
+   * connection. Late replies are still read.
    */
   abandon(error: ErrorBody): void {
     this.#abandoned = true;
@@ -322,7 +326,7 @@ export class Connection {
    */
   #armWatchdog(kind: 'silence' | 'probe', delayMs: number): void {
     this.#cancelWatchdog?.();
-    this.#watchdogStrict = kind === 'silence';
+    this.#awaitsReply = kind === 'silence';
     const fire = (): void => this.#onWatchdog();
     // The socket already keeps the process alive.
     const delay = timerDelayMs(delayMs);
@@ -331,13 +335,13 @@ export class Connection {
 
   #onWatchdog(): void {
     this.#cancelWatchdog = undefined;
-    this.#watchdogStrict = false;
+    this.#awaitsReply = false;
     if (this.#closed) return;
     const { silenceMs, probeMs } = this.#options;
     const quietMs = this.#ports.clock.monotonicMs() - this.#heardAtMs;
     if (this.#pending.size > 0) {
       if (quietMs >= silenceMs) this.#events.onSilent(this);
-      if (this.#closed || this.#watchdogStrict) return;
+      if (this.#closed || this.#awaitsReply) return;
       this.#armWatchdog('silence', quietMs >= silenceMs ? silenceMs : silenceMs - quietMs);
     } else if (this.#watches.size > 0) {
       if (quietMs >= probeMs) this.#probe();

@@ -50,8 +50,8 @@ export function isAddress(text: string): boolean {
 interface Reached {
   readonly address: string;
   /**
-   * The address that the member advertised when it answered. If it advertises another one later,
-   * this record is ignored.
+   * The address that the member was advertising when the client reached it. If the member later
+   * advertises a different address, this record is outdated and is ignored.
    */
   readonly advertised: string;
 }
@@ -125,8 +125,8 @@ export class Endpoints {
     return this.#proven.has(address);
   }
 
-  /** Whether the address has never answered, or did not answer its last dial. */
-  isDoubtful(address: string): boolean {
+  /** Whether the address has never answered, or the last attempt to connect to it failed. */
+  isUnverified(address: string): boolean {
     return !this.isProven(address) || this.#lastDialFailed.has(address);
   }
 
@@ -137,7 +137,7 @@ export class Endpoints {
   /**
    * Whether exactly one member advertises this address. Any other address may be a load balancer.
    */
-  isOfOneMember(address: string): boolean {
+  belongsToOneMember(address: string): boolean {
     return this.#members.filter((member) => member.address === address).length === 1;
   }
 
@@ -161,7 +161,7 @@ export class Endpoints {
     this.#lastDialFailed.delete(address);
     for (const [id, reached] of this.#reached) {
       if (reached.address !== address || id === welcome.nodeId) continue;
-      // Another node now answers at this address, so failures there no longer concern node `id`.
+      // A different node now answers at this address, so forget that node `id` was reached there.
       this.#reached.delete(id);
       if (id === this.#leader?.id && reached.advertised !== address) this.#leaderFailed = false;
     }

@@ -4,7 +4,7 @@ import type { NodeId, Term } from './endpoints.js';
 import { type Attempt, fromBody, RaftdError } from '../errors.js';
 
 /** Errors after which the request is retried until its deadline. */
-const TRIED_AGAIN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const RETRIED_CODES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'NOT_LEADER',
   'UNAVAILABLE',
   'OVERLOADED',
@@ -23,8 +23,8 @@ const CONGESTION: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'CHANGE_PENDING',
 ]);
 
-export function isTriedAgain(code: ErrorCode): boolean {
-  return TRIED_AGAIN.has(code);
+export function isRetried(code: ErrorCode): boolean {
+  return RETRIED_CODES.has(code);
 }
 
 /** Whether the leader is busy, so that the retry should go to the same node after a delay. */
@@ -42,10 +42,10 @@ export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
 }
 
 /**
- * Whether the error rejects only this attempt, so that another attempt may still be applied. Any
- * other state machine error is stored in the session, so every attempt gets the same error.
+ * Whether the error rejects only this attempt of a command, so that a duplicate of it may still be
+ * applied. Other state machine errors are stored in the session and returned for every duplicate.
  */
-function isOfOneCopy({ code, details }: ErrorBody): boolean {
+function rejectsOnlyThisAttempt({ code, details }: ErrorBody): boolean {
   if (code === 'SESSION_EXPIRED') return true;
   if (code === 'UNAUTHENTICATED' || details['lacking'] === 'session') return true;
   if (code === 'CAPACITY_REACHED') return details['what'] === 'sessionsMax';
@@ -55,8 +55,8 @@ function isOfOneCopy({ code, details }: ErrorBody): boolean {
 /** Converts an error that is not retried into the call's error. */
 export function finalError(call: Call, body: ErrorBody): RaftdError {
   const { attempts } = call;
-  const isSole = !call.changes || call.doubts <= 1;
-  if (isOfOneCopy(body) && !isSole) {
+  const isSole = !call.changes || call.uncertainAttempts <= 1;
+  if (rejectsOnlyThisAttempt(body) && !isSole) {
     return fromBody(body, { attempts, class: 'indeterminate', retryable: false });
   }
   // No other attempt can have been applied, so SESSION_EXPIRED means the command had no effect.
@@ -66,7 +66,7 @@ export function finalError(call: Call, body: ErrorBody): RaftdError {
 
 /** The error for a failed single-attempt call. */
 export function attemptError(call: Call, body: ErrorBody): RaftdError {
-  const inDoubt = call.changes && call.doubts > 0;
+  const inDoubt = call.changes && call.uncertainAttempts > 0;
   if (!inDoubt) return fromBody(body, { attempts: call.attempts });
   return fromBody(body, { attempts: call.attempts, class: 'indeterminate' });
 }
@@ -76,7 +76,7 @@ export function timeoutError(call: Call, connectionErrors: readonly Attempt[]): 
   const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
-  if (call.changes && call.doubts > 0) {
+  if (call.changes && call.uncertainAttempts > 0) {
     const message = `no answer within ${waitedMs} ms: the command may have been applied`;
     return new RaftdError('OUTCOME_UNKNOWN', message, { details, attempts });
   }

@@ -1,14 +1,17 @@
 /**
- * The client's cluster counts as replaced once most known addresses have reported another cluster
- * id for this long. The delay tolerates brief DNS changes.
+ * The client concludes that its cluster was replaced by a new one if most known addresses report a
+ * different cluster id for this long. The delay tolerates brief DNS changes.
  */
-const MOST_FOR_MS = 5_000;
+const MAJORITY_FOREIGN_MS = 5_000;
 /**
  * The cluster also counts as replaced once one former member has reported another cluster id for
  * this long, and no node of the client's cluster has answered meanwhile.
  */
-const ONE_FOR_MS = 600_000;
-/** After a longer gap between an address's replies, `MOST_FOR_MS` and `ONE_FOR_MS` start again. */
+const MEMBER_FOREIGN_MS = 600_000;
+/**
+ * If an address does not reply for this long, the periods `MAJORITY_FOREIGN_MS` and
+ * `MEMBER_FOREIGN_MS` restart.
+ */
 const GAP_MAX_MS = 60_000;
 
 export interface KnownAddresses {
@@ -18,9 +21,9 @@ export interface KnownAddresses {
 }
 
 /**
- * Distinguishes a replaced cluster from an outage. The cluster counts as replaced if most known
- * addresses belong to another cluster, or if one former member does and no node of the original
- * cluster has answered for a long time.
+ * Detects that the client's cluster was replaced by a new one, for example after a restore, and is
+ * not just unavailable. That is the case if most known addresses report a different cluster id, or
+ * if one former member does and no node of the original cluster has answered for a long time.
  */
 export class Replacement {
   readonly #foreign = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();
@@ -47,9 +50,9 @@ export class Replacement {
       const { sinceMs, lastMs } = this.#foreign.get(one) ?? { sinceMs: nowMs, lastMs: nowMs };
       return nowMs - lastMs <= GAP_MAX_MS ? lastMs - sinceMs : 0;
     };
-    const moved = addresses.filter((one) => lasting(one) >= MOST_FOR_MS);
+    const moved = addresses.filter((one) => lasting(one) >= MAJORITY_FOREIGN_MS);
     if (moved.length * 2 > addresses.length) return true;
-    if (nowMs - this.#oursAtMs < ONE_FOR_MS) return false;
-    return moved.some((one) => isOurs(one) && lasting(one) >= ONE_FOR_MS);
+    if (nowMs - this.#oursAtMs < MEMBER_FOREIGN_MS) return false;
+    return moved.some((one) => isOurs(one) && lasting(one) >= MEMBER_FOREIGN_MS);
   }
 }

@@ -12,7 +12,7 @@ import {
   attemptError,
   finalError,
   isCongestion,
-  isTriedAgain,
+  isRetried,
   leaderHintOf,
   timeoutError,
 } from './outcome.js';
@@ -68,7 +68,7 @@ export class Requests implements CallOwner, Caller {
     this.#options = options;
     this.#sessions = new Sessions(ports, options.clusterTime);
     this.#upkeep = new SessionUpkeep(ports.timers, this.#sessions, (lane, command, timeoutMs) =>
-      this.submit({ type: 'command', lane, command }, { timeoutMs, vital: true }).then(
+      this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }).then(
         () => undefined,
         () => undefined,
       ),
@@ -132,7 +132,7 @@ export class Requests implements CallOwner, Caller {
       deadlineMs: startedAtMs + timeoutMs,
       single: options.single ?? false,
       via: options.via,
-      vital: options.vital ?? false,
+      urgent: options.urgent ?? false,
       keepsAlive: options.keepsAlive ?? true,
       resolve: options.resolve,
       reject: options.reject,
@@ -165,7 +165,7 @@ export class Requests implements CallOwner, Caller {
       this.#waiting.drain('windowless', sendStamped);
       this.#waiting.drain('again', (call) => this.#send(call, leader));
       this.#waiting.drain('query', (call) => this.#send(call, leader));
-      this.#waiting.drain('vital', sendStamped);
+      this.#waiting.drain('urgent', sendStamped);
       this.#waiting.drain('control', sendStamped);
       this.#waiting.drain('data', sendStamped);
     }
@@ -242,7 +242,7 @@ export class Requests implements CallOwner, Caller {
     this.#closed = true;
     this.#upkeep.end();
     for (const call of [...this.#live.values()]) {
-      this.#fail(call, this.#options.ended(call.changes && call.doubts > 0));
+      this.#fail(call, this.#options.ended(call.changes && call.uncertainAttempts > 0));
     }
   }
 
@@ -271,7 +271,7 @@ export class Requests implements CallOwner, Caller {
       return { reason: invalidArgument(foreign, 'must be a string, number or boolean') };
     }
     // Renewals and releases are exempt from the queue limits.
-    if (call.vital) return undefined;
+    if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
     if (this.#waiting.size >= waitingMax) return { reason: tooMany('waiting calls', waitingMax) };
     if (this.#liveBytes + call.bytes > pendingBytesMax) {
@@ -340,7 +340,7 @@ export class Requests implements CallOwner, Caller {
     }
     call.request ??= call.plainRequest();
     call.at = connection;
-    call.doubts += 1;
+    call.uncertainAttempts += 1;
     connection.send(call.request, call);
     return true;
   }
@@ -358,8 +358,8 @@ export class Requests implements CallOwner, Caller {
   }
 
   /**
-   * Records that a command of the call's session was applied. The first applied command opens the
-   * session in the cluster, unless it is a lease renewal.
+   * Records that the cluster applied a command of the call's session. The cluster creates a session
+   * when it applies that session's first command other than a lease renewal.
    */
   #noteApplied({ body, session, firstSentAt }: Call): void {
     if (session === undefined || firstSentAt === undefined) return;
@@ -376,8 +376,8 @@ export class Requests implements CallOwner, Caller {
   #onError(call: Call, error: ErrorBody, from: Connection): void {
     const { code } = error;
     if (code === 'NOT_LEADER') this.#router.notLeader(from, leaderHintOf(error));
-    else if (isTriedAgain(code) && !isCongestion(code)) this.#router.unavailable(from);
-    if (!isTriedAgain(code)) {
+    else if (isRetried(code) && !isCongestion(code)) this.#router.unavailable(from);
+    if (!isRetried(code)) {
       const final = finalError(call, error);
       const isOwnEnd = this.#ending && code === 'SESSION_EXPIRED';
       return this.#fail(
@@ -386,7 +386,7 @@ export class Requests implements CallOwner, Caller {
       );
     }
     const inDoubt = code === 'OUTCOME_UNKNOWN' || code === 'TIMEOUT';
-    if (!inDoubt) call.doubts -= 1;
+    if (!inDoubt) call.uncertainAttempts -= 1;
     if (call.at === from) this.#tryAgain(call, error, from);
     else call.earlier = call.earlier?.filter((connection) => connection !== from);
   }
@@ -399,7 +399,7 @@ export class Requests implements CallOwner, Caller {
     if (call.single) return this.#fail(call, attemptError(call, error));
     call.sentOver = undefined;
     // Release the sequence number, so that the waiting retry does not hold up other commands.
-    if (isCongestion(code) && call.doubts === 0) call.unstamp();
+    if (isCongestion(code) && call.uncertainAttempts === 0) call.unstamp();
     const refused = from.ready && call.stale;
     if (refused || isCongestion(code)) return this.#pauseThenWait(call);
     this.#waiting.add(call);

@@ -33,8 +33,8 @@ export interface RouterEvents {
 }
 
 /** The short backoff for the first attempts to find a leader. Raft elections end quickly. */
-const SEEK_OFTEN: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 100 };
-const SEEK_OFTEN_TIMES = 16;
+const FAST_SEARCH_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 100 };
+const FAST_SEARCH_ATTEMPTS = 16;
 
 /** Consecutive redirects that are followed before backing off. */
 const REDIRECTS_MAX = 4;
@@ -43,16 +43,20 @@ const REDIRECTS_MAX = 4;
 const MEMBERS_EVERY_MS = 10_000;
 
 /**
- * How long the leader search waits for an address that has never answered or whose last dial
- * failed. The dial then continues in the background, and is used if it reaches the leader.
+ * How long the leader search waits for an address that has never answered or last failed to
+ * connect. After that, the search moves on. The connection attempt continues in the background, and
+ * is used if it reaches the leader.
  */
-const DOUBTFUL_WAIT_MS = 100;
-const DOUBTFUL_WAIT_MIN_MS = 20;
+const UNVERIFIED_WAIT_MS = 100;
+const UNVERIFIED_WAIT_MIN_MS = 20;
 
 /** The minimum time between requests to relay a connection to the leader, within one term. */
 const RELAY_EVERY_MS = 250;
 
-/** While no leader is found, a load balancer is dialed again this often, to reach another node. */
+/**
+ * While no leader is found, the client reconnects to a load balancer this often, so that the
+ * balancer can pick another node.
+ */
 const REDIAL_EVERY_MS = 500;
 
 type Phase = 'idle' | 'seeking' | 'leader' | 'backing-off';
@@ -70,7 +74,10 @@ export class Router {
   readonly #connections = new Map<string, Connection>();
   readonly #all = new Set<Connection>();
   #target: Connection | undefined;
-  /** The last follower that named the leader. Cleared when it is asked to relay a connection. */
+  /**
+   * The last follower that told the client who the leader is. If the leader is unreachable, the
+   * client asks this follower to relay a connection, and clears this field.
+   */
   #referral: { readonly address: string; readonly leader: LeaderHint } | undefined;
   #lastRelay: { readonly term: number; readonly atMs: number } | undefined;
   #phase: Phase = 'idle';
@@ -82,7 +89,7 @@ export class Router {
    * The id of the client's cluster. It can change until a node of that cluster reports a leader.
    */
   #clusterId: string | undefined;
-  #isLed = false;
+  #hasSeenLeader = false;
   readonly #replacement = new Replacement();
   #closed = false;
 
@@ -176,10 +183,10 @@ export class Router {
   }
 
   /**
-   * Reconnects to a node to read the cluster time from its handshake. The node in use is tried
-   * first, if its last handshake included the time.
+   * Reconnects to a node, because only the handshake reports the cluster time. The current node is
+   * tried first, unless its last handshake did not include the time.
    */
-  welcomeAgain(turn: number): void {
+  repeatHandshake(turn: number): void {
     if (this.#closed) return;
     const target = this.#target?.ready ? this.#target : undefined;
     const first = target === undefined ? [] : [target.address];
@@ -202,8 +209,8 @@ export class Router {
   }
 
   /**
-   * Stops open connections from keeping the process alive. For later connections,
-   * `options.idle.ref` decides.
+   * Stops the open connections from keeping the process alive. Connections opened later follow
+   * `options.idle.ref`.
    */
   unref(): void {
     for (const connection of this.#all) connection.unref();
@@ -226,9 +233,11 @@ export class Router {
     this.#setTarget(target);
     const ageMs = this.#ports.clock.monotonicMs() - target.startedAtMs;
     if (!target.ready) {
-      if (this.#endpoints.isDoubtful(address)) this.#skipAfter(target, DOUBTFUL_WAIT_MS - ageMs);
+      if (this.#endpoints.isUnverified(address))
+        this.#skipAfter(target, UNVERIFIED_WAIT_MS - ageMs);
     } else if (this.#leads(target)) this.#found();
-    else if (ageMs < REDIAL_EVERY_MS || this.#endpoints.isOfOneMember(address)) this.#ask(target);
+    else if (ageMs < REDIAL_EVERY_MS || this.#endpoints.belongsToOneMember(address))
+      this.#ask(target);
     else this.#renew(target);
   }
 
@@ -254,7 +263,9 @@ export class Router {
       this.#tryRelay();
       this.#retarget();
     };
-    afterReading(this.#ports.timers, Math.max(delayMs, DOUBTFUL_WAIT_MIN_MS), skip, { ref: false });
+    afterReading(this.#ports.timers, Math.max(delayMs, UNVERIFIED_WAIT_MIN_MS), skip, {
+      ref: false,
+    });
   }
 
   #noteReferral({ address, welcome }: Connection, leader: LeaderHint | undefined): void {
@@ -305,7 +316,7 @@ export class Router {
       onSilent: (connection) => this.#onSilent(connection),
     };
     const { connectTimeoutMs } = this.#options;
-    const clusterId = this.#isLed ? this.#clusterId : undefined;
+    const clusterId = this.#hasSeenLeader ? this.#clusterId : undefined;
     const options = { ...this.#options, address, clusterId, relayTo };
     const connection = new Connection(this.#ports, options, events);
     if (!this.#options.idle.ref) connection.unref();
@@ -318,30 +329,31 @@ export class Router {
 
   #onWelcome(connection: Connection, welcome: Welcome): void {
     const { clusterId } = welcome;
-    const isLed = welcome.leader !== undefined;
+    const hasLeader = welcome.leader !== undefined;
     if (this.#clusterId !== undefined && this.#clusterId !== clusterId) {
-      if (this.#isLed || !isLed) return foreign(connection, this.#clusterId);
+      if (this.#hasSeenLeader || !hasLeader) return foreign(connection, this.#clusterId);
       this.#leaveCluster(connection, clusterId);
     }
     this.#clusterId = clusterId;
-    this.#isLed ||= isLed;
+    this.#hasSeenLeader ||= hasLeader;
     this.#membersAtMs = this.#ports.clock.monotonicMs();
-    if (isLed) this.#replacement.led(this.#membersAtMs);
+    if (hasLeader) this.#replacement.led(this.#membersAtMs);
     else this.#replacement.ours(connection.address, this.#membersAtMs);
     const isDirect = connection.relayTo === undefined;
-    const wasDoubtful = this.#endpoints.isDoubtful(connection.address);
+    const wasUnverified = this.#endpoints.isUnverified(connection.address);
     if (isDirect) this.#endpoints.welcomed(connection.address, welcome);
-    else if (isLed) this.#endpoints.noteLeader(welcome.leader, welcome.nodeId);
+    else if (hasLeader) this.#endpoints.noteLeader(welcome.leader, welcome.nodeId);
     this.#noteReferral(connection, welcome.leader);
     this.#events.onWelcome(welcome, connection.welcomedAt ?? this.#ports.time.now());
     if (connection === this.#target) this.#examine(connection);
-    else if (isDirect && wasDoubtful) this.#adopt(connection);
+    else if (isDirect && wasUnverified) this.#adopt(connection);
     this.#events.onReady();
   }
 
   /**
-   * Switches to another cluster that has a leader, if the client has never seen a leader in its
-   * current cluster. This is safe because, without a leader, none of its commands were accepted.
+   * Switches to the cluster of `newcomer`, which has a leader, if the client has never seen a
+   * leader in its current cluster. This is safe because a cluster without a leader cannot have
+   * accepted any of the client's commands.
    */
   #leaveCluster(newcomer: Connection, clusterId: string): void {
     this.#endpoints.forget();
@@ -398,8 +410,8 @@ export class Router {
     this.#tryRelay();
     this.#phase = 'backing-off';
     this.#redirects = 0;
-    const often = this.#failures < SEEK_OFTEN_TIMES;
-    const options = often ? SEEK_OFTEN : DEFAULT_BACK_OFF;
+    const often = this.#failures < FAST_SEARCH_ATTEMPTS;
+    const options = often ? FAST_SEARCH_BACK_OFF : DEFAULT_BACK_OFF;
     const delayMs = backOffMs(this.#failures, this.#ports.random, options);
     this.#failures += 1;
     this.#cancelBackOff?.();
@@ -452,7 +464,7 @@ export class Router {
 
   /** Records a WRONG_CLUSTER failure, and returns whether the cluster was replaced. */
   #isReplacedBy({ address }: Connection): boolean {
-    if (!this.#isLed) return false;
+    if (!this.#hasSeenLeader) return false;
     const nowMs = this.#ports.clock.monotonicMs();
     if (this.leader() !== undefined) this.#replacement.led(nowMs);
     const ours = this.any();

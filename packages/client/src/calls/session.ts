@@ -9,20 +9,20 @@ import type { Instant } from '../instant.js';
 export const SESSION_WINDOW: number = 1_024;
 
 /**
- * The part of `SESSION_WINDOW` that a command may use. Commands with `half` leave the other half
- * free for commands that release locks, leaderships and leases. `none` is for commands that the
- * state machine does not deduplicate.
+ * How much of `SESSION_WINDOW` a command may fill. Commands marked `half` stop at half, so that
+ * there is always room to release locks, leaderships and leases. Commands marked `none` do not
+ * count, because the state machine does not deduplicate them.
  */
 export type WindowShare = 'all' | 'half' | 'none';
 
 /** Commands that do not count against `SESSION_WINDOW` are numbered from this value upward. */
-const BEYOND_WINDOWS = 2 ** 52;
+const FIRST_WINDOWLESS_SEQUENCE = 2 ** 52;
 
 /** An idle session is refreshed this often, because the cluster expires it after 10 minutes. */
 export const SESSION_TOUCH_MS: number = 3 * 60_000;
 
 /** A session without an acknowledgement for this long may have expired and is replaced. */
-const SESSION_DOUBT_MS = 9 * 60_000;
+const SESSION_STALE_MS = 9 * 60_000;
 
 /** Numbers commands so that the cluster can deduplicate retries (dissertation §6.3, K-027). */
 export class Session {
@@ -30,18 +30,18 @@ export class Session {
   /** The cluster time at which the session was opened. */
   readonly openedAtMs: number;
   #next = 1;
-  #nextBeyond = BEYOND_WINDOWS;
+  #nextWindowless = FIRST_WINDOWLESS_SEQUENCE;
   /** The lowest sequence number whose command is still waiting for a reply. */
   #mark = 1;
   readonly #answered = new Set<number>();
-  #livedAt: Instant;
+  #acknowledgedAt: Instant;
   #opened = false;
 
   /** `now` is the local time at which the client received the cluster time `openedAtMs`. */
   constructor(id: SessionId, openedAtMs: number, now: Instant) {
     this.id = id;
     this.openedAtMs = openedAtMs;
-    this.#livedAt = now;
+    this.#acknowledgedAt = now;
   }
 
   /** Whether the state machine has applied a command of this session. */
@@ -54,24 +54,24 @@ export class Session {
     return this.#next - this.#mark < (share === 'half' ? SESSION_WINDOW / 2 : SESSION_WINDOW);
   }
 
-  doubtful(now: Instant): boolean {
-    return elapsedMs(this.#livedAt, now) >= SESSION_DOUBT_MS;
+  mayHaveExpired(now: Instant): boolean {
+    return elapsedMs(this.#acknowledgedAt, now) >= SESSION_STALE_MS;
   }
 
   idle(now: Instant): boolean {
-    return elapsedMs(this.#livedAt, now) >= SESSION_TOUCH_MS / 2;
+    return elapsedMs(this.#acknowledgedAt, now) >= SESSION_TOUCH_MS / 2;
   }
 
   stamp(share: WindowShare = 'all'): Stamp {
-    const sequence = share === 'none' ? this.#nextBeyond : this.#next;
-    if (share === 'none') this.#nextBeyond += 1;
+    const sequence = share === 'none' ? this.#nextWindowless : this.#next;
+    if (share === 'none') this.#nextWindowless += 1;
     else this.#next += 1;
     return { session: this.id, openedAtMs: this.openedAtMs, sequence, mark: this.#mark };
   }
 
   /** Records that a command was answered or abandoned and will not be retried. */
   settled(sequence: number): void {
-    if (sequence >= BEYOND_WINDOWS) return;
+    if (sequence >= FIRST_WINDOWLESS_SEQUENCE) return;
     if (sequence !== this.#mark) {
       this.#answered.add(sequence);
       return;
@@ -83,6 +83,6 @@ export class Session {
   /** Records that the state machine applied a command that was first sent at `sentAt`. */
   applied(sentAt: Instant): void {
     this.#opened = true;
-    if (sentAt.monotonicMs > this.#livedAt.monotonicMs) this.#livedAt = sentAt;
+    if (sentAt.monotonicMs > this.#acknowledgedAt.monotonicMs) this.#acknowledgedAt = sentAt;
   }
 }

@@ -22,7 +22,7 @@ export class Sessions {
   acquire(lane: Lane, now: Instant): Session | undefined {
     const present = this.#present.get(lane);
     // Check the session's age on every call: it may have expired while the machine was suspended.
-    if (present !== undefined && !present.doubtful(now)) return present;
+    if (present !== undefined && !present.mayHaveExpired(now)) return present;
     const reported = this.#clusterTime.read(now);
     if (reported === undefined) return undefined;
     const session = new Session(this.#ports.randomId() as SessionId, reported.timeMs, reported.at);
@@ -32,7 +32,7 @@ export class Sessions {
 
   /** Discards an expired session. The next one opens with a later cluster time. */
   expired(session: Session): void {
-    this.#clusterTime.spend(session.openedAtMs);
+    this.#clusterTime.markExpired(session.openedAtMs);
     for (const [lane, present] of this.#present) {
       if (present === session) this.#present.delete(lane);
     }

@@ -9,7 +9,9 @@ export interface WaitLimit {
   readonly signal: AbortSignal;
   /** The abort reason that is used for the timeout. */
   readonly late: RaftdError;
-  /** Call this when the campaign is queued. It aborts `signal` if the timeout is 0. */
+  /**
+   * Call this when the campaign has to wait in the queue. With a timeout of 0, it aborts `signal`.
+   */
   onQueued(): void;
   unlink(): void;
 }
@@ -27,10 +29,10 @@ export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): voi
 }
 
 /**
- * The `late` error for waits without a timeout. It is never thrown, and is shared because creating
- * an error captures a stack trace.
+ * A placeholder timeout error for waits that have no timeout, so it is never thrown. One instance
+ * is shared, because creating an error captures a stack trace, which is slow.
  */
-const NEVER_LATE = new RaftdError('TIMEOUT', 'the wait has no timeout');
+const NO_TIMEOUT = new RaftdError('TIMEOUT', 'the wait has no timeout');
 
 export function waitLimit(
   core: CallContext,
@@ -41,7 +43,7 @@ export function waitLimit(
   const within = timeoutMs === 0 ? 'at once' : `within ${timeoutMs} ms`;
   const late =
     timeoutMs === undefined
-      ? NEVER_LATE
+      ? NO_TIMEOUT
       : new RaftdError('TIMEOUT', `${election} ${failure} ${within}`);
   const controller = new AbortController();
   const onCaller = (): void => controller.abort(signal?.reason);
@@ -81,5 +83,5 @@ export function sharedWaitLimit(
 ): WaitLimit {
   const { signal = core.closing, timeoutMs } = options;
   if (signal !== core.closing || timeoutMs !== undefined) return waitLimit(core, election, options);
-  return { signal, late: NEVER_LATE, onQueued: ignore, unlink: ignore };
+  return { signal, late: NO_TIMEOUT, onQueued: ignore, unlink: ignore };
 }

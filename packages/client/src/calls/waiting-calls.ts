@@ -5,10 +5,10 @@ import type { Call, Lane } from './call.js';
  * - `again`: retries of commands that already have a sequence number
  * - `query`, `stale`: requests that need no session
  * - `windowless`: commands that are exempt from the limit on unanswered commands
- * - `vital`: commands that are sent ahead of others, such as releases
+ * - `urgent`: commands that are sent ahead of others, such as releases
  * - `data`, `control`: all other commands
  */
-type Line = 'again' | 'query' | 'stale' | 'windowless' | 'vital' | Lane;
+type Line = 'again' | 'query' | 'stale' | 'windowless' | 'urgent' | Lane;
 
 /** FIFO queues of calls that cannot be sent yet. */
 export class WaitingCalls {
@@ -17,7 +17,7 @@ export class WaitingCalls {
     query: new Set(),
     stale: new Set(),
     windowless: new Set(),
-    vital: new Set(),
+    urgent: new Set(),
     control: new Set(),
     data: new Set(),
   };
@@ -33,8 +33,8 @@ export class WaitingCalls {
   }
 
   get #unstamped(): number {
-    const { windowless, vital, control, data } = this.#lines;
-    return windowless.size + vital.size + control.size + data.size;
+    const { windowless, urgent, control, data } = this.#lines;
+    return windowless.size + urgent.size + control.size + data.size;
   }
 
   /** Whether other calls are in the queue that this call would join. */
@@ -60,9 +60,9 @@ export class WaitingCalls {
   }
 }
 
-function lineOf({ body, stale, request, vital, windowShare }: Call): Line {
+function lineOf({ body, stale, request, urgent, windowShare }: Call): Line {
   if (body.type !== 'command') return stale ? 'stale' : 'query';
   if (request !== undefined) return 'again';
   if (windowShare === 'none') return 'windowless';
-  return vital ? 'vital' : body.lane;
+  return urgent ? 'urgent' : body.lane;
 }

@@ -34,11 +34,14 @@ export interface CampaignOptions extends HealthOptions {
   /**
    * Ends the lease this long after its connection closes, for fast failover after a crash. The
    * holder also loses the lease if no node answers for this long, so use 2,000 or more to survive a
-   * Raft failover. From 200 to below the TTL. Default: none.
+   * Raft failover. Must be at least 200 and less than the TTL. Default: none.
    */
   readonly graceMs?: number | undefined;
   readonly metadata?: Metadata | undefined;
-  /** A higher priority queues first but preempts no leader. From 0 (default) to 1,000,000. */
+  /**
+   * Candidates with a higher priority go first in the queue, but never preempt the leader. From 0
+   * (default) to 1,000,000.
+   */
   readonly priority?: number | undefined;
   /**
    * Called with the initial queue position (1 is next), and after a reconnect if the position has
@@ -52,9 +55,10 @@ export interface CampaignOptions extends HealthOptions {
    */
   readonly onSuspect?: SuspectPolicy | undefined;
   /**
-   * Prevents flapping. Leadership is suspect while renewals are not acknowledged. If that happens
-   * three times within twice this period, it stays suspect until renewals have been stable for this
-   * long. 0 disables it. Default: the TTL.
+   * Prevents an unstable connection from repeatedly pausing and resuming work. A leadership is in
+   * the `suspect` state while its renewals are not acknowledged. If that happens three times within
+   * twice this period, it stays `suspect` until renewals have been stable for this long. 0 disables
+   * this. Default: the TTL.
    */
   readonly calmMs?: number | undefined;
   /** Withdraws the campaign. If it has already won, the leadership's signal aborts. */
@@ -68,8 +72,8 @@ export interface CampaignOptions extends HealthOptions {
 }
 
 /**
- * Internal options. `shared` requests a read lock. `reclaims` is a leadership that the client
- * considers lost, and that `run()` tries to regain after its callback has finished.
+ * Internal options. `shared` requests a read lock. `reclaims` is a leadership that the client gave
+ * up locally, for example after a pause, and that `run()` now asks the cluster to give back.
  */
 export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
@@ -150,7 +154,7 @@ async function untilGranted(
     waiting,
     wasQueued: false,
     isUnanswered: false,
-    owed: new Map(),
+    unconfirmed: new Map(),
   };
   try {
     for (let failures = 0; ; failures += 1) {
@@ -171,7 +175,7 @@ async function untilGranted(
       } catch (error) {
         if (core.closing.aborted) throw core.closing.reason;
         if (stop.signal.aborted || !line.wasQueued || !isOutage(error)) throw error;
-        if (isLeaseSpent(options, error)) throw error;
+        if (isLeaseUnusable(options, error)) throw error;
         core.ports.log.warn(
           { event: 'queue_position_lost', err: error, election },
           'lost the queue position; campaigning again',
@@ -203,7 +207,7 @@ interface Line {
    * Withdrawals that the cluster has not confirmed. Each value is the pending request, or undefined
    * if the request failed.
    */
-  readonly owed: Map<CandidacyName, Promise<void> | undefined>;
+  readonly unconfirmed: Map<CandidacyName, Promise<void> | undefined>;
 }
 
 /**
@@ -249,7 +253,8 @@ async function campaignOnce(
   } catch (error) {
     lease.lose('resigned');
     const name = { election, lease: lease.id, campaignId };
-    // Withdraw before revoking the lease: a withdrawal also cancels a campaign still in flight.
+    // Withdraw before revoking the lease, because a withdrawal also cancels a campaign request that
+    // has not reached the cluster yet.
     core.background(afterWithdrawal(core, lease, name, startWithdrawal(core, line, name)));
     throw error;
   } finally {
@@ -260,24 +265,24 @@ async function campaignOnce(
 function startWithdrawal(core: LeaseContext, line: Line, name: CandidacyName): Promise<void> {
   const withdrawal = withdraw(core, name).then(
     () => {
-      line.owed.delete(name);
+      line.unconfirmed.delete(name);
     },
     (error: unknown) => {
-      line.owed.set(name, undefined);
+      line.unconfirmed.set(name, undefined);
       throw error;
     },
   );
-  line.owed.set(name, withdrawal);
+  line.unconfirmed.set(name, withdrawal);
   return withdrawal;
 }
 
 /** Builds the error for a timed-out campaign, distinguishing a held lock from an outage. */
 async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Promise<RaftdError> {
-  const withdrawals = [...line.owed].map(
+  const withdrawals = [...line.unconfirmed].map(
     ([name, under]) => under ?? startWithdrawal(core, line, name),
   );
   await Promise.allSettled(withdrawals);
-  const isWithdrawn = line.owed.size === 0;
+  const isWithdrawn = line.unconfirmed.size === 0;
   const end = isWithdrawn
     ? 'the request was withdrawn'
     : 'the withdrawal is not confirmed, so the request may still be granted until its lease ends';
@@ -290,8 +295,10 @@ async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Pro
   return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });
 }
 
-/** Whether `onLease` is lost or has reached its campaign limit, so that a retry cannot succeed. */
-export function isLeaseSpent(
+/**
+ * Whether a retry must fail, because the caller's own lease is lost or allows no more campaigns.
+ */
+export function isLeaseUnusable(
   { onLease }: Pick<CampaignOptions, 'onLease'>,
   error: unknown,
 ): boolean {
@@ -307,9 +314,10 @@ function isOutage(error: unknown): boolean {
 }
 
 /**
- * The backoff after an election's queue was full. Long, because each try costs four log entries.
+ * The backoff after finding an election's queue full. It is long, because each attempt adds four
+ * entries to the Raft log.
  */
-const CROWDED: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
+const LIMIT_BACK_OFF: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
 
 /** Waits before a retry. Returns early if the signal aborts or the client closes. */
 export function pauseAfter(
@@ -319,7 +327,7 @@ export function pauseAfter(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const crowded = error instanceof RaftdError && error.code === 'CAPACITY_REACHED';
-  const options = crowded ? CROWDED : DEFAULT_BACK_OFF;
+  const options = crowded ? LIMIT_BACK_OFF : DEFAULT_BACK_OFF;
   const delayMs = backOffMs(failures, core.ports.random, options);
   return pause(core.ports.timers, delayMs, [signal, core.closing]);
 }

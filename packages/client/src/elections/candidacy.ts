@@ -29,10 +29,13 @@ export interface CandidacyFacts {
   readonly reclaims: Grant | undefined;
 }
 
-/** Backoff for reopening a failed watch. Renewal replies still report grants meanwhile. */
-const WITHOUT_PUSHES: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 10_000 };
+/**
+ * The backoff for reopening a failed watch. In the meantime, the client still learns of a win from
+ * its lease renewal replies.
+ */
+const REWATCH_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 10_000 };
 
-interface Standing {
+interface CampaignStatus {
   readonly revision: Revision;
   readonly state: CampaignState;
 }
@@ -44,8 +47,8 @@ export interface CandidacyPorts {
 }
 
 /**
- * Tracks one campaign until it wins. The client learns of the win from the command's reply, a watch
- * event or a renewal reply.
+ * Tracks one campaign until it wins. The client learns of the win from the reply to the campaign
+ * command, a watch event or the reply to a lease renewal.
  */
 export class Candidacy {
   readonly #core: LeaseContext;
@@ -92,13 +95,14 @@ export class Candidacy {
       const { revision, state } = (await this.#reclaim(signal)) ?? (await this.#campaign(signal));
       this.#onState(state, revision);
     } catch (error) {
-      // The command was applied but its reply was dropped, so query the campaign's state.
+      // The command was applied, but the cluster no longer has its reply. Query the campaign's
+      // state.
       if (error instanceof RaftdError && error.code === 'REPLY_DROPPED') this.#ask();
       else this.fail(error);
     }
   }
 
-  #campaign(signal: AbortSignal): Promise<Standing> {
+  #campaign(signal: AbortSignal): Promise<CampaignStatus> {
     const { election, candidate, campaignId, metadata, shared, priority } = this.#facts;
     const named = { election, lease: this.#lease.id, candidate, campaignId, metadata };
     const asked = controlCommand({ type: 'campaign', ...named, shared, priority });
@@ -106,10 +110,10 @@ export class Candidacy {
   }
 
   /**
-   * Tries to regain the lost grant in `reclaims`. Returns undefined if there is none or the cluster
-   * refuses.
+   * Asks the cluster to give back the lost leadership in `reclaims`. Returns undefined if there is
+   * none or the cluster refuses.
    */
-  async #reclaim(signal: AbortSignal): Promise<Standing | undefined> {
+  async #reclaim(signal: AbortSignal): Promise<CampaignStatus | undefined> {
     const { election, campaignId, reclaims } = this.#facts;
     if (reclaims === undefined) return undefined;
     const named = { election, token: reclaims.facts.token, lease: this.#lease.id, campaignId };
@@ -120,7 +124,7 @@ export class Candidacy {
       if (mayHaveHappened(error)) throw error;
       return undefined;
     } finally {
-      // Release what remains of the old grant, so that no successor waits for it.
+      // Release the old leadership, so that the next leader need not wait for its lease to expire.
       reclaims.releaseInBackground();
     }
   }
@@ -173,7 +177,7 @@ export class Candidacy {
 
   #askLater(): void {
     const { ports, idle } = this.#core;
-    const delayMs = backOffMs(this.#failures, ports.random, WITHOUT_PUSHES);
+    const delayMs = backOffMs(this.#failures, ports.random, REWATCH_BACK_OFF);
     this.#failures += 1;
     this.#cancelPause = ports.timers.after(delayMs, () => this.#ask(), idle);
   }
@@ -184,14 +188,14 @@ export class Candidacy {
   }
 
   #ask(): void {
-    // After the campaign has won, skip the query and only reopen the watch: renewal replies report
-    // the grant's state.
+    // If the campaign has already won, only reopen the watch. No query is needed, because lease
+    // renewal replies report whether the leadership is still held.
     if (this.#over) return this.#follow(undefined);
     const { election, campaignId } = this.#facts;
     const asked = { type: 'campaign-show', election, campaignId } as const;
     query(this.#core.requests, 'campaign-show', asked, {}).then(
       ({ state, revision }) => this.#onState(state, revision),
-      // The query failed, but renewal replies and watch events can still report the grant.
+      // Ignore a failed query, because renewal replies and watch events also report a win.
       () => {
         if (this.#over) return;
         this.#onQueued?.();
@@ -203,7 +207,7 @@ export class Candidacy {
   #onChanges({ revision, events }: Changes): void {
     const { campaignId } = this.#facts;
     for (const event of events) {
-      if (this.#grant !== undefined) this.#grant.onPush(event);
+      if (this.#grant !== undefined) this.#grant.onWatchEvent(event);
       else if (this.#over) return;
       else if (event.type === 'granted' && event.leader.holder === campaignId) {
         this.#win(event.leader.token, revision, event.leader.ending);
@@ -244,7 +248,8 @@ export class Candidacy {
 
   #win(token: FencingToken, revision: Revision | undefined, ending: boolean): void {
     if (this.#over) return;
-    // Do not use a grant that is already ending or whose lease has run out (K-052, K-054).
+    // The campaign won, but it is too late to start work if the leadership is already being revoked
+    // or its lease has run out (K-052, K-054).
     if (ending) return this.#failAsLost('revoked');
     if (!this.#lease.check()) return;
     this.#over = true;
@@ -253,10 +258,10 @@ export class Candidacy {
     this.#onQueued = undefined;
     const { election, candidate, campaignId, metadata, onSuspect, calmMs } = this.#facts;
     const facts = { election, candidate, campaignId, token, metadata };
-    const stopPushes = (): void => this.#unfollow();
-    const options = { onSuspect, calmMs, stopPushes };
+    const stopWatch = (): void => this.#unfollow();
+    const options = { onSuspect, calmMs, stopWatch };
     this.#grant = new Grant(this.#core, facts, this.#lease, options);
-    // Watch from the revision after the grant, so that its end cannot be missed.
+    // Watch from the revision after the win, so that the end of the leadership cannot be missed.
     this.#follow(revision === undefined ? undefined : (((revision as number) + 1) as Revision));
     this.#settle(this.#grant);
   }

@@ -11,8 +11,8 @@ export interface ElectionOptions extends CallOptions {
    */
   readonly permits?: number | undefined;
   /**
-   * Delays the next grant after a holder fails without releasing, so that its last writes can reach
-   * resources that check no token. Default: 0.
+   * How long to delay the next holder after a holder fails without releasing. This gives the failed
+   * holder's last writes time to reach resources that do not check fencing tokens. Default: 0.
    */
   readonly lockDelayMs?: number | undefined;
 }

@@ -146,8 +146,8 @@ export class Election {
     };
     checkCall(options);
     this.#core.keepAlive.loseBefore(name.lease);
-    // Withdraw as a third party, not as the holder, so that the cluster makes the next candidate
-    // wait. The holder's work may still be running.
+    // Withdraw as another client would, not as the holder. The cluster then delays the next holder,
+    // because the current holder's work may still be running.
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
   }
 }

@@ -18,7 +18,7 @@ export interface GrantTerms {
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
   /** Closes the campaign's watch. */
-  readonly stopPushes: () => void;
+  readonly stopWatch: () => void;
 }
 
 export interface GrantFacts {
@@ -31,8 +31,9 @@ export interface GrantFacts {
 }
 
 /**
- * The client's state for one grant of an election or lock. An ended grant never becomes valid
- * again. Every accessor first checks whether the lease deadline has passed.
+ * The client's state for one grant, which is one period of holding a leadership or lock. An ended
+ * grant never becomes valid again. Every accessor first checks whether the lease deadline has
+ * passed.
  */
 export class Grant {
   readonly facts: GrantFacts;
@@ -40,7 +41,7 @@ export class Grant {
   readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;
-  /** The number of the last renewal attempt made before the client learned of this grant. */
+  /** The number of the last lease renewal that was sent before the client learned of this grant. */
   readonly #knownAtAttempt: number;
   /** Created on first use, because an `AbortController` is expensive to allocate. */
   #controller: AbortController | undefined;
@@ -50,7 +51,7 @@ export class Grant {
   #isRenewing = true;
   /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
   #listeners: readonly (() => void)[] = [];
-  readonly #stopPushes: () => void;
+  readonly #stopWatch: () => void;
   readonly #unlisten: Cancel;
   #end: 'none' | 'resigning' | 'resigned' | 'lost' = 'none';
   #loss: LeadershipLostError | undefined;
@@ -65,8 +66,9 @@ export class Grant {
     this.#core = core;
     this.#onSuspect = options.onSuspect;
     this.#suspect = new SuspectState(options.calmMs);
-    this.#stopPushes = options.stopPushes;
-    // Register the token first, so that all later renewal attempts check for this grant.
+    this.#stopWatch = options.stopWatch;
+    // Give the lease the fencing token first, so that every later renewal checks that this grant is
+    // still current.
     lease.relyOn(facts.token);
     this.#knownAtAttempt = lease.attempt;
     this.#unlisten = lease.listen({
@@ -119,15 +121,16 @@ export class Grant {
   }
 
   /**
-   * Throws if guarded writes are no longer allowed. Unlike `assertAlive()`, it allows them while
-   * the work is stopping and the lease is still being renewed.
+   * Throws if writes with this grant's fencing token are no longer allowed. Unlike `assertAlive()`,
+   * it allows them while the work is stopping and the lease is still being renewed.
    */
   assertWritable(): void {
     if (this.#end !== 'resigning' || !this.lease.check()) this.assertAlive();
   }
 
   /**
-   * A signal that aborts once guarded writes are no longer allowed. Its reason is that of `signal`.
+   * A signal that aborts once writes with this grant's fencing token are no longer allowed. It has
+   * the same abort reason as `signal`.
    */
   get writing(): AbortSignal {
     this.#check();
@@ -136,7 +139,10 @@ export class Grant {
     return this.#writing.signal;
   }
 
-  /** Whether the grant is held, renewals are unacknowledged, and `onSuspect` is `pause`. */
+  /**
+   * Whether work should pause: the grant is held, but renewals are not being acknowledged and
+   * `onSuspect` is `pause`.
+   */
   get isPaused(): boolean {
     return this.#check() && this.#onSuspect === 'pause' && this.#suspect.active;
   }
@@ -146,7 +152,7 @@ export class Grant {
     const { remainingMs } = this.lease;
     if (!this.isPaused && remainingMs >= minRemainingMs) return;
     const { election, token } = this.facts;
-    const message = `leadership of ${election} is suspect: ${Math.floor(remainingMs)} ms left`;
+    const message = `leadership of ${election} may end in ${Math.floor(remainingMs)} ms`;
     const details = { election, token: token.toString(), remainingMs: Math.floor(remainingMs) };
     throw new RaftdError('LEADERSHIP_SUSPECT', message, { details });
   }
@@ -159,7 +165,7 @@ export class Grant {
   }
 
   /** Handles a watch event. An event can end the grant but never extend it. */
-  onPush(event: ChangeEvent): void {
+  onWatchEvent(event: ChangeEvent): void {
     if (event.type === 'ending' && event.leader.holder === this.facts.campaignId) {
       this.lose('revoked');
     } else if (event.type === 'ended' && event.campaignId === this.facts.campaignId) {
@@ -167,7 +173,7 @@ export class Grant {
     }
   }
 
-  /** Ends the grant after a guarded write was refused. */
+  /** Ends the grant after a write was refused because of its fencing token. */
   onFenced(): void {
     this.lose('fenced');
   }
@@ -275,7 +281,10 @@ export class Grant {
     return false;
   }
 
-  /** Sets a timer to notify listeners once renewals have been stable for `calmMs`. */
+  /**
+   * Sets a timer that notifies listeners when the `suspect` state ends, which is after renewals
+   * have been stable for `calmMs`.
+   */
   #awaitCalm(nowMs: number): void {
     const { calmAtMs } = this.#suspect;
     if (calmAtMs === undefined || this.#cancelCalm !== undefined) return;
@@ -315,7 +324,7 @@ export class Grant {
   /** Stops renewals, the campaign's watch and guarded writes. */
   #stopRenewing(): void {
     this.#unlisten();
-    this.#stopPushes();
+    this.#stopWatch();
     this.lease.lose(this.#loss?.reason ?? 'resigned');
     this.#isRenewing = false;
     this.#writing?.abort(this.#loss);

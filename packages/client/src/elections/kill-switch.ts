@@ -19,8 +19,8 @@ export interface KillSwitchOptions {
 }
 
 /**
- * How often the lease is checked per TTL. Polling is needed because a clock step shortens the lease
- * without an event.
+ * How many times per TTL the lease is checked. Polling is needed because a jump of the wall clock
+ * can shorten the lease without any event.
  */
 const CHECKS_PER_TTL = 20;
 
@@ -28,18 +28,21 @@ const CHECKS_PER_TTL = 20;
 export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions): void {
   const { onStuck = 'leave-to-expire', exitAfterMs } = options;
   if (onStuck !== 'leave-to-expire' && onStuck !== 'exit') {
-    throw invalidArgument('onStuck', `must be leave-to-expire or exit, not ${String(onStuck)}`);
+    throw invalidArgument('onStuck', `must be 'leave-to-expire' or 'exit', not ${String(onStuck)}`);
   }
   checkWait('exitAfterMs', exitAfterMs);
   if (onStuck === 'exit' && core.ports.endProcess === undefined) {
-    throw invalidArgument('onStuck', 'cannot be exit: this client cannot exit the process');
+    throw invalidArgument(
+      'onStuck',
+      'cannot be "exit", because this client cannot end the process',
+    );
   }
   if (onStuck === 'exit' && core.worker !== undefined && 'onLease' in options && options.onLease) {
-    throw invalidArgument('onStuck', "cannot be exit on a shared lease with keepAlive: 'worker'");
+    throw invalidArgument('onStuck', "cannot be 'exit' on a shared lease with keepAlive: 'worker'");
   }
   if (onStuck === 'exit' && core.worker?.canKill === false) {
     const remedy = 'start the program under an init process, such as docker run --init';
-    throw invalidArgument('onStuck', `cannot be exit as PID 1 on this runtime: ${remedy}`);
+    throw invalidArgument('onStuck', `cannot be 'exit' as PID 1 on this runtime: ${remedy}`);
   }
 }
 

@@ -20,11 +20,11 @@ import { put } from '../keys/put.js';
 export interface LeadershipEvents {
   /** Emitted with the new state on each change. */
   readonly state: LeadershipState;
-  /** Emitted once if the grant is lost rather than resigned. */
+  /** Emitted once if the leadership is lost rather than resigned. */
   readonly lost: LeadershipLostError;
 }
 
-/** One grant of leadership. Once lost or resigned, it never becomes valid again. */
+/** One period of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
   readonly #core: LeaseContext;
   readonly #grant: Grant;
@@ -60,12 +60,12 @@ export class Leadership {
     return this.#grant.facts.candidate;
   }
 
-  /** The fencing token: greater than that of every earlier grant in the cluster. */
+  /** The fencing token. It is greater than every token that the cluster issued before. */
   get token(): FencingToken {
     return this.#grant.facts.token;
   }
 
-  /** The campaign id, which identifies this holder to the cluster and to guards. */
+  /** The campaign id, which identifies this holder to the cluster and to fenced resources. */
   get holder(): CampaignId {
     return this.#grant.facts.campaignId;
   }
@@ -84,7 +84,7 @@ export class Leadership {
 
   /**
    * Aborts with LEADERSHIP_LOST before the lease can expire. A blocked event loop delays the abort,
-   * but not `assertHeld()` or the guards.
+   * but `assertHeld()` and guarded writes read the clock and so still detect the loss.
    */
   get signal(): AbortSignal {
     return this.#grant.signal;
@@ -100,7 +100,7 @@ export class Leadership {
     return this.#grant.held;
   }
 
-  /** Time until work must stop, or 0 if the grant has ended. */
+  /** Time until work must stop, or 0 if the leadership has ended. */
   get remainingMs(): number {
     return this.#grant.remainingMs;
   }
@@ -114,14 +114,14 @@ export class Leadership {
     return stopBudgetMs(grace?.ms ?? ttlMs);
   }
 
-  /** Why the grant ended, or undefined while it is held. */
+  /** Why the leadership ended, or undefined while it is held. */
   get loss(): LeadershipLostError | undefined {
     return this.#grant.loss;
   }
 
   /**
-   * Throws LEADERSHIP_LOST if the grant has ended. Throws the retryable LEADERSHIP_SUSPECT while
-   * renewals fail (with `onSuspect: 'pause'`) or less than `minRemainingMs` is left. Throws
+   * Throws LEADERSHIP_LOST if the leadership has ended. Throws the retryable LEADERSHIP_SUSPECT
+   * while renewals fail (with `onSuspect: 'pause'`) or less than `minRemainingMs` is left. Throws
    * INVALID_ARGUMENT if `minRemainingMs` is too large ever to be met with this TTL or grace period.
    */
   assertHeld(minRemainingMs = 0): void {
@@ -130,7 +130,7 @@ export class Leadership {
     const spanMs = grace?.ms ?? ttlMs;
     if (minRemainingMs >= workMs(spanMs)) {
       const span = grace === undefined ? 'TTL' : 'grace';
-      const most = `${Math.floor(workMs(spanMs))}, the most that a ${span} of ${spanMs} ms leaves`;
+      const most = `${Math.floor(workMs(spanMs))}, the maximum for a ${span} of ${spanMs} ms`;
       throw invalidArgument('minRemainingMs', `must be below ${most}`);
     }
     this.#grant.assertHeld(minRemainingMs);
@@ -209,14 +209,14 @@ export class Leadership {
     await this.resign().catch((error: unknown) => {
       this.#core.ports.log.warn(
         { event: 'resign_failed', err: error, election },
-        'could not resign; the grant will expire',
+        'could not resign; the leadership or lock will expire with its lease',
       );
     });
   }
 
   /**
-   * Runs a write with this grant's token added to its guards. `places` returns the write's other
-   * arguments, which may carry further guards.
+   * Runs a write that is conditional on this leadership's fencing token. `places` returns the
+   * write's other arguments, which may name further tokens to check.
    */
   async #guarded<T>(
     options: PutOptions,
@@ -234,7 +234,7 @@ export class Leadership {
     } catch (error) {
       if (error instanceof RaftdError && error.code === 'FENCED') {
         this.#core.metrics.fencedWrites += 1;
-        // Mark this grant as lost, unless the FENCED error may refer to another token in the write.
+        // FENCED means that this leadership is lost, unless the write also checked another token.
         const others = toGuards(given, ...places()).filter(
           (it) => it.election !== election || it.token !== token,
         );

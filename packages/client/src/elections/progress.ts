@@ -22,7 +22,7 @@ export interface CheckpointOptions extends WriteOptions {
 export interface ProgressPorts {
   readonly election: string;
   readonly guard: LeadershipGuard;
-  /** Aborts pending calls when guarded writes are no longer allowed. */
+  /** Aborts pending checkpoints once the leadership no longer allows writes. */
   readonly signal: AbortSignal;
   readonly log?: Logger;
 }
@@ -73,7 +73,7 @@ export class Progress<T> {
     const wasOver = signal.aborted;
     const sent = whileHeld(signal, options, (call) => guard.txn(asked, call));
     const committing = sent.catch((error: unknown) => {
-      throw wasOver || error !== signal.reason ? error : lostUnderWay(election, error);
+      throw wasOver || error !== signal.reason ? error : lostInFlight(election, error);
     });
     const { succeeded, revision } = await committing;
     if (!succeeded) {
@@ -98,9 +98,12 @@ export async function resume<T>(
   );
 }
 
-/** The error for a grant lost during a checkpoint. It is indeterminate: the write may commit. */
-function lostUnderWay(election: string, loss: unknown): RaftdError {
-  const message = `the grant of ${election} was lost before the checkpoint was confirmed`;
+/**
+ * The error for a leadership that was lost while a checkpoint was in flight. Its class is
+ * `indeterminate`, because the write may still commit.
+ */
+function lostInFlight(election: string, loss: unknown): RaftdError {
+  const message = `leadership of ${election} was lost before the checkpoint was confirmed`;
   return new RaftdError('LEADERSHIP_LOST', message, { class: 'indeterminate', cause: loss });
 }
 

@@ -3,7 +3,7 @@ import {
   type CampaignOptions,
   campaign,
   checkCampaign,
-  isLeaseSpent,
+  isLeaseUnusable,
   pauseAfter,
 } from './campaign.js';
 import type { LeaseContext } from '../contexts.js';
@@ -25,8 +25,11 @@ export interface RunOptions
     WorkOptions,
     ReclaimOptions {}
 
-/** Backoff between consecutive short leaderships, each of which costs log entries. */
-const SHORT_LIVED: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 5_000 };
+/**
+ * The backoff after repeatedly losing leadership soon after winning it. Without it, the client
+ * would fill the Raft log with campaigns.
+ */
+const SHORT_LEADERSHIP_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 5_000 };
 
 export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
@@ -56,7 +59,10 @@ async function runLoop(
   checkCampaign(core, election, options);
   checkBody(body);
   checkWork(core, options);
-  /** A lost grant whose work has finished, and which the cluster may not have ended yet. */
+  /**
+   * The previous leadership, if it was lost locally and the cluster may not have ended it yet. The
+   * next campaign tries to regain it.
+   */
   let reclaims: Grant | undefined;
   /** The number of consecutive leaderships that were shorter than one TTL. */
   let shortLived = 0;
@@ -68,7 +74,7 @@ async function runLoop(
         grant = await campaign(core, election, { ...options, reclaims });
       } catch (error) {
         if (options.signal?.aborted) return;
-        if (!isRetryable(error) || isLeaseSpent(options, error)) throw error;
+        if (!isRetryable(error) || isLeaseUnusable(options, error)) throw error;
         core.ports.log.warn(
           { event: 'campaign_retry', err: error, election },
           'campaign failed; retrying',
@@ -81,26 +87,27 @@ async function runLoop(
       const wonAtMs = core.ports.clock.monotonicMs();
       const end = await work(core, grant, options, () => body(new Leadership(core, grant)));
       reclaims = end.reclaimable;
-      if (end.type === 'threw' && !isExcused(end.error, end.loss)) throw end.error;
+      if (end.type === 'threw' && !isCausedByLoss(end.error, end.loss)) throw end.error;
       // The body returned while leading, so the work is complete.
       if (end.type === 'returned' && end.loss === undefined) return;
       const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
       shortLived = lastedMs < grant.lease.ttlMs ? shortLived + 1 : 0;
       // Back off only from the second short leadership in a row.
       if (shortLived < 2) continue;
-      const delayMs = backOffMs(shortLived - 2, core.ports.random, SHORT_LIVED);
+      const delayMs = backOffMs(shortLived - 2, core.ports.random, SHORT_LEADERSHIP_BACK_OFF);
       await pause(core.ports.timers, delayMs, [options.signal, core.closing]);
     }
   } finally {
-    // Release a grant that was not reclaimed. This is idempotent.
+    // Release a previous leadership that was not regained. This is idempotent.
     reclaims?.releaseInBackground();
   }
 }
 
 /** Whether the callback failed because leadership was lost or renewals went unacknowledged. */
-function isExcused(error: unknown, loss: LeadershipLostError | undefined): boolean {
+function isCausedByLoss(error: unknown, loss: LeadershipLostError | undefined): boolean {
   const inDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
-  // If an outage ended the lease, treat the callback's transient errors as part of that outage.
+  // If the lease was lost in an outage, a temporary error from the callback is probably caused by
+  // the same outage, so it does not count as a failure.
   const isOutage = (loss?.reason === 'expired' || loss?.reason === 'suspect') && isTransient(error);
   return inDoubt || isOutage || isEndedBy(loss, error);
 }

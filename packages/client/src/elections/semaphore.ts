@@ -94,7 +94,7 @@ export class Semaphore {
       }
     } catch (error) {
       if (error !== stop.late) throw error;
-      // No permit was requested yet, so the error's class is `rejected`, not `indeterminate`.
+      // The timeout hit before a permit was requested, so the call is known to have had no effect.
       throw new RaftdError('TIMEOUT', stop.late.message, { class: 'rejected' });
     } finally {
       stop.unlink();

@@ -1,4 +1,6 @@
-/** A grant whose renewals stop this many times in quick succession counts as flapping. */
+/**
+ * The connection counts as flapping if renewals are interrupted this many times in a short period.
+ */
 const FLAPS = 3;
 
 /**

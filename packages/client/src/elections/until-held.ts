@@ -27,7 +27,7 @@ export function untilHeld(
     };
     const onAbort = (): void => finish(() => reject(signal?.reason));
     const onTimeout = (): void => {
-      const message = `${grant.facts.election} is still suspect after ${timeoutMs} ms`;
+      const message = `lease renewals of ${grant.facts.election} still fail after ${timeoutMs} ms`;
       finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
     };
     const unlisten = grant.onChange(refresh);

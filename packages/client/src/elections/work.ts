@@ -16,7 +16,7 @@ export interface WorkOptions extends KillSwitchOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * How long the callback may take to stop after its signal aborts. If it takes longer, the call
-   * rejects with LEADERSHIP_LOST (reason `stuck`) and the grant is left to expire. Default: 30,000.
+   * rejects with LEADERSHIP_LOST (reason `stuck`) and its lease is left to expire. Default: 30,000.
    */
   readonly stuckAfterMs?: number | undefined;
 }
@@ -39,7 +39,9 @@ type Settled<T> =
 /** The result of a `run()` callback. `loss` is set if the grant ended before the callback did. */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
-  /** A grant that was not released. The caller must reclaim or release it. */
+  /**
+   * Set if the leadership was lost locally but not released. The caller must regain or release it.
+   */
   readonly reclaimable: Grant | undefined;
 };
 
@@ -81,7 +83,7 @@ export async function work<T>(
   await grant.resign().catch((error: unknown) => {
     core.ports.log.warn(
       { event: 'resign_failed', err: error, election },
-      'could not resign; the grant will expire',
+      'could not resign; the leadership or lock will expire with its lease',
     );
   });
   return { ...end, loss, reclaimable: undefined };

@@ -1,7 +1,7 @@
 import { checkCall } from '../calls/check-call.js';
 import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { enlist, type JoinOptions, type Membership, observeRecords, prefixOf } from './group.js';
+import { joinGroup, type JoinOptions, type Membership, observeRecords, prefixOf } from './group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { ObserveOptions } from '../elections/observe.js';
 import { checkWait, type WaitLimit, waitLimit } from '../calls/wait-limit.js';
@@ -54,8 +54,9 @@ export class Barrier {
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {
-      // Once other parties can see this one, a timeout must not cancel the wait locally.
-      // `renounce()` records the timeout in the cluster, so that all parties agree on who entered.
+      // After this party has joined, the others count it, so it cannot just stop waiting on a
+      // timeout. `markTimedOut()` records the timeout in the cluster, so that all parties agree on
+      // who entered.
       if (!isCounted || stop.signal.reason !== stop.late) gone.abort(stop.signal.reason);
     };
     if (stop.signal.aborted) onStop();
@@ -74,14 +75,14 @@ export class Barrier {
       );
       // Start observing before joining, so that no state that includes this party is missed.
       await states.next();
-      membership = await enlist(core, this.name, { ...join, signal }, () => {
+      membership = await joinGroup(core, this.name, { ...join, signal }, () => {
         signal.throwIfAborted();
         isCounted = true;
         const { releaseTimeoutMs } = core.options;
         const limitMs = timeoutMs === undefined ? undefined : Math.max(timeoutMs, releaseTimeoutMs);
         return { signal, timeoutMs: limitMs };
       });
-      const present = await this.#untilFull(states, membership, stop);
+      const present = await this.#untilAllArrive(states, membership, stop);
       return new Entered(core, prefix, membership, present);
     } catch (error) {
       if (membership !== undefined) core.background(membership.leave());
@@ -92,22 +93,26 @@ export class Barrier {
     }
   }
 
-  async #untilFull(
+  async #untilAllArrive(
     states: States,
     membership: Membership,
     stop: WaitLimit,
   ): Promise<readonly Party[]> {
     const { signal } = membership;
     let own: Party | undefined;
-    let renouncing: Promise<void> | undefined;
+    let timingOut: Promise<void> | undefined;
     let failure: unknown;
     const onLost = (): void => void states.return();
     const onLate = (): void => {
       if (own === undefined || stop.signal.reason !== stop.late) return;
-      renouncing ??= renounce(this.#core, own.record).catch((error: unknown) => {
-        failure = new RaftdError('TIMEOUT', `${stop.late.message}; withdrawal unconfirmed`, {
-          cause: error,
-        });
+      timingOut ??= markTimedOut(this.#core, own.record).catch((error: unknown) => {
+        failure = new RaftdError(
+          'TIMEOUT',
+          `${stop.late.message}; could not confirm that this party withdrew`,
+          {
+            cause: error,
+          },
+        );
         void states.return();
       });
     };
@@ -122,10 +127,10 @@ export class Barrier {
         own = parties.find(({ id }) => id === membership.id);
         if (own === undefined) continue;
         // All parties see the same sequence of states, so they reach the same decision.
-        const waiting = parties.filter(({ hasRenounced }) => !hasRenounced);
-        if (!own.hasRenounced && waiting.length >= this.parties) return waiting;
+        const waiting = parties.filter(({ hasTimedOut }) => !hasTimedOut);
+        if (!own.hasTimedOut && waiting.length >= this.parties) return waiting;
         if (hasGap) throw missed(this.name);
-        if (own.hasRenounced) {
+        if (own.hasTimedOut) {
           throw new RaftdError('TIMEOUT', stop.late.message, { class: 'rejected' });
         }
         stop.onQueued();
@@ -142,7 +147,7 @@ interface Party {
   readonly id: string;
   readonly record: KeyValue;
   /** The party has timed out and no longer counts toward opening the barrier. */
-  readonly hasRenounced: boolean;
+  readonly hasTimedOut: boolean;
 }
 
 type States = Subscription<{ readonly parties: readonly Party[]; readonly hasGap: boolean }>;
@@ -160,12 +165,15 @@ function toParties(prefix: string, records: Iterable<KeyValue>): readonly Party[
   return Array.from(records, (record) => ({
     id: record.keyText.slice(prefix.length),
     record,
-    hasRenounced: record.version > 1,
+    hasTimedOut: record.version > 1,
   }));
 }
 
-/** Marks the party as timed out by writing its key a second time. */
-async function renounce(core: LeaseContext, { key, value, lease }: KeyValue): Promise<void> {
+/**
+ * Tells the other parties that this one has timed out. It rewrites the party's key, and a key
+ * version above 1 means "timed out".
+ */
+async function markTimedOut(core: LeaseContext, { key, value, lease }: KeyValue): Promise<void> {
   const isThere = { key, target: 'version', operator: '=', operand: 1 } as const;
   const leased = lease === undefined ? {} : { lease };
   const asked = { compare: [isThere], then: [{ type: 'put', key, value, ...leased }] } as const;

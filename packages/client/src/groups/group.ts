@@ -67,7 +67,7 @@ export class Group {
     try {
       if (id !== undefined && waitMs > 0) await this.#untilFree(id, waitMs, { signal, timeoutMs });
       const asked = { ...options, signal };
-      return await enlist(this.#core, this.name, asked, () => ({ signal, timeoutMs }));
+      return await joinGroup(this.#core, this.name, asked, () => ({ signal, timeoutMs }));
     } finally {
       stop.unlink();
     }
@@ -143,16 +143,16 @@ export function observeRecords<T>(
  * Joins a group. `beforeCounted` runs just before the member's key is written, and returns the
  * options for that write.
  */
-export function enlist(
+export function joinGroup(
   core: LeaseContext,
   group: string,
   options: JoinOptions,
   beforeCounted: () => CallOptions,
 ): Promise<Membership> {
-  return core.untilClosed(enlisted(core, group, options, beforeCounted));
+  return core.untilClosed(tryJoin(core, group, options, beforeCounted));
 }
 
-async function enlisted(
+async function tryJoin(
   core: LeaseContext,
   group: string,
   options: JoinOptions,

@@ -18,8 +18,9 @@ export function prepareAbort(): (() => void) | undefined {
     const abort = new Script('%AbortJS("")');
     return () => {
       trap.runInThisContext();
-      // Reached only if the program listens for SIGTRAP. Redirect stderr to /dev/null, because V8's
-      // abort prints a stack trace and that write could block.
+      // The process survives the breakpoint only if the program handles SIGTRAP. Abort through V8
+      // instead, but first redirect stderr to /dev/null, because printing the stack trace could
+      // block.
       try {
         closeSync(2);
         openSync('/dev/null', 'w');

@@ -10,7 +10,10 @@ const CELLS = {
   /** Written by the worker: the send time of the last acknowledged attempt, on both clocks. */
   sentAt: 1,
   asleepAtSend: 2,
-  /** Written by the main thread: the grant's token, 0 for a plain lease, or NOTHING if queued. */
+  /**
+   * Written by the main thread: the fencing token of the leadership or lock on this lease. It is 0
+   * if the lease has no campaign, and NOTHING while its campaign is still waiting.
+   */
   token: 3,
   /** Written by the main thread: `exitAfterMs` while `onStuck: 'exit'` applies, or NOTHING. */
   exitAfter: 4,
@@ -65,7 +68,10 @@ export class LeaseMemory {
     this.#set('sentAt', sentAt);
   }
 
-  /** The grant's token, 0 for a plain lease, or undefined while a campaign is queued. */
+  /**
+   * The fencing token of the leadership or lock on this lease. It is 0 if the lease has no
+   * campaign, and undefined while its campaign is still waiting.
+   */
   get token(): bigint | undefined {
     const token = this.#get('token');
     return token === NOTHING ? undefined : token;

@@ -39,5 +39,7 @@ export type WorkerReport =
       readonly sentAt: Instant;
       readonly renewals: RenewalMetrics;
     }
-  /** The thread lost its connection, so the lease is in doubt until the next renewal succeeds. */
+  /**
+   * The thread lost its connection, so the lease may be at risk until the next renewal succeeds.
+   */
   | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };

@@ -30,7 +30,7 @@ export class RemoteKeepAlive implements Renewals {
   readonly #ports: CorePorts;
   readonly #own: Renewals;
   readonly #metrics: Metrics;
-  readonly #pulse = new Heartbeat();
+  readonly #heartbeat = new Heartbeat();
   readonly #beatMs: number;
   readonly #leases = new Map<LeaseId, HeldLease>();
   #worker: KeeperThread | undefined;
@@ -50,7 +50,7 @@ export class RemoteKeepAlive implements Renewals {
       else ports.timers.defer(() => onStartFailed(startFailure(error)));
     };
     this.#worker = start(
-      { ...task, pulse: this.#pulse.buffer },
+      { ...task, pulse: this.#heartbeat.buffer },
       { onReport: (report) => this.#onReport(report), onEnd },
     );
   }
@@ -121,7 +121,7 @@ export class RemoteKeepAlive implements Renewals {
   }
 
   #beat(): void {
-    this.#pulse.beat(this.#ports.time.now());
+    this.#heartbeat.beat(this.#ports.time.now());
     this.#cancelBeat = this.#ports.timers.after(this.#beatMs, () => this.#beat(), { ref: false });
   }
 

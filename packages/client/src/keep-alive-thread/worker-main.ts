@@ -19,4 +19,4 @@ const worker = new KeepAliveWorker(
   },
   task,
 );
-parentPort?.on('message', (order: WorkerCommand) => worker.onOrder(order));
+parentPort?.on('message', (order: WorkerCommand) => worker.onCommand(order));

@@ -32,13 +32,13 @@ export class KeepAliveWorker {
   readonly #ports: WorkerPorts;
   readonly #task: WorkerTask;
   readonly #core: ClientCore;
-  readonly #pulse: Heartbeat;
+  readonly #heartbeat: Heartbeat;
   readonly #leases = new Map<LeaseId, KeptLease>();
 
   constructor(ports: WorkerPorts, task: WorkerTask) {
     this.#ports = ports;
     this.#task = task;
-    this.#pulse = new Heartbeat(task.pulse);
+    this.#heartbeat = new Heartbeat(task.pulse);
     const outside = { ...ports, startKeeper: undefined };
     this.#core = new ClientCore(outside, new Endpoints(task.addresses, ports.random), task.options);
     const cancelWait = this.#core.whenReady(() => {
@@ -47,7 +47,7 @@ export class KeepAliveWorker {
     });
   }
 
-  onOrder(order: WorkerCommand): void {
+  onCommand(order: WorkerCommand): void {
     switch (order.type) {
       case 'keep':
         return this.#keep(order);
@@ -69,7 +69,7 @@ export class KeepAliveWorker {
     const sentAt = { ...ports.time.now(), monotonicMs: sentAtMs };
     const facts = { id, ttlMs, sentAt, memory: new LeaseMemory(memory) };
     const lease = new KeptLease(ports, facts, {
-      asleepMs: () => this.#pulse.asleepMs,
+      asleepMs: () => this.#heartbeat.asleepMs,
       isAlive: () => this.#isAlive(),
       onRenewed: (result, sent) => {
         const { renewals } = this.#core.metrics;
@@ -86,7 +86,7 @@ export class KeepAliveWorker {
   }
 
   #isAlive(): boolean {
-    const silentMs = this.#ports.clock.monotonicMs() - this.#pulse.atMs;
+    const silentMs = this.#ports.clock.monotonicMs() - this.#heartbeat.atMs;
     return silentMs <= this.#task.blockedMaxMs;
   }
 
@@ -121,7 +121,10 @@ interface KeptLeaseFacts {
 class KeptLease extends HeldLease {
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
-  /** For each attempt, a lower bound on the main thread's total suspend time when it was sent. */
+  /**
+   * By renewal attempt number: the machine's total suspend time (see `Instant`) as last reported by
+   * the main thread before that attempt was sent.
+   */
   readonly #asleepMs = new Map<number, number>();
 
   constructor(ports: CorePorts, { id, ttlMs, sentAt, memory }: KeptLeaseFacts, main: MainThread) {
@@ -158,8 +161,8 @@ class KeptLease extends HeldLease {
   }
 
   /**
-   * Whether the renewal may extend the lease deadline of a blocked main thread. False while the
-   * grant is being revoked, because the next holder waits only until the previous deadline.
+   * Whether this renewal may extend the deadline that the main thread sees. It may not while the
+   * leadership is being revoked, because the next holder waits only until the old deadline.
    */
   #extendsDeadline(result: RenewalResult): boolean {
     if (result.outcome === 'not-found' || !result.applied || result.ending) return false;

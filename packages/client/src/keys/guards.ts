@@ -5,7 +5,7 @@ import { invalidArgument } from '../errors.js';
 import { isHandle } from '../options/check-options.js';
 import { checkName } from './keys.js';
 
-/** Makes a write fail with FENCED unless the grant with this token is current. */
+/** Makes a write fail with FENCED unless this fencing token is the election's current one. */
 export interface WriteGuard {
   readonly election: string;
   readonly token: bigint;
@@ -61,9 +61,9 @@ export function toToken(field: string, given: unknown): FencingToken {
 }
 
 /**
- * Returns a function that checks a read's guards afterwards, or undefined if it has none. An ended
- * grant never becomes current again, so a grant that is current after the read was also current
- * during it.
+ * Returns a function that checks a read's fencing tokens after the read, or undefined if it has
+ * none. A token never becomes current again, so one that is current afterwards was also current
+ * during the read.
  */
 export function readGuard(
   caller: Caller,

@@ -84,7 +84,7 @@ async function nextPage(
   options: CallOptions,
 ): Promise<Page> {
   const pinned = via === undefined ? {} : { via };
-  // The cursor's snapshot is immutable, so later pages need no quorum check.
+  // Later pages come from the same immutable snapshot as the first, so they need no quorum check.
   const query = { type: 'range-next', cursor } as const;
   const body = { type: 'query', consistency: 'stale', query } as const;
   return expectPage(await caller.submit(body, { ...options, ...pinned }));

@@ -82,8 +82,8 @@ export async function txn(
 }
 
 /**
- * Returns the transaction and all its operations, each of which may carry guards. Every guard
- * applies to the whole transaction, whichever branch runs.
+ * Returns the objects in which a caller may have put a `guard` property: the transaction and each
+ * of its operations. Every guard applies to the whole transaction, whichever branch runs.
  */
 export function guardPlaces(asked: Txn): readonly object[] {
   return [asked, ...(asked.then ?? []), ...(asked.else ?? [])];

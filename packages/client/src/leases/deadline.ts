@@ -16,7 +16,7 @@ export function stopBudgetMs(ttlMs: number): number {
   return Math.max(20, 0.1 * ttlMs);
 }
 
-/** The longest time for which one renewal allows work. */
+/** How long work may continue after a renewal was sent, if no further renewal succeeds. */
 export function workMs(ttlMs: number): number {
   return holdMs(ttlMs) - stopBudgetMs(ttlMs);
 }
@@ -30,7 +30,7 @@ export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   if (typeof spanMs !== 'number')
     throw invalidArgument(field, `must be a number, not a ${typeof spanMs}`);
   const minimum = `the cluster's minimum (${field === 'ttlMs' ? 500 : 200} by default)`;
-  throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}: got ${spanMs}`);
+  throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}; got ${spanMs}`);
 }
 
 /**

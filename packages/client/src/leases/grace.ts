@@ -16,8 +16,8 @@ export function checkGrace(
   ttlMs: number,
 ): void {
   if (core.ports.startKeeper !== undefined) {
-    // The keep-alive thread renews in its own session, and the cluster disables a lease's grace
-    // period when another session renews it.
+    // The keep-alive thread renews from its own client session, and the cluster turns off a lease's
+    // grace period if a session other than its creator renews it.
     throw invalidArgument('graceMs', "cannot be combined with keepAlive: 'worker'");
   }
   checkSpan('graceMs', graceMs);
@@ -26,10 +26,10 @@ export function checkGrace(
 }
 
 /**
- * Computes the additional deadline of a lease with `graceMs`. The cluster ends such a lease
- * `graceMs` after the connection of its last applied renewal closes. The client cannot tell which
- * unacknowledged renewals were applied. The deadline therefore counts from the last time at which
- * the connections of the last acknowledged renewal and all later ones were known to be open.
+ * Computes the local deadline that `graceMs` adds to a lease. The cluster ends such a lease
+ * `graceMs` after the connection that last renewed it closes. That may be the connection of the
+ * last acknowledged renewal or of any later one, because the client cannot tell which of those were
+ * applied. So the deadline counts from the last time when all of them were known to be open.
  */
 export class Grace {
   readonly ms: number;

@@ -63,8 +63,8 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
       );
     });
   } catch (error) {
-    // Revoke the lease only if its id is random. A caller that chose the id may still want the
-    // lease.
+    // Clean up by revoking only if this client generated the lease id. A lease with a caller's id
+    // may have existed before this call.
     const sent = granting?.firstSentAt !== undefined;
     const isClosing = error === core.closing.reason;
     if (options.id === undefined && sent && (isClosing || mayHaveHappened(error))) {

@@ -22,7 +22,7 @@ export interface HealthOptions {
 }
 
 /** A lease or grant that is given up if the health check fails. */
-export interface Examined {
+export interface ProbedNode {
   readonly name: string;
   readonly ttlMs: number;
   /** Aborts when the lease or grant ends. */
@@ -35,7 +35,7 @@ export function checkHealth({ health, healthTimeoutMs }: HealthOptions): void {
   checkWait('healthTimeoutMs', healthTimeoutMs);
 }
 
-interface Examination {
+interface HealthCheckRun {
   readonly check: HealthCheck;
   readonly timeoutMs: number;
   /** Cancels the check without reporting a failure. */
@@ -52,14 +52,14 @@ export async function untilHealthy(
   const ended = stop.signal;
   const timeoutMs = healthTimeoutMs ?? timerDelayMs(ttlMs / 4);
   for (;;) {
-    const failure = await examine(core, { check, timeoutMs, ended });
+    const failure = await runHealthCheck(core, { check, timeoutMs, ended });
     ended.throwIfAborted();
     if (failure === undefined) return;
     core.ports.log.warn(
       { event: 'waiting_for_health', err: failure },
       'health check failed; waiting for it to pass before requesting a lease',
     );
-    // `onQueued()` aborts the call if its timeout is 0, which means that it must not wait.
+    // With a timeout of 0 the caller does not want to wait, so this aborts the call.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
     ended.throwIfAborted();
@@ -70,12 +70,12 @@ export async function untilHealthy(
 export async function keepHealthy(
   core: CallContext,
   { health: check, healthTimeoutMs }: HealthOptions,
-  { name, ttlMs, signal: ended, giveUp }: Examined,
+  { name, ttlMs, signal: ended, giveUp }: ProbedNode,
 ): Promise<void> {
   if (check === undefined) return;
   const timeoutMs = healthTimeoutMs ?? timerDelayMs(ttlMs / 4);
   while (!ended.aborted) {
-    const failure = await examine(core, { check, timeoutMs, ended });
+    const failure = await runHealthCheck(core, { check, timeoutMs, ended });
     if (failure !== undefined) {
       core.ports.log.warn(
         { event: 'unhealthy', err: failure, name },
@@ -88,7 +88,10 @@ export async function keepHealthy(
 }
 
 /** Runs one check. Resolves with its error, or undefined if it passed. */
-function examine(core: CallContext, { check, timeoutMs, ended }: Examination): Promise<unknown> {
+function runHealthCheck(
+  core: CallContext,
+  { check, timeoutMs, ended }: HealthCheckRun,
+): Promise<unknown> {
   return new Promise((resolve) => {
     const controller = new AbortController();
     const finish = (failure: unknown): void => {

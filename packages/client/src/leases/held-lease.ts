@@ -8,7 +8,9 @@ import type { CorePorts } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
 
 export interface LeaseListener {
-  /** Receives the lease's current grants, as listed in the reply to renewal number `attempt`. */
+  /**
+   * Receives the leaderships and locks that the lease holds, from the reply to renewal `attempt`.
+   */
   onGrants?(grants: readonly LiveGrant[], attempt: number): void;
   /** Called when a renewal is answered, before the lease deadline is extended. */
   onRenewed?(result: RenewalResult, sentAt: Instant): void;
@@ -46,7 +48,7 @@ export class HeldLease {
   #attempt = 0;
   #lost: LossReason | undefined;
   /** Whether a lost connection or an event-loop stall has occurred since the last renewal. */
-  #shaken = false;
+  #isInterrupted = false;
   #cancelTimer: Cancel | undefined;
   /** Set if the keep-alive thread renews this lease. */
   #memory: LeaseMemory | undefined;
@@ -94,19 +96,19 @@ export class HeldLease {
 
   /** When the last acknowledged renewal was sent, on the monotonic clock. */
   get acknowledgedAtMs(): number {
-    return this.#standing().sentAtMs;
+    return this.#currentDeadline().sentAtMs;
   }
 
   /** When the last acknowledged renewal was sent, on the monotonic and wall clocks. */
   get acknowledgedAt(): Instant {
-    return this.#standing().sentAt;
+    return this.#currentDeadline().sentAt;
   }
 
   /** Time until the cluster may expire the lease. Negative once that has passed. */
   get untilPassedMs(): number {
     const now = this.#now();
     const byGraceMs = this.grace?.remainingMs(now) ?? Number.POSITIVE_INFINITY;
-    return Math.min(this.#standing().remainingMs(now), byGraceMs);
+    return Math.min(this.#currentDeadline().remainingMs(now), byGraceMs);
   }
 
   /** Whether no renewal was acknowledged for half the TTL, or the last one's connection closed. */
@@ -115,8 +117,8 @@ export class HeldLease {
   }
 
   isSuspectAt(now: Instant): boolean {
-    const sinceMs = this.#standing().sinceAcknowledgedMs(now);
-    return this.#shaken || sinceMs >= this.ttlMs / 2;
+    const sinceMs = this.#currentDeadline().sinceAcknowledgedMs(now);
+    return this.#isInterrupted || sinceMs >= this.ttlMs / 2;
   }
 
   listen(listener: LeaseListener): Cancel {
@@ -132,7 +134,10 @@ export class HeldLease {
     this.#memory = memory;
   }
 
-  /** Tells the keep-alive thread the token of the grant that uses this lease, or 0 for no grant. */
+  /**
+   * Tells the keep-alive thread the fencing token of the leadership or lock on this lease, or 0 if
+   * there is none.
+   */
   relyOn(token: bigint): void {
     this.#memory?.relyOn(token);
   }
@@ -157,23 +162,24 @@ export class HeldLease {
     // The attempt numbers are exhausted, so the lease cannot be renewed again.
     const spent = result.lastAttempt >= Number.MAX_SAFE_INTEGER;
     if (result.ending || spent) return this.#lostBy('revoked');
-    const overtaken = !result.applied && result.attempt === this.#attempt;
+    const superseded = !result.applied && result.attempt === this.#attempt;
     this.#attempt = Math.max(this.#attempt, result.lastAttempt);
-    // Notify before moving the deadline: a grant that is ending must keep its old deadline.
+    // Notify the listeners before extending the deadline, because a leadership that is being
+    // revoked must still end by its old deadline.
     for (const listener of this.#listeners) {
       listener.onGrants?.(result.grants, result.attempt);
       listener.onRenewed?.(result, sentAt);
     }
     if (!this.check()) return false;
-    if (result.applied && this.#deadline.acknowledge(sentAt)) this.#shaken = false;
+    if (result.applied && this.#deadline.acknowledge(sentAt)) this.#isInterrupted = false;
     if (result.applied) this.grace?.acknowledged(result.attempt);
     this.#changed();
-    return overtaken;
+    return superseded;
   }
 
   shake(): void {
-    if (this.#shaken || !this.check()) return;
-    this.#shaken = true;
+    if (this.#isInterrupted || !this.check()) return;
+    this.#isInterrupted = true;
     for (const listener of this.#listeners) listener.onShaken?.();
     this.#changed();
   }
@@ -184,7 +190,7 @@ export class HeldLease {
    */
   stoodStill(ms: number): void {
     if (ms < this.ttlMs / 4) return;
-    const sinceMs = this.#standing().sinceAcknowledgedMs(this.#now());
+    const sinceMs = this.#currentDeadline().sinceAcknowledgedMs(this.#now());
     if (sinceMs >= ms) this.shake();
   }
 
@@ -203,15 +209,15 @@ export class HeldLease {
   }
 
   /** The deadline, including renewals from the keep-alive thread. */
-  #standing(): Deadline {
+  #currentDeadline(): Deadline {
     const sentAt = this.#memory?.acknowledgedAt;
-    if (sentAt !== undefined && this.#deadline.acknowledge(sentAt)) this.#shaken = false;
+    if (sentAt !== undefined && this.#deadline.acknowledge(sentAt)) this.#isInterrupted = false;
     return this.#deadline;
   }
 
   #untilStopMs(now: Instant): number {
     const byGraceMs = this.grace?.untilStopMs(now) ?? Number.POSITIVE_INFINITY;
-    return Math.min(this.#standing().untilStopMs(now), byGraceMs);
+    return Math.min(this.#currentDeadline().untilStopMs(now), byGraceMs);
   }
 
   #now(): Instant {
@@ -229,15 +235,15 @@ export class HeldLease {
   #arm(): void {
     const now = this.#now();
     const untilStopMs = this.#untilStopMs(now);
-    const untilSuspectMs = this.ttlMs / 2 - this.#standing().sinceAcknowledgedMs(now);
+    const untilSuspectMs = this.ttlMs / 2 - this.#currentDeadline().sinceAcknowledgedMs(now);
     const nextMs = untilSuspectMs > 0 ? Math.min(untilSuspectMs, untilStopMs) : untilStopMs;
     const timers = this.#ports.timers.shared ?? this.#ports.timers;
     this.#cancelTimer = timers.after(timerDelayMs(nextMs), this.#onTimer, { ref: true });
   }
 
   readonly #onTimer = (): void => {
-    // Report an expiry at once. Defer a report of `suspect`, so that a renewal reply that has
-    // already arrived is read first.
+    // `check()` reports an expiry at once. The `suspect` state is reported only after pending
+    // socket input has been read, because a renewal reply may be waiting there.
     if (!this.check()) return;
     if (this.suspect) this.#ports.timers.defer(() => this.#onSuspect());
     this.#arm();

@@ -52,8 +52,8 @@ interface Round {
   readonly calls: Call[];
   unanswered: number;
   failed: boolean;
-  /** Leases whose attempt was superseded by another client's renewal. */
-  readonly overtaken: HeldLease[];
+  /** Leases whose renewal was ignored because another client had used a higher attempt number. */
+  readonly superseded: HeldLease[];
 }
 
 const JITTER = 0.1;
@@ -75,8 +75,8 @@ export class KeepAlive implements Renewals {
   #latest: Round | undefined;
   #failures = 0;
   /** How many consecutive renewal rounds conflicted with another client's renewals. */
-  #overtakes = 0;
-  #carrier: Connection | undefined;
+  #conflicts = 0;
+  #renewalConnection: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
 
@@ -95,7 +95,7 @@ export class KeepAlive implements Renewals {
     this.#leases.set(lease.id, lease);
     this.#ttls.change(lease.ttlMs, 1);
     lease.listen(this.#listener);
-    this.#carrier ??= granted.answeredBy;
+    this.#renewalConnection ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
     const dueAtMs = sentAtMs + this.#jittered(lease.ttlMs / 4);
     // Only ever move the next renewal earlier, or a stream of new leases could postpone it forever.
@@ -120,8 +120,8 @@ export class KeepAlive implements Renewals {
 
   /** If the last renewal used this connection, marks the leases as suspect and renews them now. */
   connectionFailed(connection: Connection): void {
-    if (connection !== this.#carrier) return;
-    this.#carrier = undefined;
+    if (connection !== this.#renewalConnection) return;
+    this.#renewalConnection = undefined;
     for (const lease of [...this.#leases.values()]) lease.shake();
     if (this.#leases.size === 0) return;
     const latest = this.#latest;
@@ -154,8 +154,8 @@ export class KeepAlive implements Renewals {
     this.#dueAtMs = Number.POSITIVE_INFINITY;
     this.#latest = undefined;
     this.#failures = 0;
-    this.#overtakes = 0;
-    this.#carrier = undefined;
+    this.#conflicts = 0;
+    this.#renewalConnection = undefined;
   }
 
   /** Renews all leases, unless a renewal is already queued or in flight on an open connection. */
@@ -186,7 +186,7 @@ export class KeepAlive implements Renewals {
     const timeoutMs = Math.min(shortestMs, TIMER_MAX_MS);
     const { renewalsMax } = DEFAULT_WIRE_LIMITS;
     const unanswered = Math.ceil(leases.length / renewalsMax);
-    const round: Round = { calls: [], unanswered, failed: false, overtaken: [] };
+    const round: Round = { calls: [], unanswered, failed: false, superseded: [] };
     this.#latest = round;
     this.#scheduleAt(this.#nowMs() + shortestMs / 6);
     for (let start = 0; start < leases.length; start += renewalsMax) {
@@ -200,7 +200,7 @@ export class KeepAlive implements Renewals {
     const body = { type: 'command', lane: 'control', command } as const;
     const call = this.#path.start(body, {
       single: true,
-      vital: true,
+      urgent: true,
       timeoutMs,
       resolve: (answer) => this.#onAnswer(round, call, answer),
       reject: (error) => this.#onFailure(round, error),
@@ -214,24 +214,24 @@ export class KeepAlive implements Renewals {
     if (answer.type !== 'lease-renew' || firstSentAt === undefined) return;
     this.#failures = 0;
     this.#path.metrics.renewed(this.#nowMs() - firstSentAt.monotonicMs);
-    this.#carrier = answeredBy;
+    this.#renewalConnection = answeredBy;
     answeredBy?.answered(firstSentAt);
     for (const result of answer.renewals) {
       const lease = this.#leases.get(result.lease);
-      if (lease?.renewed(result, firstSentAt)) round.overtaken.push(lease);
+      if (lease?.renewed(result, firstSentAt)) round.superseded.push(lease);
     }
     if (round !== this.#latest || round.unanswered > 0 || round.failed) return;
     if (this.#leases.size === 0) return;
-    if (round.overtaken.length > 0) return this.#renewAgain(round.overtaken);
-    this.#overtakes = 0;
+    if (round.superseded.length > 0) return this.#renewAgain(round.superseded);
+    this.#conflicts = 0;
     this.#scheduleAt(firstSentAt.monotonicMs + this.#jittered(this.#ttls.shortestMs / 4));
   }
 
   /** Retries immediately with higher attempt numbers, and backs off if the conflict repeats. */
-  #renewAgain(overtaken: readonly HeldLease[]): void {
-    this.#overtakes += 1;
-    if (this.#overtakes === 1) return this.#send(overtaken);
-    const delayMs = backOffMs(this.#overtakes, this.#ports.random);
+  #renewAgain(superseded: readonly HeldLease[]): void {
+    this.#conflicts += 1;
+    if (this.#conflicts === 1) return this.#send(superseded);
+    const delayMs = backOffMs(this.#conflicts, this.#ports.random);
     this.#scheduleAt(this.#nowMs() + Math.min(delayMs, this.#ttls.shortestMs / 6));
   }
 

@@ -42,13 +42,13 @@ export async function renew(
   options: CallOptions,
 ): Promise<RenewedLease> {
   const lease = checkLeaseId('id', id);
-  // Use the next attempt number. If another client uses it first, that client has renewed the lease
-  // during this call, which has the same effect.
+  // A renewal needs a higher attempt number than the lease's last one, so read that first. If
+  // another client takes the same number in between, that client's renewal serves just as well.
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Use the client's `data` session. A renewal in the `control` session, which creates leases,
-  // would make the lease's grace period start when this connection closes.
+  // Renew through the `data` session. Renewing through the `control` session, which created the
+  // lease, would tie the lease to this connection and start its grace period when it closes.
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

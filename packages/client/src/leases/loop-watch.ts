@@ -6,8 +6,8 @@ import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
 const TICKS = 20;
 
 /**
- * Detects event-loop stalls by measuring how late a periodic timer is. A grant's accessors also
- * call `refresh()`, so that code running before the overdue timer already sees the stall.
+ * Detects event-loop stalls by measuring how late a periodic timer fires. The getters of a
+ * leadership also call `refresh()`, so that they see a stall even before the late timer has run.
  */
 export class LoopWatch {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;

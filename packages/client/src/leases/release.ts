@@ -14,15 +14,18 @@ export interface CandidacyName {
 }
 
 export interface WithdrawResult {
-  /** `ending`: the token is refused, and a successor waits up to `waitMs` for work to stop. */
+  /**
+   * With `ending`, the token is already invalid, and the next holder waits up to `waitMs` for the
+   * old holder to stop.
+   */
   readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
   readonly waitMs: number;
 }
 
 /**
- * Who ends a grant. A release by the `holder` confirms that its work has stopped, so a successor
- * leads at once. After a release by `anybody` else, the successor waits for that confirmation or
- * for the lease to expire.
+ * Who releases a leadership or lock. If the `holder` does, its work has stopped, so the next holder
+ * starts at once. If `anybody` else does, the next holder waits until the old one confirms that it
+ * has stopped or its lease expires.
  */
 export type Releaser = 'holder' | 'anybody';
 
@@ -34,7 +37,8 @@ const COMMAND_OF = { holder: controlCommand, anybody: dataCommand } as const;
 
 export interface RevokedLease {
   /**
-   * `ending`: the lease's tokens are refused, and successors wait up to `waitMs` for work to stop.
+   * With `ending`, the lease's tokens are already invalid, and the next holders wait up to `waitMs`
+   * for the old holder to stop.
    */
   readonly outcome: 'revoked' | 'ending';
   readonly waitMs: number;
@@ -47,9 +51,9 @@ function isGone(error: unknown): boolean {
   return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
 }
 
-/** Returns the call options for releasing a grant or lease: urgent, with `releaseTimeoutMs`. */
+/** Returns the call options for a release: it skips the send queue and uses `releaseTimeoutMs`. */
 export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
-  return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, vital: true };
+  return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, urgent: true };
 }
 
 /** Withdraws a campaign in any state. It has its own timeout, as the caller may have aborted. */
@@ -97,9 +101,9 @@ export async function revoke(
 const WITHDRAW_AGAIN_MS = 250;
 
 /**
- * Cleans up after a withdrawal. If the campaign has its own lease, revokes it. If the lease is
- * shared, retries a failed withdrawal for as long as the lease is renewed, because the campaign
- * would not expire.
+ * Cleans up after a campaign is withdrawn. If the campaign has its own lease, revokes that lease. A
+ * shared lease stays alive and would keep the campaign queued, so in that case a failed withdrawal
+ * is retried until it succeeds or the lease ends.
  */
 export async function afterWithdrawal(
   core: CallContext,

@@ -52,8 +52,8 @@ export function ask(
 }
 
 /**
- * Queries the members that have not answered, using a connected node as a relay. Skips members
- * whose address is known to be directly reachable, because a relay would not help: they are down.
+ * Queries the members that have not answered, using a connected node as a relay. Skips a member if
+ * the client could reach its address before, because that member is most likely down.
  */
 export function askThroughRelays<T>(
   { endpoints, router }: OperatorContext,
@@ -61,7 +61,8 @@ export function askThroughRelays<T>(
   askOne: (connection: Connection, member: MemberAddress) => Promise<T>,
 ): Promise<readonly T[]> {
   const answers = endpoints.members.flatMap((member) => {
-    const isDirect = endpoints.isProven(member.address) && endpoints.isOfOneMember(member.address);
+    const isDirect =
+      endpoints.isProven(member.address) && endpoints.belongsToOneMember(member.address);
     const relay = isDirect || answered.includes(member.id) ? undefined : router.relayTo(member.id);
     return relay === undefined ? [] : [askOne(relay, member).finally(() => relay.retire())];
   });

@@ -216,7 +216,10 @@ export class Auth {
   #hashes(): Hashes {
     const { hashes } = this.#core.ports;
     if (hashes !== undefined) return hashes;
-    throw invalidArgument('client', 'must come from connect() to create passwords and tokens');
+    throw invalidArgument(
+      'client',
+      'must be created with connect() to set passwords or create API tokens',
+    );
   }
 }
 
@@ -240,7 +243,7 @@ function stored(permissions: Permissions): readonly Permission[] {
     // everything.
     if (typeof prefix !== 'string') throw invalidArgument('prefix', `is required with ${access}`);
     checkText('prefix', prefix);
-    return { access, prefix: isOfKeys(access) ? utf8ByteString(prefix) : prefix };
+    return { access, prefix: isKeyAccess(access) ? utf8ByteString(prefix) : prefix };
   });
 }
 
@@ -249,11 +252,11 @@ function shown({ access, prefix }: Permission): RolePermission {
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   return {
     access,
-    prefix: isOfKeys(access) ? decoder.decode(bytesOf(prefix as ByteString)) : prefix,
+    prefix: isKeyAccess(access) ? decoder.decode(bytesOf(prefix as ByteString)) : prefix,
   };
 }
 
-function isOfKeys(access: Access): boolean {
+function isKeyAccess(access: Access): boolean {
   return access === 'read' || access === 'write';
 }
 

@@ -109,7 +109,7 @@ export class Members {
       const isRepeated = error instanceof RaftdError && error.attempts.length > 0;
       if (!isRepeated || !ALREADY_APPLIED.has(error.code)) throw error;
       const list = await this.#ask({ type: 'member-list' }, options);
-      if (!isAsAsked(list, change)) throw error;
+      if (!matchesRequest(list, change)) throw error;
       return list;
     }
   }
@@ -132,7 +132,7 @@ function toList({ cluster, configuration, committed }: Answer): MemberList {
   return { cluster: clusterId, founders, members: configuration.members, settled: committed };
 }
 
-function isAsAsked({ members }: MemberList, change: MemberChange): boolean {
+function matchesRequest({ members }: MemberList, change: MemberChange): boolean {
   const member = members.find(({ id }) => id === change.id);
   switch (change.type) {
     case 'add': {

@@ -34,7 +34,7 @@ export interface SnapshotPart {
 type BackupPart = Extract<ReplyBody, { readonly type: 'backup-part' }>;
 
 /** The number of 64 KiB parts requested in advance, to hide the round-trip time. */
-const AHEAD = 8;
+const READ_AHEAD_PARTS = 8;
 
 /**
  * Streams a backup from the leader. Fails with SNAPSHOT_GONE if that node is lost. `timeoutMs`
@@ -56,7 +56,7 @@ export async function* snapshot(
     for (let part = 0, taken = first; ; part += 1) {
       const { bytes, checksum, last } = taken;
       isComplete = last;
-      while (!last && asked.length < AHEAD) {
+      while (!last && asked.length < READ_AHEAD_PARTS) {
         const next = askPart(core, connection, first.id, part + 1 + asked.length, options);
         // Requests beyond the last part fail and are never awaited.
         next.catch(() => undefined);
@@ -98,7 +98,7 @@ async function begin(core: OperatorContext, options: AskOptions): Promise<FirstP
 }
 
 async function beginOnce(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
-  // A node that answers a linearizable read has applied all acknowledged writes.
+  // Do a linearizable read first, to be sure that the node has applied all acknowledged writes.
   const query = { type: 'lease-list', limit: 1 } as const;
   const read = { type: 'query', consistency: 'linearizable', query } as const;
   const { from } = await core.requests.submitTraced(read, options);

@@ -123,7 +123,7 @@ function compared(reported: readonly NodeChecks[], index: number | undefined): C
   const nodes = reported.map((one): CheckedNode => {
     const { id, address } = one;
     const checksum = checksumAt(one, index);
-    const error = one.error ?? (checksum === undefined ? fromBody(BEHIND) : undefined);
+    const error = one.error ?? (checksum === undefined ? fromBody(NO_CHECKSUM) : undefined);
     return { id, address, checksum, error };
   });
   const checksums = new Set(nodes.flatMap(({ checksum }) => checksum ?? []));
@@ -138,7 +138,7 @@ function nameOf({ id, address }: NodeChecks): string {
   return id ?? address;
 }
 
-const BEHIND = {
+const NO_CHECKSUM = {
   code: 'UNAVAILABLE',
   message: 'the node did not report a checksum in time; it may be far behind',
   details: {},

@@ -35,7 +35,9 @@ export interface ReachableNode {
   readonly freeBytes: number | undefined;
   /** The estimated memory use of the state, which counts against `quotaBytes`. */
   readonly quotaUsedBytes?: number | undefined;
-  /** The lowest limit on the state's size among the voters that this node knows. */
+  /**
+   * The limit on the state's size: the lowest `--state-quota` of the voters, as known to this node.
+   */
   readonly quotaBytes?: number | undefined;
   /** The node's wall clock when it answered, in milliseconds since 1970. */
   readonly wallMs?: number | undefined;

@@ -37,7 +37,7 @@ export function checkOptions<Options>(
   const given = options as Readonly<Record<string, unknown>>;
   for (const name in given) {
     if (shape.known.includes(name) || given[name] === undefined) continue;
-    // These fields come from spreading a key record, and are not meant as conditions.
+    // The caller spread a key record into the options, so these fields are data, not conditions.
     if (RECORD_FIELDS.includes(name) && RECORD_FIELDS.every((field) => field in given)) continue;
     const typed = normalize(name);
     const meant = shape.known.find((known) => isNearMiss(typed, normalize(known)));
@@ -45,7 +45,8 @@ export function checkOptions<Options>(
       meant !== undefined && (given[meant] === undefined || CONDITIONS.has(meant))
         ? `did you mean ${meant}?`
         : adviceFor(typed, shape.refused);
-    // A `token` with letters is an application credential, not a fencing token, so only warn.
+    // If `token` contains letters, it is probably an API token and not a fencing token, so only
+    // warn.
     const isCredential =
       name === 'token' && typeof given[name] === 'string' && /[a-z]/i.test(given[name]);
     if (refusal !== undefined && !isCredential)

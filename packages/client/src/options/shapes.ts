@@ -30,7 +30,7 @@ const WRITE_CONDITIONS: readonly Advice[] = [
   ],
 ];
 const LEASE_ID: Advice = [/^leaseid$/, 'did you mean lease?'];
-const LIMIT: Advice = [/^(limit|dryrun)$/, 'the whole range would be deleted'];
+const LIMIT: Advice = [/^(limit|dryrun)$/, 'this call always deletes the whole range'];
 
 function shape<T extends string>(
   names: Record<T, 1>,
@@ -133,7 +133,7 @@ export const COMPARISON: Shape<'key' | 'target' | 'operator' | 'operand'> = shap
   { key: 1, target: 1, operator: 1, operand: 1 },
   [
     [/^(prefix|(range)?end|not|and|or)$/, 'a comparison tests one key'],
-    [/^guard/, 'pass it beside compare'],
+    [/^guard/, 'set it on the transaction, next to compare'],
     ...NO_CONDITIONS,
   ],
 );

@@ -1,6 +1,6 @@
 import { RaftdError } from '../errors.js';
 import { pause } from '../pause.js';
-import { persistently, type RecipeHost } from './host.js';
+import { retryTransient, type RecipeHost } from './host.js';
 
 const SAMPLE_EVERY_MS = 60_000;
 
@@ -22,7 +22,7 @@ export class ClusterClock {
   async now(): Promise<number> {
     const { clock } = this.#host.ports;
     if (this.#sample === undefined || clock.monotonicMs() - this.#sample.atMs >= SAMPLE_EVERY_MS) {
-      const wallMs = await persistently(this.#host, () => this.#read());
+      const wallMs = await retryTransient(this.#host, () => this.#read());
       this.#sample = { wallMs, atMs: clock.monotonicMs() };
     }
     return this.#sample.wallMs + clock.monotonicMs() - this.#sample.atMs;

@@ -34,7 +34,7 @@ const RETRY_MS = 250;
  * Retries a call after temporary errors, without a limit. To end the loop, the call must throw a
  * permanent error when its grant ends or its signal aborts.
  */
-export async function persistently<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
+export async function retryTransient<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await call();

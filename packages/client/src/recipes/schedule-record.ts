@@ -1,7 +1,7 @@
 import type { Leadership } from '../elections/leadership.js';
 import { invalidArgument } from '../errors.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { persistently, type RecipeHost } from './host.js';
+import { retryTransient, type RecipeHost } from './host.js';
 
 /** The JSON value of the key `schedule/NAME`. */
 export interface ScheduleState {
@@ -23,7 +23,7 @@ const COUNTS = { attempt: 0, completed: 0, failed: 0, duplicateAttempts: 0 };
  */
 const VALUE_BYTES = 128;
 
-/** Reads and writes a schedule's stored state, guarded by one leadership. */
+/** Reads and writes a schedule's stored state. Writes require the leader's fencing token. */
 export class ScheduleRecord {
   readonly #host: RecipeHost;
   readonly #leadership: Leadership;
@@ -48,7 +48,7 @@ export class ScheduleRecord {
 
   async load(): Promise<void> {
     const { signal } = this.#leadership;
-    this.#stored = await persistently(this.#host, () =>
+    this.#stored = await retryTransient(this.#host, () =>
       this.#host.client.get(this.#key, { signal }),
     );
   }
@@ -61,8 +61,8 @@ export class ScheduleRecord {
     const state = { ...COUNTS, ...this.state, ...changes, tick: new Date(tickMs).toISOString() };
     const value = JSON.stringify(state).padEnd(VALUE_BYTES);
     const operand = this.#stored?.modRevision ?? 0;
-    // The comparison keeps a delayed request with an unknown outcome from undoing a later one.
-    const { results } = await persistently(this.#host, () =>
+    // Compare the key's revision, so that a delayed earlier write cannot overwrite a later one.
+    const { results } = await retryTransient(this.#host, () =>
       this.#leadership.guard.txn({
         compare: [{ key, target: 'mod-revision', operator: '=', operand }],
         then: [

@@ -1,5 +1,5 @@
 import { checkCall } from '../calls/check-call.js';
-import { isLeaseSpent } from '../elections/campaign.js';
+import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
 import { checkBody, type WorkOptions } from '../elections/work.js';
 import { invalidArgument, isStuck } from '../errors.js';
@@ -7,7 +7,7 @@ import { isMember, type JoinOptions, type Membership } from '../groups/group.js'
 import type { KeyValue } from '../keys/key-value.js';
 import { checkName } from '../keys/keys.js';
 import { whenAborted, withEitherSignal } from '../when-aborted.js';
-import { persistently, type RecipeHost } from './host.js';
+import { retryTransient, type RecipeHost } from './host.js';
 import { rebalance } from './rebalance.js';
 
 export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions {
@@ -21,7 +21,7 @@ export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions
  */
 export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
 
-/** The maximum number of shards. Every renewal reply lists all of a worker's shards. */
+/** The shard count is limited because each lease renewal reply lists all of a worker's shards. */
 const COUNT_MAX = 4_096;
 
 interface Task {
@@ -76,7 +76,7 @@ class ShardWorker {
 
   async run(stop: AbortSignal): Promise<void> {
     await withEitherSignal(stop, this.#end.signal, (signal) =>
-      persistently(this.#host, () => this.#follow(signal)),
+      retryTransient(this.#host, () => this.#follow(signal)),
     ).catch((error: unknown) => this.#errors.push(error));
     this.#assign([]);
     await Promise.all(this.#running);
@@ -118,7 +118,7 @@ class ShardWorker {
    */
   #plan(records: readonly KeyValue[], workers: readonly number[]): readonly number[] {
     const { client, ports } = this.#host;
-    // The key is the group's prefix itself, which cannot collide with a member's key.
+    // Store the assignment under the group's prefix itself, which no member uses as its key.
     const key = this.#prefix;
     const stored = records.find(({ keyText }) => keyText === key);
     const previous = stored?.valueText.split(',').map(Number) ?? [];
@@ -164,7 +164,7 @@ class ShardWorker {
         this.#work(shard, leadership),
       );
     } catch (error) {
-      if (isStuck(error) || !isLeaseSpent({ onLease }, error)) this.#errors.push(error);
+      if (isStuck(error) || !isLeaseUnusable({ onLease }, error)) this.#errors.push(error);
       this.#end.abort();
     }
   }

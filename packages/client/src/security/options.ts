@@ -56,7 +56,8 @@ function checkTls(endpoints: string, tls: TlsOptions): void {
   const shape = `{ ${TLS_FIELDS.join(', ')} }`;
   if (typeof tls !== 'object' || tls === null) throw invalidArgument('tls', `must be ${shape}`);
   const unknown = Object.keys(tls).find((field) => !TLS_FIELDS.includes(field));
-  if (unknown !== undefined) throw invalidArgument(`tls.${unknown}`, `is not one of ${shape}`);
+  if (unknown !== undefined)
+    throw invalidArgument(`tls.${unknown}`, `is not supported; use ${shape}`);
   if (tls.optional !== true && /ws:\/\//i.test(endpoints)) {
     throw invalidArgument('endpoints', 'must use wss:// instead of ws:// when TLS is configured');
   }

@@ -8,7 +8,7 @@ import { WatchStream } from './watch-stream.js';
 
 export interface Listed<T> {
   readonly state: T;
-  /** No part of the state is older than this revision. */
+  /** The revision of the listing. If it took several pages, later pages may be newer. */
   readonly revision: Revision;
 }
 
@@ -100,7 +100,7 @@ export class StateStream<T> implements Source {
         this.#hasFollowed = true;
       },
       onFailed: (error) => {
-        // An established stream keeps retrying if the node has too many watches.
+        // On TOO_MANY_WATCHES, a stream that has worked before retries instead of failing.
         const isCrowded = error.code === 'TOO_MANY_WATCHES' && this.#hasFollowed;
         if (error.code === 'COMPACTED' || isCrowded) this.#list();
         else this.#observed.onFailed(error);

@@ -52,7 +52,7 @@ const FINAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /** Backoff after TOO_MANY_WATCHES. */
-const CROWDED: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
+const LIMIT_BACK_OFF: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };
 
 /** Errors after which the watch moves to another node. */
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
@@ -199,7 +199,7 @@ export class WatchStream {
       this.#handlers.onFailed(fromBody(error));
       return;
     }
-    const options = isCrowded ? CROWDED : DEFAULT_BACK_OFF;
+    const options = isCrowded ? LIMIT_BACK_OFF : DEFAULT_BACK_OFF;
     const delayMs = backOffMs(this.#failures, this.#host.ports.random, options);
     this.#failures += 1;
     const again = (): void => this.#open();

@@ -15,7 +15,7 @@ export class TestCoordinator {
   readonly history: Changes[] = [];
   compactedBelow = 1;
   /** Renewals that did not extend their lease. */
-  overtaken = 0;
+  superseded = 0;
   /** The speed of the cluster clock relative to true time. */
   clockRate = 1;
   readonly #now: () => number;
@@ -61,7 +61,7 @@ export class TestCoordinator {
     const result = this.#append(commandCodec.encode(logged));
     if (result.refusal?.code === 'SESSION_EXPIRED') return result;
     if (result.type === 'lease-renew') {
-      this.overtaken += result.renewals.filter(({ applied }) => applied === false).length;
+      this.superseded += result.renewals.filter(({ applied }) => applied === false).length;
     }
     const id = `${stamp.session}/${stamp.sequence}`;
     if (command.type === 'lease-renew' || !this.#stamps.has(id)) this.applied.push(command);

@@ -83,7 +83,7 @@ export class MainThread {
       this.#process.run(() => onEnd(new Error('out of memory')));
     };
     return {
-      post: (order) => later(() => keeper.onOrder(order)),
+      post: (order) => later(() => keeper.onCommand(order)),
       stop: () => {
         running = false;
       },

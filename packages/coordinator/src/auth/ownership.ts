@@ -26,8 +26,8 @@ export function mayRenew(rights: Rights, lease: Lease): boolean {
 }
 
 /**
- * Fencing tokens are easy to guess, so a user may present only the token of its own grant. A user
- * with the `operate` permission may present any token.
+ * Fencing tokens are easy to guess, so a user may write only with the token of a leadership or lock
+ * that it holds. A user with the `operate` permission may use any token.
  */
 export function checkGuard(rights: Rights, state: State, guard: Guard): Refusal | undefined {
   const { election, token } = guard;

@@ -64,8 +64,8 @@ const COMMANDS: Rules<ClientCommand> = {
     checkGuard(rights, state, command) ??
     checkLease(rights, state, command.lease),
   'fence-advance': (rights, command, state) => {
-    // Require `observe` on the election that owns the resource, because a FENCED error would reveal
-    // that election's token.
+    // Require `observe` permission on the election that protects this resource, because a FENCED
+    // error would reveal that election's token.
     const { election } = state.fences.get(command.resource) ?? command;
     const hidden = rights.has('observe', election) ? undefined : rights.denied('observe', '');
     return checkGuard(rights, state, command) ?? hidden;

@@ -9,13 +9,15 @@ import type {
   Settings,
 } from '../types.js';
 
-/** The request id that deduplicates a client command (§6.3). */
+/**
+ * The request id with which the state machine deduplicates a client command (dissertation §6.3).
+ */
 export interface Stamp {
   readonly session: SessionId;
   /**
-   * The cluster time at which the client created the session. The first write opens a session only
-   * if this is within the session TTL, so a late duplicate cannot reopen an expired session and run
-   * again.
+   * The cluster time at which the client created the session. The state machine opens an unknown
+   * session only if this time is within the session TTL. A late duplicate therefore cannot reopen
+   * an expired session and be applied twice.
    */
   readonly openedAtMs: number;
   /** Numbers the session's commands from 1. They may arrive in any order. */
@@ -28,8 +30,8 @@ export interface Stamp {
 }
 
 /**
- * A fencing condition on a write: `token` must belong to a current holder of the election whose
- * grant is not being revoked.
+ * Makes a write conditional: `token` must be the fencing token of a current holder of the election,
+ * and that holder must not be in the process of being removed.
  */
 export interface Guard {
   readonly election: string;
@@ -88,12 +90,12 @@ export interface Renewal {
   readonly attempt: number;
 }
 
-/** A lease whose disconnect grace period starts when the connection that renews it closes. */
+/** Identifies a lease whose client has disconnected, so that its grace period should start. */
 export interface CarriedLease {
   readonly lease: LeaseId;
   /**
-   * The lease's renewal count after its last renewal on that connection, or 0 if never renewed. The
-   * grace period does not start if the count has changed since.
+   * The lease's renewal count when the closed connection last renewed it, or 0 if never renewed. If
+   * the lease has been renewed since, the grace period does not start.
    */
   readonly renewals: number;
 }
@@ -120,8 +122,8 @@ export type ClientCommand =
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
   /**
-   * Immediately revokes the lease of a candidate that uses the HTTP API. Such a candidate has no
-   * session with which to prove that it owns the lease.
+   * Immediately revokes the lease of a candidate that uses the HTTP API. `lease-revoke` does that
+   * only for the session that created the lease, and HTTP candidates have no session of their own.
    */
   | { readonly type: 'lease-release'; readonly lease: LeaseId }
   | EtcdCommand
@@ -132,9 +134,9 @@ export type ClientCommand =
       readonly candidate: string;
       readonly metadata: Uint8Array;
       readonly campaignId: CampaignId;
-      /** Requests a shared grant instead of an exclusive one. */
+      /** Requests shared access (a read lock or semaphore permit) instead of exclusive access. */
       readonly shared: boolean;
-      /** Higher priorities queue first but never preempt a holder. The minimum is 0. */
+      /** Higher priorities go first in the queue, but never preempt a holder. The minimum is 0. */
       readonly priority: number;
     }
   | {
@@ -144,7 +146,9 @@ export type ClientCommand =
       readonly campaignId: CampaignId;
     }
   | {
-      /** Replaces the sender's own grant, identified by `token`, with a new one. */
+      /**
+       * Lets the current holder, identified by `token`, take the election again with a new token.
+       */
       readonly type: 'reclaim';
       readonly election: string;
       readonly token: FencingToken;
@@ -158,7 +162,7 @@ export type ClientCommand =
       readonly token: FencingToken;
     }
   | {
-      /** Ends the grant with `expectToken`, regardless of who owns it. */
+      /** Evicts the holder whose fencing token is `expectToken`, whichever client that is. */
       readonly type: 'election-evict';
       readonly election: string;
       readonly expectToken: FencingToken;
@@ -178,8 +182,8 @@ export type ClientCommand =
       readonly reason: string;
     }
   /**
-   * Ends all grants and blocks new ones until `election-resume`. Creates the election if it does
-   * not exist.
+   * Evicts all holders and promotes no candidate until `election-resume`. Creates the election if
+   * it does not exist.
    */
   | { readonly type: 'election-pause'; readonly election: string; readonly reason: string }
   | { readonly type: 'election-resume'; readonly election: string; readonly reason: string }
@@ -230,8 +234,8 @@ export type SystemCommand =
     }
   | {
       /**
-       * Removes revoked grants once the time allowed for their holders to stop has passed, and
-       * promotes the next candidates.
+       * Removes evicted holders once the time allowed for them to stop has passed, and promotes the
+       * next candidates.
        */
       readonly type: 'end-grants';
       readonly grants: readonly { readonly election: string; readonly token: FencingToken }[];
@@ -240,8 +244,8 @@ export type SystemCommand =
   | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
   | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
   /**
-   * Frees memory by removing those of `elections` that are still vacant, and the oldest `handOvers`
-   * records of the election history.
+   * Frees memory. Deletes those of `elections` that are still vacant, and as many of the oldest
+   * election history records as `handOvers` says.
    */
   | { readonly type: 'trim'; readonly elections: readonly string[]; readonly handOvers: number }
   | { readonly type: 'set-wall-offset'; readonly wallOffsetMs: number }
@@ -298,7 +302,7 @@ export type Query =
     }
   | {
       /**
-       * Returns whether a campaign is queued or granted. Clients send this query after
+       * Returns whether a campaign is waiting or has won. Clients send this query after
        * reconnecting.
        */
       readonly type: 'campaign-show';

@@ -8,7 +8,7 @@ import type {
   Revision,
 } from '../types.js';
 
-/** Why a key was deleted, a grant ended or a candidate left the queue. */
+/** Why a key was deleted, a holder was removed or a candidate left the queue. */
 export type EndReason = 'user' | 'lease-expired' | 'lease-revoked';
 
 export type ChangeEvent =
@@ -30,7 +30,7 @@ export type ChangeEvent =
       readonly campaignId: CampaignId;
       readonly candidate: string;
     }
-  /** A candidate left the queue without a grant. */
+  /** A candidate left the queue without winning. */
   | {
       readonly type: 'left';
       readonly election: string;
@@ -39,10 +39,10 @@ export type ChangeEvent =
     }
   | { readonly type: 'granted'; readonly leader: LeaderRecord }
   /**
-   * The grant is being revoked: writes with its token now fail, but no successor is promoted yet.
+   * The holder is being removed. Writes with its token now fail, but no successor is promoted yet.
    */
   | { readonly type: 'ending'; readonly leader: LeaderRecord }
-  /** A grant ended. Any immediate successor has a `granted` event at the same revision. */
+  /** A holder was removed. An immediate successor has a `granted` event at the same revision. */
   | {
       readonly type: 'ended';
       readonly election: string;

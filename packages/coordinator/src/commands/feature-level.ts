@@ -41,7 +41,8 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
 };
 
 /**
- * Rejects a command above the cluster's feature level, because an older member would exit on it.
+ * Rejects a command that needs a higher feature level than the cluster has, because an older member
+ * could not apply it and would exit.
  */
 export function levelRefusal(state: State, command: ClientCommand): Refusal | undefined {
   const { featureLevel: level } = state;

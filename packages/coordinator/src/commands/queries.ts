@@ -192,6 +192,6 @@ function firstPage<T, R>(
 
 /** Caps the requested page size at PAGE_ITEMS_MAX, which also replaces a zero or invalid size. */
 function itemLimit(limit: number): number {
-  const isSensible = Number.isSafeInteger(limit) && limit > 0;
-  return isSensible ? Math.min(limit, PAGE_ITEMS_MAX) : PAGE_ITEMS_MAX;
+  const isValidLimit = Number.isSafeInteger(limit) && limit > 0;
+  return isValidLimit ? Math.min(limit, PAGE_ITEMS_MAX) : PAGE_ITEMS_MAX;
 }

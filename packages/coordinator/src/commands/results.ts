@@ -19,12 +19,12 @@ export type Refusal =
   | {
       readonly code: 'FENCED';
       readonly election: string;
-      /** The token of the oldest current grant, if any. */
+      /** The token of the election's current holder (the oldest, if there are several), if any. */
       readonly current: FencingToken | undefined;
     }
   /** Writes to these keys must include a fencing token of this election. */
   | { readonly code: 'GUARD_REQUIRED'; readonly election: string }
-  /** The operation needs an exclusive grant, but this one is shared. */
+  /** The operation needs an exclusive holder, but the token belongs to a shared lock. */
   | { readonly code: 'NOT_EXCLUSIVE'; readonly election: string }
   | { readonly code: 'LEASE_NOT_FOUND'; readonly lease: LeaseId }
   /** Another request has already created a lease with this id. */
@@ -71,8 +71,8 @@ export type OperationResult =
   | { readonly type: 'get'; readonly record: KeyRecord | undefined };
 
 /**
- * One of a lease's grants, as listed in each renewal reply. The client has lost any grant that is
- * not listed or has `ending` set.
+ * A leadership or lock that a lease holds, as listed in each renewal reply. The client has lost any
+ * that is not listed or has `ending` set.
  */
 export interface LiveGrant {
   readonly election: string;
@@ -122,8 +122,8 @@ export type CommandResult =
   | {
       readonly type: 'lease-revoke';
       /**
-       * `ending` means that writes with the tokens of the lease's grants already fail, but
-       * successors wait up to `waitMs` for the holder to stop.
+       * With `ending`, the lease's fencing tokens are already invalid, but successors wait up to
+       * `waitMs` for the holder to stop.
        */
       readonly outcome: 'revoked' | 'ending';
       readonly waitMs: number;
@@ -148,7 +148,7 @@ export type CommandResult =
       /** The result of an operator command. */
       readonly type: 'intervention';
       readonly revision: Revision;
-      /** The maximum time until the grant ends and a successor can be promoted. */
+      /** The maximum time until the old holder is removed and a successor can be promoted. */
       readonly waitMs: number;
       /** How long the old holder may keep acting alongside its successor. */
       readonly overlapMs: number;

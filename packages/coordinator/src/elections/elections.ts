@@ -22,8 +22,8 @@ type Campaign = Extract<ClientCommand, { type: 'campaign' }>;
 type Withdraw = Extract<ClientCommand, { type: 'withdraw' }>;
 
 /**
- * Queues a candidate without waiting for a grant. Idempotent per campaign id. Another campaign id
- * on the same lease is a separate candidate.
+ * Adds a candidate to the election's queue and replies without waiting for it to win. Idempotent
+ * per campaign id. Another campaign id on the same lease is a separate candidate.
  */
 export function onCampaign(
   state: State,
@@ -77,7 +77,7 @@ function campaignRefusal(
     const isFull = state.elections.size >= settings.electionsMax;
     return isFull ? capacityReached('electionsMax', settings) : undefined;
   }
-  // Every holder after the first counts as a candidate, so the limit also bounds shared grants.
+  // Count all holders but the first as candidates, so that the limit also bounds shared holders.
   const candidates = election.queue.size + Math.max(0, election.grants.size - 1);
   const isFull = candidates >= settings.candidatesPerElectionMax;
   return isFull ? capacityReached('candidatesPerElectionMax', settings) : undefined;
@@ -158,8 +158,8 @@ export function addCampaignId(state: State, lease: Lease, campaignId: CampaignId
 }
 
 /**
- * Removes a queued or granted campaign. The lease remembers the id, so that a delayed campaign
- * request is rejected (K-050).
+ * Withdraws a campaign, whether it is waiting or has won. The lease remembers the campaign id, so
+ * that a delayed request to start that campaign is rejected (K-050).
  */
 export function onWithdraw(
   state: State,
@@ -182,8 +182,8 @@ export function onWithdraw(
 }
 
 /**
- * Ends the grant immediately if the lease's own session withdraws it. If another session does, the
- * holder has until the lease's expiry time to stop.
+ * Removes the holder immediately if the request comes from the session that created its lease. If
+ * it comes from another session, the holder gets until its lease's expiry time to stop working.
  */
 function withdrawGrant(
   state: State,
@@ -225,7 +225,7 @@ function withdrawn(
   return { type: 'withdraw', revision: revisionAfter(state, entry), outcome, waitMs };
 }
 
-/** Removes revoked grants once the time allowed for their holders to stop is over. Idempotent. */
+/** Removes evicted holders once the time allowed for them to stop has passed. Idempotent. */
 export function onEndGrants(
   state: State,
   entry: Entry,

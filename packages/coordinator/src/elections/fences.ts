@@ -4,24 +4,25 @@ import { capacityReached, emptyName, invalidArgument, refused } from '../command
 import type { CommandResult, Refusal } from '../commands/results.js';
 import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
-import { grantInForce, oldestGrant } from './grants.js';
+import { activeGrant, oldestGrant } from './grants.js';
 
 /**
- * Rejects a write unless each of its fencing tokens belongs to a current grant that is not being
- * revoked (K-080).
+ * Rejects a write unless each of its fencing tokens belongs to a current holder that is not being
+ * removed (K-080).
  */
 export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | undefined {
   for (const { election, token } of guards) {
-    if (grantInForce(state, election, token) === undefined) return fencedBy(state, election);
+    if (activeGrant(state, election, token) === undefined) return fencedBy(state, election);
   }
   return undefined;
 }
 
 /**
- * Stores the highest token for a resource that cannot store one itself. The grant must be:
- * - current, so that a late caller cannot take the resource (K-085);
- * - from the election that first used the resource, as other elections' tokens are not comparable;
- * - exclusive, because a newer shared holder would lock out older ones.
+ * Stores the highest fencing token for an external resource that cannot store one itself. The token
+ * must be current, so that a former holder cannot take over the resource (K-085). It must come from
+ * the election that first used the resource, because tokens of different elections are not
+ * comparable. It must belong to an exclusive holder, because a newer shared holder would lock out
+ * older ones.
  */
 export function onFenceAdvance(
   state: State,
@@ -38,7 +39,7 @@ export function onFenceAdvance(
   if (fence !== undefined && fence.election !== election) {
     return refused(fencedBy(state, fence.election));
   }
-  const grant = grantInForce(state, election, token);
+  const grant = activeGrant(state, election, token);
   if (grant === undefined) return refused(fencedBy(state, election));
   if (grant.leader.shared) return refused({ code: 'NOT_EXCLUSIVE', election });
   if (fence === undefined) {

@@ -5,7 +5,7 @@ import type { Entry } from '../state/entry.js';
 import { campaignBytes, reasonBytes } from '../state/sizes.js';
 import type { Candidate, Election, Grant, GrantEnd, State } from '../state/state.js';
 import type { CampaignId, FencingToken, LeaderRecord, LeaseId } from '../types.js';
-import { noteEnd, noteHandOvers } from './history.js';
+import { noteEnd, recordHolderChanges } from './history.js';
 import { TOKEN_LIMIT } from './tokens.js';
 
 /** The election's exclusive holder, or undefined if it has no holder or only shared holders. */
@@ -19,7 +19,7 @@ export function oldestGrant(election: Election | undefined): Grant | undefined {
 }
 
 /** Returns the grant with this token, unless that grant has ended or is being revoked. */
-export function grantInForce(
+export function activeGrant(
   state: State,
   election: string,
   token: FencingToken,
@@ -35,16 +35,16 @@ export function touchElection(entry: Entry, election: Election): void {
 }
 
 /**
- * Promotes candidates in the same entry that freed a slot, so clients need not race for the slot.
- * All grants are issued here. Call this function after the entry's other changes, so that
- * candidates whose leases end in the entry are already removed.
+ * Promotes waiting candidates in every election that this log entry changed, so that clients need
+ * not race for a free slot. Call it after the entry's other changes, so that candidates whose
+ * leases end in the same entry are already gone.
  */
 export function settleElections(state: State, entry: Entry): void {
   if (entry.touched === undefined) return;
   for (const election of entry.touched) {
     endLockDelay(state, entry, election);
     const granted = promote(state, entry, election);
-    noteHandOvers(state, entry, election, granted);
+    recordHolderChanges(state, entry, election, granted);
     noteVacancy(state, entry, election);
   }
   entry.touched = undefined;
@@ -83,9 +83,9 @@ export function endGrant(
 }
 
 /**
- * Starts revoking a grant, so that writes with its token fail. The successor waits until the holder
- * resigns or the lease's current expiry time passes, ignoring later renewals. A disconnected holder
- * has stopped by then.
+ * Starts removing a holder, so that writes with its token fail. The successor waits until the
+ * holder resigns or its lease's current expiry time passes, ignoring later renewals. By then, even
+ * a disconnected holder has stopped working.
  */
 export function markEnding(
   state: State,
@@ -120,7 +120,7 @@ export function leaveQueue(
 }
 
 /**
- * Grants free slots in strict queue order, so that shared candidates cannot starve an exclusive
+ * Promotes candidates in strict queue order, so that shared candidates cannot starve an exclusive
  * one. Only candidates with expired leases are skipped.
  */
 function promote(state: State, entry: Entry, election: Election): readonly Grant[] {
@@ -133,7 +133,7 @@ function promote(state: State, entry: Entry, election: Election): readonly Grant
     if (lease.expiresAtMs <= entry.timeMs) continue;
     if (!hasRoomFor(election, candidate)) break;
     state.elections.edit(election).queue.delete(candidate.campaignId);
-    const leader = mintLeader(state, entry, election, candidate);
+    const leader = issueToken(state, entry, election, candidate);
     granted.push(addGrant(state, election, leader, undefined));
     entry.events.push({ type: 'granted', leader });
   }
@@ -141,8 +141,8 @@ function promote(state: State, entry: Entry, election: Election): readonly Grant
 }
 
 /**
- * Whether the election has a free slot for the candidate. A grant that is being revoked still
- * occupies a slot, because its holder may still be working.
+ * Whether the election has a free slot for the candidate. A holder that is being removed still
+ * occupies a slot, because it may still be working.
  */
 export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shared'>): boolean {
   const { grants, settings } = election;
@@ -153,8 +153,8 @@ export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shar
 }
 
 /**
- * Adds or replaces a grant. Adds nothing to the state's size: the candidate was counted when it was
- * queued.
+ * Adds or replaces a holder. The tracked state size does not change, because the candidate was
+ * already counted when it was queued.
  */
 export function addGrant(
   state: State,
@@ -181,7 +181,7 @@ function releaseCampaign(state: State, id: LeaseId, campaignId: CampaignId): voi
 }
 
 /** Issues the next fencing token from the counter that all elections share. */
-function mintLeader(
+function issueToken(
   state: State,
   entry: Entry,
   election: Election,
@@ -204,8 +204,8 @@ function mintLeader(
 }
 
 /**
- * Clears the lock delay if it has elapsed. The leader proposes an `end-lock-delays` entry at that
- * time, so this runs even in an idle cluster.
+ * Clears the lock delay (the wait after a holder fails) if it has elapsed. The leader proposes an
+ * `end-lock-delays` entry at that time, so this runs even in an idle cluster.
  */
 function endLockDelay(state: State, entry: Entry, election: Election): void {
   const { delayedSinceMs: sinceMs, settings } = election;

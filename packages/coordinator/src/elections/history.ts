@@ -14,11 +14,11 @@ export function noteEnd(entry: Entry, election: Election, ended: EndedGrant): vo
 }
 
 /**
- * Adds a log entry's holder changes to the election history. Each record pairs an ended grant,
- * oldest first, with a new grant. Does nothing below the required feature level, because older
- * members could not read the snapshot.
+ * Adds this log entry's holder changes to the election history. Each record pairs a departing
+ * holder, oldest first, with a new one. Does nothing until the cluster's feature level supports
+ * history, because older members could not read a snapshot that contains it.
  */
-export function noteHandOvers(
+export function recordHolderChanges(
   state: State,
   entry: Entry,
   election: Election,
@@ -27,9 +27,9 @@ export function noteHandOvers(
   const ended = entry.ended?.get(election) ?? [];
   entry.ended?.delete(election);
   if (state.featureLevel < INTERVENTIONS_FROM_LEVEL) return;
-  // Record an operator action even if no grant changed.
-  const said = entry.intervention === undefined ? 0 : 1;
-  const lines = Math.max(said, ended.length, granted.length);
+  // Record an operator action even if no holder changed.
+  const operatorRecords = entry.intervention === undefined ? 0 : 1;
+  const lines = Math.max(operatorRecords, ended.length, granted.length);
   ended.sort((a, b) => (a.grant.leader.token < b.grant.leader.token ? -1 : 1));
   for (let at = 0; at < lines; at += 1) {
     const [from, to] = [ended[at], granted[at]];

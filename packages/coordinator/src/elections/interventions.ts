@@ -43,7 +43,7 @@ export function onIntervention(
   }
 }
 
-/** Evicts only the grant with the expected token. */
+/** Evicts a holder, but only if it has the expected fencing token. */
 function onEvict(state: State, entry: Entry, command: CommandOf<'election-evict'>): CommandResult {
   const { election: name, expectToken, reason } = command;
   const election = state.elections.get(name);
@@ -59,9 +59,9 @@ function grantOf(state: State, election: string, token: FencingToken): Grant | u
 }
 
 /**
- * Moves the chosen candidate to the front of the queue and ends the grant that has `expectToken`.
- * Without `expectToken`, ends all grants if the candidate is exclusive, or the oldest grant if it
- * is shared.
+ * Moves the chosen candidate to the front of the queue and evicts the holder whose token is
+ * `expectToken`. Without `expectToken`, evicts all holders for an exclusive candidate, or the
+ * oldest holder for a shared one.
  */
 function onTransfer(
   state: State,
@@ -83,11 +83,11 @@ function onTransfer(
   const others = Array.from(election.queue).filter(([id]) => id !== chosen.campaignId);
   const first = { ...chosen, priority: TRANSFERRED };
   state.elections.edit(election).queue = new Map([[chosen.campaignId, first], ...others]);
-  // A slot may already be free if the target was only blocked by the queue order.
+  // The candidate may be able to win at once, if only those ahead of it in the queue blocked it.
   if (hasRoomFor(election, chosen)) touchElection(entry, election);
   const holders = Array.from(election.grants.values());
-  const inTheWay = chosen.shared ? holders.slice(0, 1) : holders;
-  const grants = expected === undefined ? inTheWay : [expected];
+  const blockers = chosen.shared ? holders.slice(0, 1) : holders;
+  const grants = expected === undefined ? blockers : [expected];
   return endByOperator(state, entry, election, { grants, now: command.now });
 }
 
@@ -102,8 +102,8 @@ function candidatesNamed(election: Election, to: string): readonly Candidate[] {
 }
 
 /**
- * Ends all grants and blocks new ones. If the election is already paused, only reports how long its
- * holders still have to stop.
+ * Evicts all holders and stops promoting candidates. If the election is already paused, only
+ * reports how long its holders still have to stop.
  */
 function onPause(
   state: State,
@@ -126,8 +126,8 @@ function onPause(
 }
 
 /**
- * Resumes a paused election. The next candidate is promoted now, or once the previous holder's
- * grant has been removed.
+ * Resumes a paused election. The next candidate is promoted now, or once the previous holder has
+ * been removed.
  */
 function onResume(
   state: State,
@@ -145,9 +145,9 @@ function onResume(
 }
 
 /**
- * Ends grants for an operator command. A holder may keep working until its lease's current expiry
- * time, so the successor waits until then or until the holder resigns. With `now`, the grants end
- * immediately and the old and new holders may run at the same time.
+ * Evicts holders for an operator command. A holder may keep working until its lease's current
+ * expiry time, so the successor waits until then or until the holder resigns. With `now`, the
+ * holders are removed immediately, and the old and new holders may run at the same time.
  */
 function endByOperator(
   state: State,

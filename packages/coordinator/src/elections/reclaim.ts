@@ -7,13 +7,12 @@ import type { Candidate, Election, Lease, State } from '../state/state.js';
 import type { SessionId, Settings } from '../types.js';
 import { addCampaignId, addCandidate, campaignState, idRefusal } from './elections.js';
 import { fencedBy } from './fences.js';
-import { endGrant, grantInForce, settleElections } from './grants.js';
+import { endGrant, activeGrant, settleElections } from './grants.js';
 
 /**
- * Lets a holder regain an election after it stopped work because its renewals went unanswered.
- * Replaces the holder's grant with one that has a new campaign id and lease, ahead of the queue.
- * Only the session that owns the old lease may do this, because only that client knows that the
- * work has stopped.
+ * Lets a holder regain an election after it stopped work because its renewals went unanswered. The
+ * holder gets a new campaign id, lease and token, ahead of the queue. Only the session that created
+ * the old lease may do this, because only that client knows that the work has stopped.
  */
 export function onReclaim(
   state: State,
@@ -26,13 +25,13 @@ export function onReclaim(
   const refusal = levelRefusal(state, command) ?? emptyName({ election: name, campaignId });
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
-  // Reject a lease that is past its expiry time: promotion would skip it and pick another
-  // candidate.
+  // Reject the new lease if it has already passed its expiry time. Promotion would skip it and pick
+  // another candidate.
   if (lease === undefined || lease.expiresAtMs <= entry.timeMs) {
     return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
   }
   const election = state.elections.get(name);
-  const grant = grantInForce(state, name, token);
+  const grant = activeGrant(state, name, token);
   const owner = grant && state.leases.get(grant.leader.lease)?.owner;
   if (election === undefined || grant === undefined || owner !== session) {
     return refused(fencedBy(state, name));

@@ -10,19 +10,20 @@ export const TOKEN_BASE_LIMIT: bigint = TOKEN_LIMIT - (1n << 40n);
 const TOKEN_EPOCH_MS = 1_735_689_600_000;
 
 /**
- * The first token of a new cluster grows by this much per millisecond of wall time. No cluster
- * issues tokens that fast, so a new cluster starts above all tokens of earlier clusters.
+ * A new cluster's first fencing token is its creation time, in milliseconds, times this number. No
+ * cluster issues this many tokens per millisecond, so a new cluster starts above all tokens of
+ * earlier clusters.
  */
 const TOKENS_PER_MS = 4096n;
 
-/** The latest wall time, in 2094, at which a new cluster's first token is below the limit. */
-export const LAST_BEGINNING_MS: number =
+/** The latest time (in 2094) at which a new cluster's first token is still below the limit. */
+export const LAST_BOOTSTRAP_MS: number =
   TOKEN_EPOCH_MS + Number((TOKEN_BASE_LIMIT - 1n) / TOKENS_PER_MS);
 
 /**
- * The number above which fencing tokens start in a cluster created at this wall time. A clock
- * before 2025 gives 0. That fails safely, because resources reject tokens lower than those they
- * have seen.
+ * Returns the number above which fencing tokens start in a cluster created at this wall time. A
+ * clock before 2025 gives 0. Such low tokens cause no harm, because resources that have seen higher
+ * ones reject them.
  */
 export function tokenBaseAt(wallTimeMs: number): FencingToken {
   const sinceEpochMs = Math.max(0, Math.floor(wallTimeMs) - TOKEN_EPOCH_MS);

@@ -34,7 +34,7 @@ export function onEtcdCommand(
   return raiseRevisions(state, revision, Math.max(compacted, revision));
 }
 
-/** Sets the compaction revision, and raises the store's revision without any event. */
+/** Sets the compaction revision, and raises the store's revision without emitting an event. */
 export function raiseRevisions(state: State, atLeast: number, compacted: number): CommandResult {
   const revision = Math.max(state.revision, atLeast, 1) as Revision;
   const lastChanges =

@@ -35,7 +35,7 @@ const SCAN_TOO_LARGE: Refusal = {
   limit: SCANNED_KEYS_MAX,
 };
 
-/** Comparing this many bytes of values counts as one key toward SCANNED_KEYS_MAX. */
+/** For SCANNED_KEYS_MAX, comparing this many bytes of values costs as much as visiting one key. */
 const BYTES_PER_SCANNED_KEY = 128;
 
 /** A past revision is read by undoing later events. One request may undo at most this many. */
@@ -80,7 +80,7 @@ export class Evaluation {
   run(txn: EtcdTxn): EtcdResult | Refusal {
     const steps = this.#chooseSteps(txn);
     if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
-    // etcd reports an invalid write before an invalid read.
+    // Validate all writes before any read, because etcd reports errors in that order.
     for (const step of steps) {
       const refusal = step.type === 'range' ? undefined : this.#writeRefusal(step);
       if (refusal !== undefined) return refusal;

@@ -30,7 +30,10 @@ export function onTxn(
   return { type: 'txn', revision: revisionAfter(state, entry), succeeded, results };
 }
 
-/** Returns a refusal if any of `operations` writes a key without its required fencing token. */
+/**
+ * Returns a refusal if an operation writes under a prefix that requires a fencing token, and the
+ * transaction does not include that token.
+ */
 function guardsMissing(
   state: State,
   guards: readonly Guard[],
@@ -44,8 +47,9 @@ function guardsMissing(
 }
 
 /**
- * Validates the operations and checks the limits on keys per entry and per lease. A key touched
- * twice counts twice, and a key detached earlier in the transaction still counts towards its lease.
+ * Validates the operations, and checks the limits on keys written per log entry and keys attached
+ * per lease. Both counts are upper bounds: a key that is written twice counts twice, and detaching
+ * a key from its lease does not lower the count.
  */
 function operationsRefusal(
   state: State,

@@ -93,7 +93,7 @@ export function onLeaseRenew(
     }
   }
   const applied = command.renewals.map((renewal) => renew(state, entry, session, renewal));
-  // Promote first, so that the reply includes grants that this renewal made possible.
+  // Promote candidates before replying, so that the reply includes any win that the renewal caused.
   settleElections(state, entry);
   return {
     type: 'lease-renew',
@@ -120,7 +120,7 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
     noteCarried(entry, lease.id, session === lease.owner ? lease.renewals : undefined);
   }
   if (hadTimeLeft) return true;
-  // Promotion skipped this lease's candidates while it was past its expiry time, so try them again.
+  // While the lease was past its expiry time, its candidates could not be promoted. Now they can.
   for (const { election } of campaignsOf(state, lease)) touchElection(entry, election);
   return true;
 }
@@ -157,9 +157,9 @@ function renewalResult(
 }
 
 /**
- * Revokes a lease. If the session that created the lease sends the command, it has stopped its
- * work, so the lease ends immediately. If another session does, the tokens of the lease's grants
- * stop working, and successors wait until the lease would have expired.
+ * Revokes a lease. If the session that created the lease sends the command, its work has stopped,
+ * so the lease ends immediately. If another session does, the lease's fencing tokens become
+ * invalid, and successors wait until the lease would have expired.
  */
 export function onLeaseRevoke(
   state: State,
@@ -176,7 +176,7 @@ export function onLeaseRevoke(
     endLease(state, entry, lease, { reason: 'lease-revoked', released });
     return { type: 'lease-revoke', outcome: 'revoked', waitMs: 0 };
   }
-  if (!lease.ending) becomeEnding(state, entry, lease);
+  if (!lease.ending) markLeaseEnding(state, entry, lease);
   return { type: 'lease-revoke', outcome: 'ending', waitMs };
 }
 
@@ -199,7 +199,7 @@ export function onLeaseRelease(
   return { type: 'done' };
 }
 
-function becomeEnding(state: State, entry: Entry, lease: Lease): void {
+function markLeaseEnding(state: State, entry: Entry, lease: Lease): void {
   state.leases.edit(lease).ending = true;
   const end = { endsAtMs: lease.expiresAtMs, reason: 'lease-revoked' } as const;
   for (const { campaignId, election, grant } of campaignsOf(state, lease)) {
@@ -223,7 +223,7 @@ export function endLease(state: State, entry: Entry, lease: Lease, end: Ending):
   if (lease.graceMs !== undefined) noteCarried(entry, lease.id, undefined);
 }
 
-/** Removes a lease that another session revoked, once its last grant has ended. */
+/** Removes a lease that another session revoked, once it holds no leadership or lock. */
 export function endLeaseIfReleased(state: State, entry: Entry, id: LeaseId): void {
   const lease = state.leases.get(id);
   if (lease === undefined || !lease.ending || lease.campaigns.size > 0) return;
@@ -254,8 +254,8 @@ export function onExpireLeases(
 }
 
 /**
- * Shortens each lease to its grace period. The period counts from this entry, so it never starts
- * before the disconnect. A renewal within it restores the full TTL.
+ * Shortens each lease to its grace period after a disconnect. The period starts at this entry's
+ * time, so never before the disconnect. A renewal within the period restores the full TTL.
  */
 export function onShortenLeases(
   state: State,

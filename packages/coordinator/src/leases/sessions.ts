@@ -34,7 +34,8 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   const kept = session.replies.get(sequence);
   if (kept === undefined) return { type: 'run', session };
   if (kept === REPLY_NOT_KEPT) return answer({ code: 'REPLY_DROPPED', sequence });
-  // The user may no longer see this reply. PERMISSION_DENIED would imply that the command failed.
+  // The user has lost permission to see the cached reply. Answer REPLY_DROPPED, because
+  // PERMISSION_DENIED would wrongly imply that the command was not applied.
   if (entry.rights && !maySee(entry.rights, kept))
     return answer({ code: 'REPLY_DROPPED', sequence });
   return { type: 'answer', result: kept };
@@ -63,8 +64,8 @@ export function keepReply(
 }
 
 /**
- * Keeps the session alive if it exists. Renewals are ordered by attempt number and need no session,
- * so an expired session cannot cost a client its lease.
+ * Extends the session, if it exists, on a lease renewal. Renewals are deduplicated by attempt
+ * number and work without a session, so a session's expiry cannot make a client lose its lease.
  */
 export function touchByRenewal(state: State, entry: Entry, settings: Settings, stamp: Stamp): void {
   const session = state.sessions.get(stamp.session);
@@ -73,8 +74,8 @@ export function touchByRenewal(state: State, entry: Entry, settings: Settings, s
 }
 
 /**
- * Closes a session, even an unknown one. The closed session stays in the state until a delayed
- * request could no longer reopen it (K-050). Idempotent.
+ * Closes a session, even an unknown one. A record of the closed session is kept until the session
+ * is too old to open, so that a delayed request cannot reopen it (K-050). Idempotent.
  */
 export function onSessionClose(
   state: State,

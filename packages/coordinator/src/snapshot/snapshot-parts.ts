@@ -70,13 +70,16 @@ export type SnapshotRecord =
   | {
       readonly type: 'campaign-id';
       readonly campaignId: CampaignId;
-      /** Undefined if the campaign has ended or was withdrawn. */
+      /** The campaign's election. Undefined if the campaign has ended or was withdrawn. */
       readonly election: string | undefined;
     }
   | {
       readonly type: 'election';
       readonly name: string;
-      /** The exclusive grant. It is inline for compatibility with older snapshots. */
+      /**
+       * The exclusive holder. It is stored in this record, and not in its own, so that the format
+       * stays compatible with older snapshots.
+       */
       readonly leader: LeaderRecord | undefined;
       readonly ending: GrantEnd | undefined;
       readonly vacantSinceMs: number | undefined;
@@ -85,7 +88,7 @@ export type SnapshotRecord =
       readonly settings: ElectionSettings;
       readonly delayedSinceMs: number | undefined;
       /**
-       * The number of shared grant records that follow, oldest first. The queue comes after them.
+       * The number of shared holder records that follow, oldest first. The queue comes after them.
        */
       readonly sharing: number;
       readonly queue: number;

@@ -92,9 +92,9 @@ function headOf(view: StateView): SnapshotHead {
 }
 
 /**
- * Yields all records of the state, frequently changed kinds first to minimize copy-on-write.
- * Entries may be applied between yields, so each parent's children are copied before the parent is
- * yielded.
+ * Yields all records of the state. Frequently changed kinds come first, so that fewer records need
+ * copy-on-write copies. Log entries may be applied between yields, so each record's children are
+ * copied before the record is yielded.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
   if (view.auth.bytes > 0) yield { type: 'auth', auth: view.auth.record };
@@ -137,9 +137,9 @@ function* electionRecords(election: Election): Generator<SnapshotRecord, void> {
   const exclusive = grants.find(({ leader }) => !leader.shared);
   const sharing = exclusive === undefined ? grants : [];
   const held = { leader: exclusive?.leader, ending: exclusive?.ending };
-  const said = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
+  const operatorRecords = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
   const following = { sharing: sharing.length, queue: queue.length };
-  yield { type: 'election', name, ...held, ...said, ...following };
+  yield { type: 'election', name, ...held, ...operatorRecords, ...following };
   for (const { leader, ending } of sharing) yield { type: 'shared-grant', leader, ending };
   for (const candidate of queue) yield { type: 'candidate', candidate };
 }
@@ -155,7 +155,8 @@ function sizeOf(record: SnapshotRecord): number {
     case 'fence':
       return OVERHEAD_BYTES;
     case 'etcd':
-      // Not counted: this record's size is bounded, and tracking it would slow down every entry.
+      // This record is left out of the size, because it has a fixed upper bound and tracking its
+      // size would slow down every entry.
       return 0;
     case 'reply':
       return record.result === undefined ? 0 : replyBytes(record.result);
@@ -191,8 +192,8 @@ function grantBytes(
 export function sizeBytes(state: State): number {
   const { keyBytes, sessions, leases, elections, fences } = state;
   const records = sessions.size + leases.size + elections.size + fences.size;
-  const hanging = sessions.bytes + leases.bytes + elections.bytes + state.auth.bytes;
-  return keyBytes + hanging + records * OVERHEAD_BYTES + historyBytes(state);
+  const childRecords = sessions.bytes + leases.bytes + elections.bytes + state.auth.bytes;
+  return keyBytes + childRecords + records * OVERHEAD_BYTES + historyBytes(state);
 }
 
 /** Recomputes `sizeBytes` from the records, for invariant checks. */

@@ -38,8 +38,8 @@ interface Names {
 }
 
 /**
- * An empty set that disables the duplicate name check for history records, which share the name of
- * their election.
+ * An empty set, which disables the duplicate name check. History records need this, because all
+ * records of one election carry the same name.
  */
 const NO_NAMES: Names = new Set<string>();
 
@@ -105,7 +105,10 @@ export class StateBuilder {
         return this.#addCandidate(record);
       case 'fence':
         this.#begin('fence', record.fence.resource, this.#state.fences, 0);
-        expectValid(record.fence.token <= this.#state.token, 'fence token is too high');
+        expectValid(
+          record.fence.token <= this.#state.token,
+          'a stored fencing token exceeds the counter',
+        );
         this.#state.fences.set(record.fence.resource, record.fence);
         return;
       case 'hand-over':
@@ -124,7 +127,10 @@ export class StateBuilder {
       expectValid(this.#missing[kind] === 0, `${this.#missing[kind]} ${kind} records are missing`);
     }
     expectValid(this.#following === 0, `${this.#following} records are missing at the end`);
-    expectValid(this.#unclaimed === 0, `${this.#unclaimed} campaigns are in no election`);
+    expectValid(
+      this.#unclaimed === 0,
+      `${this.#unclaimed} campaigns of leases are missing from their elections`,
+    );
     return this.#state;
   }
 
@@ -132,7 +138,7 @@ export class StateBuilder {
     expectValid(this.#following === 0, `records are missing before ${kind} ${name}`);
     if (kind !== this.#kind) {
       const isLater = KINDS.indexOf(kind) > KINDS.indexOf(this.#kind);
-      expectValid(isLater, `${kind} ${name} comes after a ${this.#kind}`);
+      expectValid(isLater, `${kind} ${name} is out of order: it follows a ${this.#kind} record`);
       this.#kind = kind;
     }
     expectValid(!known.has(name), `duplicate ${kind} ${name}`);
@@ -142,7 +148,10 @@ export class StateBuilder {
 
   /** Counts a child record of the current parent. */
   #follow(kind: Kind): void {
-    expectValid(this.#kind === kind && this.#following > 0, `child record has no parent ${kind}`);
+    expectValid(
+      this.#kind === kind && this.#following > 0,
+      `a record lacks its preceding ${kind} record`,
+    );
     this.#following -= 1;
   }
 
@@ -187,13 +196,16 @@ export class StateBuilder {
     this.#state.elections.addBytes(election, reasonBytes(pause) + prefixBytes(settings));
     for (const prefix of settings.prefixes) this.#state.boundPrefixes.set(prefix, name);
     setDeadline(this.#state, election);
-    expectValid(leader !== undefined || ending === undefined, `${name} is ending without a grant`);
+    expectValid(
+      leader !== undefined || ending === undefined,
+      `${name} is revoking a holder but has none`,
+    );
     expectValid(leader?.shared !== true, `${name} is both exclusive and shared`);
     if (leader !== undefined) this.#addGrant(election, leader, ending);
     const isVacant = sharing + queue === 0 && !isInUse(election);
     expectValid(
       isVacant === (vacantSinceMs !== undefined),
-      `${name} has an inconsistent vacancy time`,
+      `${name} must have a vacancy time if and only if it is unused`,
     );
   }
 
@@ -201,7 +213,7 @@ export class StateBuilder {
     this.#follow('election');
     const election = this.#election;
     const isAnnounced = this.#sharing > 0 && leader.shared;
-    expectValid(election !== undefined && isAnnounced, 'unexpected shared grant');
+    expectValid(election !== undefined && isAnnounced, 'unexpected record of a shared holder');
     this.#sharing -= 1;
     this.#addGrant(election, leader, ending);
   }
@@ -210,7 +222,7 @@ export class StateBuilder {
     const { name, pause } = election;
     expectValid(
       leader.ending === (ending !== undefined),
-      `${name} has an inconsistent ending flag`,
+      `the revocation flag and revocation record of ${name} disagree`,
     );
     expectValid(pause === undefined || leader.ending, `${name} is paused but has an active holder`);
     expectValid(leader.token <= this.#state.token, `the token of ${name} is too high`);
@@ -226,7 +238,7 @@ export class StateBuilder {
     this.#follow('election');
     const election = this.#election;
     const { campaignId, lease } = candidate;
-    expectValid(this.#sharing === 0, `candidate ${campaignId} precedes a shared grant`);
+    expectValid(this.#sharing === 0, `candidate ${campaignId} is listed before the holders`);
     const isNew = election?.queue.has(campaignId) === false && !election.grants.has(campaignId);
     expectValid(election !== undefined && isNew, `duplicate candidate ${campaignId}`);
     this.#claim(election.name, lease, campaignId);

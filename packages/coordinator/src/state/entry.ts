@@ -11,9 +11,9 @@ export interface Entry {
   /** The revision shared by all of the entry's changes. */
   readonly revision: Revision;
   readonly events: ChangeEvent[];
-  /** Elections that this entry changed, and whose free slots must be filled before it ends. */
+  /** Elections that this entry changed. Their candidates are promoted at the end of the entry. */
   touched: Set<Election> | undefined;
-  /** Ended grants that are not yet recorded in the history. */
+  /** The holders that this entry removed and that are not yet recorded in the election history. */
   ended: Map<Election, EndedGrant[]> | undefined;
   /** The operator action in this entry, if any. */
   intervention: Intervention | undefined;
@@ -27,16 +27,16 @@ export interface Entry {
 }
 
 /**
- * A change to a lease that has a disconnect grace period. `renewals` is 0 for a new lease, or the
- * renewal count after a renewal by the owning session. It is undefined if the lease ended or
- * another session renewed it; then no disconnect should start the grace period.
+ * Reports that a lease with a disconnect grace period was created, renewed or ended. `renewals` is
+ * the lease's renewal count, or 0 for a new lease. It is undefined if the lease ended, or if a
+ * session other than its creator renewed it. In those cases, a disconnect has no effect on it.
  */
 export interface Carried {
   readonly lease: LeaseId;
   readonly renewals: number | undefined;
 }
 
-/** A grant that ended in the current entry. */
+/** A holder that the current entry removed. */
 export interface EndedGrant {
   readonly grant: Grant;
   readonly reason: EndReason;

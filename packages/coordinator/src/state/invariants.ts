@@ -11,7 +11,7 @@ export function checkInvariants(state: State): void {
   checkBinds(state);
   checkLeases(state);
   for (const { resource, token } of state.fences.values()) {
-    assert(token <= state.token, `fence ${resource} exceeds the token counter`);
+    assert(token <= state.token, `the token stored for ${resource} exceeds the counter`);
   }
   checkSessions(state);
   checkHistory(state);
@@ -31,12 +31,15 @@ function checkElection(state: State, election: Election): void {
   }
   for (const prefix of election.settings.prefixes) {
     const owner = state.boundPrefixes.get(prefix);
-    assert(owner === name, `a prefix of ${name} is not indexed`);
+    assert(owner === name, `a key prefix of ${name} is not in the prefix index`);
   }
   const mayStay = election.pause === undefined || holders.every(({ leader }) => leader.ending);
   assert(mayStay, `${name} is paused but has an active holder`);
   const isVacant = election.vacantSinceMs !== undefined;
-  assert(isVacant !== isInUse(election), `${name} has an inconsistent vacancy time`);
+  assert(
+    isVacant !== isInUse(election),
+    `${name} must have a vacancy time if and only if it is unused`,
+  );
   checkPromotion(state, election);
 }
 
@@ -44,9 +47,12 @@ function checkGrant(state: State, { name, queue }: Election, grant: Grant): void
   const { leader, ending } = grant;
   const lease = state.leases.get(leader.lease);
   assert(lease?.campaigns.get(leader.holder) === name, `a holder of ${name} has no lease`);
-  assert(leader.ending === (ending !== undefined), `${name} has an inconsistent ending flag`);
+  assert(
+    leader.ending === (ending !== undefined),
+    `the revocation flag and record of ${name} disagree`,
+  );
   assert(!queue.has(leader.holder), `a holder of ${name} is also queued`);
-  assert(state.grants.get(leader.token) === grant, `a grant of ${name} is not indexed`);
+  assert(state.grants.get(leader.token) === grant, `a holder of ${name} is not in the token index`);
 }
 
 /**
@@ -58,7 +64,7 @@ function checkPromotion(state: State, election: Election): void {
   const [next] = election.queue.values();
   const endsAtMs = next && state.leases.get(next.lease)?.expiresAtMs;
   if (next === undefined || (endsAtMs ?? 0) <= state.clusterTimeMs) return;
-  assert(!hasRoomFor(election, next), `${election.name} did not fill a free slot`);
+  assert(!hasRoomFor(election, next), `${election.name} has room for a waiting candidate`);
 }
 
 /** Checks that each history record is listed both globally and in its election. */
@@ -95,7 +101,7 @@ function checkTokens(state: State): void {
     }
     held += grants.size;
   }
-  assert(held === state.grants.size, 'token index does not match the grants');
+  assert(held === state.grants.size, 'token index does not match the holders');
 }
 
 function checkLeases(state: State): void {
@@ -109,10 +115,10 @@ function checkLeases(state: State): void {
       const election = state.elections.get(name);
       const isQueued = election?.queue.has(campaignId) === true;
       const isHolder = election?.grants.has(campaignId) === true;
-      assert(isQueued !== isHolder, 'campaign must be either queued or granted');
-      assert(lease.campaignIds.has(campaignId), 'campaign id is not recorded');
+      assert(isQueued !== isHolder, 'a campaign must either wait or hold its election');
+      assert(lease.campaignIds.has(campaignId), 'a campaign id is missing from its lease');
     }
-    assert(!lease.ending || lease.campaigns.size > 0, 'revoked lease has no grants left');
+    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease that holds nothing remains');
   }
   for (const record of state.keys.values()) attached -= record.lease === undefined ? 0 : 1;
   assert(attached === 0, 'key is missing from its lease');

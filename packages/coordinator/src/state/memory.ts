@@ -38,8 +38,8 @@ export interface MemoryUse {
 /** The memory that a command would add, and its quota category. */
 export interface Growth {
   /**
-   * `data` covers keys, new elections and the stored tokens of external resources. `leadership` and
-   * `sessions` may exceed the quota slightly.
+   * The quota category. `data` covers keys, new elections and the fencing tokens stored for
+   * external resources. `leadership` and `sessions` may exceed the quota slightly.
    */
   readonly kind: 'data' | 'leadership' | 'sessions';
   readonly bytes: number;
@@ -69,8 +69,8 @@ export function growthOf(state: State, stamp: Stamp, command: ClientCommand): Gr
 }
 
 /**
- * Estimates a command's memory growth. Commands that free memory or change an election's holder are
- * exempt from the quota, even if they open a session.
+ * Estimates the memory that a command adds. Commands that free memory or change an election's
+ * holder count as adding none, even if they open a session, so that the quota never blocks them.
  */
 function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' {
   switch (command.type) {

@@ -43,8 +43,8 @@ export function campaignBytes({ candidate, metadata }: CampaignContent): number 
 }
 
 /** The size of the reason text that an operator gave for an eviction, transfer or pause. */
-export function reasonBytes(said: { readonly reason: string } | undefined): number {
-  return said === undefined ? 0 : OVERHEAD_BYTES + said.reason.length;
+export function reasonBytes(operatorRecords: { readonly reason: string } | undefined): number {
+  return operatorRecords === undefined ? 0 : OVERHEAD_BYTES + operatorRecords.reason.length;
 }
 
 export function prefixBytes({ prefixes }: ElectionSettings): number {

@@ -25,8 +25,8 @@ export interface LeaseFields {
   readonly id: LeaseId;
   readonly ttlMs: number;
   /**
-   * The session that created the lease. If another session ends one of the lease's grants, the
-   * successor must wait for the holder to stop.
+   * The session that created the lease. If another session removes a holder that uses the lease,
+   * the successor must wait for that holder to stop.
    */
   readonly owner: SessionId;
   /** The user who created the lease, unless the client was anonymous. */
@@ -55,11 +55,11 @@ export interface LeaseFields {
 export interface Lease extends LeaseFields, Timed, TableRecord {
   /** The attached keys, derived from the key records. */
   readonly keys: Set<ByteString>;
-  /** The election name of each of the lease's queued or granted campaigns. */
+  /** Maps each campaign on this lease, whether waiting or holding, to its election's name. */
   readonly campaigns: ReadonlyMap<CampaignId, string>;
   /** All campaign ids used or withdrawn on this lease. They cannot be reused. */
   readonly campaignIds: ReadonlySet<CampaignId>;
-  /** The lease's grants, cached for renewal replies until one of them changes. Not replicated. */
+  /** The leaderships and locks that the lease holds, cached for renewal replies. Not replicated. */
   cachedGrants: readonly LiveGrant[] | undefined;
 }
 
@@ -75,14 +75,14 @@ export interface Candidate {
 }
 
 /**
- * A candidate's hold on an election. Only the `Timed` fields are modified in place; any other
- * update replaces the object.
+ * One period in which a candidate holds an election or lock. Only the `Timed` fields are modified
+ * in place; any other update replaces the object.
  */
 export interface Grant extends Timed {
   readonly leader: LeaderRecord;
   /**
-   * When and why the grant will be removed. Set together with `leader.ending` when another session
-   * revokes the grant.
+   * When and why the holder will be removed. Set together with `leader.ending` when another session
+   * evicts the holder.
    */
   readonly ending: GrantEnd | undefined;
 }
@@ -109,13 +109,13 @@ export interface Election extends Timed, TableRecord {
   /** Waiting candidates, ordered by priority and then by arrival. */
   readonly queue: ReadonlyMap<CampaignId, Candidate>;
   readonly settings: ElectionSettings;
-  /** The cluster time at which the current lock delay started. */
+  /** When the current lock delay (the wait after a holder fails) started, in cluster time. */
   readonly delayedSinceMs: number | undefined;
   /** The cluster time since which the election has had no holder, queue, pause or settings. */
   readonly vacantSinceMs: number | undefined;
   /**
-   * Set while the election is paused. No candidate is promoted, and any remaining grants are being
-   * revoked.
+   * Set while the election is paused. No candidate is promoted, and any remaining holders are being
+   * removed.
    */
   readonly pause: Pause | undefined;
   readonly refusedWrites: number;
@@ -200,7 +200,7 @@ export interface DeadlineIndex {
   readonly leases: Deadlines<Lease>;
   readonly sessions: Deadlines<Session>;
   readonly endingGrants: Deadlines<Grant>;
-  /** Elections that are either in a lock delay or vacant. */
+  /** Elections that wait for their lock delay to end, or that are vacant and will be deleted. */
   readonly elections: Deadlines<Election>;
 }
 

@@ -2,9 +2,15 @@
 export interface TableRecord {
   /** The approximate size of the record's variable-length data. */
   bytes: number;
-  /** How many views the table had opened when the record was inserted or last copied. */
+  /**
+   * The number of views that had been opened when this record was inserted or last copied. Views
+   * opened later still need a copy before the next edit.
+   */
   savedAt: number;
-  /** How many views the table had opened when the record was deleted, or 0 if it is not deleted. */
+  /**
+   * The number of views that had been opened when this record was deleted, or 0 if it is not
+   * deleted. Those views still include it.
+   */
   goneAt: number;
   /** Links in insertion order. */
   previous: this | undefined;
@@ -21,9 +27,9 @@ export type Draft<R> = {
 };
 
 /**
- * An insertion-ordered map with constant-time copy-on-write views. Records are read-only until
- * passed to `edit`, which first copies them for open views. The live record keeps its identity, so
- * open snapshots cannot affect `apply`.
+ * An insertion-ordered map that can open a point-in-time view in constant time, for snapshots.
+ * Records are read-only until passed to `edit`, which first gives each open view a copy. The table
+ * keeps the original object, so an open snapshot cannot affect `apply`.
  */
 export class Table<K extends string, R extends TableRecord> {
   readonly #copy: (record: R) => R;

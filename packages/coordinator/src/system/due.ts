@@ -16,9 +16,9 @@ const WALL_OFFSET_TOLERANCE_MS = 1000;
 const FEATURE_LEVEL_AT_START = 1;
 
 /**
- * Whether an idle leader should append an entry that only advances cluster time. This happens ten
- * times per session TTL. Clients use the last applied cluster time as a new session's creation
- * time, and the session is rejected as expired if that time is too old.
+ * Whether an idle leader should append an empty entry to advance cluster time, which it does ten
+ * times per session TTL. Clients date new sessions with the cluster time of the last entry, so if
+ * that time were too old, their sessions would be rejected as expired.
  */
 export function isTimeStale(state: State, clusterTimeMs: number): boolean {
   const { settings } = state;
@@ -57,8 +57,8 @@ export function dueCommands(
   if (delayed.length > 0) {
     commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
   }
-  // The stored deadlines assume that vacant elections are kept for `ELECTION_VACANT_MS`. If they
-  // are currently kept for less, search that much further ahead.
+  // The deadline heap schedules the deletion of a vacant election `ELECTION_VACANT_MS` ahead. If a
+  // shorter retention applies now, look ahead in the heap by the difference.
   const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
   const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
   const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);

@@ -10,8 +10,8 @@ import type { FencingToken } from '../types.js';
 
 /**
  * Prepares the state for a new cluster, after a restore or a forced recovery. Ends all leases,
- * grants and sessions, and starts tokens above all earlier ones. Elections, fences and keys without
- * a lease are kept.
+ * leaderships, locks and sessions, and starts fencing tokens above all earlier ones. Keeps the
+ * elections, the tokens stored for external resources, and keys without a lease.
  */
 export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal | undefined {
   if (state.settings === undefined) {
@@ -35,7 +35,8 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
   }
   if (entry.events.length > 0) state.revision = entry.revision;
   if (state.etcd !== undefined) {
-    // etcd clients use revisions as fencing tokens, so skip any revision that a lost write used.
+    // etcd clients use revisions as fencing tokens, so jump past any revision that the old cluster
+    // may have used for writes that are now lost.
     const revision = Math.max(state.revision + 1, Number(tokenBase));
     raiseRevisions(state, revision, revision);
   }

@@ -16,7 +16,7 @@ export function onInitialize(
   const { tokenBase, settings, featureLevel } = command;
   // Two consecutive leaders may both have proposed `initialize`.
   if (state.settings !== undefined) {
-    return refused(invalidArgument('initialize', 'this cluster is already initialized'));
+    return refused(invalidArgument('initialize', 'was already applied'));
   }
   if (tokenBase < 0n || tokenBase >= TOKEN_LIMIT) {
     return refused(invalidArgument('tokenBase', `must be from 0 to below ${TOKEN_LIMIT}`));

@@ -17,11 +17,11 @@ type Trim = Extract<SystemCommand, { type: 'trim' }>;
 
 /** The leader starts deleting vacant elections and history at this fraction of the state quota. */
 const TRIM_FROM_SHARE = 3 / 4;
-/** The share of the quota that history may use once trimming has started. */
+/** The fraction of the state quota that election history may keep once deletion has started. */
 const HISTORY_SHARE = 1 / 8;
 /**
- * Vacant elections are kept while all elections use less than this fraction of the quota, so that a
- * restarted client can campaign again without having to create its election.
+ * Vacant elections are not deleted while all elections together use less than this fraction of the
+ * quota. A restarted client can then campaign even if no new election could be created.
  */
 const ELECTIONS_SHARE = 1 / 8;
 

@@ -4,10 +4,13 @@ import { Time } from './parts.js';
 
 const ROWS_MAX = 8;
 
-/** The newest event's position, in percent of the chart width. Current grants extend past it. */
+/** The newest event's position, in percent of the chart width. Current holders' bars go past it. */
 const LAST_EVENT_AT = 88;
 
-/** One row per candidate, with a bar for each grant and a marker for each refused write. */
+/**
+ * One row per candidate, with a bar for each period of leadership and a marker for each write that
+ * was refused for a stale token.
+ */
 export function HolderChart({ events }: { events: readonly ActivityEvent[] }): VNode | null {
   const firstMs = events.at(-1)?.atMs ?? 0;
   const lastMs = events[0]?.atMs ?? 0;

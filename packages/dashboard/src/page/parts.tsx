@@ -24,7 +24,10 @@ export function Card(props: {
   );
 }
 
-/** Shows a fencing token with its last four digits emphasized, because tokens differ there. */
+/**
+ * Shows a fencing token with its last four digits emphasized, because recent tokens share the
+ * leading digits.
+ */
 export function Token({ value }: { value: string }): VNode {
   return (
     <code class="token">

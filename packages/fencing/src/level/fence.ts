@@ -22,15 +22,15 @@ export class Fence extends BaseFence {
     this.#root = db.db ?? db;
   }
 
-  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, []);
   }
 
   /**
-   * Checks the grant, then stores its token and applies the operations in one synced batch.
-   * Throws a `FenceError` when nothing was written; a database error leaves the outcome unknown.
-   * After an I/O error, writes throw REOPEN_REQUIRED until the database is reopened.
+   * Checks the fencing token, then stores it and applies the operations in one synced batch. Throws
+   * a `FenceError` when nothing was written; a database error leaves the outcome unknown. After an
+   * I/O error, writes throw REOPEN_REQUIRED until the database is reopened.
    */
   async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
     const parsed = this.parse(source);

@@ -36,9 +36,10 @@ export async function withConnection<T>(
 }
 
 /**
- * Runs `work` in a transaction. A deadlock or DDL statement ends a transaction early, which unlocks
- * the token's row. Autocommit is turned off so that later statements stay uncommitted, and a
- * savepoint detects the early end so that they are rolled back.
+ * Runs `work` in a transaction. In MySQL, a deadlock or DDL statement ends a transaction early,
+ * which releases the row lock on the fencing token. To keep later statements from committing
+ * unchecked, autocommit is turned off, and a savepoint detects the early end so that they are
+ * rolled back.
  */
 export async function transact<T>(
   connection: Connection,
@@ -56,7 +57,7 @@ export async function transact<T>(
     const result = await work();
     await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: QueryError) => {
       if (error.code !== 'ER_SP_DOES_NOT_EXIST') throw error;
-      throw outcomeUnknown(grant, 'a caught deadlock, DDL or COMMIT ended the transaction early');
+      throw outcomeUnknown(grant, 'the callback ran DDL or COMMIT, or caught a deadlock error');
     });
     await connection.query('COMMIT').catch((error: unknown) => {
       throw outcomeUnknown(grant, error);

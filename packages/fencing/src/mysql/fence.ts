@@ -30,7 +30,10 @@ export class Fence extends SqlFence {
     this.#db = promiseApi(db);
   }
 
-  /** Checks the grant and runs `work` in one transaction. `work` must use the given connection. */
+  /**
+   * Checks the fencing token and runs `work` in one transaction. `work` must use the given
+   * connection.
+   */
   async write<T>(
     source: GrantSource,
     work: (connection: Connection) => T | Promise<T>,
@@ -39,9 +42,9 @@ export class Fence extends SqlFence {
     const { grant } = parsed;
     await this.install();
     return await withConnection(this.#db, async (connection) => {
-      // This read only decides between a shared and an exclusive row lock. Inside the transaction,
-      // it would create MySQL's read snapshot too early, and `work` would miss the previous lock
-      // holder's last writes.
+      // Read the stored token before the transaction, only to choose a shared or exclusive row
+      // lock. A read inside the transaction would fix MySQL's read snapshot before the row lock is
+      // taken, and `work` would miss the previous holder's last writes.
       const shared =
         grant !== undefined && !this.admit(grant, await readMaximum(connection, grant.lock));
       let raised = false;
@@ -55,9 +58,9 @@ export class Fence extends SqlFence {
   }
 
   /**
-   * Checks the grant in a transaction that the caller opened. On a refusal, rolls that transaction
-   * back and starts a read-only one, so that a caller that ignores the error cannot write. The
-   * caller must still commit or roll back.
+   * Checks the fencing token in a transaction that the caller opened. On a refusal, rolls that
+   * transaction back and starts a read-only one, so that a caller that ignores the error cannot
+   * write. The caller must still commit or roll back.
    */
   async check(source: GrantSource, transaction: EitherApi<Connection>): Promise<void> {
     const connection = promiseApi(transaction);

@@ -33,7 +33,9 @@ export class Fence extends SqlFence {
     this.#db = db;
   }
 
-  /** Checks the grant and runs `work` in one transaction. `work` must use the client it gets. */
+  /**
+   * Checks the fencing token and runs `work` in one transaction. `work` must use the given client.
+   */
   async write<T>(source: GrantSource, work: (client: ClientBase) => T | Promise<T>): Promise<T> {
     const parsed = this.parse(source);
     await this.install();
@@ -49,7 +51,7 @@ export class Fence extends SqlFence {
     }).catch((error: unknown) => this.rethrow(source, error));
   }
 
-  /** Checks the grant in a transaction that the caller opened. A refusal aborts the transaction. */
+  /** Checks the fencing token in a transaction that the caller opened. A refusal aborts it. */
   async check(source: GrantSource, transaction: Transaction): Promise<void> {
     try {
       const parsed = this.parse(source);
@@ -67,7 +69,9 @@ export class Fence extends SqlFence {
     }
   }
 
-  /** Adds a trigger that refuses writes to `table` that are not fenced by `lock`. */
+  /**
+   * Adds a trigger that refuses writes to `table` unless they passed the token check for `lock`.
+   */
   async protect(table: string, lock: string): Promise<void> {
     await this.install();
     await withConnection(this.#db, (client) =>

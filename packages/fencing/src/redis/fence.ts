@@ -24,12 +24,14 @@ export class Fence extends BaseFence {
     this.#redis = redis;
   }
 
-  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, []);
   }
 
-  /** Checks the grant and runs the commands in one script. Returns one reply per command. */
+  /**
+   * Checks the fencing token and runs the commands in one script. Returns one reply per command.
+   */
   async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
     if (!Array.isArray(commands)) {
       throw new FenceError('INVALID_OPERATION', "commands must be an array: [['SET', key, value]]");

@@ -33,14 +33,14 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     db.exec(CREATE);
   }
 
-  /** Stores the token, so that older grants are refused. A new leader calls this before reading. */
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
   raise(source: GrantSource): void {
     this.write(source, () => undefined);
   }
 
   /**
-   * Checks the grant and runs `work` in one immediate transaction, or in a savepoint if the caller
-   * has a transaction open. `work` must be synchronous.
+   * Checks the fencing token and runs `work` in one immediate transaction, or in a savepoint if the
+   * caller has a transaction open. `work` must be synchronous.
    */
   write<T>(source: GrantSource, work: (db: Db) => T): T {
     const parsed = this.parse(source);

@@ -37,8 +37,8 @@ const URL_START_BYTES = 6;
 
 /**
  * Reads a connection up to its first request, replaces the slashes in `:authority`, puts the bytes
- * back and calls `serve`. Clients wait for the server's SETTINGS frame, so this function sends one
- * and removes its acknowledgement from the input.
+ * back and calls `serve`. Clients send no request until they get the server's SETTINGS frame, so
+ * this function sends one itself and hides the acknowledgement from Node.js.
  */
 export function repairAuthority(
   socket: Duplex,

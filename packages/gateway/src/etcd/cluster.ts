@@ -90,7 +90,8 @@ export async function authenticate(
     .catch((error: unknown) => {
       throw hasCode(error, 'UNAUTHENTICATED') ? etcdError('authFailed') : error;
     });
-  // Check again whether authentication is on: the node may have still been loading its users.
+  // Check again that authentication is on, because the node may have been loading its users
+  // earlier.
   if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };

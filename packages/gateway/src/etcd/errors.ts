@@ -102,7 +102,7 @@ export function toEtcdError(error: unknown): EtcdError {
       ? new EtcdError('Canceled', 'context canceled')
       : new EtcdError('Internal', 'raftd: internal error');
   }
-  // A write that may have been applied must not look rejected.
+  // If the write may have been applied, report a timeout, which etcd clients treat as unknown.
   if (error.class === 'indeterminate') return etcdError('timedOut');
   const known = BY_CODE[error.code] ?? BY_REASON.get(error.details['reason']);
   const status = NATIVE[error.code];

@@ -50,7 +50,10 @@ export class GrpcCall implements Incoming {
   #isPaused = false;
   #hasAllRequests = false;
   #isEnded = false;
-  /** Decremented when the handler finishes and when the stream closes. At 0, memory is released. */
+  /**
+   * Counts down once when the handler finishes and once when the stream closes. At 0, the call's
+   * memory is released.
+   */
   #openParts = 2;
   #ended: AbortController | undefined;
   #onInput: (() => void) | undefined;

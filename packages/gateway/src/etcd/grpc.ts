@@ -41,8 +41,8 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
   return (socket) => {
     const id = idOf(socket);
     const { remoteAddress: address } = socket;
-    // Drop a socket that was reset (no address) or whose id is in use. Calls look up their client
-    // certificate by this id, so it must be unique.
+    // Drop a socket that was already reset (it has no address), or whose id duplicates that of an
+    // open connection. Calls use this id to find their client certificate, so it must be unique.
     if (address === undefined || connections.has(id)) return void socket.destroy();
     connections.set(id, { socket, address, certificate: verifiedCertificate(socket) });
     socket.once('close', () => connections.delete(id));

@@ -82,8 +82,8 @@ export async function timeToLive(
   const names = keys
     ? await allNames(call, (after) => ({ type: 'etcd-lease-keys', lease, after }))
     : [];
-  // Round down, and report exactly N seconds as N - 1: `remainingMs` was measured at the last log
-  // entry, so slightly less time remains.
+  // Round down to whole seconds. Exactly N seconds becomes N - 1, because `remainingMs` was
+  // measured at the last log entry and slightly less time remains now.
   const TTL = Math.max(0, Math.ceil(shown.lease.remainingMs / 1000) - 1);
   return {
     ...response,

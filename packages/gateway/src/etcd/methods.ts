@@ -48,7 +48,7 @@ type Run = (call: Call, request: never) => Promise<object>;
 const unary = (signature: string, run: Run): Method => method(signature, { kind: 'unary', run });
 const info = (signature: string, run: Run): Method => method(signature, { kind: 'info', run });
 
-/** Each call that is not served, with the raftctl command to use instead. */
+/** The etcd calls that raftd does not support, each with the raftctl command to use instead. */
 const UNIMPLEMENTED: Readonly<Record<string, string>> = {
   'Cluster/MemberAdd cluster/member/add': 'member add',
   'Cluster/MemberRemove cluster/member/remove': 'member remove',
@@ -110,7 +110,7 @@ export const METHODS: readonly Method[] = [
     info(`${signature} Empty Empty`, () => {
       throw new EtcdError(
         'Unimplemented',
-        `raftd does not serve this call; use \`raftctl ${command}\``,
+        `raftd does not support this etcd call; use \`raftctl ${command}\``,
       );
     }),
   ),

@@ -67,7 +67,9 @@ export class Pager {
   readonly #backend: Backend;
   readonly #serializable: boolean;
   readonly #size: ResponseSize;
-  /** The results of the first reply, until they have been added to the response size. */
+  /**
+   * The results of the first reply. They are cleared once they are counted in the response size.
+   */
   #uncounted: readonly EtcdOutput[];
 
   constructor(call: Call, { outputs }: EtcdResult, serializable: boolean) {

@@ -20,7 +20,7 @@ const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
 /** When a stream has more unsent bytes than this, its watches pause until the client catches up. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
-/** Replaces `BATCH_BYTES` and `UNSENT_BYTES_MAX` when the gateway is short of memory. */
+/** The limit on batched and unsent bytes that applies when the gateway is low on memory. */
 const LOW_MEMORY_BYTES = 64 * 1024;
 /** The estimated memory use of one watch. */
 const WATCH_BYTES = 2_048;
@@ -68,7 +68,7 @@ class WatchSet {
   #nextId = 0;
   #hasAllRequests = false;
   #isClosed = false;
-  /** The lowest revision that a progress response may report. Clients resume from it. */
+  /** A progress response must not report a revision below this, because clients resume from it. */
   #progressRevision = 0;
   /** Set while a progress request is unanswered. */
   #progressPoll: NodeJS.Timeout | undefined;
@@ -239,7 +239,9 @@ class WatchSet {
     this.#pollProgress();
   }
 
-  /** Asks the nodes that serve lagging watches to send their revision. */
+  /**
+   * For watches that are behind, asks the nodes that serve them to report their current revision.
+   */
   #pollProgress(): void {
     const lagging = [...this.#watches.values()].filter(
       ({ feed }) => feed.revision < this.#progressRevision,

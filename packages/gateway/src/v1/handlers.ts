@@ -50,8 +50,8 @@ async function campaign(call: Call, request: Requests['campaign']): Promise<obje
     const fields = { election, lease, campaignId, candidate, metadata: toBuffer(request.metadata) };
     await backend.command('campaign', { type: 'campaign', ...fields, shared: false, priority: 0 });
   } catch (error) {
-    // Release the lease only after a permanent error. After a temporary one, a retry through
-    // another node may already have won with this lease.
+    // Release the lease only after a permanent error. After a temporary error, the client may have
+    // retried through another node and already won with this lease.
     const isFinal =
       error instanceof RaftdError && !error.retryable && error.class !== 'indeterminate';
     if (granted && isFinal) await resign(call, { election, id }).catch(() => undefined);
@@ -60,7 +60,10 @@ async function campaign(call: Call, request: Requests['campaign']): Promise<obje
   return renew(call, { election, id, waitMs: 0 });
 }
 
-/** Renews a campaign's lease. Reports `leader` only if the renewal's reply lists the grant. */
+/**
+ * Renews a campaign's lease. Reports the caller as `leader` only if the cluster's reply to this
+ * renewal confirms it.
+ */
 async function renew(call: Call, request: Requests['renew']): Promise<object> {
   const { election, id, waitMs } = request;
   const { lease, campaignId } = idsOf(request);

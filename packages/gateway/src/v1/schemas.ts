@@ -56,7 +56,7 @@ const candidacy = z.strictObject({
   validForMs: z
     .int()
     .min(0)
-    .describe('How long the leader may work, counted from before it sent the request.'),
+    .describe('How long the leader may work, measured from when it sent the request.'),
 });
 
 const observation = z.strictObject({
@@ -96,7 +96,7 @@ export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests
         .int()
         .min(0)
         .default(0)
-        .describe('If queued, wait this long to lead, but at most a third of the TTL.'),
+        .describe('How long to wait to become the leader; capped at a third of the TTL.'),
     }),
     response: candidacy,
   },

@@ -28,7 +28,7 @@ export class ObservedCoordinator extends Coordinator {
   readonly #expiries: Counter;
   readonly #rejections: Counter;
   readonly #failover: Histogram;
-  /** The last renewal time of each lease that the current entry may expire. */
+  /** For each lease that the entry being applied may expire, the time of its last renewal. */
   readonly #expiring = new Map<Lease['id'], number>();
   /**
    * The last renewal time of each lease in its disconnect grace period. For other leases, that time
@@ -52,8 +52,10 @@ export class ObservedCoordinator extends Coordinator {
       if (logged.stamp === undefined) this.#beforeApply(logged);
       return logged;
     };
-    this.#granted = metrics.counter('grants_issued_total', 'Grants and fencing tokens issued.');
-    this.#ended = metrics.counter('grants_ended_total', 'Grants that ended.', ['reason']);
+    this.#granted = metrics.counter('grants_issued_total', 'Leaderships and locks granted.');
+    this.#ended = metrics.counter('grants_ended_total', 'Leaderships and locks that ended.', [
+      'reason',
+    ]);
     for (const reason of END_REASONS) this.#ended.inc({ reason }, 0);
     this.#expiries = metrics.counter('lease_expiries_total', 'Leases that expired.');
     this.#rejections = metrics.counter(
@@ -62,7 +64,7 @@ export class ObservedCoordinator extends Coordinator {
     );
     this.#failover = metrics.histogram(
       'failover_duration_seconds',
-      'Time from the last renewal of an expired holder to the grant of a waiting successor.',
+      'Time from the last renewal of an expired holder until a waiting candidate took over.',
       { buckets: FAILOVER_BUCKETS },
     );
   }

@@ -6,7 +6,10 @@ import type { Instruments } from './instruments.js';
 const CHANGES_KEPT = 200;
 const ELECTION_BUCKETS = [0.01, 0.05, 0.1, 0.2, 0.35, 0.5, 0.75, 1, 2, 5, 10, 30, 60];
 
-/** At most one heartbeat per peer is timed in this interval, because reads can trigger many. */
+/**
+ * The round-trip time to each peer is sampled at most once in this interval, because reads can
+ * trigger many heartbeats.
+ */
 const PROBE_EVERY_MS = 100;
 
 interface Probe {
@@ -37,7 +40,7 @@ export class RaftObserver {
     );
     this.#duration = metrics.histogram(
       'raft_election_duration_seconds',
-      'Time from the last contact with a Raft leader until the next was known.',
+      'Time from the last contact with a Raft leader until a new leader was known.',
       { buckets: ELECTION_BUCKETS },
     );
     this.#roundTrip = metrics.histogram(

@@ -142,7 +142,11 @@ async function addElections(
     "Time left on the oldest holder's lease.",
     by,
   );
-  const refused = metrics.counter('election_refused_writes_total', 'Stale writes refused.', by);
+  const refused = metrics.counter(
+    'election_refused_writes_total',
+    'Writes refused for a stale fencing token.',
+    by,
+  );
   for (const [election, row] of chosen) {
     holders.set({ election }, row.holderCount);
     queue.set({ election }, row.queueLength);

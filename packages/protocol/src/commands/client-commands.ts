@@ -92,7 +92,7 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   },
   'lease-grant': {
     count: 2,
-    // An unset `graceMs` is omitted, so that older nodes (below feature level 3) can decode the
+    // An unset `graceMs` is left out of the encoding, so that older nodes can still decode the
     // command.
     extra: 1,
     pack: (c) => [c.lease, c.ttlMs, ...(c.graceMs === undefined ? [] : [c.graceMs])],

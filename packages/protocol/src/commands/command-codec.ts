@@ -28,7 +28,8 @@ const prefixes = new WeakMap<Principal, Uint8Array>();
 export function withPrincipal(payload: Uint8Array, principal: Principal): Uint8Array {
   let prefix = prefixes.get(principal);
   if (prefix === undefined) {
-    // Encode a one-byte nil as the last field and cut it off, so that the payload can follow.
+    // Encode the wrapper with a nil (one byte) in place of the command, then replace that byte with
+    // the already encoded command.
     const bytes = pack([SENT_BY, principal.user, principal.secret, undefined]);
     prefix = new Uint8Array(bytes.subarray(0, -1));
     prefixes.set(principal, prefix);
@@ -89,7 +90,7 @@ const COMMAND_DEPTH_MAX = 4;
 
 function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknown[] {
   if (payload.length > limits.txnBytesMax) {
-    throw exceeded('command', limits.txnBytesMax, payload.length);
+    throw exceeded('command', limits.txnBytesMax, payload.length, 'bytes');
   }
   const valuesMax = 16 + 3 * limits.renewalsMax + 16 * limits.txnOperationsMax;
   const depthMax = payload[1] === SENT_BY ? COMMAND_DEPTH_MAX + 1 : COMMAND_DEPTH_MAX;

@@ -223,8 +223,8 @@ function packRenewalResult(result: RenewalResult): readonly unknown[] {
 }
 
 /**
- * A template that is copied for each renewal result. With an object literal, V8 would see many
- * results alive at once and allocate them in the old generation, which delays freeing them.
+ * Each renewal result is created by copying this object. An object literal would be slower: V8
+ * would see many results from it alive at once, and start allocating them in the old generation.
  */
 const RENEWED = {
   outcome: 'renewed',

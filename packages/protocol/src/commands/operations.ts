@@ -129,7 +129,7 @@ export function readBranches(
   if (!Array.isArray(failure)) throw invalid('failure', 'must be an array');
   const operations = success.length + failure.length;
   if (operations > limits.txnOperationsMax) {
-    throw exceeded('operations', limits.txnOperationsMax, operations);
+    throw exceeded('operations', limits.txnOperationsMax, operations, 'items');
   }
   const read = (item: unknown): Operation => readOperation(item, limits);
   return {

@@ -9,7 +9,7 @@ export function denialMessage(refusal: Extract<Refusal, { code: 'PERMISSION_DENI
     case 'session':
       return `the session does not belong to user ${user}`;
     case 'grant':
-      return `the token of ${name} was not granted to user ${user}`;
+      return `the fencing token of election ${name} does not belong to user ${user}`;
     case 'read':
     case 'write':
       return `${missing} for the key or range at "${Buffer.from(name, 'latin1').toString()}"`;

@@ -25,10 +25,10 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   GUARD_REQUIRED: refused(
     "Writes to this key need an election's fencing token. Pass it as a guard.",
   ),
-  NOT_EXCLUSIVE: refused('The grant is shared, but the operation needs an exclusive grant.'),
-  LEASE_NOT_FOUND: refused('The lease does not exist or has ended. Grant a new one.'),
+  NOT_EXCLUSIVE: refused('The lock is held as shared, but the operation needs it exclusively.'),
+  LEASE_NOT_FOUND: refused('The lease does not exist or has ended. Create a new one.'),
   LEASE_EXISTS: invalid('The lease id is already in use. Choose a new random id.'),
-  LEASE_ENDING: refused('Another session revoked the lease. Grant a new one.'),
+  LEASE_ENDING: refused('Another session revoked the lease. Create a new one.'),
   CAMPAIGN_WITHDRAWN: refused('The campaign was withdrawn. Campaign again with a new id.'),
   CAMPAIGN_EXISTS: invalid('The campaign id is already in use. Choose a new random id.'),
   CANDIDATE_NOT_FOUND: refused('No such candidate is waiting. Check the queue of the election.'),
@@ -98,7 +98,7 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   SNAPSHOT_GONE: rejected('The snapshot is no longer available. Start the download again.'),
   LEADERSHIP_LOST: refused('Leadership is lost. Campaign again to get a new token.'),
   LEADERSHIP_SUSPECT: rejected('No recent renewal was acknowledged. Do not start new work yet.'),
-  LEASE_LOST: refused('The lease is lost. Grant a new one.'),
+  LEASE_LOST: refused('The lease is lost. Create a new one.'),
   CHECKPOINT_MOVED: refused('The checkpoint changed since it was read. Resume from its new value.'),
   CLIENT_CLOSED: refused('The client is closed. The request was not sent.'),
 };
@@ -138,9 +138,9 @@ export const SINCE_VERSION_4: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /**
- * Replaces an error code that the receiver's protocol version lacks with an older code. The
- * receiver would treat an unknown code as malformed. Codes for rejected requests become OVERLOADED,
- * which makes the client retry and so learn the outcome of any earlier attempt.
+ * Replaces an error code that the receiver's protocol version lacks, and would treat as malformed,
+ * with an older code. If the request was rejected, the replacement is OVERLOADED. That makes the
+ * client retry, and so find out whether an earlier attempt was applied.
  */
 export function codeFor(version: ProtocolVersion, code: ErrorCode): ErrorCode {
   if (version < 4 && SINCE_VERSION_4.has(code)) return 'UNSUPPORTED_VERSION';

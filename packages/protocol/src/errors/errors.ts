@@ -106,12 +106,14 @@ export function refusalBody(refusal: Refusal): ErrorBody {
       );
     case 'GUARD_REQUIRED': {
       const { code, election } = refusal;
-      const message = `these keys are bound to ${election}: guard the write with its token`;
+      const message = `writes to these keys require the fencing token of election ${election}`;
       return errorBody(code, message, { election });
     }
     case 'NOT_EXCLUSIVE': {
       const { code, election } = refusal;
-      return errorBody(code, `the grant of ${election} is shared`, { election });
+      return errorBody(code, `${election} is held as a shared lock, but must be held exclusively`, {
+        election,
+      });
     }
     case 'CANDIDATE_NOT_FOUND': {
       const { code, election, candidate } = refusal;
@@ -129,7 +131,7 @@ export function refusalBody(refusal: Refusal): ErrorBody {
     case 'REPLY_DROPPED':
       return errorBody(
         refusal.code,
-        `request ${refusal.sequence} was applied, but its reply was not kept`,
+        `request ${refusal.sequence} was applied, but its reply is no longer available`,
         {
           sequence: refusal.sequence,
         },
@@ -170,7 +172,7 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
     }
     case 'SESSION_WINDOW_FULL': {
       const { code, sequence, limit } = refusal;
-      const message = `request ${sequence} is ${limit} or more ahead of the lowest unanswered one`;
+      const message = `request ${sequence} is ${limit} or more ahead of the oldest unanswered one`;
       return errorBody(code, message, { sequence, limit });
     }
     case 'LIMIT_EXCEEDED': {

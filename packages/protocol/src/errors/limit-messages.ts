@@ -9,7 +9,7 @@ const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
 ]);
 
 export function limitMessage(field: string, limit: number): string {
-  return LIMITS.get(field)?.(limit) ?? `${field} is above its limit of ${limit}`;
+  return LIMITS.get(field)?.(limit) ?? `${field} exceeds its limit of ${limit}`;
 }
 
 const CAPACITIES: ReadonlyMap<string, string> = new Map([
@@ -17,8 +17,8 @@ const CAPACITIES: ReadonlyMap<string, string> = new Map([
   ['keysPerLeaseMax', 'keys with this lease: use another lease'],
   ['electionsMax', 'elections: retry once vacant ones have been removed'],
   ['candidatesPerElectionMax', 'candidates in this election: wait until some have left'],
-  ['withdrawalsPerLeaseMax', 'campaign ids on this lease: use another lease'],
-  ['fencesMax', 'fenced resources: reuse a resource name'],
+  ['withdrawalsPerLeaseMax', 'campaigns that have used this lease: use another lease'],
+  ['fencesMax', 'resources with a stored fencing token: reuse a resource name'],
   ['sessionsMax', 'sessions: close some clients or wait for idle sessions to expire'],
 ]);
 

@@ -83,12 +83,12 @@ export function readStateCheck(value: unknown): StateCheck {
   return { index: index(fields[0], 'index'), checksum: natural(fields[1], 'checksum') };
 }
 
-type Administered = Extract<
+type AdminReply = Extract<
   ReplyBody,
   { readonly type: 'members' | 'transferred' | 'backup-part' | 'state-checks' }
 >;
 
-export function packAdministered(body: Administered): readonly unknown[] {
+export function packAdminReply(body: AdminReply): readonly unknown[] {
   switch (body.type) {
     case 'members': {
       const { cluster, configuration, configurationIndex, committed } = body;
@@ -108,7 +108,7 @@ export function packAdministered(body: Administered): readonly unknown[] {
   }
 }
 
-export function readAdministered(tag: unknown, value: unknown): Administered {
+export function readAdminReply(tag: unknown, value: unknown): AdminReply {
   switch (tag) {
     case REPLY.members: {
       const fields = row(value, 'members', 4);

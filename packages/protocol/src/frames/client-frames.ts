@@ -56,7 +56,7 @@ function checkRequestsCount(bytes: Uint8Array, countMax: number): void {
   // In `[tag, requests]`, the outer header and the tag take one byte each.
   if (bytes[1] !== CLIENT_FRAME.requests) return;
   const count = arrayItems(bytes, 2);
-  if (count > countMax) throw exceeded('requests', countMax, count);
+  if (count > countMax) throw exceeded('requests', countMax, count, 'items');
 }
 
 /** Decodes a client frame. Never throws. On an error, close the connection. */

@@ -43,7 +43,7 @@ export interface ClientHello {
   readonly clusterId: string | undefined;
   /**
    * The member that the client wants to reach. Any other node relays the connection to it. Nodes
-   * before protocol version 3 answer themselves, so the client checks `nodeId` in the welcome.
+   * older than protocol version 3 ignore this, so the client must check `nodeId` in the reply.
    */
   readonly target?: NodeId | undefined;
   /** If given, these credentials override a client certificate. Since protocol version 4. */

@@ -10,10 +10,11 @@ export function oversizeReply({ requestId, body }: Reply, actual: number, limit:
 }
 
 function oversize(type: Reply['body']['type'], actual: number, limit: number): ErrorBody {
+  const reason = `reply (about ${actual} bytes) exceeds the limit of ${limit}`;
   if (type === 'command') {
-    const message = `command applied, but its reply of about ${actual} bytes exceeds ${limit}`;
+    const message = `the command was applied, but its ${reason}`;
     return errorBody('REPLY_DROPPED', message, { limit, actual });
   }
-  const message = `the reply of about ${actual} bytes exceeds ${limit}: request less data`;
+  const message = `the ${reason}; request less data`;
   return errorBody('LIMIT_EXCEEDED', message, { field: 'reply', limit, actual });
 }

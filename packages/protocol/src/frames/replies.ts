@@ -9,7 +9,7 @@ import { revision } from '../records/records.js';
 import { choice, expectLength, natural, optional, row, taggedRow, text } from '../wire/fields.js';
 import { REPLY } from '../wire/tags.js';
 import type { ProtocolVersion } from '../wire/versions.js';
-import { packAdministered, readAdministered } from './administration.js';
+import { packAdminReply, readAdminReply } from './administration.js';
 import type { NodeStatus, Reply, ReplyBody } from './frames.js';
 import { termOf } from './log-positions.js';
 import {
@@ -43,7 +43,7 @@ export function packReply(reply: Reply, version: ProtocolVersion): readonly unkn
     case 'transferred':
     case 'backup-part':
     case 'state-checks':
-      return [tag, requestId, packAdministered(body)];
+      return [tag, requestId, packAdminReply(body)];
     default:
       return assertNever(body);
   }
@@ -86,7 +86,7 @@ function readBody(fields: readonly unknown[], version: ProtocolVersion): ReplyBo
     case REPLY.error:
       return { type: 'error', error: readError(fields[2]) };
     default:
-      return readAdministered(fields[0], fields[2]);
+      return readAdminReply(fields[0], fields[2]);
   }
 }
 

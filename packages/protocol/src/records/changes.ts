@@ -28,7 +28,8 @@ const ANY = Number.MAX_SAFE_INTEGER;
 export const REASONS: readonly EndReason[] = ['user', 'lease-expired', 'lease-revoked'];
 
 /**
- * Encodes as `[revision, more, events]`. `more` means that the revision continues in a later frame.
+ * Encodes as `[revision, more, events]`. `more` is true if further events of the same revision
+ * follow in a later frame.
  */
 export function packChanges(changes: Changes & { readonly more: boolean }): readonly unknown[] {
   return [changes.revision, changes.more, changes.events.map(packChangeEvent)];

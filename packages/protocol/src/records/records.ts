@@ -98,8 +98,8 @@ export function packLiveGrant(grant: LiveGrant): readonly unknown[] {
 }
 
 /**
- * A template that is copied for each decoded grant. With an object literal, V8 would allocate the
- * grants in the old generation, which delays freeing them.
+ * Each decoded record is created by copying this object. With an object literal, V8 would allocate
+ * the records in the old generation, which delays freeing them.
  */
 const LIVE_GRANT = { election: '', campaignId: '', token: 0n, ending: false };
 

@@ -74,7 +74,8 @@ function packHead(head: SnapshotHead): readonly unknown[] {
     head.elections,
     head.fences,
     head.keys,
-    // Omit a history count of 0, so that nodes below feature level 3 can decode the header.
+    // Omit the number of history records if it is 0, so that older nodes (below feature level 3)
+    // can decode the header.
     ...(head.handOvers === 0 ? [] : [head.handOvers]),
   ];
 }

@@ -99,7 +99,10 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
   }
 }
 
-/** Leaves a key's value in the snapshot's buffer. Copying adds a second per million keys. */
+/**
+ * Returns a value as a view of the snapshot's buffer. Copying would take one more second per
+ * million keys.
+ */
 const withoutCopy = (value: Uint8Array): Uint8Array => value;
 
 export function readSnapshotRecord(value: unknown): SnapshotRecord {

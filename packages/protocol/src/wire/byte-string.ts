@@ -1,8 +1,8 @@
 import type { ByteString } from '@raftd/coordinator';
 
 /**
- * Converts a key to a string with one character (0–255) per byte, which sorts in byte order and
- * works as a map key.
+ * Converts a key to a string with one character (0–255) per byte. Such a string sorts in byte order
+ * and works as a map key.
  */
 export function byteString(bytes: Uint8Array): ByteString {
   const { buffer, byteOffset, byteLength } = bytes;

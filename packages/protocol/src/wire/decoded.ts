@@ -37,8 +37,10 @@ export function invalid(field: string, reason: string): DecodeFault {
   return new DecodeFault('INVALID_ARGUMENT', field, reason, { reason });
 }
 
-export function exceeded(field: string, limit: number, actual: number): DecodeFault {
-  const message = `is ${actual}, above its limit of ${limit}`;
+/** `unit` names what the limit counts. Omit it if the field is a number. */
+export function exceeded(field: string, limit: number, actual: number, unit?: string): DecodeFault {
+  const found = unit === undefined ? `is ${actual}` : `has ${actual} ${unit}`;
+  const message = `${found}, above its limit of ${limit}`;
   return new DecodeFault('LIMIT_EXCEEDED', field, message, { limit, actual });
 }
 

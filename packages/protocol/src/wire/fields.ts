@@ -44,7 +44,7 @@ export function flag(value: unknown, field: string): boolean {
 /** Reads a possibly empty string of at most `charsMax` UTF-16 code units. */
 export function text(value: unknown, field: string, charsMax: number): string {
   if (typeof value !== 'string') throw invalid(field, 'must be text');
-  if (value.length > charsMax) throw exceeded(field, charsMax, value.length);
+  if (value.length > charsMax) throw exceeded(field, charsMax, value.length, 'characters');
   return value;
 }
 
@@ -62,7 +62,7 @@ export function name<T extends string = string>(
 /** Reads bytes without copying them. Copy them with `retain` if they must outlive the frame. */
 export function bytes(value: unknown, field: string, bytesMax: number): Uint8Array {
   if (!(value instanceof Uint8Array)) throw invalid(field, 'must be bytes');
-  if (value.length > bytesMax) throw exceeded(field, bytesMax, value.length);
+  if (value.length > bytesMax) throw exceeded(field, bytesMax, value.length, 'bytes');
   return value;
 }
 
@@ -135,11 +135,12 @@ export function list<T>(
   read: (item: unknown) => T,
 ): T[] {
   if (!Array.isArray(value)) throw invalid(field, 'must be an array');
-  if (value.length > itemsMax) throw exceeded(field, itemsMax, value.length);
+  if (value.length > itemsMax) throw exceeded(field, itemsMax, value.length, 'items');
   let at = 0;
   try {
-    // Use `map` instead of filling a `[]`. V8 tracks lifetimes per array literal, so one decoder
-    // with long-lived lists would make it allocate all decoders' lists in the old generation.
+    // Use `map` instead of pushing to a `[]`. All decoders share this code, and if one of them
+    // keeps its lists for long, V8 would allocate every array from that literal in the old
+    // generation.
     return value.map((item: unknown, index) => {
       at = index;
       return read(item);

@@ -24,7 +24,8 @@ export const DEFAULT_WIRE_LIMITS: WireLimits = {
   reasonCharsMax: 1024,
   metadataBytesMax: 4 * 1024,
   rangeLimitMax: 10_000,
-  // The results of all renewals in a request, each listing its grants, must fit in one frame.
+  // The replies to all renewals in a request must fit in one frame, and each lists the leaderships
+  // and locks of its lease.
   renewalsMax: 1_000,
   requestsPerFrameMax: 1_000,
 };

@@ -57,8 +57,8 @@ const window = { start: 0, end: 0 };
 let source: Uint8Array = new Uint8Array(0);
 
 /**
- * A cached view of the whole buffer. msgpackr attaches a DataView to its input, which would waste
- * memory on payloads that stay in the log.
+ * Returns a cached view of the whole buffer, to pass to msgpackr in place of the payload. msgpackr
+ * attaches a DataView to its input, which would waste memory on every payload in the log.
  */
 function sourceOf(buffer: ArrayBufferLike): Uint8Array {
   if (source.buffer !== buffer) source = new Uint8Array(buffer);
@@ -71,9 +71,9 @@ let slab = new ArrayBuffer(0);
 let slabUsed = 0;
 
 /**
- * Copies bytes so that they do not keep their frame in memory. Small copies share a buffer (slab),
- * which is cheaper than an ArrayBuffer each. A slab is freed along with its log entries, because
- * adjacent entries are compacted together.
+ * Copies bytes out of a network frame, so that the frame can be freed. Small copies share a buffer
+ * (slab), which is cheaper than an ArrayBuffer each. Neighbors in a slab are neighbors in the log,
+ * so log compaction frees whole slabs.
  */
 export function retain(view: Uint8Array): Uint8Array {
   const length = view.length;

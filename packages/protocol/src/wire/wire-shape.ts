@@ -55,11 +55,11 @@ export function shapeFault(
   }
 }
 
-const TRUNCATED = 'ends before its declared length';
+const TRUNCATED = 'is shorter than its declared length';
 const TRAILING = 'has bytes after its end';
 const NOT_ARRAY = -1;
 
-const FOREIGN = -1;
+const UNSUPPORTED_TYPE = -1;
 const ILL_FORMED = -2;
 const SCALAR_FAULTS: readonly string[] = [
   '',
@@ -72,8 +72,8 @@ export function arrayItems(bytes: Uint8Array, position: number): number {
   const token = bytes[position];
   if (token === undefined) return NOT_ARRAY;
   if (token >= 0x90 && token < 0xa0) return token - 0x90;
-  if (token === 0xdc) return beyond(bytes, position + 1, 2);
-  if (token === 0xdd) return beyond(bytes, position + 1, 4);
+  if (token === 0xdc) return lengthAt(bytes, position + 1, 2);
+  if (token === 0xdd) return lengthAt(bytes, position + 1, 4);
   return NOT_ARRAY;
 }
 
@@ -91,7 +91,7 @@ function arrayHeaderBytes(token: number | undefined): number {
 }
 
 /** Reads a big-endian length. If it is truncated, returns a number larger than any input. */
-function beyond(bytes: Uint8Array, position: number, width: number): number {
+function lengthAt(bytes: Uint8Array, position: number, width: number): number {
   let length = 0;
   for (let offset = 0; offset < width; offset += 1) {
     const byte = bytes[position + offset];
@@ -113,11 +113,11 @@ function scalarEnd(bytes: Uint8Array, position: number): number {
     case 0xc3:
       return position + 1;
     case 0xc4:
-      return position + 2 + beyond(bytes, position + 1, 1);
+      return position + 2 + lengthAt(bytes, position + 1, 1);
     case 0xc5:
-      return position + 3 + beyond(bytes, position + 1, 2);
+      return position + 3 + lengthAt(bytes, position + 1, 2);
     case 0xc6:
-      return position + 5 + beyond(bytes, position + 1, 4);
+      return position + 5 + lengthAt(bytes, position + 1, 4);
     case 0xcc:
     case 0xd0:
       return position + 2;
@@ -132,13 +132,13 @@ function scalarEnd(bytes: Uint8Array, position: number): number {
     case 0xd3:
       return position + 9;
     case 0xd9:
-      return textEnd(bytes, position + 2, beyond(bytes, position + 1, 1));
+      return textEnd(bytes, position + 2, lengthAt(bytes, position + 1, 1));
     case 0xda:
-      return textEnd(bytes, position + 3, beyond(bytes, position + 1, 2));
+      return textEnd(bytes, position + 3, lengthAt(bytes, position + 1, 2));
     case 0xdb:
-      return textEnd(bytes, position + 5, beyond(bytes, position + 1, 4));
+      return textEnd(bytes, position + 5, lengthAt(bytes, position + 1, 4));
     default:
-      return FOREIGN;
+      return UNSUPPORTED_TYPE;
   }
 }
 

@@ -13,8 +13,8 @@ import { Passwords } from './passwords.js';
 import { RefusalLog } from './refusal-log.js';
 
 /**
- * A failed login is retried or rejected after this delay, because a follower may not have applied a
- * newly created user yet.
+ * After a failed login, wait this long, and check again if the users have changed. A follower may
+ * not have applied a newly created user yet.
  */
 const REFUSAL_DELAY_MS = 250;
 
@@ -30,7 +30,7 @@ type Done = (result: Login | ErrorBody) => void;
 const THROTTLED = errorBody('TOO_MANY_REQUESTS', 'too many password attempts; try again later');
 const CATCHING_UP = errorBody(
   'UNAVAILABLE',
-  'this node has no leader or is catching up, and cannot verify the credentials',
+  'this node cannot verify credentials while it has no leader or is catching up',
 );
 
 /** Verifies certificates, API tokens and passwords, and determines the user. */

@@ -29,7 +29,7 @@ export class Passwords {
   readonly #verified = new Map<string, { readonly fingerprint: string; readonly key: string }>();
   /**
    * Pending checks, keyed by a fast hash of the credentials so that identical logins share one
-   * check. The oldest check is the one in progress.
+   * check. The first one in the map is running.
    */
   readonly #queue = new Map<string, { attempt: PasswordAttempt; waiting: Done[] }>();
 

@@ -5,7 +5,7 @@ const KEYS_MAX = 10_000;
 export class RateLimit {
   readonly #burst: number;
   readonly #intervalMs: number;
-  /** When each key will have its full burst again. */
+  /** For each key, the time at which it may make `burst` attempts at once again. */
   readonly #restoredAtMs = new Map<string, number>();
 
   constructor(burst: number, intervalMs: number) {

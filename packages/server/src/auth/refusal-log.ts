@@ -31,7 +31,12 @@ export class RefusalLog {
     if (this.#repeats.size === 0) this.#timers.after(WINDOW_MS, () => this.#flush());
     let line: Refused = { ...refused, user: refused.user?.slice(0, USER_CHARS_MAX) };
     if (this.#repeats.size >= LINES_MAX && !this.#repeats.has(JSON.stringify(line))) {
-      line = { event: line.event, user: undefined, address: undefined, reason: 'too many to list' };
+      line = {
+        event: line.event,
+        user: undefined,
+        address: undefined,
+        reason: 'too many refusals to log',
+      };
     }
     const key = JSON.stringify(line);
     const known = this.#repeats.get(key);

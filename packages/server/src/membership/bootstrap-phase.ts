@@ -131,8 +131,8 @@ export class BootstrapPhase {
   /**
    * Handles a rejection by a peer that replaced this cluster using `--force-new-cluster`. If this
    * node started after the replacement, it exits, because two clusters could grant the same lock
-   * twice. If this node was already running, it only logs an error, because its cluster may still
-   * have a working quorum.
+   * twice. If it was already running, it only logs an error, because its cluster may still have a
+   * working quorum.
    */
   #onRefusedAsMember({ code, message, details }: ErrorBody, { clusterId }: ClusterIdentity): void {
     if (code !== 'WRONG_CLUSTER' || details['superseded'] !== clusterId) return;

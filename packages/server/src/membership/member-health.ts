@@ -4,9 +4,9 @@ import type { NodeId, RaftState } from '@raftd/raft';
 const CAUGHT_UP_ENTRIES = 1_000;
 
 /**
- * `alive`: the leader itself, or a member that responded within an election timeout. `silent`: no
- * response for an election timeout. `unheard`: no heartbeat response yet, but the leader has
- * tracked the member for less than an election timeout.
+ * The leader's view of a member. `alive`: it responded within the last election timeout, or is the
+ * leader itself. `silent`: it has not responded for an election timeout. `unheard`: it has never
+ * answered a heartbeat, but the leader started sending less than an election timeout ago.
  */
 export type Liveness = 'alive' | 'silent' | 'unheard';
 

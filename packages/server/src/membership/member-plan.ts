@@ -95,7 +95,7 @@ function planJoin(
     return refuse('MEMBER_EXISTS', message);
   }
   const liveness = health.livenessOf(id);
-  if (liveness === 'unheard') return refuse('UNAVAILABLE', YET_TO_HEAR);
+  if (liveness === 'unheard') return refuse('UNAVAILABLE', MEMBERS_UNHEARD);
   if (liveness === 'alive') {
     const message = `${id} is running with another data directory; stop it first`;
     return refuse('MEMBER_EXISTS', message, { alive: true });
@@ -140,7 +140,7 @@ function addressTaken(
   return refuse('MEMBER_EXISTS', `${other.id} already uses the address ${address}`);
 }
 
-const YET_TO_HEAR = 'the new leader has not heard from all members yet; try again';
+const MEMBERS_UNHEARD = 'the new leader has not heard from all members yet; try again';
 
 /**
  * Requires a majority of the remaining voters to be alive, so that the cluster can still commit.
@@ -151,7 +151,7 @@ function keepQuorum(configuration: Configuration, health: MemberHealth): MemberP
   const alive = livenesses.filter((liveness) => liveness === 'alive').length;
   if (alive * 2 > voters.length) return planned(configuration);
   if (livenesses.includes('unheard')) {
-    return refuse('UNAVAILABLE', YET_TO_HEAR);
+    return refuse('UNAVAILABLE', MEMBERS_UNHEARD);
   }
   const message = `only ${alive} of the ${voters.length} remaining voters are responding`;
   return refuse('QUORUM_AT_RISK', message, { alive, voters: voters.length });

@@ -82,7 +82,7 @@ export class MemberRequests {
     else if (!this.#isSettled()) connection.replyError(requestId, CHANGE_PENDING);
     else if (this.#shouldTransferFor(target)) this.#redirect(connection, requestId, change);
     else if (this.#propose(target)) this.#await(connection, requestId);
-    else connection.replyError(requestId, NOT_NOW);
+    else connection.replyError(requestId, TRY_LATER);
   }
 
   /**
@@ -162,4 +162,4 @@ const CHANGE_PENDING = errorBody(
   'another membership change is in progress; try again when it has finished',
 );
 
-const NOT_NOW = errorBody('UNAVAILABLE', 'a leadership transfer is in progress; try again');
+const TRY_LATER = errorBody('UNAVAILABLE', 'a leadership transfer is in progress; try again');

@@ -46,7 +46,7 @@ export class Members {
   readonly #identity: ClusterIdentity;
   readonly #parts: MembersParts;
   readonly #ahead = new PeersAhead();
-  #inForce: Membership;
+  #latest: Membership;
   #settled: Membership;
   /** The log positions of the latest and the committed configuration. */
   #configuredAt: LogPosition;
@@ -54,8 +54,8 @@ export class Members {
   /** Addresses from members' handshakes, which may be newer than those in the log. */
   readonly #announced = new Map<NodeId, string>();
   /**
-   * Whether this node was ever a member with its current data directory. Until it is, a
-   * configuration without this node does not mean that it was removed.
+   * Whether this node has ever appeared in a configuration with its current data directory. Until
+   * then, a configuration that lacks this node just predates its joining.
    */
   #wasMember = false;
   #isRemoved = false;
@@ -72,7 +72,7 @@ export class Members {
     this.#self = self;
     this.#identity = identity;
     this.#parts = parts;
-    this.#inForce = known.membership;
+    this.#latest = known.membership;
     this.#settled = known.settledMembership;
     this.#configuredAt = known.placeOf(known.membership);
     this.#settledAt = known.placeOf(known.settledMembership);
@@ -80,7 +80,7 @@ export class Members {
 
   /** The members, with the addresses that clients should dial. */
   get addresses(): readonly MemberAddress[] {
-    return this.#inForce.configuration.members.flatMap(({ id }) => {
+    return this.#latest.configuration.members.flatMap(({ id }) => {
       const address = this.clientAddressOf(id);
       return address === undefined ? [] : [{ id, address }];
     });
@@ -97,7 +97,7 @@ export class Members {
    */
   addressOf(id: NodeId): string | undefined {
     if (id === this.#self.id) return this.#parts.address;
-    const member = this.#concerned.find((one) => one.id === id);
+    const member = this.#relevantMembers.find((one) => one.id === id);
     if (member === undefined) return this.#ahead.addressOf(id);
     return this.#ahead.addressOf(id) ?? (member.address || this.#announced.get(id));
   }
@@ -111,8 +111,8 @@ export class Members {
    * The current members, plus those whose removal is uncommitted, because one of those may still be
    * the leader.
    */
-  get #concerned(): readonly ConfigurationMember[] {
-    const { members } = this.#inForce.configuration;
+  get #relevantMembers(): readonly ConfigurationMember[] {
+    const { members } = this.#latest.configuration;
     const leaving = this.#settled.configuration.members.filter(
       (one) => !members.some(({ id }) => id === one.id),
     );
@@ -129,8 +129,8 @@ export class Members {
    */
   observe(known: KnownMembership): void {
     const { membership, settledMembership } = known;
-    if (membership !== this.#inForce || settledMembership !== this.#settled) {
-      this.#inForce = membership;
+    if (membership !== this.#latest || settledMembership !== this.#settled) {
+      this.#latest = membership;
       this.#settled = settledMembership;
       this.#configuredAt = known.placeOf(membership);
       this.#settledAt = known.placeOf(settledMembership);
@@ -155,7 +155,8 @@ export class Members {
         'raftd --rejoin';
       return errorBody('WRONG_CLUSTER', message, { clusterId });
     }
-    // Any configuration newer than a committed one has a higher index, regardless of its term.
+    // Compare only indexes: a configuration that is newer than a committed one always has a higher
+    // index, whatever its term.
     const mayBeAhead = cluster !== undefined && configuredAt.index > this.#settledAt.index;
     if (mayBeAhead && isLater(configuredAt, this.#configuredAt)) {
       // The peer has a newer configuration and may be the leader, so admit it.
@@ -164,11 +165,12 @@ export class Members {
       if (this.addressOf(from.id) !== before) this.#isDirty = true;
       return undefined;
     }
-    const current = this.#inForce.configuration.members.find(({ id }) => id === from.id);
+    const current = this.#latest.configuration.members.find(({ id }) => id === from.id);
     if (this.#includes(from)) {
-      // An uncommitted configuration may give the peer's id to a node with a new data directory. A
-      // leader then rejects the peer, so that its acks do not count for the new node (R-026). A
-      // follower admits the peer, which may become leader and overwrite that configuration.
+      // An uncommitted configuration may have assigned the peer's id to a node with a new data
+      // directory. A leader then rejects the old peer, so that its acks do not count for the new
+      // node (R-026). A follower accepts it, because it may become leader and overwrite that
+      // configuration.
       const isReplaced = current !== undefined && current.incarnation !== from.incarnation;
       if (isReplaced && this.#leads) return REPLACED;
       if (address !== '' && this.#announced.get(from.id) !== address) {
@@ -184,7 +186,7 @@ export class Members {
       return errorBody('WRONG_NODE', message, { id: from.id });
     }
     const { index, term } = this.#settledAt;
-    const message = `${from.id} is not a member of cluster ${clusterId} as of entry ${index}`;
+    const message = `${from.id} is not a member of cluster ${clusterId} as of log index ${index}`;
     return errorBody('REMOVED', message, { configurationIndex: index, configurationTerm: term });
   }
 
@@ -198,34 +200,34 @@ export class Members {
     const theirs = { index: index as LogIndex, term: term as Term };
     const isNewer = isLater(theirs, this.#configuredAt);
     const isSame = !isNewer && !isLater(this.#configuredAt, theirs);
-    if (isNewer || (isSame && !isIn(this.#inForce, this.#self))) this.#leave(index);
+    if (isNewer || (isSame && !isIn(this.#latest, this.#self))) this.#leave(index);
   }
 
   /** Whether the node is a member. It remains one until its removal is committed. */
   #includes(member: Member): boolean {
-    return isIn(this.#inForce, member) || isIn(this.#settled, member);
+    return isIn(this.#latest, member) || isIn(this.#settled, member);
   }
 
   #updatePeers(): void {
     this.#isDirty = false;
     this.#wasMember ||= this.#includes(this.#self);
-    const members = this.#concerned;
+    const members = this.#relevantMembers;
     const unknownPeers = this.#ahead.peers.filter(
       (peer) => !members.some(({ id }) => id === peer.id),
     );
     const { peers, announcements } = this.#parts;
     const named = members
       .flatMap(({ id }) => this.#named(id))
-      .map((peer) => ({ ...peer, also: this.#elsewhere(peer) }));
+      .map((peer) => ({ ...peer, also: this.#alternativeAddresses(peer) }));
     peers.setPeers([...named, ...unknownPeers]);
-    announcements.setMembers(this.#inForce.configuration.members.map(({ id }) => id));
+    announcements.setMembers(this.#latest.configuration.members.map(({ id }) => id));
   }
 
   /**
    * Other addresses to try for a member: those from its handshake and from `--peers`. If all nodes
    * changed address at once, only `--peers` has the new ones.
    */
-  #elsewhere({ id, address }: MemberAddress): readonly string[] {
+  #alternativeAddresses({ id, address }: MemberAddress): readonly string[] {
     const listed = this.#parts.listed.find((one) => one.id === id)?.address;
     const others = [this.#announced.get(id), listed].filter((one) => one !== undefined);
     return [...new Set(others)].filter((one) => one !== address);
@@ -235,8 +237,8 @@ export class Members {
     if (!this.#wasMember || this.#isRemoved) return;
     this.#isRemoved = true;
     const message =
-      `${this.#self.id} was removed from cluster ${this.#identity.clusterId} by entry ${index}; ` +
-      'to make it a member again, start it with --rejoin';
+      `${this.#self.id} was removed from cluster ${this.#identity.clusterId} ` +
+      `at log index ${index}; to make it a member again, start it with --rejoin`;
     this.#parts.onRemoved(new NodeFault('REMOVED', message));
   }
 }

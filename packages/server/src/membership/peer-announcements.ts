@@ -34,7 +34,7 @@ export class PeerAnnouncements {
   }
 
   /** Whether every member has announced the same feature level. */
-  areAlike(): boolean {
+  haveSameLevel(): boolean {
     const levels = new Set(this.#members.map((id) => this.of(id)?.featureLevel));
     return levels.size === 1 && !levels.has(undefined);
   }

@@ -15,7 +15,7 @@ export function refuseHello(hello: PeerHello, rules: HelloRules): ErrorBody | un
     return errorBody('WRONG_CLUSTER', message, { clusterName: rules.clusterName });
   }
   if (hello.to !== rules.id) {
-    return errorBody('WRONG_NODE', `this is ${rules.id}, not ${hello.to}`, { id: rules.id });
+    return errorBody('WRONG_NODE', `this is node ${rules.id}, not ${hello.to}`, { id: rules.id });
   }
   if (hello.from.id === rules.id) {
     return errorBody('WRONG_NODE', `the peer has the same id as this node (${rules.id})`);

@@ -12,8 +12,10 @@ const REPORT_COUNTS_MS = 5 * REPORT_EVERY_MS;
 /** Free space that every voter needs in addition to one snapshot and a full log. */
 const SPARE_BYTES = 256 * 1024 * 1024;
 
-/** Unknown free space counts as unlimited, so that it does not block writes. */
-const PLENTY = Number.MAX_SAFE_INTEGER;
+/**
+ * The value used if free disk space is unknown. It is unlimited, so that writes are not blocked.
+ */
+const UNLIMITED_BYTES = Number.MAX_SAFE_INTEGER;
 
 interface Heard {
   readonly freeBytes: number;
@@ -90,12 +92,12 @@ export class PeerReports {
 
   #freeBytesOf(id: NodeId): number {
     const known = id === this.#self ? this.#freeBytes : this.#heard.get(id)?.freeBytes;
-    return known ?? PLENTY;
+    return known ?? UNLIMITED_BYTES;
   }
 
   #send(): void {
     if (this.#stopped) return;
-    const freeBytes = this.#freeBytes ?? PLENTY;
+    const freeBytes = this.#freeBytes ?? UNLIMITED_BYTES;
     this.#peers.report({ type: 'peer-report', freeBytes, checked: this.#checked });
   }
 }

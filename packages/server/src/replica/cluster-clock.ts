@@ -1,6 +1,6 @@
 /**
- * The most that the clock advances between two readings. A stalled process has not read its pending
- * renewals, so counting the stall would expire live leases.
+ * The most that the cluster clock advances between two readings. If the process stalls, lease
+ * renewals wait unread, so counting the whole stall would expire leases that are still in use.
  */
 const ELAPSED_MAX_MS = 200;
 
@@ -13,10 +13,10 @@ export class ClusterClock {
   #readAtMs = 0;
 
   /**
-   * Sets the cluster time to `stampMs`. Call this on becoming leader, before proposing anything.
+   * Sets the cluster time to `startMs`. Call this on becoming leader, before proposing anything.
    */
-  start(stampMs: number, nowMs: number): void {
-    this.#timeMs = stampMs;
+  start(startMs: number, nowMs: number): void {
+    this.#timeMs = startMs;
     this.#readAtMs = nowMs;
   }
 

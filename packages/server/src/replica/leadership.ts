@@ -11,7 +11,7 @@ import type { Replica } from './replica.js';
 /**
  * While leases exist, the leader appends an entry at least this often, to record the cluster time.
  */
-const STAMP_EVERY_MS = 250;
+const TIME_ENTRY_EVERY_MS = 250;
 
 /**
  * A leader is `elected` until its no-op is applied, because its state may lack earlier commits. It
@@ -49,7 +49,7 @@ export class Leadership {
   #followedTerm = 0;
   /** The index of the last system command proposed, or 0. */
   #dueIndex = 0;
-  #stampedAtMs = 0;
+  #proposedAtMs = 0;
   readonly #stateCheckEveryMs: number;
   /** When this leader last proposed a state checksum comparison, or else when it was elected. */
   #checkedAtMs = 0;
@@ -80,9 +80,12 @@ export class Leadership {
     this.#appliedTerm = term;
   }
 
-  /** Records a proposal, which postpones the next entry that only advances cluster time. */
-  stamped(nowMs: number): void {
-    this.#stampedAtMs = nowMs;
+  /**
+   * Records that an entry was proposed. It carries the cluster time, so the next empty entry that
+   * only records the time can wait.
+   */
+  onProposed(nowMs: number): void {
+    this.#proposedAtMs = nowMs;
   }
 
   /**
@@ -90,9 +93,9 @@ export class Leadership {
    */
   proposeCheck(replica: Replica): ErrorBody | undefined {
     const payload = this.#machine.checkState();
-    if (payload === undefined) return CHECKS_UNKNOWN;
+    if (payload === undefined) return CHECKS_UNSUPPORTED;
     const nowMs = this.#clock.monotonicMs();
-    if (!this.#propose(replica, payload, nowMs)) return NOT_NOW;
+    if (!this.#propose(replica, payload, nowMs)) return TRY_LATER;
     this.#checkedAtMs = nowMs;
     return undefined;
   }
@@ -136,10 +139,13 @@ export class Leadership {
   }
 
   #elected(replica: Replica, nowMs: number): void {
-    this.#clusterClock.start(Math.max(replica.lastStampMs, this.#machine.clusterTimeMs), nowMs);
+    this.#clusterClock.start(
+      Math.max(replica.lastClusterTimeMs, this.#machine.clusterTimeMs),
+      nowMs,
+    );
     this.#phase = { type: 'elected', term: replica.term };
     this.#dueIndex = 0;
-    this.#stampedAtMs = nowMs;
+    this.#proposedAtMs = nowMs;
     this.#checkedAtMs = nowMs;
     this.#log.info({ event: 'leader_elected', term: replica.term }, 'elected leader');
   }
@@ -152,11 +158,12 @@ export class Leadership {
   }
 
   /**
-   * Proposes system commands, one batch at a time. Each is conditional on the state that it was
-   * based on, so a stale leader cannot expire a renewed lease.
+   * Proposes the leader's own commands, such as lease expiries, one batch at a time. Each is
+   * checked again when it is applied, so that a stale leader cannot expire a renewed lease.
    */
   #proposeDue(replica: Replica, nowMs: number): void {
-    // Read the cluster clock even if no command is due. It runs slow unless it is read often.
+    // Read the cluster clock even if no command is due, because it treats long gaps between
+    // readings as stalls and skips them.
     const clusterTimeMs = this.#clusterClock.read(nowMs);
     if (this.#dueIndex > this.#appliedIndex) return;
     if (!replica.hearsQuorum(nowMs)) return;
@@ -170,7 +177,7 @@ export class Leadership {
     if (!this.#machine.initialized || this.#dueIndex > this.#appliedIndex) return;
     const raise = this.#raise();
     if (raise !== undefined) this.#propose(replica, raise, nowMs);
-    else if (nowMs - this.#stampedAtMs >= STAMP_EVERY_MS && this.#machine.needsTime()) {
+    else if (nowMs - this.#proposedAtMs >= TIME_ENTRY_EVERY_MS && this.#machine.needsTime()) {
       this.#propose(replica, TIME_ONLY, nowMs);
     } else if (nowMs - this.#checkedAtMs >= this.#stateCheckEveryMs) {
       this.#checkPeriodically(replica, nowMs);
@@ -183,7 +190,7 @@ export class Leadership {
    */
   #checkPeriodically(replica: Replica, nowMs: number): void {
     this.#checkedAtMs = nowMs;
-    if (this.#announcements.areAlike()) this.proposeCheck(replica);
+    if (this.#announcements.haveSameLevel()) this.proposeCheck(replica);
   }
 
   #raise(): Uint8Array | undefined {
@@ -197,14 +204,17 @@ export class Leadership {
     const proposed = replica.propose(payload, kind, nowMs, { urgent: true });
     if (proposed.type !== 'accepted') return false;
     this.#dueIndex = proposed.index;
-    this.#stampedAtMs = nowMs;
+    this.#proposedAtMs = nowMs;
     return true;
   }
 }
 
-const CHECKS_UNKNOWN = errorBody(
+const CHECKS_UNSUPPORTED = errorBody(
   'FEATURE_UNAVAILABLE',
   'a member does not support state checks; upgrade all members first',
 );
 
-const NOT_NOW = errorBody('UNAVAILABLE', 'the leader cannot accept proposals right now; try again');
+const TRY_LATER = errorBody(
+  'UNAVAILABLE',
+  'the leader cannot accept proposals right now; try again',
+);

@@ -31,7 +31,7 @@ import type { ClusterClock } from './cluster-clock.js';
 import { rollbackFault } from './rollback.js';
 
 /** An empty `Ready`, used to keep applying queued entries when Raft has no new work. */
-const NOTHING_NEW: Ready = {
+const EMPTY_READY: Ready = {
   write: undefined,
   messages: [],
   messagesAfterWrite: [],
@@ -127,7 +127,7 @@ export class Replica implements ReadSource {
   }
 
   /** Cluster time of the last entry of the log, committed or not. */
-  get lastStampMs(): number {
+  get lastClusterTimeMs(): number {
     return this.#raft.lastClusterTimeMs;
   }
 
@@ -312,7 +312,7 @@ export class Replica implements ReadSource {
   #pump(): void {
     this.#applyQueue.beginTurn();
     for (;;) {
-      const ready = this.#raft.ready() ?? (this.#applyQueue.isEmpty ? undefined : NOTHING_NEW);
+      const ready = this.#raft.ready() ?? (this.#applyQueue.isEmpty ? undefined : EMPTY_READY);
       if (ready === undefined) return;
       this.#append(ready);
       this.#send(ready.messages);

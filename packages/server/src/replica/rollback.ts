@@ -15,7 +15,7 @@ export function rollbackFault(state: Readonly<RaftState>, message: Message): Nod
   return new NodeFault(
     'DATA_ROLLED_BACK',
     `this node acknowledged entry ${message.matchIndex} to ${message.from} in term ` +
-      `${message.term}, but its data ends at entry ${last} in term ${term}. The data directory ` +
+      `${message.term}, but its log ends at entry ${last} in term ${term}. The data directory ` +
       'is an older copy, or the disk lost writes. Start this node with --rejoin',
   );
 }

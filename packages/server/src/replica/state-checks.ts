@@ -87,7 +87,7 @@ export class StateChecks {
 
   #diverged({ index }: StateCheck, agreeing: readonly NodeId[]): void {
     const message =
-      `the state of this node differs from that of ${agreeing.join(', ')} as of entry ` +
+      `the state of this node differs from that of ${agreeing.join(', ')} at log index ` +
       `${index}: start it with --rejoin to copy the data from the cluster`;
     this.#handlers.onFault(new NodeFault('STATE_DIVERGED', message));
   }

@@ -75,7 +75,7 @@ export class Connection implements WatchOwner {
    * The bytes that this client has yet to receive: those in the send buffer, plus large command
    * results that are queued until the buffer has room.
    */
-  get owedBytes(): number {
+  get undeliveredBytes(): number {
     return this.bufferedBytes() + this.#heldBytes;
   }
 
@@ -88,11 +88,11 @@ export class Connection implements WatchOwner {
   }
 
   /**
-   * Closes the connection if its unsent data exceeds the limit. Called when the client has not read
-   * for a long time.
+   * Closes the connection if its unsent data, including deferred results, exceeds the limit. Called
+   * when the client has not read for a long time.
    */
-  closeIfTooMuchIsHeld(): void {
-    const bytes = this.owedBytes;
+  closeIfOverLimit(): void {
+    const bytes = this.undeliveredBytes;
     if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
   }
 
@@ -175,7 +175,7 @@ export class Connection implements WatchOwner {
  * When the total of unsent bytes exceeds `bufferedBytesMax`, slow clients are disconnected until it
  * falls to this fraction of the limit.
  */
-const RELIEVED_PART = 0.75;
+const TARGET_FRACTION = 0.75;
 
 /** All client connections of the node, and those with replies to send. */
 export class Connections implements ConnectionListener {
@@ -251,18 +251,18 @@ export class Connections implements ConnectionListener {
 
   onUnread(bytes: number): void {
     this.#unreadBytes += bytes;
-    if (this.#unreadBytes > this.#limits.bufferedBytesMax) this.#relieve();
+    if (this.#unreadBytes > this.#limits.bufferedBytesMax) this.#disconnectSlowest();
   }
 
   /** Measures all buffers and disconnects the clients with the largest ones if necessary. */
-  #relieve(): void {
+  #disconnectSlowest(): void {
     const open = [...this.#all].filter((connection) => connection.open);
-    const unread = open.map((connection) => ({ connection, bytes: connection.owedBytes }));
+    const unread = open.map((connection) => ({ connection, bytes: connection.undeliveredBytes }));
     unread.sort((one, other) => other.bytes - one.bytes);
     this.#unreadBytes = 0;
     for (const { bytes } of unread) this.#unreadBytes += bytes;
     // Go well below the limit, so that this scan does not run for every frame.
-    const bytesMax = this.#limits.bufferedBytesMax * RELIEVED_PART;
+    const bytesMax = this.#limits.bufferedBytesMax * TARGET_FRACTION;
     for (const { connection, bytes } of unread) {
       if (this.#unreadBytes <= bytesMax) return;
       this.#unreadBytes -= bytes;

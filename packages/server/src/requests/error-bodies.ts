@@ -2,7 +2,7 @@ import { errorBody, type ErrorBody, type LeaderHint, type SystemErrorCode } from
 
 /** NOT_LEADER with the leader's address, or UNAVAILABLE if no leader is known. */
 export function notLeader(leader: LeaderHint | undefined): ErrorBody {
-  if (leader === undefined) return errorBody('UNAVAILABLE', 'no leader is known here');
+  if (leader === undefined) return errorBody('UNAVAILABLE', 'this node does not know of a leader');
   const { term, id, address } = leader;
   return errorBody('NOT_LEADER', `${id} is the leader in term ${term}`, { term, id, address });
 }
@@ -15,7 +15,11 @@ export const OUTCOME_UNKNOWN: ErrorBody = errorBody(
 );
 
 export function slowConsumer(bytes: number): ErrorBody {
-  return errorBody('SLOW_CONSUMER', `the client has ${bytes} bytes of unread data`, { bytes });
+  return errorBody(
+    'SLOW_CONSUMER',
+    `the client reads too slowly: ${bytes} bytes are waiting for it`,
+    { bytes },
+  );
 }
 
 export function limitReached(code: SystemErrorCode, field: string, limit: number): ErrorBody {

@@ -24,11 +24,11 @@ const NOT_CONFIRMED: ErrorBody = errorBody(
 );
 
 /**
- * Linearizable reads (§6.4). Reads from one loop iteration share a heartbeat round that starts
- * after they arrived, and are answered once its index is applied (R-055 to R-060). In `lease` mode
- * they are answered immediately if the lease is valid before and after building the replies.
- *
- * A confirmed read may be deferred, because later states also contain all earlier writes.
+ * Serves linearizable reads (§6.4). Reads that arrive in the same event loop iteration share one
+ * round of heartbeats, sent after they arrived, and are answered once the read index is applied
+ * (R-055 to R-060). In `lease` mode they are answered immediately if the leader lease is valid
+ * before and after building the replies. A confirmed read may safely be answered later, because
+ * newer states include all earlier writes.
  */
 export class Reads {
   readonly #answers: ReplyQueue;

@@ -23,9 +23,9 @@ export interface RelayOptions {
 }
 
 /**
- * Forwards one client connection to another member over a dedicated connection. A client treats any
- * reply as proof that the leader saw it as connected, and uses that to compute when its lease could
- * expire after a disconnect. A relay therefore never answers a valid request itself, never
+ * Forwards one client connection to another member over a dedicated connection. The client takes
+ * any reply as proof that its connection to the leader was still open, and bases its lease's
+ * disconnect grace period on that. A relay therefore never answers a valid request itself, never
  * reconnects, and closes each side when the other closes.
  */
 export class Relay {
@@ -65,7 +65,7 @@ export class Relay {
   #onWelcome(welcome: Welcome): void {
     const { connection, target } = this.#options;
     if (welcome.nodeId === target.id) connection.sendWelcome(welcome);
-    else this.#fail(`${target.address} is node ${welcome.nodeId}`);
+    else this.#fail(`a different node, ${welcome.nodeId}, answered at ${target.address}`);
   }
 
   #toClient(frame: ServerToClientFrame): void {

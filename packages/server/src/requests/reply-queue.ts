@@ -138,7 +138,7 @@ export class ReplyQueue {
       this.#next.add(connection);
       const ticks = (this.#slowTicks.get(connection) ?? 0) + 1;
       this.#slowTicks.set(connection, ticks);
-      if (ticks > SLOW_TICKS_MAX) connection.closeIfTooMuchIsHeld();
+      if (ticks > SLOW_TICKS_MAX) connection.closeIfOverLimit();
     }
     this.#slow.clear();
   }

@@ -179,7 +179,8 @@ export class Requests {
       return;
     }
     const { stamp, command } = logged;
-    // Renewals are not deduplicated, because the client counts the TTL from each attempt.
+    // Give each lease renewal attempt its own log entry, because the client counts the TTL from
+    // when it sent that attempt. Other retries share the pending entry.
     if (command.type !== 'lease-renew' && proposals.join(stamp, connection, requestId)) return;
     const unavailable = this.#parts.machine.unavailable(command);
     if (unavailable !== undefined) {
@@ -208,7 +209,7 @@ export class Requests {
       proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
       if (growth !== undefined) quota.proposed(connection, command, growth, proposed.index);
       if (principal !== undefined) backlog.add(principal.user, proposed.index, payload.length);
-      leadership.stamped(nowMs);
+      leadership.onProposed(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {
       // Queue the command until the leadership transfer succeeds or fails.
       this.#hold(connection, request);
@@ -238,7 +239,8 @@ export class Requests {
 
   #onWatch(connection: Connection, request: WatchRequest): void {
     const { requestId, fromRevision } = request;
-    // A node that is replaying its log would deliver old events as new ones.
+    // A watch that starts "now" needs a node that has caught up. One that is still replaying its
+    // log would deliver old events as new ones.
     const isFromNow = fromRevision === undefined;
     if (this.#parts.isLeftBehind() || (isFromNow && !this.#parts.isUpToDate())) {
       connection.replyError(requestId, CATCHING_UP);

@@ -13,7 +13,7 @@ import { etcdBytes } from '@raftd/protocol';
 /** An upper bound on a row's encoded size, excluding strings and byte arrays. */
 const ROW_BYTES = 96;
 
-// These upper-bound estimates are used only to split frames and limit buffers.
+// These functions estimate upper bounds, which are used only to split frames and limit buffers.
 
 /** An upper bound on the UTF-8 size. */
 function textBytes(...texts: readonly (string | undefined)[]): number {

@@ -15,13 +15,14 @@ import type { Connection } from './connections.js';
 const RESERVE_SHARE = 1 / 8;
 
 /**
- * How many leases without an election campaign a connection may hold once the quota is full. Leases
- * are still granted then, because a campaign needs one. The limit keeps a client that leaks leases
- * from blocking other candidates.
+ * Once the state quota is full, a connection may hold at most this many leases that no election
+ * campaign uses. New leases must still be allowed, because a campaign needs one, but a client that
+ * leaks leases must not use up the space that other candidates need.
  */
 const IDLE_LEASES_MAX = 64;
 
-// Warn above the first fraction of the quota, and warn again only after use fell below the second.
+// Warn when use rises above the first fraction of the quota. Warn again only after it has fallen
+// below the second.
 const WARN_ABOVE_SHARE = 0.8;
 const WARN_RESET_SHARE = 0.7;
 
@@ -38,8 +39,8 @@ export class StateQuota {
   readonly #pending = new Map<number, number>();
   #pendingBytes = 0;
   /**
-   * For each connection, the leases granted above the quota that have no campaign, with the log
-   * index of each grant.
+   * For each connection, the leases that were created above the quota and have no campaign yet,
+   * with the log index at which each was created.
    */
   readonly #idleLeases = new WeakMap<Connection, Map<LeaseId, number>>();
   #hasWarned = false;
@@ -118,9 +119,9 @@ export class StateQuota {
   }
 
   /**
-   * Whether a lease, campaign or session fits in the extra space allowed above the quota. The
-   * command is also accepted if its own category uses less than that space, so that elections keep
-   * working when stored keys far exceed the quota.
+   * Whether a lease, campaign or session fits in the reserve above the quota. It is also accepted
+   * if its category (leadership or sessions) uses less than the size of the reserve, so that
+   * elections keep working even if keys alone exceed quota and reserve.
    */
   #fitsReserve(use: MemoryUse, { kind, bytes }: Growth, limit: number): boolean {
     const room = limit * RESERVE_SHARE - this.#pendingBytes - bytes;

@@ -116,7 +116,7 @@ export class SnapshotFetcher {
     }
     if (writer.checksum !== result.checksum || writer.parts !== result.parts) {
       writer.abort();
-      this.#fail('peer', 'checksum or part count mismatch');
+      this.#fail('peer', 'the downloaded snapshot has the wrong checksum or number of parts');
       return;
     }
     writer.finish((error) => {

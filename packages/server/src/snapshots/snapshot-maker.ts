@@ -35,7 +35,7 @@ const EARLY_FACTOR = 8;
 /** The delay before retrying a failed snapshot. */
 const RETRY_MS = 10_000;
 
-interface Making {
+interface PendingSnapshot {
   readonly snapshot: Snapshot;
   readonly state: StateSnapshot;
   readonly writer: SnapshotWriter;
@@ -53,7 +53,7 @@ export class SnapshotMaker {
   readonly #log: Logger;
   readonly #limits: ServerLimits;
   readonly #replica: CompactedLog;
-  #making: Making | undefined;
+  #pending: PendingSnapshot | undefined;
   #retryAtMs = 0;
   /** Whether the latest snapshot is unreadable and must be replaced. */
   #isDamaged = false;
@@ -85,7 +85,7 @@ export class SnapshotMaker {
   /** Updates the log size limit and starts a snapshot if one is due. Called on every tick. */
   observe(nowMs: number): void {
     this.#replica.limitLog(this.logCapBytes);
-    if (this.#making !== undefined || nowMs < this.#retryAtMs) return;
+    if (this.#pending !== undefined || nowMs < this.#retryAtMs) return;
     const { appliedLogBytes } = this.#replica;
     const { earlySnapshotLogBytes = Number.POSITIVE_INFINITY } = this.#limits;
     const isCheap =
@@ -102,7 +102,7 @@ export class SnapshotMaker {
 
   /** Aborts the snapshot in progress, on shutdown or before a restore. */
   stop(): void {
-    this.#making?.writer.abort();
+    this.#pending?.writer.abort();
     this.#end();
   }
 
@@ -110,32 +110,32 @@ export class SnapshotMaker {
     const snapshot = this.#replica.snapshotPoint();
     if (snapshot === undefined) return;
     const writer = this.#storage.snapshots.create(snapshot);
-    this.#making = { snapshot, state: freezeState(this.#machine, snapshot), writer, sinceMs };
-    this.#writeNext(this.#making);
+    this.#pending = { snapshot, state: freezeState(this.#machine, snapshot), writer, sinceMs };
+    this.#writeNext(this.#pending);
   }
 
-  #writeNext(making: Making): void {
-    if (this.#making !== making) return;
-    const part = making.state.next();
+  #writeNext(pending: PendingSnapshot): void {
+    if (this.#pending !== pending) return;
+    const part = pending.state.next();
     if (part === undefined) {
-      making.writer.finish((error) => this.#onFinished(making, error));
+      pending.writer.finish((error) => this.#onFinished(pending, error));
       return;
     }
-    making.writer.write(part, (error) => {
-      if (error !== undefined) this.#onFailed(making, error);
-      else this.#timers.defer(() => this.#writeNext(making));
+    pending.writer.write(part, (error) => {
+      if (error !== undefined) this.#onFailed(pending, error);
+      else this.#timers.defer(() => this.#writeNext(pending));
     });
   }
 
-  #onFinished(making: Making, error: Error | undefined): void {
-    if (this.#making !== making) return;
+  #onFinished(pending: PendingSnapshot, error: Error | undefined): void {
+    if (this.#pending !== pending) return;
     if (error !== undefined) {
-      this.#onFailed(making, error);
+      this.#onFailed(pending, error);
       return;
     }
     this.#end();
     this.#isDamaged = false;
-    const { snapshot, writer } = making;
+    const { snapshot, writer } = pending;
     this.#log.info(
       { event: 'snapshot_saved', index: snapshot.index, parts: writer.parts },
       'saved a snapshot',
@@ -147,10 +147,10 @@ export class SnapshotMaker {
    * Schedules a retry. A leader near its log limit transfers leadership, because it would otherwise
    * soon reject all writes.
    */
-  #onFailed(making: Making, error: Error): void {
-    if (this.#making !== making) return;
+  #onFailed(pending: PendingSnapshot, error: Error): void {
+    if (this.#pending !== pending) return;
     this.#end();
-    this.#retryAtMs = making.sinceMs + RETRY_MS;
+    this.#retryAtMs = pending.sinceMs + RETRY_MS;
     this.#log.error(
       { event: 'snapshot_save_failed', error: error.message },
       'failed to save a snapshot',
@@ -160,7 +160,7 @@ export class SnapshotMaker {
   }
 
   #end(): void {
-    this.#making?.state.release();
-    this.#making = undefined;
+    this.#pending?.state.release();
+    this.#pending = undefined;
   }
 }

@@ -86,7 +86,7 @@ export class SnapshotRestorer {
     const index = this.#restoring?.snapshot.index;
     this.stop();
     const message =
-      `the snapshot at entry ${index} cannot be restored: ${cause.message}; if the error ` +
+      `the snapshot at log index ${index} cannot be restored: ${cause.message}; if the error ` +
       'persists, start this node with --rejoin to copy the data from the cluster';
     this.#handlers.onFault(new NodeFault('SNAPSHOT_UNUSABLE', message, cause));
   }

@@ -13,7 +13,9 @@ export function serveSnapshot(
     if (reader === undefined) {
       if (error !== undefined) onDamaged(error);
       const message = error === undefined ? 'is no longer available' : 'cannot be read';
-      stream.fail(errorBody('SNAPSHOT_GONE', `the snapshot at entry ${position.index} ${message}`));
+      stream.fail(
+        errorBody('SNAPSHOT_GONE', `the snapshot at log index ${position.index} ${message}`),
+      );
       return;
     }
     // The peer may have disconnected while the file was being opened.

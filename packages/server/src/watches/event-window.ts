@@ -13,8 +13,8 @@ export class EventWindow {
   readonly #eventsMax: number;
   readonly #bytesMax: number;
   /**
-   * One item per revision. A revision with a single put, the most common change, is stored as only
-   * its key record to save memory.
+   * The changes of each revision. To save memory, a revision with a single put (the most common
+   * case) is stored as just its key record.
    */
   #changes: (Changes | KeyRecord | undefined)[] = [];
   /** For each key record in `#changes`, the key's previous record, if any. */

@@ -143,11 +143,11 @@ export class WatchIndex<W extends Targeted> {
 }
 
 /**
- * Returns the name under which a target counts against `watchedRangesMax`. Prefixes of the same
- * length get the same name, because one lookup per event covers them all. Returns undefined for a
- * target that is neither a prefix nor a range of several keys.
+ * Returns the name by which a watch target is counted towards `watchedRangesMax`. Prefixes of the
+ * same length get the same name and count once, because one lookup per event covers them all.
+ * Returns undefined for a target that does not count, such as a single key.
  */
-export function searchOf(target: WatchTarget): string | undefined {
+export function rangeKeyOf(target: WatchTarget): string | undefined {
   if (target.type === 'elections') return `elections by ${target.prefix.length}`;
   if (target.type !== 'range' || isOneKey(target)) return undefined;
   return isPrefix(target) ? `keys by ${target.start.length}` : nameOf(target);

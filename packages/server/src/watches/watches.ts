@@ -13,7 +13,7 @@ import { limitReached, slowConsumer } from '../requests/error-bodies.js';
 import { eventBytes } from '../requests/sizes.js';
 import { EventWindow } from './event-window.js';
 import { shareAmong, SlowReaders } from './slow-readers.js';
-import { concerns, searchOf, WatchIndex } from './watch-index.js';
+import { concerns, rangeKeyOf, WatchIndex } from './watch-index.js';
 
 export type WatchedChanges = Changes & { readonly more: boolean };
 
@@ -182,13 +182,14 @@ export class Watches {
   }
 
   /**
-   * After a snapshot restore, ends the watches that missed events. Those that start after
-   * `revision` continue. `last` holds the changes of that revision, if the snapshot had them.
+   * Called after a snapshot restore to `revision`. Ends the watches that have missed events, and
+   * keeps those that start after `revision`. `last` holds that revision's changes, if the snapshot
+   * had them.
    */
   restartAfter(revision: number, last?: Changes): void {
     if (revision === this.#revision) return;
     for (const watch of [...this.#all]) {
-      if (watch.fromRevision <= revision) this.#end(watch, JUMPED);
+      if (watch.fromRevision <= revision) this.#end(watch, SNAPSHOT_RESTORED);
     }
     this.#window.restartAfter(last === undefined ? revision : revision - 1);
     if (last !== undefined) this.#window.push(last);
@@ -233,8 +234,8 @@ export class Watches {
   }
 
   /**
-   * Sends the current revision to idle watches. They resume from there after a reconnect, so writes
-   * to other keys do not cause COMPACTED.
+   * Sends the current revision to idle watches. After a reconnect they resume from it. Without
+   * this, a watch on a rarely changed key would resume from an old revision and get COMPACTED.
    */
   sendProgress(nowMs: number): void {
     const { atMs, revision } = this.#progress;
@@ -266,7 +267,7 @@ export class Watches {
   }
 
   readonly #touch = (watch: Watch, event: ChangeEvent): void => {
-    const shown = shownIn(watch.view, event);
+    const shown = applyView(watch.view, event);
     if (shown === undefined) return;
     if (watch.events.length === 0) this.#touched.push(watch);
     watch.events.push(shown);
@@ -311,7 +312,7 @@ export class Watches {
       position += 1;
       const events: ChangeEvent[] = [];
       for (const event of changes.events) {
-        const shown = concerns(event, watch.target) ? shownIn(watch.view, event) : undefined;
+        const shown = concerns(event, watch.target) ? applyView(watch.view, event) : undefined;
         if (shown !== undefined) events.push(shown);
       }
       if (events.length > 0) this.#deliver(watch, changes.revision, events);
@@ -399,7 +400,7 @@ export class Watches {
     if (this.#all.size >= watchesMax) {
       return limitReached('TOO_MANY_WATCHES', 'watches', watchesMax);
     }
-    const search = searchOf(target);
+    const search = rangeKeyOf(target);
     const isNew = search !== undefined && !this.#searches.has(search);
     if (isNew && this.#searches.size >= watchedRangesMax) {
       return limitReached('TOO_MANY_WATCHES', 'watchedRanges', watchedRangesMax);
@@ -408,7 +409,7 @@ export class Watches {
   }
 
   #countSearch(target: WatchTarget, change: 1 | -1): void {
-    const search = searchOf(target);
+    const search = rangeKeyOf(target);
     if (search === undefined) return;
     const count = (this.#searches.get(search) ?? 0) + change;
     if (count === 0) this.#searches.delete(search);
@@ -423,7 +424,7 @@ export class Watches {
   }
 }
 
-const JUMPED: ErrorBody = errorBody(
+const SNAPSHOT_RESTORED: ErrorBody = errorBody(
   'WATCH_INTERRUPTED',
   'this node restored a snapshot; resume the watch on any node',
 );
@@ -431,7 +432,7 @@ const JUMPED: ErrorBody = errorBody(
 const PLAIN: WatchView = { only: undefined, previous: false };
 
 /** Applies the watch's options to an event. Returns undefined if the event is filtered out. */
-function shownIn({ only, previous }: WatchView, event: ChangeEvent): ChangeEvent | undefined {
+function applyView({ only, previous }: WatchView, event: ChangeEvent): ChangeEvent | undefined {
   if (event.type !== 'put' && event.type !== 'delete') return event;
   if (only !== undefined && only !== event.type) return undefined;
   if (previous || event.previous === undefined) return event;

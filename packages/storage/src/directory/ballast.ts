@@ -48,7 +48,9 @@ export class Ballast {
     await this.#step;
   }
 
-  /** Whether to delete the file: the disk has less free space than the file's full size. */
+  /**
+   * Whether the reserved space is needed, because the disk has less free space than the file takes.
+   */
   isNeeded(): boolean {
     try {
       return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;

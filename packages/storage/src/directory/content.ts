@@ -8,9 +8,9 @@ import { makeDirectory, syncDirectory } from './directory.js';
 
 /**
  * The parts of a data directory, in the order in which they are moved to an archive (`retired-N`).
- * They move one by one because the directory may be a mount point. The file `mark` moves first, so
- * that the log fails to open after an interrupted move. The log moves last, so an archive without a
- * log is incomplete, and the next attempt completes it.
+ * They move one by one, because the directory itself may be a mount point. The file `mark`, which
+ * records the last log write, moves first, so that a half-moved directory fails to open. The log
+ * moves last, so that an archive without a log is recognized as incomplete.
  */
 const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 
@@ -58,7 +58,7 @@ async function changed<T>(directory: string, change: () => T): Promise<T> {
     settleSeeded(directory);
     return change();
   } catch (cause) {
-    throw diskError(cause, `changing the content of data directory ${directory}`);
+    throw diskError(cause, `replacing the data in ${directory}`);
   }
 }
 

@@ -21,7 +21,8 @@ function makeOne(path: string, mode: number): void {
   } catch (cause) {
     // Another process may have created the directory. A dangling symbolic link fails this check.
     if (existsSync(path)) return;
-    // The parent exists, so translate ENOENT, which would otherwise be reported as data loss.
+    // The parent directory exists, so this ENOENT means that the file system does not allow the new
+    // directory. Report that, because a plain ENOENT would be classified as lost data.
     if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause;
     const message = `cannot create ${path}: choose another data directory`;
     throw new StorageError('DATA_UNWRITABLE', message, { cause });

@@ -2,8 +2,8 @@ import { statfs } from 'node:fs';
 import type { Ballast } from './ballast.js';
 import { freeBytesOf } from './free-bytes.js';
 
-/** Free space below this counts as low. */
-const PLENTY_BYTES = 1024 * 1024 * 1024;
+/** Free disk space below this amount counts as low. */
+const LOW_SPACE_BYTES = 1024 * 1024 * 1024;
 
 /** Monitors free disk space and grows the `Ballast` file, which reserves some of it. */
 export class Space {
@@ -32,7 +32,7 @@ export class Space {
   }
 
   #adapt(bytes: number, reclaim: () => void): void {
-    if (bytes < PLENTY_BYTES) reclaim();
-    else if (bytes >= PLENTY_BYTES + this.#ballast.bytes) this.#ballast.grow();
+    if (bytes < LOW_SPACE_BYTES) reclaim();
+    else if (bytes >= LOW_SPACE_BYTES + this.#ballast.bytes) this.#ballast.grow();
   }
 }

@@ -18,9 +18,9 @@ const DATA_FILE = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))$/;
 const NO_LINKS: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'ENOSYS', 'EXDEV']);
 
 /**
- * Hard links to LevelDB's files as they were before opening. LevelDB skips a write-ahead log that
- * it cannot read and then deletes it, so a start that fails has to be undone. `take`, `restore` and
- * `discard` need the lock of the data directory.
+ * A set of hard links to LevelDB's files, made before the database is opened. On opening, LevelDB
+ * skips a write-ahead log that it cannot read and then deletes it. The links let raftd undo that
+ * after a failed start. `take`, `restore` and `discard` need the data directory's lock.
  */
 export class Checkpoint {
   readonly #log: string;
@@ -69,8 +69,8 @@ export class Checkpoint {
 
   /**
    * Throws if LevelDB could not read a write-ahead log, which it reports only in its `LOG` file.
-   * Comparing the log with the file `mark`, which records the last write, is not enough: after a
-   * power failure, `mark` can be outdated too.
+   * The usual check for lost writes, against the `MarkFile`, is not enough here, because that file
+   * can also be outdated after a power failure.
    */
   assertRecovered(): void {
     if (this.#lastLogNumber === 0) return;
@@ -85,8 +85,8 @@ export class Checkpoint {
   restore(): void {
     rmSync(this.#partial, { recursive: true, force: true });
     if (!this.#exists()) return;
-    // Restore only if the file `mark` is unchanged. Otherwise a raftd release that ignores
-    // checkpoints has written newer data, which must be kept.
+    // Restore only if the file `mark`, which records the last write, is unchanged. If it changed,
+    // an older raftd release that ignores checkpoints has written data since, which must be kept.
     if (readFileSync(join(this.#complete, 'mark')).equals(this.#readMark())) {
       const names = dataFiles(this.#complete);
       for (const name of dataFiles(this.#log)) rmSync(join(this.#log, name));

@@ -64,14 +64,15 @@ export class LevelDatabase implements Database {
 
   static async open(options: LevelOptions): Promise<LevelDatabase> {
     checkTables(options.path);
-    // The constructor starts opening the database, so the table check must come first.
+    // Create `Level` only after the tables are checked, because its constructor opens the database.
     const level = new Level<Uint8Array, Uint8Array>(options.path, {
       keyEncoding: 'view',
       valueEncoding: 'view',
       createIfMissing: options.create,
       writeBufferSize: options.writeBufferBytes,
       maxFileSize: TABLE_FILE_BYTES,
-      // Entries are compact already, and compression would cost a core of a busy node.
+      // Entries are already compact, and compressing them would use a whole CPU core on a busy
+      // node.
       compression: false,
     });
     opened.add(level);
@@ -114,7 +115,7 @@ export class LevelDatabase implements Database {
   }
 
   /** Reads a key range in order, in batches of bounded size. */
-  async *portions(
+  async *batches(
     range: KeyRange,
   ): AsyncGenerator<readonly (readonly [Uint8Array, Uint8Array])[], void, undefined> {
     const iterator = this.#level.iterator({
@@ -124,15 +125,15 @@ export class LevelDatabase implements Database {
     });
     // Read one batch ahead. If the caller stops early, an error from that read is ignored.
     const readNext = (): ReturnType<typeof iterator.nextv> => {
-      const portion = iterator.nextv(SCAN_RECORDS);
-      portion.catch(() => undefined);
-      return portion;
+      const records = iterator.nextv(SCAN_RECORDS);
+      records.catch(() => undefined);
+      return records;
     };
     try {
       let next = readNext();
-      for (let portion = await next; portion.length > 0; portion = await next) {
+      for (let records = await next; records.length > 0; records = await next) {
         next = readNext();
-        yield portion;
+        yield records;
       }
     } finally {
       await iterator.close();

@@ -32,8 +32,8 @@ function assertNotOpen(log: string): void {
 }
 
 /**
- * Removes the empty databases (`probe-*`) that crashed processes used to take the lock. One without
- * a `CURRENT` file is kept, because its process may be about to take the lock.
+ * Removes the temporary databases (`probe-*`) that `whileLocked` left behind in crashed processes.
+ * One without a `CURRENT` file is kept, because its process may be about to take the lock.
  */
 function removeOldProbes(directory: string, own: string): void {
   for (const name of readdirSync(directory)) {

@@ -27,7 +27,7 @@ export function checkTables(path: string): void {
     if (number === undefined || !table.open(join(path, name))) continue;
     try {
       if (isListed(manifest, Number(number), table.size) && !isWhole(table)) {
-        throw damaged(`${name} of the log is damaged`);
+        throw damaged(`the log's LevelDB file ${name} is damaged`);
       }
     } finally {
       table.close();

@@ -72,8 +72,8 @@ export function readEntryRecord(
     term: readWide(source, at + TERM_AT) as Term,
     kind,
     clusterTimeMs: source.readDoubleBE(at + CLUSTER_TIME_AT),
-    // Use a view: the in-memory log keeps the whole LevelDB record anyway, and copying each payload
-    // would cost more than reading it.
+    // Return the payload as a view, not a copy. The in-memory log keeps the whole LevelDB record
+    // alive anyway, and copying would take longer than reading.
     payload: new Uint8Array(
       source.buffer,
       source.byteOffset + at + PAYLOAD_AT,

@@ -27,9 +27,9 @@ export interface MarkContent {
 }
 
 /**
- * The file `mark`, which records the log's last two writes as summaries (`Seal`). It is outside
- * LevelDB, which silently drops a damaged end of its write-ahead log; comparing the file with the
- * database detects that loss. After a batch is synced, its summary overwrites the older one.
+ * The file `mark`, which holds a summary (`Seal`) of each of the log's last two writes. LevelDB
+ * silently drops a damaged end of its write-ahead log, and comparing this file with the database
+ * detects that loss. After a batch is synced, its summary overwrites the older of the two.
  */
 export class MarkFile {
   readonly #descriptor: number;

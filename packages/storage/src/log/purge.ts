@@ -5,21 +5,21 @@ import { LOG_RANGE, logKey } from './keys.js';
  * How many compacted LevelDB records each log write deletes. This exceeds what a write adds, so no
  * backlog builds under load.
  */
-const RUNS_WITH_A_WRITE = 8;
+const RUNS_PER_WRITE = 8;
 /** Records deleted per background batch. Kept small, because a log write waits for the batch. */
-const RUNS_AT_ONCE = 64;
+const RUNS_PER_BATCH = 64;
 
 /**
- * Deletes compacted runs (LevelDB records of consecutive entries) a few at a time. Startup skips
- * leftover runs and resumes deleting them. The background batches are not synced, and never overlap
- * a log write: LevelDB continues after a failed batch, which could make a later, acknowledged write
- * unreadable.
+ * Deletes the LevelDB records of compacted log entries, a few at a time. Startup skips records that
+ * are left over and resumes deleting them. The background deletions are not synced, and never run
+ * at the same time as a log write. LevelDB continues after a failed batch, so a failed deletion
+ * could otherwise make an acknowledged write unreadable.
  */
 export class Purge {
   readonly #database: Pick<Database, 'write' | 'compact'>;
   /** The first entry index of each record to delete, in descending order. */
   #runs: number[];
-  /** The first entry index of the last record deleted since the last manual LevelDB compaction. */
+  /** The key (first entry index) of the last record deleted since `compact` last ran. */
   #removed = 0;
   #isRunning = false;
   #next: NodeJS.Immediate | undefined = undefined;
@@ -37,7 +37,7 @@ export class Purge {
 
   /** Adds a few deletions to a write batch. */
   addToBatch(operations: Operation[]): void {
-    this.#take(RUNS_WITH_A_WRITE, operations);
+    this.#take(RUNS_PER_WRITE, operations);
   }
 
   /** Deletes compacted records in the background until none remain or `pause` is called. */
@@ -46,7 +46,7 @@ export class Purge {
     this.#isRunning = true;
     this.#next = setImmediate(() => {
       const operations: Operation[] = [];
-      this.#take(RUNS_AT_ONCE, operations);
+      this.#take(RUNS_PER_BATCH, operations);
       this.#batch = this.#database.write(operations).then(() => {
         this.#batch = undefined;
         if (!this.#isRunning) return;

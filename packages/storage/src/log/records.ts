@@ -58,7 +58,7 @@ export function readSeal(database: LevelDatabase): Seal {
 
 /** Reads the record of the current snapshot and log base. Undefined if there is no snapshot. */
 export function readStart(database: LevelDatabase, seal: Seal): StartRecord | undefined {
-  return readSealed(database, START_KEY, seal.start, decodeStart, 'log start record');
+  return readSealed(database, START_KEY, seal.start, decodeStart, 'record of the latest snapshot');
 }
 
 export function readIdentity(database: LevelDatabase, seal: Seal): ClusterIdentity | undefined {
@@ -91,8 +91,8 @@ function readSealed<T>(
  */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;
-  // If one of the file's two slots is invalid, a write to it was interrupted. That write followed a
-  // synced batch, so the log must have one batch more than the valid slot records.
+  // If one of the file's two slots is invalid, a write to it was interrupted. That write came after
+  // a synced batch, so the log must be at least one batch ahead of the valid slot.
   const leastSequence = content.bothValid ? mark.sequence : mark.sequence + 1;
   if (seal.sequence < leastSequence) {
     throw damaged(

@@ -49,18 +49,18 @@ export class RunIndex {
    * the log. A record that spans `base` is kept, to avoid reading it. Returns the position before
    * the first remaining record, and the first indexes of the forgotten ones.
    */
-  begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly passed: number[] } {
+  begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly compacted: number[] } {
     const count = base < end.index ? this.#positionOf(base + 1) : this.#firstIndexes.length;
     const index = this.#firstIndexes[count];
     const chain = this.#chainsBefore[count];
     const term = this.#termsBefore[count];
     this.#chainsBefore.splice(0, count);
     this.#termsBefore.splice(0, count);
-    const passed = this.#firstIndexes.splice(0, count);
+    const compacted = this.#firstIndexes.splice(0, count);
     if (index === undefined || chain === undefined || term === undefined) {
-      return { origin: end, passed };
+      return { origin: end, compacted };
     }
-    return { origin: { index: index - 1, chain, term }, passed };
+    return { origin: { index: index - 1, chain, term }, compacted };
   }
 
   /** The array position of the record that contains entry `index`. */

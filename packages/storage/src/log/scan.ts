@@ -11,7 +11,7 @@ export interface ScannedLog {
   readonly entries: readonly Entry[];
   readonly runs: RunIndex;
   /** Keys (first entry indexes) of compacted log records that have not been deleted yet. */
-  readonly passed: readonly number[];
+  readonly compacted: readonly number[];
 }
 
 /**
@@ -29,8 +29,8 @@ export async function scanLog(
   const runs = new RunIndex();
   const firstKey = logKey(origin.index + 1);
   let point: LogPoint = origin;
-  for await (const portion of database.portions({ ...LOG_RANGE, gte: firstKey })) {
-    for (const [key, value] of portion) {
+  for await (const records of database.batches({ ...LOG_RANGE, gte: firstKey })) {
+    for (const [key, value] of records) {
       const firstIndex = origin.index + entries.length + 1;
       if (logKeyIndex(key) !== firstIndex) throw damaged(gapBefore(firstIndex, key));
       runs.add(firstIndex, point);
@@ -39,8 +39,8 @@ export async function scanLog(
   }
   assertSealed(seal, { ...point, index: origin.index + entries.length });
   if (base !== undefined) dropThrough(base, origin, entries);
-  const passed = await database.keys({ ...LOG_RANGE, lt: firstKey });
-  return { entries, runs, passed: passed.map(logKeyIndex).filter(Number.isSafeInteger) };
+  const compacted = await database.keys({ ...LOG_RANGE, lt: firstKey });
+  return { entries, runs, compacted: compacted.map(logKeyIndex).filter(Number.isSafeInteger) };
 }
 
 function assertSealed(seal: Seal, end: LogPlace): void {
@@ -70,7 +70,9 @@ function readRun(entries: Entry[], run: Run): LogPoint {
   for (const record of recordsOf(run)) {
     const { entry } = record;
     if (entry.term < term) {
-      throw damaged(`term ${entry.term} of entry ${entry.index} follows term ${term}`);
+      throw damaged(
+        `entry ${entry.index} has term ${entry.term}, below the previous entry's ${term}`,
+      );
     }
     entries.push(entry);
     term = entry.term;

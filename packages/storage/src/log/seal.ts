@@ -25,8 +25,8 @@ export interface Seal {
 }
 
 /**
- * The `origin` of a log that was never compacted. Its `chain` is a placeholder: the log's initial
- * checksum is derived from the data directory's random id.
+ * The `origin` of a log that was never compacted. Its checksum (`chain`) is a placeholder, because
+ * the real initial checksum is derived from the data directory's random id.
  */
 export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
 

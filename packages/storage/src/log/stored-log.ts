@@ -15,7 +15,7 @@ export interface LogChange {
   readonly operations: Operation[];
   readonly seal: Seal;
   /** Keys (first entry indexes) of the log records that this write compacted. */
-  readonly passed: readonly number[];
+  readonly compacted: readonly number[];
 }
 
 /** Translates a `LogWrite` into database operations: truncate, compact, then append. */
@@ -49,7 +49,7 @@ export class StoredLog {
     }
     return {
       operations,
-      passed: begun.passed,
+      compacted: begun.compacted,
       seal: {
         sequence: seal.sequence + 1,
         origin: begun.origin,
@@ -83,20 +83,20 @@ export class StoredLog {
     kept: LogPlace,
     seal: Seal,
     operations: Operation[],
-  ): Pick<Seal, 'origin' | 'start'> & Pick<LogChange, 'passed'> & { readonly end: LogPlace } {
+  ): Pick<Seal, 'origin' | 'start'> & Pick<LogChange, 'compacted'> & { readonly end: LogPlace } {
     if (record === undefined) {
-      return { origin: seal.origin, start: seal.start, end: kept, passed: [] };
+      return { origin: seal.origin, start: seal.start, end: kept, compacted: [] };
     }
     const { base } = record.start;
     this.#start = record.start;
     const value = encodeStart(record);
     operations.push({ type: 'put', key: START_KEY, value });
     const start = recordChecksum(value);
-    const { origin, passed } = this.#runs.begin(base.index, kept);
-    if (base.index <= kept.index) return { origin, start, end: kept, passed };
-    // The snapshot replaces the whole log, so the running checksum restarts from the checksum of
-    // the record that describes the snapshot.
+    const { origin, compacted } = this.#runs.begin(base.index, kept);
+    if (base.index <= kept.index) return { origin, start, end: kept, compacted };
+    // The snapshot replaces the whole log, so the log's running checksum restarts. Its new seed is
+    // the checksum of the snapshot's metadata record.
     const restarted: LogPlace = { ...base, chain: start };
-    return { origin: restarted, start, end: restarted, passed };
+    return { origin: restarted, start, end: restarted, compacted };
   }
 }

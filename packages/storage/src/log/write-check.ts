@@ -15,20 +15,20 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   const { truncateFrom, entries, lastIndex, lastTerm } = write;
   if (truncateFrom !== undefined) {
     const covered = before.start?.snapshot.index ?? 0;
-    assert(truncateFrom > covered, `truncateFrom ${truncateFrom}, but ${covered} was committed`);
+    assert(truncateFrom > covered, `truncating at ${truncateFrom}, but ${covered} is committed`);
     assert(truncateFrom <= before.lastIndex + 1, `truncateFrom ${truncateFrom} leaves a gap`);
   }
-  if (write.start !== undefined) assertBeginsLater(before.start, write.start, lastIndex);
+  if (write.start !== undefined) assertStartAdvances(before.start, write.start, lastIndex);
   const kept = (truncateFrom ?? before.lastIndex + 1) - 1;
   let previous = Math.max(kept, write.start?.base.index ?? 0);
   let term = 0;
   for (const entry of entries) {
     assert(entry.index === previous + 1, `entry ${entry.index} follows ${previous}`);
-    assert(entry.term >= term, `term ${entry.term} of entry ${entry.index} follows ${term}`);
+    assert(entry.term >= term, `entry ${entry.index} has term ${entry.term}, below ${term}`);
     previous = entry.index;
     term = entry.term;
   }
-  assert(lastIndex === previous, `lastIndex ${lastIndex}, but the log ends at ${previous}`);
+  assert(lastIndex === previous, `lastIndex is ${lastIndex}, but the log ends at ${previous}`);
   assert(lastTerm <= hardState.term, `lastTerm ${lastTerm} is above term ${hardState.term}`);
   if (entries.length > 0) assert(lastTerm === term, `lastTerm is ${lastTerm}, expected ${term}`);
 }
@@ -37,7 +37,11 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
  * Asserts that the base and snapshot indexes do not decrease, and that base ≤ snapshot ≤
  * `lastIndex` (R-034).
  */
-function assertBeginsLater(before: LogStart | undefined, start: LogStart, lastIndex: number): void {
+function assertStartAdvances(
+  before: LogStart | undefined,
+  start: LogStart,
+  lastIndex: number,
+): void {
   const { base, snapshot } = start;
   const [baseBefore, snapshotBefore] = [before?.base.index ?? 0, before?.snapshot.index ?? 0];
   assert(base.index >= baseBefore, `log base decreased from ${baseBefore} to ${base.index}`);

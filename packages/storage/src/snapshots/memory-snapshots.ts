@@ -114,12 +114,12 @@ class MemoryWriter implements SnapshotWriter {
     return this.#file;
   }
 
-  #call(done: Done, land: () => void): void {
+  #call(done: Done, apply: () => void): void {
     assert(!this.#isOver, 'snapshot writer is closed');
     assert(!this.#isBusy, 'snapshot writer already has a call in flight');
     this.#isBusy = true;
     setImmediate(() => {
-      land();
+      apply();
       this.#isBusy = false;
       done(undefined);
     });

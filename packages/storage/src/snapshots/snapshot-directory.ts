@@ -75,7 +75,7 @@ export class SnapshotDirectory implements SnapshotStore {
     const writer = this.#writer(snapshot, path, this.#receivedQueue);
     this.#receivedWriter = writer;
     const opened = writer.open(async () => {
-      await this.#removeReceivedBut(name);
+      await this.#removeDownloadsExcept(name);
       return UnfinishedFile.resume(path);
     });
     void opened.then((error) => done(error, error === undefined ? writer : undefined));
@@ -141,7 +141,7 @@ export class SnapshotDirectory implements SnapshotStore {
     return new SnapshotFileWriter({ position: { index, term }, path, queue, publish });
   }
 
-  async #removeReceivedBut(kept: string): Promise<void> {
+  async #removeDownloadsExcept(kept: string): Promise<void> {
     for (const name of readdirSync(this.#path)) {
       if (name.startsWith(RECEIVED) && name !== kept) await this.#remove(name);
     }

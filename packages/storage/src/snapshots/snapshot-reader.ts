@@ -137,7 +137,7 @@ export class SnapshotFileReader implements SnapshotReader {
 
   #damagedPart(): StorageError {
     const problem = `part ${this.#part} of snapshot ${this.#path} is damaged`;
-    // Omit the advice to rejoin: a running node can write a new snapshot.
+    // Leave out the usual advice to use --rejoin, because a running node can write a new snapshot.
     return new StorageError('DATA_DAMAGED', problem);
   }
 }

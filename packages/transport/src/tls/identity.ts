@@ -22,7 +22,7 @@ export function isServerCertificate(certificate: PeerCertificate): boolean {
 /**
  * Decides whether a verified certificate belongs to a node or a user. A node's certificate must
  * allow the extended key usage `serverAuth`. Many tools add that to client certificates too, so it
- * must also have the organizational unit `raftd-node`, or a member's id as its common name.
+ * must also have either the organizational unit `raftd-node` or a member's id as its common name.
  */
 export function remoteOf(
   address: string,

@@ -46,7 +46,9 @@ export class TlsDialer {
     };
   }
 
-  /** Learns from a new connection whether the next one to its address should use TLS. */
+  /**
+   * Watches a new connection to find out whether this address uses TLS, for the next connection.
+   */
   observe(address: string, socket: EventEmitter): void {
     if (!this.isOptional) return;
     if (this.#plain.has(address)) socket.once('close', () => this.#plain.delete(address));

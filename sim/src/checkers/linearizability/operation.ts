@@ -1,4 +1,4 @@
-/** One call and its outcome. Times are true milliseconds, not the process's clock. */
+/** One call and its outcome. Times are in milliseconds on one clock that all processes share. */
 export interface Operation<Input, Output> {
   /** Unique in its history. */
   readonly id: number;

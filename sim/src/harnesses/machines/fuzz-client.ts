@@ -67,27 +67,27 @@ const TARGETS = ['value', 'version', 'create-revision', 'mod-revision'] as const
 
 /** Generates arbitrary client commands, including invalid and outdated ones. */
 export class FuzzClient {
-  readonly #dice: Rng;
+  readonly #rng: Rng;
   readonly #around: Dependencies;
   readonly #sessions: OpenSession[] = [];
   readonly #recent: LoggedCommand[] = [];
   #opened = 0;
 
-  constructor(dice: Rng, around: Dependencies) {
-    this.#dice = dice;
+  constructor(rng: Rng, around: Dependencies) {
+    this.#rng = rng;
     this.#around = around;
   }
 
   next(): LoggedCommand {
-    const dice = this.#dice;
-    if (this.#recent.length > 0 && dice.percent(REPEAT_PERCENT)) return dice.pick(this.#recent);
-    const kind = dice.weighted(KINDS);
+    const rng = this.#rng;
+    if (this.#recent.length > 0 && rng.percent(REPEAT_PERCENT)) return rng.pick(this.#recent);
+    const kind = rng.weighted(KINDS);
     if (kind === 'system') {
       const last = this.#recent.at(-1)?.stamp?.session;
-      return fuzzSystemCommand(dice, { ...this.#known(), lastSession: last });
+      return fuzzSystemCommand(rng, { ...this.#known(), lastSession: last });
     }
     const logged = { stamp: this.#stamp(), command: this.#command(kind) };
-    if (kind === 'session-close' && dice.percent(OVER_PERCENT)) this.#leave(logged.stamp.session);
+    if (kind === 'session-close' && rng.percent(OVER_PERCENT)) this.#leave(logged.stamp.session);
     this.#recent.push(logged);
     if (this.#recent.length > REMEMBERED) this.#recent.shift();
     return logged;
@@ -99,24 +99,24 @@ export class FuzzClient {
   }
 
   #stamp(): Stamp {
-    const dice = this.#dice;
+    const rng = this.#rng;
     const session = this.#session();
     const stamp = {
       session: session.id,
       openedAtMs: session.openedAtMs,
       sequence: session.next,
-      mark: Math.max(1, session.next - dice.whole(0, 3)),
+      mark: Math.max(1, session.next - rng.whole(0, 3)),
     };
     session.next += 1;
-    return dice.percent(ODD_STAMP_PERCENT) ? this.#oddStamp(stamp) : stamp;
+    return rng.percent(ODD_STAMP_PERCENT) ? this.#oddStamp(stamp) : stamp;
   }
 
   #session(): OpenSession {
-    const dice = this.#dice;
+    const rng = this.#rng;
     const { clusterTimeMs } = this.#around;
-    const known = this.#sessions.length === 0 ? undefined : dice.pick(this.#sessions);
-    if (known === undefined || dice.percent(NEW_SESSION_PERCENT)) return this.#open();
-    if (clusterTimeMs - known.usedAtMs > OVER_AFTER_MS && dice.percent(OVER_PERCENT)) {
+    const known = this.#sessions.length === 0 ? undefined : rng.pick(this.#sessions);
+    if (known === undefined || rng.percent(NEW_SESSION_PERCENT)) return this.#open();
+    if (clusterTimeMs - known.usedAtMs > OVER_AFTER_MS && rng.percent(OVER_PERCENT)) {
       this.#leave(known.id);
       return this.#open();
     }
@@ -142,7 +142,7 @@ export class FuzzClient {
 
   #oddStamp(stamp: Stamp): Stamp {
     const { sequence } = stamp;
-    return this.#dice.pick([
+    return this.#rng.pick([
       { ...stamp, session: '' as SessionId },
       { ...stamp, openedAtMs: 0.5 },
       { ...stamp, session: 'tomorrow' as SessionId, openedAtMs: Number.MAX_SAFE_INTEGER },
@@ -156,7 +156,7 @@ export class FuzzClient {
   }
 
   #command(type: Asked): ClientCommand {
-    const dice = this.#dice;
+    const rng = this.#rng;
     switch (type) {
       case 'put':
         return { ...this.#put(), guards: this.#guards() };
@@ -170,8 +170,8 @@ export class FuzzClient {
         return {
           type,
           lease: this.#lease(),
-          ttlMs: this.#odd() ? dice.pick(ODD_TTLS) : dice.pick([5, 300, 2_000, 2_000]),
-          graceMs: dice.percent(20) ? dice.pick([200, 200, 5, 1.5]) : undefined,
+          ttlMs: this.#odd() ? rng.pick(ODD_TTLS) : rng.pick([5, 300, 2_000, 2_000]),
+          graceMs: rng.percent(20) ? rng.pick([200, 200, 5, 1.5]) : undefined,
         };
       case 'lease-renew':
         return { type, renewals: this.#renewals() };
@@ -179,8 +179,8 @@ export class FuzzClient {
         return { type, lease: this.#lease() };
       case 'campaign': {
         const named = { election: this.#election(), lease: this.#lease() };
-        const metadata = new Uint8Array(dice.whole(0, 8));
-        const wish = { shared: dice.percent(25), priority: dice.pick([0, 0, 0, 0, 0, 0, 1, -1]) };
+        const metadata = new Uint8Array(rng.whole(0, 8));
+        const wish = { shared: rng.percent(25), priority: rng.pick([0, 0, 0, 0, 0, 0, 1, -1]) };
         const campaignId = this.#campaign();
         return { type, ...named, candidate: 'x', metadata, campaignId, ...wish };
       }
@@ -193,7 +193,7 @@ export class FuzzClient {
         };
       case 'fence-advance': {
         const election = this.#election();
-        const resource = this.#odd() ? '' : `r${dice.whole(1, 4)}`;
+        const resource = this.#odd() ? '' : `r${rng.whole(1, 4)}`;
         return { type, resource, election, token: this.#token(election) };
       }
       case 'session-touch':
@@ -203,7 +203,7 @@ export class FuzzClient {
         const election = this.#election();
         const names = { lease: this.#lease(), campaignId: this.#campaign(), key: this.#key() };
         const token = this.#token(election);
-        return fuzzOperatorCommand(dice, { election, token, ...names });
+        return fuzzOperatorCommand(rng, { election, token, ...names });
       }
       default:
         return type satisfies never;
@@ -211,9 +211,9 @@ export class FuzzClient {
   }
 
   #txn(): ClientCommand {
-    const dice = this.#dice;
+    const rng = this.#rng;
     const some = <Item>(most: number, make: () => Item): readonly Item[] =>
-      Array.from({ length: dice.whole(0, most) }, make);
+      Array.from({ length: rng.whole(0, most) }, make);
     return {
       type: 'txn',
       compares: some(2, () => this.#compare()),
@@ -224,16 +224,16 @@ export class FuzzClient {
   }
 
   #compare(): Extract<ClientCommand, { readonly type: 'txn' }>['compares'][number] {
-    const dice = this.#dice;
+    const rng = this.#rng;
     const key = this.#key();
-    const target = dice.pick(TARGETS);
-    const operator = dice.pick(OPERATORS);
+    const target = rng.pick(TARGETS);
+    const operator = rng.pick(OPERATORS);
     if (target === 'value') return { key, target, operator, operand: this.#value() };
-    return { key, target, operator, operand: dice.pick([0, 1, 2, 50, -1]) };
+    return { key, target, operator, operand: rng.pick([0, 1, 2, 50, -1]) };
   }
 
   #operation(): Operation {
-    switch (this.#dice.pick(['put', 'put', 'get', 'get', 'delete', 'delete-range'] as const)) {
+    switch (this.#rng.pick(['put', 'put', 'get', 'get', 'delete', 'delete-range'] as const)) {
       case 'put':
         return this.#put();
       case 'get':
@@ -246,62 +246,62 @@ export class FuzzClient {
   }
 
   #put(): Extract<Operation, { readonly type: 'put' }> {
-    const lease = this.#dice.percent(40) ? this.#lease() : undefined;
+    const lease = this.#rng.percent(40) ? this.#lease() : undefined;
     return { type: 'put', key: this.#key(), value: this.#value(), lease };
   }
 
   /** Sometimes generates a reversed, empty range. */
   #deleteRange(): Extract<Operation, { readonly type: 'delete-range' }> {
-    const end = this.#dice.percent(50) ? this.#key() : undefined;
+    const end = this.#rng.percent(50) ? this.#key() : undefined;
     return { type: 'delete-range', start: this.#key(), end };
   }
 
   #guards(): readonly { readonly election: string; readonly token: FencingToken }[] {
-    if (!this.#dice.percent(10)) return [];
+    if (!this.#rng.percent(10)) return [];
     const election = this.#election();
     return [{ election, token: this.#token(election) }];
   }
 
   #renewals(): readonly { readonly lease: LeaseId; readonly attempt: number }[] {
-    const dice = this.#dice;
-    return Array.from({ length: dice.whole(0, 3) }, () => {
-      const attempt = this.#odd() ? dice.pick([0, -1, 1.5, Number.NaN]) : dice.whole(1, 30);
+    const rng = this.#rng;
+    return Array.from({ length: rng.whole(0, 3) }, () => {
+      const attempt = this.#odd() ? rng.pick([0, -1, 1.5, Number.NaN]) : rng.whole(1, 30);
       return { lease: this.#lease(), attempt };
     });
   }
 
   #odd(): boolean {
-    return this.#dice.percent(ODD_ARGUMENT_PERCENT);
+    return this.#rng.percent(ODD_ARGUMENT_PERCENT);
   }
 
   #key(): ByteString {
-    return (this.#odd() ? '' : this.#dice.pick(KEYS)) as ByteString;
+    return (this.#odd() ? '' : this.#rng.pick(KEYS)) as ByteString;
   }
 
   /** Generates values that are equal, prefixes of each other, or differ near the end. */
   #value(): Uint8Array {
-    const value = new Uint8Array(this.#dice.pick([0, 1, 1, 2, 60]));
-    if (value.length > 0) value[value.length - 1] = this.#dice.whole(0, 2);
+    const value = new Uint8Array(this.#rng.pick([0, 1, 1, 2, 60]));
+    if (value.length > 0) value[value.length - 1] = this.#rng.whole(0, 2);
     return value;
   }
 
   #lease(): LeaseId {
-    return (this.#odd() ? '' : `l${this.#dice.whole(1, 5)}`) as LeaseId;
+    return (this.#odd() ? '' : `l${this.#rng.whole(1, 5)}`) as LeaseId;
   }
 
   #election(): string {
-    return this.#odd() ? '' : `e${Math.floor(this.#dice.skewed(1, 5))}`;
+    return this.#odd() ? '' : `e${Math.floor(this.#rng.skewed(1, 5))}`;
   }
 
   #campaign(): CampaignId {
-    return (this.#odd() ? '' : `c${this.#dice.whole(1, 16)}`) as CampaignId;
+    return (this.#odd() ? '' : `c${this.#rng.whole(1, 16)}`) as CampaignId;
   }
 
   #token(election: string): FencingToken {
     const current = this.#around.tokenOf(election);
-    const token = this.#dice.percent(70)
+    const token = this.#rng.percent(70)
       ? current
-      : this.#dice.pick([0n, 1n, current - 1n, NEVER_GRANTED]);
+      : this.#rng.pick([0n, 1n, current - 1n, NEVER_GRANTED]);
     return token as FencingToken;
   }
 }

@@ -29,21 +29,21 @@ const PERMISSIONS = Object.entries(PREFIXES).flatMap(([access, prefixes]) =>
 
 /** Generates changes to users and roles, and senders that often lack the required permission. */
 export class FuzzUsers {
-  readonly #dice: Rng;
+  readonly #rng: Rng;
   readonly #sent: LoggedCommand[] = [];
 
-  constructor(dice: Rng) {
-    this.#dice = dice;
+  constructor(rng: Rng) {
+    this.#rng = rng;
   }
 
   /** Returns the initial commands. Each user opens a session that is named after the user. */
   setUp(): readonly LoggedCommand[] {
-    const dice = this.#dice;
+    const rng = this.#rng;
     const changes = [
       ...ROLES.map((role) =>
-        change('role-add', role, { permissions: PERMISSIONS.filter(() => dice.percent(45)) }),
+        change('role-add', role, { permissions: PERMISSIONS.filter(() => rng.percent(45)) }),
       ),
-      ...USERS.map((user) => change('user-add', user, { roles: [dice.pick(ROLES)] })),
+      ...USERS.map((user) => change('user-add', user, { roles: [rng.pick(ROLES)] })),
       change('auth-enable', ''),
     ];
     return [
@@ -55,50 +55,50 @@ export class FuzzUsers {
 
   /** Usually sends `command`. Otherwise changes a permission or repeats an earlier request. */
   next(command: ClientCommand): LoggedCommand {
-    const dice = this.#dice;
-    if (dice.percent(15)) return this.#log(this.#change(), dice.percent(85) ? ROOT : this.sender());
-    if (dice.percent(85)) return this.#log(command, this.sender());
+    const rng = this.#rng;
+    if (rng.percent(15)) return this.#log(this.#change(), rng.percent(85) ? ROOT : this.sender());
+    if (rng.percent(85)) return this.#log(command, this.sender());
     const reads = this.#sent.filter((one) => one.command.type.endsWith('txn'));
-    const earlier = dice.pick(reads.length > 0 && dice.percent(60) ? reads : this.#sent);
-    return earlier.stamp && dice.percent(25) ? { ...earlier, principal: this.sender() } : earlier;
+    const earlier = rng.pick(reads.length > 0 && rng.percent(60) ? reads : this.#sent);
+    return earlier.stamp && rng.percent(25) ? { ...earlier, principal: this.sender() } : earlier;
   }
 
   sender(): Principal | undefined {
-    const dice = this.#dice;
-    if (dice.percent(10)) return dice.percent(70) ? ROOT : undefined;
-    return { user: dice.pick(USERS), secret: dice.percent(8) ? dice.pick(SECRETS) : undefined };
+    const rng = this.#rng;
+    if (rng.percent(10)) return rng.percent(70) ? ROOT : undefined;
+    return { user: rng.pick(USERS), secret: rng.percent(8) ? rng.pick(SECRETS) : undefined };
   }
 
   query(): Query {
-    const dice = this.#dice;
-    const key = dice.pick(['a', 'ab', 'b', 'c']) as ByteString;
-    const lease = `l${dice.whole(1, 5)}` as LeaseId;
-    return dice.pick<Query>([
+    const rng = this.#rng;
+    const key = rng.pick(['a', 'ab', 'b', 'c']) as ByteString;
+    const lease = `l${rng.whole(1, 5)}` as LeaseId;
+    return rng.pick<Query>([
       { type: 'get', key },
       {
         type: 'range',
         start: key,
-        end: dice.percent(30) ? undefined : (dice.pick(['b', 'd']) as ByteString),
+        end: rng.percent(30) ? undefined : (rng.pick(['b', 'd']) as ByteString),
         limit: 9,
       },
       { type: 'range-next', cursor: `1.9.${key.length}.${key}` },
       { type: 'lease-show', lease },
       { type: 'lease-list', limit: 9 },
       { type: 'etcd-lease-keys', lease, after: key },
-      { type: 'election-list', prefix: dice.pick(['', 'e2']), limit: 9 },
-      { type: 'election-history', election: `e${dice.whole(1, 3)}`, limit: 9 },
+      { type: 'election-list', prefix: rng.pick(['', 'e2']), limit: 9 },
+      { type: 'election-history', election: `e${rng.whole(1, 3)}`, limit: 9 },
       { type: 'auth-show' },
     ]);
   }
 
   #change(): AuthChange {
-    const dice = this.#dice;
-    const user = dice.percent(95) ? dice.pick(USERS) : dice.pick(['root', 'not a name']);
-    const role = dice.percent(97) ? dice.pick(ROLES) : 'admin';
-    const permissions = [dice.pick(PERMISSIONS)];
-    const id = dice.pick(SECRETS);
+    const rng = this.#rng;
+    const user = rng.percent(95) ? rng.pick(USERS) : rng.pick(['root', 'not a name']);
+    const role = rng.percent(97) ? rng.pick(ROLES) : 'admin';
+    const permissions = [rng.pick(PERMISSIONS)];
+    const id = rng.pick(SECRETS);
     const secret = { id, kind: id.startsWith('token') ? 'token' : 'password', digest: id } as const;
-    return dice.weighted<AuthChange>([
+    return rng.weighted<AuthChange>([
       [6, change('auth-enable', '')],
       [0.3, change('auth-disable', '')],
       [5, change('user-add', user, { roles: [role] })],

@@ -18,19 +18,19 @@ const NO_CURSORS: readonly string[] = ['x', '1.2', '1.1.9.a', '1.1.1.ab', '-1.1.
 
 /** Pages through ranges during writes. Each page must show the same state as the first page. */
 export class RangePager {
-  readonly #dice: Rng;
+  readonly #rng: Rng;
   readonly #bookmarks: Bookmark[] = [];
   readonly seen = { pages: 0, expired: 0, lasts: 0 };
 
-  constructor(dice: Rng) {
-    this.#dice = dice;
+  constructor(rng: Rng) {
+    this.#rng = rng;
   }
 
   open(machine: Coordinator): void {
-    const dice = this.#dice;
-    const start = dice.pick(KEYS) as ByteString;
-    const end = dice.percent(50) ? (dice.pick(KEYS) as ByteString) : undefined;
-    const limit = dice.pick(LIMITS);
+    const rng = this.#rng;
+    const start = rng.pick(KEYS) as ByteString;
+    const end = rng.percent(50) ? (rng.pick(KEYS) as ByteString) : undefined;
+    const limit = rng.pick(LIMITS);
     const whole = recordsOf(machine, start, end);
     const page = machine.query({ type: 'range', start, end, limit });
     if (page.type === 'range') this.#read(machine, page, whole);
@@ -56,7 +56,7 @@ export class RangePager {
   }
 
   makeUp(machine: Coordinator): void {
-    const cursor = this.#dice.pick(NO_CURSORS);
+    const cursor = this.#rng.pick(NO_CURSORS);
     const page = machine.query({ type: 'range-next', cursor });
     if (page.type === 'cursor-expired') return;
     throw new InvariantBroken('S23', `the cursor ${cursor} was never issued, but was accepted`);
@@ -64,7 +64,7 @@ export class RangePager {
 
   /** Takes a random cursor. It may be from a crashed node, because clients can still send it. */
   #take(): Bookmark | undefined {
-    const at = Math.floor(this.#dice.between(0, this.#bookmarks.length));
+    const at = Math.floor(this.#rng.between(0, this.#bookmarks.length));
     return this.#bookmarks.splice(at, 1)[0];
   }
 

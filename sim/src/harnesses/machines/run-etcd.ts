@@ -17,7 +17,7 @@ import { EtcdModel } from './etcd-model.js';
 import { FUZZED_LEASES, FuzzEtcd } from './fuzz-etcd.js';
 import { MachineCluster, type MachineClusterOptions } from './machine-cluster.js';
 import type { MachineEntry } from './machine-rules.js';
-import { harm, recover, someMachine } from './run-machines.js';
+import { injectFault, recover, someMachine } from './run-machines.js';
 
 const SETTINGS = {
   ...DEFAULT_SETTINGS,
@@ -73,7 +73,7 @@ export function runEtcd(
     cluster.propose(logged, 5);
     if (rng.percent(10)) cluster.propose(rng.pick(sent.slice(-4)));
     if (rng.percent(10)) cluster.proposeDue(20, 0);
-    if (rng.percent(1)) harm(rng, cluster);
+    if (rng.percent(1)) injectFault(rng, cluster);
     if (rng.percent(4)) recover(cluster);
     cluster.world.advance(rng.skewed(0, 12));
   }

@@ -76,14 +76,14 @@ export function runMachines(
   steps: number,
   options: Partial<MachineClusterOptions> = {},
 ): MachineRun {
-  const dice = new Rng(seed, 'machines');
+  const rng = new Rng(seed, 'machines');
   const cluster = new MachineCluster({
     profile: { seed },
     settings: SMALL_SETTINGS,
     ...options,
   });
   cluster.advanceUntilLed();
-  initialize(cluster, dice.weighted(LEVELS));
+  initialize(cluster, rng.weighted(LEVELS));
   const client = new FuzzClient(new Rng(seed, 'strange-client'), {
     get clusterTimeMs(): number {
       return cluster.lastStampMs;
@@ -92,8 +92,8 @@ export function runMachines(
   });
   const turner = new RangePager(new Rng(seed, 'page-turner'));
   for (let step = 0; step < steps; step += 1) {
-    takeStep(dice, cluster, client, turner);
-    cluster.world.advance(dice.skewed(0, 12));
+    takeStep(rng, cluster, client, turner);
+    cluster.world.advance(rng.skewed(0, 12));
   }
   recover(cluster);
   return { cluster, pages: turner.seen };
@@ -108,49 +108,44 @@ function initialize(cluster: MachineCluster, featureLevel: number): void {
   cluster.world.advance(100);
 }
 
-function takeStep(
-  dice: Rng,
-  cluster: MachineCluster,
-  client: FuzzClient,
-  turner: RangePager,
-): void {
-  const pauseMs = dice.weighted(PAUSES_MS);
-  switch (dice.weighted(STEPS)) {
+function takeStep(rng: Rng, cluster: MachineCluster, client: FuzzClient, turner: RangePager): void {
+  const pauseMs = rng.weighted(PAUSES_MS);
+  switch (rng.weighted(STEPS)) {
     case 'strange':
       cluster.propose(client.next(), pauseMs);
       return;
     case 'due':
-      cluster.proposeDue(pauseMs, cluster.lastStampMs + (dice.percent(5) ? 3_000 : 0));
+      cluster.proposeDue(pauseMs, cluster.lastStampMs + (rng.percent(5) ? 3_000 : 0));
       return;
     case 'pages':
-      turnPages(dice, turner, someMachine(dice, cluster));
+      turnPages(rng, turner, someMachine(rng, cluster));
       return;
     case 'ask':
-      askStrangely(dice, someMachine(dice, cluster));
+      askStrangely(rng, someMachine(rng, cluster));
       return;
     case 'harm':
-      harm(dice, cluster);
+      injectFault(rng, cluster);
       return;
     case 'recover':
       recover(cluster);
   }
 }
 
-function turnPages(dice: Rng, turner: RangePager, machine: Coordinator): void {
+function turnPages(rng: Rng, turner: RangePager, machine: Coordinator): void {
   turner.open(machine);
   turner.turn();
-  if (dice.percent(30)) turner.carryTo(machine);
-  if (dice.percent(20)) turner.makeUp(machine);
+  if (rng.percent(30)) turner.carryTo(machine);
+  if (rng.percent(20)) turner.makeUp(machine);
 }
 
 /** Checks that list and campaign queries agree with the full state. */
-function askStrangely(dice: Rng, machine: Coordinator): void {
-  const limit = dice.pick([1, 2, 0, -1, Number.NaN]);
+function askStrangely(rng: Rng, machine: Coordinator): void {
+  const limit = rng.pick([1, 2, 0, -1, Number.NaN]);
   askForPart(machine, { type: 'lease-list', limit });
-  askForPart(machine, { type: 'election-list', prefix: dice.pick(['', 'e2', 'z']), limit });
-  const election = `e${dice.whole(0, 4)}`;
+  askForPart(machine, { type: 'election-list', prefix: rng.pick(['', 'e2', 'z']), limit });
+  const election = `e${rng.whole(0, 4)}`;
   askForHistory(machine, election, limit);
-  const campaignId = `c${dice.whole(1, 16)}` as CampaignId;
+  const campaignId = `c${rng.whole(1, 16)}` as CampaignId;
   const expected = placeOf(machine, election, campaignId);
   const answer = machine.query({ type: 'campaign-show', election, campaignId });
   const told = answer.type === 'campaign-show' ? answer.state : undefined;
@@ -218,10 +213,10 @@ function placeOf(
   return record?.queue.find((queued) => queued.campaignId === campaignId)?.position ?? 'absent';
 }
 
-export function harm(dice: Rng, { world }: MachineCluster): void {
-  const node = dice.pick(world.nodes);
+export function injectFault(rng: Rng, { world }: MachineCluster): void {
+  const node = rng.pick(world.nodes);
   const upCount = world.nodes.filter(({ isUp }) => isUp).length;
-  if (upCount > 1 && dice.percent(50)) world.crash(node, dice.whole(0, 1));
+  if (upCount > 1 && rng.percent(50)) world.crash(node, rng.whole(0, 1));
   else world.partition((other) => other === node, 'drop');
 }
 
@@ -233,7 +228,7 @@ export function recover(cluster: MachineCluster): void {
   cluster.advanceUntilLed();
 }
 
-export function someMachine(dice: Rng, cluster: MachineCluster): Coordinator {
+export function someMachine(rng: Rng, cluster: MachineCluster): Coordinator {
   const up = cluster.world.nodes.filter((node) => node.isUp);
-  return cluster.machineOf(dice.pick(up));
+  return cluster.machineOf(rng.pick(up));
 }

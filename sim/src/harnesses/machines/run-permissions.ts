@@ -11,13 +11,13 @@ import { FuzzClient } from './fuzz-client.js';
 import { FuzzUsers } from './fuzz-users.js';
 import { MachineCluster } from './machine-cluster.js';
 import { PermissionRules } from './permission-rules.js';
-import { harm, recover } from './run-machines.js';
+import { injectFault, recover } from './run-machines.js';
 
 const STEPS = 500;
 
 /** Changes permissions among random commands, faults and snapshots. Throws at a violation. */
 export function runPermissions(seed: number): MachineCluster {
-  const dice = new Rng(seed, 'permissions');
+  const rng = new Rng(seed, 'permissions');
   const settings = { ...DEFAULT_SETTINGS, leaseTtlMinMs: 5 };
   const cluster = new MachineCluster({ profile: { seed }, settings });
   const users = new FuzzUsers(new Rng(seed, 'users'));
@@ -39,14 +39,14 @@ export function runPermissions(seed: number): MachineCluster {
     const { stamp, command } = client.next();
     if (stamp === undefined || command.type === 'session-close') cluster.proposeDue(1, 0);
     else if (isValid({ stamp, command })) cluster.propose(users.next(command));
-    if (dice.percent(1)) harm(dice, cluster);
-    else if (dice.percent(6)) recover(cluster);
-    cluster.world.advance(dice.skewed(0, 12));
+    if (rng.percent(1)) injectFault(rng, cluster);
+    else if (rng.percent(6)) recover(cluster);
+    cluster.world.advance(rng.skewed(0, 12));
     for (const entry of cluster.outcomes.slice(judged)) rules.judge(entry);
     judged = cluster.outcomes.length;
     for (const node of cluster.world.nodes.filter(({ isUp }) => isUp)) {
       const machine = cluster.machineOf(node);
-      if (dice.percent(1)) reload(machine);
+      if (rng.percent(1)) reload(machine);
       if (machine.appliedIndex === judged) rules.judgeQuery(machine, users.query(), users.sender());
     }
   }

@@ -22,50 +22,50 @@ const POSITIONS = 7;
 
 /** Generates the next command, or a sequence that would rarely occur by chance. */
 export class CommandGenerator {
-  readonly #dice: Rng;
+  readonly #rng: Rng;
   readonly #drawn: readonly (readonly [weight: number, draw: () => readonly Command[]])[];
 
   constructor(seed: number, themes: ReadonlySet<Theme>) {
-    this.#dice = new Rng(seed, 'commands');
+    this.#rng = new Rng(seed, 'commands');
     const drawn: [number, () => readonly Command[]][] = [
       [20, () => [this.#wait(1, 60)]],
       [8, () => [this.#wait(100, 900)]],
       [14, () => [this.#propose(this.#target())]],
       [5, () => [{ type: 'complete-write', node: this.#target() }]],
-      [3, () => [{ type: 'recover', ms: this.#dice.whole(300, 1_200) }]],
+      [3, () => [{ type: 'recover', ms: this.#rng.whole(300, 1_200) }]],
     ];
     for (const theme of themes) drawn.push(...this.#ofTheme(theme));
     this.#drawn = drawn;
   }
 
   next(): readonly Command[] {
-    return this.#dice.weighted(this.#drawn)();
+    return this.#rng.weighted(this.#drawn)();
   }
 
   #ofTheme(theme: Theme): readonly [number, () => readonly Command[]][] {
-    const dice = this.#dice;
+    const rng = this.#rng;
     switch (theme) {
       case 'crashes':
         return [
-          [4, () => [{ type: 'crash', node: this.#target(), landed: dice.percent(50) }]],
+          [4, () => [{ type: 'crash', node: this.#target(), landed: rng.percent(50) }]],
           [7, () => [{ type: 'restart', node: this.#position() }]],
         ];
       case 'freezes':
         return [
           [2, () => [{ type: 'freeze', node: this.#target() }]],
-          [3, () => [{ type: 'thaw', timersFirst: dice.percent(50) }]],
+          [3, () => [{ type: 'thaw', timersFirst: rng.percent(50) }]],
         ];
       case 'cuts':
         return [
           [3, () => [this.#isolate(this.#target())]],
-          [2, () => [{ type: 'split', mask: dice.whole(1, 127), mode: 'drop' }]],
+          [2, () => [{ type: 'split', mask: rng.whole(1, 127), mode: 'drop' }]],
           [5, () => [{ type: 'heal' }]],
         ];
       case 'order':
         return [
-          [8, () => [{ type: 'deliver', nth: dice.whole(0, 11) }]],
-          [3, () => [{ type: 'drop', nth: dice.whole(0, 11) }]],
-          [4, () => [{ type: 'replay', nth: dice.whole(0, 63), delayMs: dice.whole(0, 50) }]],
+          [8, () => [{ type: 'deliver', nth: rng.whole(0, 11) }]],
+          [3, () => [{ type: 'drop', nth: rng.whole(0, 11) }]],
+          [4, () => [{ type: 'replay', nth: rng.whole(0, 63), delayMs: rng.whole(0, 50) }]],
         ];
       case 'members':
         return [
@@ -75,7 +75,7 @@ export class CommandGenerator {
         ];
       case 'joint-changes':
         return [
-          [6, () => [this.#change('leader', dice.whole(2, 4))]],
+          [6, () => [this.#change('leader', rng.whole(2, 4))]],
           [2, () => this.#jointLeftBehind()],
         ];
       case 'lost-disks':
@@ -175,7 +175,7 @@ export class CommandGenerator {
     return [
       this.#change('leader', 3),
       this.#wait(1, 12),
-      this.#dice.percent(50)
+      this.#rng.percent(50)
         ? { type: 'crash', node: 'leader', landed: true }
         : this.#isolate('leader'),
       this.#wait(300, 1_200),
@@ -199,7 +199,7 @@ export class CommandGenerator {
   /** A TimeoutNow message arrives long after the transfer was abandoned. */
   #lateCall(): readonly Command[] {
     const to = this.#position();
-    const again = (): Command => ({ type: 'replay', nth: this.#dice.whole(0, 63), delayMs: 0 });
+    const again = (): Command => ({ type: 'replay', nth: this.#rng.whole(0, 63), delayMs: 0 });
     return [
       { type: 'recover', ms: 400 },
       { type: 'isolate', node: to, mode: 'drop' },
@@ -219,39 +219,39 @@ export class CommandGenerator {
   // ---- single commands ----
 
   #wait(lowMs: number, highMs: number): Command {
-    return { type: 'advance', ms: this.#dice.whole(lowMs, highMs) };
+    return { type: 'advance', ms: this.#rng.whole(lowMs, highMs) };
   }
 
   #propose(to: Target): Command {
-    const bytes = this.#dice.pick([4, 40, 300]);
-    return { type: 'propose', to, count: this.#dice.whole(1, 5), bytes };
+    const bytes = this.#rng.pick([4, 40, 300]);
+    return { type: 'propose', to, count: this.#rng.whole(1, 5), bytes };
   }
 
   #isolate(node: Target): Command {
-    return { type: 'isolate', node, mode: this.#dice.pick(['drop', 'hold']) };
+    return { type: 'isolate', node, mode: this.#rng.pick(['drop', 'hold']) };
   }
 
   /** Each change in one command targets a different member. */
   #change(to: Target, count: number): Command {
-    const nodes = this.#dice.shuffled(POSITIONS).slice(0, count);
+    const nodes = this.#rng.shuffled(POSITIONS).slice(0, count);
     const members = nodes.map((node): WantedMember => {
-      const role = this.#dice.weighted([
+      const role = this.#rng.weighted([
         [5, 'voter'],
         [count === 1 ? 2 : 1, 'learner'],
         [4, 'gone'],
       ] as const);
-      const isLeader = count === 1 && role === 'gone' && this.#dice.percent(20);
+      const isLeader = count === 1 && role === 'gone' && this.#rng.percent(20);
       return { node: isLeader ? 'leader' : node, role };
     });
     return { type: 'change', to, members };
   }
 
   #position(): number {
-    return this.#dice.whole(0, POSITIONS - 1);
+    return this.#rng.whole(0, POSITIONS - 1);
   }
 
   #target(): Target {
-    return this.#dice.weighted<() => Target>([
+    return this.#rng.weighted<() => Target>([
       [3, () => 'leader'],
       [1, () => 'follower'],
       [2, () => this.#position()],
@@ -259,14 +259,14 @@ export class CommandGenerator {
   }
 
   #reader(): Target {
-    return this.#dice.percent(30) ? 'old-leader' : this.#target();
+    return this.#rng.percent(30) ? 'old-leader' : this.#target();
   }
 
   #readKind(): 'quorum' | 'lease' {
-    return this.#dice.pick(['quorum', 'lease']);
+    return this.#rng.pick(['quorum', 'lease']);
   }
 
   #successor(): Target | 'anybody' {
-    return this.#dice.percent(30) ? 'anybody' : this.#position();
+    return this.#rng.percent(30) ? 'anybody' : this.#position();
   }
 }

@@ -52,7 +52,7 @@ export function perform(world: World, command: Command): void {
       cut(world, command);
       return;
     default:
-      harm(world, command);
+      injectFault(world, command);
   }
 }
 
@@ -116,9 +116,12 @@ function operate(world: World, command: Operation): void {
   }
 }
 
-type Harm = Extract<Command, { type: 'crash' | 'crash-all' | 'restart' | 'freeze' | 'thaw' }>;
+type NodeFaultCommand = Extract<
+  Command,
+  { type: 'crash' | 'crash-all' | 'restart' | 'freeze' | 'thaw' }
+>;
 
-function harm(world: World, command: Harm): void {
+function injectFault(world: World, command: NodeFaultCommand): void {
   switch (command.type) {
     case 'crash':
       world.crash(find(world, command.node), command.landed ? 1 : 0);

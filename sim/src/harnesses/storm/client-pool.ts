@@ -21,7 +21,7 @@ export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommand
 export interface PoolDependencies extends Listeners {
   /** `seed` determines the clients' random choices, and `profile` their number and network. */
   readonly plan: StormPlan;
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   /** The node addresses, by position. */
   readonly addresses: readonly string[];
   /** The address of a command's current target, if there is one. */

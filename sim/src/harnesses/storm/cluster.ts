@@ -38,7 +38,7 @@ export interface StormProbe extends ClusterProbe {
 
 export interface StormClusterOptions {
   readonly plan: StormPlan;
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly administrators: () => Administrators;
   /** Receives every event. Never throws. */
   readonly observe: (event: StormEvent) => void;
@@ -55,7 +55,7 @@ type Ambush = Pick<Extract<StormCommand, { type: 'crash-mid-change' }>, 'landed'
 
 /** All hosts of a storm and the network between them. */
 export class StormCluster implements StormProbe, Listeners {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly nodes: readonly StormNode[];
   readonly network: PeerNetwork;
   readonly founding: Configuration;
@@ -69,15 +69,15 @@ export class StormCluster implements StormProbe, Listeners {
   #hasFormed = false;
 
   constructor(options: StormClusterOptions) {
-    const { plan, agenda, onDefect, onBroken } = options;
+    const { plan, eventQueue, onDefect, onBroken } = options;
     const { profile, seed } = plan;
-    this.agenda = agenda;
+    this.eventQueue = eventQueue;
     this.#observe = options.observe;
     const ids = Array.from({ length: machineCountOf(profile) }, (_, at) => `n${at + 1}` as NodeId);
     this.founding = foundingConfiguration(ids.slice(0, profile.nodeCount));
     this.#administrators = options.administrators;
     const around: NodeDependencies = {
-      agenda,
+      eventQueue,
       seed,
       profile,
       founding: this.founding,
@@ -99,13 +99,13 @@ export class StormCluster implements StormProbe, Listeners {
     for (const node of this.nodes) this.#byId.set(node.id, node);
     const { observe, onFault } = this;
     this.network = new PeerNetwork(
-      { agenda, plan, listeners: this, seed, profile, observe, onFault },
+      { eventQueue, plan, listeners: this, seed, profile, observe, onFault },
       this.nodes,
     );
   }
 
   get trueMs(): number {
-    return this.agenda.nowMs;
+    return this.eventQueue.nowMs;
   }
 
   /** The address of each host, by position. */
@@ -215,7 +215,7 @@ export class StormCluster implements StormProbe, Listeners {
   #spring({ landed, afterMs }: Ambush, { node, after, view }: Stepped): void {
     if (after.role !== 'leader' || !isJoint(view.configuration)) return;
     this.#ambush = undefined;
-    this.agenda.at(this.trueMs + afterMs, () => {
+    this.eventQueue.at(this.trueMs + afterMs, () => {
       if (this.#nodeOf(node).crash(landed)) this.onFault('crash');
     });
   }

@@ -27,7 +27,7 @@ export type Advance = (toMs: number) => Promise<boolean>;
 
 export interface LivenessRun {
   readonly cluster: StormCluster;
-  readonly crew: ClientPool;
+  readonly clientPool: ClientPool;
   readonly profile: StormProfile;
   readonly plan: LivenessPlan;
   readonly advance: Advance;
@@ -60,8 +60,8 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   const unled = 'the healthy nodes have no common leader that commits entries';
   if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
   run.elected((cluster.trueMs - healedMs) / electionMs);
-  const settled = (): boolean => run.crew.isIdle;
-  const open = (): string => `calls are still pending: ${run.crew.pending().join(', ')}`;
+  const settled = (): boolean => run.clientPool.isIdle;
+  const open = (): string => `calls are still pending: ${run.clientPool.pending().join(', ')}`;
   if (!(await waitFor(run, SETTLE_MS, settled, open))) return;
   const isSettled = (): boolean => hasSettled(cluster, core);
   const unsettled = (): string =>
@@ -109,7 +109,7 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
   );
 }
 
-function healCore({ cluster, crew, plan }: LivenessRun, core: readonly StormNode[]): void {
+function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly StormNode[]): void {
   cluster.observe({ type: 'phase', phase: 'liveness', core: core.map(({ id }) => id) });
   for (const node of cluster.nodes) {
     // A member with a full disk would block all writes.
@@ -125,7 +125,7 @@ function healCore({ cluster, crew, plan }: LivenessRun, core: readonly StormNode
   cluster.network.becomeCalm(core.map(({ position }) => position));
   cluster.administrators.becomeCalm();
   for (const node of core) repair(node);
-  crew.heal(core.map(({ id }) => addressOf(id)));
+  clientPool.heal(core.map(({ id }) => addressOf(id)));
 }
 
 function repair(node: StormNode): void {
@@ -201,7 +201,7 @@ function demandEqualStates({ fail }: LivenessRun, core: readonly StormNode[]): v
 
 /** Requires every watch, on any node, to deliver all logged events. */
 async function demandShown(run: LivenessRun): Promise<boolean> {
-  const { cluster, crew } = run;
+  const { cluster, clientPool } = run;
   cluster.observe({ type: 'phase', phase: 'converged' });
   const endMs = cluster.trueMs + SHOWN_MS;
   while (run.isUnshown() && cluster.trueMs < endMs) {
@@ -209,9 +209,9 @@ async function demandShown(run: LivenessRun): Promise<boolean> {
   }
   // The watch checkers report any events that are still missing.
   cluster.observe({ type: 'phase', phase: 'all-shown' });
-  crew.endWatches();
-  const open = (): string => `watches do not end: ${crew.pending().join(', ')}`;
-  return waitFor(run, SETTLE_MS, () => crew.isIdle, open);
+  clientPool.endWatches();
+  const open = (): string => `watches do not end: ${clientPool.pending().join(', ')}`;
+  return waitFor(run, SETTLE_MS, () => clientPool.isIdle, open);
 }
 
 async function waitFor(

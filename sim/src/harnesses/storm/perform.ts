@@ -10,7 +10,11 @@ import { type NetworkCommand, performOnNetwork } from './perform-network.js';
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;
 
 /** Executes one command. A fault without a target is ignored and not counted. */
-export function perform(cluster: StormCluster, crew: ClientPool, command: StormCommand): void {
+export function perform(
+  cluster: StormCluster,
+  clientPool: ClientPool,
+  command: StormCommand,
+): void {
   cluster.observe({ type: 'commanded', command });
   switch (command.type) {
     case 'operate':
@@ -22,7 +26,7 @@ export function perform(cluster: StormCluster, crew: ClientPool, command: StormC
     case 'kill-client':
     case 'start-client':
     case 'jump-client-clock':
-      crew.perform(command);
+      clientPool.perform(command);
       return;
     case 'split':
     case 'isolate':

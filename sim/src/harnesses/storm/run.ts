@@ -31,7 +31,7 @@ export interface StormOptions {
   /** Resolves once the clients' ready promises have settled. Rejects on an unhandled rejection. */
   readonly drain?: (() => Promise<void>) | undefined;
   /** Creates the clients. Default: the real library. */
-  readonly crew?: CreateClientPool | undefined;
+  readonly clientPool?: CreateClientPool | undefined;
   /** Deliberate bugs in the driver or the Raft core, for testing the checkers. */
   readonly driverFaults?: readonly DriverFault[] | undefined;
   readonly createCore?: CreateCore | undefined;
@@ -52,7 +52,7 @@ export async function runStorm(plan: StormPlan, options: StormOptions = {}): Pro
 class Storm {
   readonly #plan: StormPlan;
   readonly #cluster: StormCluster;
-  readonly #crew: ClientPool;
+  readonly #clientPool: ClientPool;
   readonly #administrators: Administrators;
   readonly #recorder: Recorder;
   readonly #history: HistoryObserver;
@@ -66,11 +66,11 @@ class Storm {
     const { driverFaults, createCore, nodeOptions, except = [] } = options;
     this.#plan = plan;
     this.#drain = options.drain ?? createDrain();
-    const agenda = new EventQueue();
-    const recorder = new Recorder(() => agenda.nowMs);
+    const eventQueue = new EventQueue();
+    const recorder = new Recorder(() => eventQueue.nowMs);
     const cluster = new StormCluster({
       plan,
-      agenda,
+      eventQueue,
       administrators: () => this.#administrators,
       observe: recorder.observe,
       onDefect: (sentence) => {
@@ -100,14 +100,14 @@ class Storm {
     recorder.attach(new SnapshotSometimes(this.#tally));
     this.#administrators = new Console({
       plan,
-      agenda,
+      eventQueue,
       addresses: cluster.addresses,
       listenerAt: (address) => cluster.listenerAt(address),
       observe: cluster.observe,
     });
-    this.#crew = (options.crew ?? createClientPool)({
+    this.#clientPool = (options.clientPool ?? createClientPool)({
       plan,
-      agenda,
+      eventQueue,
       addresses: cluster.addresses,
       listenerAt: (address) => cluster.listenerAt(address),
       addressOf: (target) => {
@@ -130,7 +130,7 @@ class Storm {
       if (liveness !== undefined) {
         await demandLiveness({
           cluster: this.#cluster,
-          crew: this.#crew,
+          clientPool: this.#clientPool,
           profile,
           plan: liveness,
           advance: (toMs) => this.#advance(toMs),
@@ -156,7 +156,7 @@ class Storm {
       seed: this.#plan.seed,
       failure,
       simulatedMs: this.#cluster.trueMs,
-      events: this.#cluster.agenda.happened,
+      events: this.#cluster.eventQueue.happened,
       leaderChanges,
       operations,
       faults,
@@ -169,7 +169,7 @@ class Storm {
   #begin(): void {
     try {
       this.#cluster.start();
-      this.#crew.start();
+      this.#clientPool.start();
     } catch (error) {
       this.#recorder.caught(error);
     }
@@ -178,15 +178,15 @@ class Storm {
   #planCommands(): void {
     for (const { atMs, command } of this.#plan.commands) {
       if (atMs >= this.#plan.profile.stormMs) continue;
-      this.#cluster.agenda.at(atMs, () => {
-        perform(this.#cluster, this.#crew, command);
+      this.#cluster.eventQueue.at(atMs, () => {
+        perform(this.#cluster, this.#clientPool, command);
       });
     }
   }
 
   /** Runs all events up to a time. Returns false after a failure. */
   async #advance(toMs: number): Promise<boolean> {
-    const { agenda } = this.#cluster;
+    const { eventQueue } = this.#cluster;
     for (;;) {
       if (this.#isTouched) {
         this.#isTouched = false;
@@ -198,7 +198,7 @@ class Storm {
       }
       if (this.#recorder.failure !== undefined) return false;
       if (this.#step(toMs)) continue;
-      agenda.clock.moveTo(Math.max(agenda.nowMs, toMs));
+      eventQueue.clock.moveTo(Math.max(eventQueue.nowMs, toMs));
       return this.#recorder.failure === undefined;
     }
   }
@@ -206,7 +206,7 @@ class Storm {
   /** Runs the next event. Returns false if none is due by that time. */
   #step(toMs: number): boolean {
     try {
-      return this.#cluster.agenda.step(toMs);
+      return this.#cluster.eventQueue.step(toMs);
     } catch (error) {
       this.#recorder.caught(error);
       return true;

@@ -42,7 +42,7 @@ export class ClientHost {
   readonly process: SimProcess;
   readonly dial: Dial;
   readonly balancer: Balancer | undefined;
-  readonly #agenda: EventQueue;
+  readonly #eventQueue: EventQueue;
   readonly #dependencies: PoolDependencies;
   readonly #cables: ReadonlyMap<string, Duplex>;
   readonly #turns: RandomStream;
@@ -54,7 +54,7 @@ export class ClientHost {
 
   constructor(options: ClientHostOptions) {
     const { dependencies, position, carriage } = options;
-    const { plan, agenda, addresses } = dependencies;
+    const { plan, eventQueue, addresses } = dependencies;
     const { profile, seed } = plan;
     const name = `c${position + 1}`;
     this.name = name;
@@ -65,20 +65,20 @@ export class ClientHost {
     this.addresses = this.balancer === undefined ? addresses : [BALANCER_ADDRESS];
     this.numbering = options.numbering;
     this.resources = options.resources;
-    this.#agenda = agenda;
+    this.#eventQueue = eventQueue;
     this.#dependencies = dependencies;
     this.#turns = new RandomStream(seed, `client/${name}/turns`);
     this.#toResource = new Latency(profile, seed, `client/${name}/resource`);
     this.#fate = new RandomStream(seed, `client/${name}/fate`);
     const skew = profile.clientSkews[position] ?? 0;
-    const clock = new ProcessClock(agenda.clock, {
+    const clock = new ProcessClock(eventQueue.clock, {
       rate: 1 + skew * CLOCK_RATE_BOUND,
       bootOffsetMs: this.#fate.between(0, BOOT_OFFSET_MAX_MS),
       wallOffsetMs: this.#fate.between(-WALL_OFFSET_MAX_MS, WALL_OFFSET_MAX_MS),
     });
-    this.process = new SimProcess(name, agenda, clock, () => dependencies.touched());
+    this.process = new SimProcess(name, eventQueue, clock, () => dependencies.touched());
     const cableTo = (address: string): Duplex =>
-      new Duplex({ client: name, address, plan, agenda, listeners: dependencies, carriage });
+      new Duplex({ client: name, address, plan, eventQueue, listeners: dependencies, carriage });
     this.#cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const reader = this.#reader();
     const onCompacted = (): void => {
@@ -93,7 +93,7 @@ export class ClientHost {
   }
 
   get trueNowMs(): number {
-    return this.#agenda.nowMs;
+    return this.#eventQueue.nowMs;
   }
 
   /** Undefined while no process is running. */
@@ -133,7 +133,7 @@ export class ClientHost {
     this.#freezes += 1;
     const freezes = this.#freezes;
     const missedMs = this.#fate.between(...PINGS_MISSED_MS);
-    this.#agenda.at(this.#agenda.nowMs + missedMs, () => {
+    this.#eventQueue.at(this.#eventQueue.nowMs + missedMs, () => {
       if (!this.process.isFrozen || this.#freezes !== freezes) return;
       for (const cable of this.cables) cable.timeOut();
     });
@@ -186,7 +186,7 @@ export class ClientHost {
 
   /** Calls back after the network delay to or from an external resource. */
   afterTravel(callback: () => void): void {
-    this.#agenda.at(this.#agenda.nowMs + this.#toResource.nextMs(), callback);
+    this.#eventQueue.at(this.#eventQueue.nowMs + this.#toResource.nextMs(), callback);
   }
 
   observe(event: StormEvent): void {
@@ -199,7 +199,7 @@ export class ClientHost {
 
   /** Fails the run because of an unexpected error. */
   crash(error: unknown): void {
-    this.#agenda.at(this.#agenda.nowMs, () => {
+    this.#eventQueue.at(this.#eventQueue.nowMs, () => {
       throw error;
     });
   }

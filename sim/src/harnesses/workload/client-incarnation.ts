@@ -39,8 +39,8 @@ interface Running {
  */
 export class ClientIncarnation implements Worker {
   readonly name: string;
-  readonly diary: CallLog;
-  readonly dice: RandomStream;
+  readonly callLog: CallLog;
+  readonly rng: RandomStream;
   revisionSeen = 0;
   readonly #host: HostServices;
   readonly #ports: ClientPorts;
@@ -58,10 +58,10 @@ export class ClientIncarnation implements Worker {
     const life = `${name}.${number}`;
     this.name = name;
     this.#host = host;
-    this.diary = new CallLog(name, numbering, (event) => {
+    this.callLog = new CallLog(name, numbering, (event) => {
       if (!this.#isOver) host.observe(event);
     });
-    this.dice = new RandomStream(plan.seed, `client/${life}/dice`);
+    this.rng = new RandomStream(plan.seed, `client/${life}/dice`);
     const { clock } = host.process;
     const inside = {
       monotonicMs: () => clock.monotonicMs(),
@@ -185,7 +185,7 @@ export class ClientIncarnation implements Worker {
   }
 
   async #connect(): Promise<void> {
-    const at = Math.floor(this.dice.next() * CALL_TIMEOUTS_MS.length);
+    const at = Math.floor(this.rng.next() * CALL_TIMEOUTS_MS.length);
     const callTimeoutMs = CALL_TIMEOUTS_MS[at];
     for (;;) {
       try {
@@ -194,7 +194,7 @@ export class ClientIncarnation implements Worker {
       } catch (error) {
         if (!(error instanceof RaftdError)) throw error;
       }
-      const pauseMs = this.dice.between(...RECONNECT_MS);
+      const pauseMs = this.rng.between(...RECONNECT_MS);
       await new Promise<void>((resolve) => this.#after(pauseMs, resolve));
     }
   }

@@ -97,10 +97,10 @@ export class SimulatedClientPool implements ClientPool {
 
   /** Resumes elections, because the client that paused one may be dead, or its request late. */
   #liftPauses(): void {
-    const { agenda, plan } = this.#dependencies;
+    const { eventQueue, plan } = this.#dependencies;
     const paused = new Set(plan.commands.flatMap(({ command }) => pausedBy(command)));
     for (const afterMs of paused.size > 0 ? LIFT_PAUSES_AFTER_MS : []) {
-      agenda.at(agenda.nowMs + afterMs, () => {
+      eventQueue.at(eventQueue.nowMs + afterMs, () => {
         if (this.isIdle) return;
         const host = this.#hosts.find(({ life }) => life !== undefined);
         for (const election of paused) host?.operate({ type: 'resume-election', election });

@@ -75,7 +75,7 @@ export class Connection {
     const silenceMs = fate.between(...PINGS_MISSED_MS);
     this.#client.vanish();
     this.#onEndClosed();
-    if (isSilent) way.agenda.at(way.agenda.nowMs + silenceMs, () => this.#server?.fail());
+    if (isSilent) way.eventQueue.at(way.eventQueue.nowMs + silenceMs, () => this.#server?.fail());
     else this.#up.send(END, 0);
   }
 
@@ -97,8 +97,8 @@ export class Connection {
     const { way, up, down } = this.#options;
     this.#up.break();
     this.#down.break();
-    way.agenda.at(way.agenda.nowMs + down.nextMs(), () => this.#client.fail('ECONNRESET'));
-    way.agenda.at(way.agenda.nowMs + up.nextMs(), () => this.#server?.fail());
+    way.eventQueue.at(way.eventQueue.nowMs + down.nextMs(), () => this.#client.fail('ECONNRESET'));
+    way.eventQueue.at(way.eventQueue.nowMs + up.nextMs(), () => this.#server?.fail());
   }
 
   /** Leaves the connection half-open: only the server sees it close. */
@@ -145,7 +145,7 @@ export class Connection {
 
   #tellClient(reason: string): void {
     const { way, down } = this.#options;
-    way.agenda.at(way.agenda.nowMs + down.nextMs(), () => {
+    way.eventQueue.at(way.eventQueue.nowMs + down.nextMs(), () => {
       if (!way.isCut) this.#client.fail(reason);
     });
   }
@@ -161,8 +161,8 @@ export class Connection {
 
   #onClientClosing(): void {
     const { way, up, down, reader } = this.#options;
-    const agreedMs = way.agenda.nowMs + up.nextMs() + down.nextMs();
-    way.agenda.at(agreedMs, () => reader.deliver(() => this.#client.closed()));
+    const agreedMs = way.eventQueue.nowMs + up.nextMs() + down.nextMs();
+    way.eventQueue.at(agreedMs, () => reader.deliver(() => this.#client.closed()));
   }
 
   #onEndClosed(): void {

@@ -13,14 +13,14 @@ export interface DuplexOptions {
   readonly client: string;
   readonly address: string;
   readonly plan: StormPlan;
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly listeners: Listeners;
   readonly carriage: Carriage;
 }
 
 /** The link between one client and one node, with its connections. */
 export class Duplex implements Way {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly #options: DuplexOptions;
   readonly #up: Latency;
   readonly #down: Latency;
@@ -32,7 +32,7 @@ export class Duplex implements Way {
 
   constructor(options: DuplexOptions) {
     this.#options = options;
-    this.agenda = options.agenda;
+    this.eventQueue = options.eventQueue;
     const { client, address } = options;
     const { profile, seed } = options.plan;
     this.#up = new Latency(profile, seed, `cable/${client}/${address}/up`);
@@ -68,7 +68,7 @@ export class Duplex implements Way {
     this.#cuts += 1;
     const cuts = this.#cuts;
     const missedMs = this.#fate.between(...PINGS_MISSED_MS);
-    this.agenda.at(this.agenda.nowMs + missedMs, () => {
+    this.eventQueue.at(this.eventQueue.nowMs + missedMs, () => {
       if (this.#isCut && this.#cuts === cuts) this.timeOut();
     });
     return true;

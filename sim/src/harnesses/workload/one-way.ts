@@ -3,7 +3,7 @@ import type { Latency } from './latency.js';
 
 /** The link between the two ends of a connection. */
 export interface Way {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly isCut: boolean;
 }
 
@@ -39,13 +39,13 @@ export class OneWay<Item> {
 
   send(item: Item, bytes: number, extraMs = 0): void {
     if (this.#isBroken) return;
-    const { agenda } = this.#way;
-    const drawnMs = agenda.nowMs + this.#latency.nextMs() + extraMs;
+    const { eventQueue } = this.#way;
+    const drawnMs = eventQueue.nowMs + this.#latency.nextMs() + extraMs;
     const arrivesMs = Math.max(drawnMs, this.#latestMs);
     this.#latestMs = arrivesMs;
     this.#unreadBytes += bytes;
     const parcel: Parcel<Item> = { item, bytes };
-    agenda.at(arrivesMs, () => this.#onArrival(parcel));
+    eventQueue.at(arrivesMs, () => this.#onArrival(parcel));
   }
 
   /** Frees buffer space after the receiver has read the data. */
@@ -56,8 +56,8 @@ export class OneWay<Item> {
   /** After a repair, delivers the held data in `afterMs`, ahead of anything sent later. */
   release(afterMs: number): void {
     if (this.#held.length === 0) return;
-    const { agenda } = this.#way;
-    agenda.at(agenda.nowMs + afterMs, () => this.#onRelease());
+    const { eventQueue } = this.#way;
+    eventQueue.at(eventQueue.nowMs + afterMs, () => this.#onRelease());
   }
 
   /** Drops all data in flight. */

@@ -19,8 +19,8 @@ export interface Holding {
 export interface Worker {
   readonly name: string;
   readonly client: Client;
-  readonly diary: CallLog;
-  readonly dice: RandomStream;
+  readonly callLog: CallLog;
+  readonly rng: RandomStream;
   /** The highest revision that this process has seen. */
   revisionSeen: number;
   /** Reads the client's own monotonic clock. */

@@ -22,9 +22,8 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: HELD_LEASE,
-        anchor: 'if (result.applied && this.#deadline.acknowledge(sentAt)) this.#shaken = false;',
-        replacement:
-          'if (result.applied && this.#deadline.acknowledge(this.#now())) this.#shaken = false;',
+        anchor: 'result.applied && this.#deadline.acknowledge(sentAt)',
+        replacement: 'result.applied && this.#deadline.acknowledge(this.#now())',
       },
     ],
     caughtBy: ['L4'],
@@ -137,8 +136,8 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: OUTCOME,
-        anchor: `if (call.changes && call.doubts > 0) {`,
-        replacement: `if (call.changes && call.doubts > 1_000) {`,
+        anchor: `if (call.changes && call.uncertainAttempts > 0) {`,
+        replacement: `if (call.changes && call.uncertainAttempts > 1_000) {`,
       },
     ],
     caughtBy: ['linearizability', 'I14'],
@@ -151,8 +150,8 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: REQUESTS,
-        anchor: 'if (!inDoubt) call.doubts -= 1;',
-        replacement: 'call.doubts -= inDoubt ? 1 : 1;',
+        anchor: 'if (!inDoubt) call.uncertainAttempts -= 1;',
+        replacement: 'call.uncertainAttempts -= inDoubt ? 1 : 1;',
       },
     ],
     caughtBy: ['linearizability', 'I14'],

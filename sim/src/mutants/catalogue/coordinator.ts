@@ -239,7 +239,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: FENCES,
-        anchor: `if (grantInForce(state, election, token) === undefined) return fenced`,
+        anchor: `if (activeGrant(state, election, token) === undefined) return fenced`,
         replacement: `const current = oldestGrant(state.elections.get(election));
     if (current === undefined || token < 0n) return fenced`,
       },

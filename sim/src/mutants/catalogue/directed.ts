@@ -52,10 +52,10 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: CLIENT_REQUESTS,
-        anchor: '    call.at = connection;\n    call.doubts += 1;',
+        anchor: '    call.at = connection;\n    call.uncertainAttempts += 1;',
         replacement: `    call.firstSentAt &&= this.#ports.time.now();
     call.at = connection;
-    call.doubts += 1;`,
+    call.uncertainAttempts += 1;`,
       },
     ],
     caughtBy: ['L4'],

@@ -160,7 +160,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: RECLAIM,
-        anchor: 'const grant = grantInForce(state, name, token);',
+        anchor: 'const grant = activeGrant(state, name, token);',
         replacement: 'const [grant] = election?.grants.values() ?? [];',
       },
       {
@@ -195,8 +195,8 @@ export const LOCK_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: PROGRESS,
-        anchor: 'throw wasOver || error !== signal.reason ? error : lostUnderWay(election, error);',
-        replacement: 'throw wasOver ? lostUnderWay(election, error) : error;',
+        anchor: 'throw wasOver || error !== signal.reason ? error : lostInFlight(election, error);',
+        replacement: 'throw wasOver ? lostInFlight(election, error) : error;',
       },
     ],
     caughtBy: ['I14'],

@@ -29,8 +29,8 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
       },
       {
         file: 'packages/server/src/replica/leadership.ts',
-        anchor: 'Math.max(replica.lastStampMs, this.#machine.clusterTimeMs)',
-        replacement: 'Math.max(0, replica.lastStampMs - 200)',
+        anchor: 'Math.max(replica.lastClusterTimeMs, this.#machine.clusterTimeMs)',
+        replacement: 'Math.max(0, replica.lastClusterTimeMs - 200)',
       },
     ],
     caughtBy: ['S6'],
@@ -70,8 +70,8 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
       },
       {
         file: 'packages/raft/src/invariants.ts',
-        anchor: 'assert(inflightCount(inflight) <= state.options.limits.inflightMessagesMax,',
-        replacement: 'assert(inflightCount(inflight) >= 0,',
+        anchor: 'inflightCount(inflight) <= state.options.limits.inflightMessagesMax,',
+        replacement: 'inflightCount(inflight) >= 0,',
       },
     ],
     caughtBy: ['S32'],

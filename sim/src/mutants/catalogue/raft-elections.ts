@@ -308,8 +308,8 @@ export const ELECTION_BUGS: readonly Mutant[] = [
       },
       {
         file: 'packages/raft/src/invariants.ts',
-        anchor: 'assert(persistence.durableHardState.term <= hardState.term,',
-        replacement: 'assert(hardState.term >= 0,',
+        anchor: 'persistence.durableHardState.term <= hardState.term,',
+        replacement: 'hardState.term >= 0,',
       },
     ],
     caughtBy: ['S1'],

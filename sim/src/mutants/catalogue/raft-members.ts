@@ -173,7 +173,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
       {
         file: CHANGE,
         anchor: `    if (hasOwnTermCommit(state))
-      appendConfiguration(state, withoutHalves(membership.configuration));
+      appendConfiguration(state, withoutJointRoles(membership.configuration));
 `,
         replacement: '',
       },
@@ -218,7 +218,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: LEASE,
-        anchor: 'if (!state.options.leaseReads || mayBeSucceeded(state, role)) return false;',
+        anchor: 'if (!state.options.leaseReads || mayTransferTargetWin(state, role)) return false;',
         replacement: 'if (!state.options.leaseReads) return false;',
       },
     ],

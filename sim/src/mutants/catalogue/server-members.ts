@@ -91,8 +91,8 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: MAKER,
-        anchor: '      making.writer.finish(',
-        replacement: '      this.#replica.compact(making.snapshot);\n      making.writer.finish(',
+        anchor: '      pending.writer.finish(',
+        replacement: '      this.#replica.compact(pending.snapshot);\n      pending.writer.finish(',
       },
     ],
     caughtBy: ['S22'],
@@ -106,8 +106,8 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
       { file: MEMBERS, anchor: 'const { index, term } = this.#settledAt;', replacement: IN_FORCE },
       {
         file: MEMBERS,
-        anchor: 'return isIn(this.#inForce, member) || isIn(this.#settled, member);',
-        replacement: 'return isIn(this.#inForce, member);',
+        anchor: 'return isIn(this.#latest, member) || isIn(this.#settled, member);',
+        replacement: 'return isIn(this.#latest, member);',
       },
     ],
     caughtBy: ['I16'],

@@ -64,8 +64,8 @@ export const SERVER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: REQUESTS,
-        anchor: '      leadership.stamped(nowMs);',
-        replacement: `      leadership.stamped(nowMs);
+        anchor: '      leadership.onProposed(nowMs);',
+        replacement: `      leadership.onProposed(nowMs);
       if (command.type === 'put' && command.guards.length === 0) {
         const shown = this.#parts.machine.query({ type: 'get', key: command.key });
         const version = (shown.type === 'get' ? (shown.record?.version ?? 0) : 0) + 1;
@@ -140,9 +140,9 @@ export const SERVER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: LEADERSHIP,
-        anchor: 'Math.max(replica.lastStampMs, this.#machine.clusterTimeMs)',
+        anchor: 'Math.max(replica.lastClusterTimeMs, this.#machine.clusterTimeMs)',
         replacement:
-          'Math.max(replica.lastStampMs, this.#machine.clusterTimeMs, Math.floor(nowMs))',
+          'Math.max(replica.lastClusterTimeMs, this.#machine.clusterTimeMs, Math.floor(nowMs))',
       },
     ],
     caughtBy: ['L7', 'L4'],
@@ -276,9 +276,9 @@ export const SERVER_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: LEADERSHIP,
-        anchor: 'Math.max(replica.lastStampMs, this.#machine.clusterTimeMs)',
+        anchor: 'Math.max(replica.lastClusterTimeMs, this.#machine.clusterTimeMs)',
         replacement:
-          'Math.max(0, Math.min(replica.lastStampMs, this.#machine.clusterTimeMs) - 60_000)',
+          'Math.max(0, Math.min(replica.lastClusterTimeMs, this.#machine.clusterTimeMs) - 60_000)',
       },
     ],
     caughtBy: ['L7', 'L11'],

@@ -17,8 +17,8 @@ export const UNDETECTED_BUGS: readonly Mutant[] = [
     edits: [
       {
         file: LEADERSHIP,
-        anchor: 'else if (nowMs - this.#stampedAtMs >= STAMP_EVERY_MS &&',
-        replacement: 'else if (nowMs - this.#stampedAtMs >= 240 * STAMP_EVERY_MS &&',
+        anchor: 'else if (nowMs - this.#proposedAtMs >= TIME_ENTRY_EVERY_MS &&',
+        replacement: 'else if (nowMs - this.#proposedAtMs >= 240 * TIME_ENTRY_EVERY_MS &&',
       },
     ],
     caughtBy: ['L11', 'L7'],

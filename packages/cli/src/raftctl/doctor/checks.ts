@@ -2,7 +2,7 @@ import type { NodeReport, ReachableNode } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
 
 import { CERTIFICATE_WARN_MS } from '../../certificate-expiry.js';
-import { shownSize } from '../../size.js';
+import { formatSize } from '../../size.js';
 
 /** The result of requesting `/status` at a node's advertised address. */
 export type Probe =
@@ -15,7 +15,7 @@ export type Probe =
     }
   | { readonly type: 'no-status' | 'refused' | 'denied' | 'failed'; readonly reason: string };
 
-export interface Examined {
+export interface ProbedNode {
   readonly node: NodeReport;
   readonly probe: Probe;
 }
@@ -60,7 +60,7 @@ function grade(isWarning: boolean, isFailure = false): Finding['result'] {
 }
 
 export function diagnose(
-  examined: readonly Examined[],
+  examined: readonly ProbedNode[],
   nowMs: number,
   clientExpiryMs?: number,
 ): readonly Finding[] {
@@ -87,11 +87,11 @@ function clusterChecks(nodes: readonly ReachableNode[]): Check[] {
   const { quotaUsedBytes, quotaBytes } = leader ?? nodes[0] ?? {};
   if (quotaUsedBytes === undefined || quotaBytes === undefined) return checks;
   const percent = Math.floor((100 * quotaUsedBytes) / quotaBytes);
-  const detail = `${percent}% of ${shownSize(quotaBytes)} used`;
+  const detail = `${percent}% of ${formatSize(quotaBytes)} used`;
   return [...checks, ['quota', grade(percent >= 80, percent >= 95), detail]];
 }
 
-function nodeChecks({ node, probe }: Examined, nowMs: number): readonly Check[] {
+function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[] {
   const { address } = node;
   if (!node.reachable) {
     const reason = probe.type === 'failed' ? probe.reason : node.error.message;
@@ -114,13 +114,13 @@ function nodeChecks({ node, probe }: Examined, nowMs: number): readonly Check[] 
       ? [check, grade(!isOn), state]
       : [check, 'ok', `${state}, loopback address`];
   const syncs = `median ${fsync.p50Ms} ms, p99 ${fsync.p99Ms} ms over ${fsync.samples} writes`;
-  const free = `${shownSize(status.freeBytes) ?? 'unknown space'} free`;
+  const free = `${formatSize(status.freeBytes) ?? 'unknown space'} free`;
   return [
     ['address', 'ok', `${address} answers in ${Math.ceil(roundTripMs)} ms`],
     ['ready', grade(false, !status.ready), status.reason || `${node.role}, lag ${node.lag}`],
     ['fsync', grade(fsync.p99Ms > FSYNC_WARN_MS, fsync.p50Ms > electionTimeoutMs), syncs],
     ['event loop', grade(loop.p99Ms > electionTimeoutMs / 2), `p99 delay ${loop.p99Ms} ms`],
-    ['clock', grade(isSkewed), `${skew} this machine`],
+    ['clock', grade(isSkewed), `${skew} this machine's clock`],
     ['disk', grade(freeBytes < stateBytes + DISK_SPARE_BYTES), free],
     protection('tls', status.tlsMode === 'required', status.tlsMode),
     protection('authentication', status.authEnabled, status.authEnabled ? 'on' : 'off'),
@@ -133,7 +133,13 @@ function certificateChecks(
   nowMs: number,
 ): Check[] {
   if (certificateProblem)
-    return [['certificate', 'failed', `a restart would fail: ${certificateProblem}`]];
+    return [
+      [
+        'certificate',
+        'failed',
+        `the node could not restart with its certificate files: ${certificateProblem}`,
+      ],
+    ];
   return certificateExpiryMs === null ? [] : [expiry('certificate', certificateExpiryMs, nowMs)];
 }
 

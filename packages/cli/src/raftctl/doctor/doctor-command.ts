@@ -21,7 +21,7 @@ function doctor(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { nodes } = await client.status();
     const { probe } = await import('./probe.js');
-    // The credential flags have been copied to the environment.
+    // `addCredentialFlags` has copied the credential flags into environment variables.
     const auth = authFrom(process.env);
     const tls = tlsFrom(process.env) ?? (/wss:/i.test(globals.endpoints) ? {} : undefined);
     const loaded = tls && loadCertificates(readPems(tls));

@@ -14,8 +14,8 @@ export interface ProbeOptions {
 }
 
 /**
- * Requests `/status` over HTTP at `address`. The client library is not used: it can reach a node
- * through another node, which would hide a wrong address.
+ * Requests `/status` directly over HTTP at `address`. The client library is not used, because it
+ * falls back to relaying through another node, which would hide a wrong address.
  */
 export async function probe(address: string, options: ProbeOptions): Promise<Probe> {
   const { dialer, auth, timeoutMs } = options;

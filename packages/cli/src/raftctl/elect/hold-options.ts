@@ -18,13 +18,13 @@ export function addHoldOptions(command: Command): Command {
   return command
     .addOption(graceOption())
     .option('--wait <DURATION>', 'give up after waiting this long; 0: do not wait', waitMs)
-    .option('--priority <N>', 'queue ahead of lower priorities; never preempts a holder', priority)
+    .option(
+      '--priority <N>',
+      'higher priorities go first in the queue; the holder is not preempted',
+      priority,
+    )
     .addOption(
-      choiceOption(
-        '--restart <WHEN>',
-        'when to queue again and restart CMD',
-        RESTART_POLICIES,
-      ).default('never'),
+      choiceOption('--restart <WHEN>', 'when to restart CMD', RESTART_POLICIES).default('never'),
     )
     .addOption(
       choiceOption('--on-lost <HOW>', 'first signal to CMD if the leadership or lock is lost', [
@@ -37,12 +37,12 @@ export function addHoldOptions(command: Command): Command {
 }
 
 const HELP = `
-With --restart, "on-lost" restarts CMD after the grant (the leadership or lock)
-is lost, "on-failure" also after a non-zero exit, and "always" after any exit.
+With --restart, "on-lost" restarts CMD after the leadership or lock is lost,
+"on-failure" also after a non-zero exit, and "always" after any exit.
 Each run gets a new fencing token.
 
 CMD gets RAFTD_TOKEN, RAFTD_ELECTION and RAFTD_HOLDER in its environment.
-SIGTERM, SIGINT, SIGHUP and SIGQUIT stop CMD and release the grant. SIGUSR1,
+SIGTERM, SIGINT, SIGHUP and SIGQUIT stop CMD and release NAME. SIGUSR1,
 SIGUSR2 and SIGWINCH are forwarded to CMD.
 
 CMD runs in its own session, so that all of its processes can be stopped. It can
@@ -50,5 +50,5 @@ use stdin, stdout and stderr but cannot open /dev/tty, so password prompts from
 sudo or ssh fail. Processes that leave the session (setsid, docker run) are not
 stopped and must check their token.
 
-The exit code is that of CMD, or: 120 grant lost, 121 --wait expired,
+The exit code is that of CMD, or: 120 leadership or lock lost, 121 --wait expired,
 122 cluster unreachable, 128+N stopped by signal N while waiting.`;

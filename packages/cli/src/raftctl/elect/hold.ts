@@ -13,7 +13,7 @@ import { acquire, acquireAgain } from './acquire.js';
 import { candidateName } from './candidate.js';
 import type { HoldOptions } from './hold-options.js';
 import { describeLoss } from './loss.js';
-import { RestartDelay, startsAgain } from './restart.js';
+import { RestartDelay, shouldRestart } from './restart.js';
 import { runWhileHeld } from './run-while-held.js';
 import { Watchdog } from './watchdog.js';
 
@@ -27,7 +27,7 @@ export function hold(
   // `--wait` also limits the wait for a connection.
   const timeoutMs = Math.min(globals.timeoutMs, options.wait || globals.timeoutMs);
   return supervise(command, globals, { ...options, timeoutMs }, (client, stop) =>
-    untilLastRun(client, name, command, { ...options, stop }),
+    runWithRestarts(client, name, command, { ...options, stop }),
   );
 }
 
@@ -51,7 +51,7 @@ export async function supervise(
     return await run(client, stop.signal);
   } catch (error) {
     if (stop.signal.aborted) return codeOfSignal(stop.signal.reason as NodeJS.Signals);
-    if (error instanceof RaftdError && OUT_OF_REACH.has(error.code)) {
+    if (error instanceof RaftdError && UNREACHABLE_CODES.has(error.code)) {
       throw new ExitError(EXIT.unreachable, error.message);
     }
     throw error;
@@ -70,14 +70,18 @@ function assertSeparated(command: readonly string[]): void {
 }
 
 /** Errors that mean the cluster was unreachable while waiting for the leadership or lock. */
-const OUT_OF_REACH: ReadonlySet<string> = new Set(['UNAVAILABLE', 'OUTCOME_UNKNOWN', 'LEASE_LOST']);
+const UNREACHABLE_CODES: ReadonlySet<string> = new Set([
+  'UNAVAILABLE',
+  'OUTCOME_UNKNOWN',
+  'LEASE_LOST',
+]);
 
 /**
  * Runs and restarts the command, and returns the exit code. Each run acquires `name` again with a
  * new fencing token, so that late writes of an earlier run are refused and other candidates can
  * lead between runs.
  */
-async function untilLastRun(
+async function runWithRestarts(
   client: Client,
   name: string,
   command: readonly string[],
@@ -95,7 +99,7 @@ async function untilLastRun(
     const end = await running.finally(() => leadership.resign().catch(() => undefined));
     const ranMs = performance.now() - startedAtMs;
     if (stop.aborted) return end.lost ? codeOfSignal(stop.reason as NodeJS.Signals) : end.code;
-    const isLast = !startsAgain(restart, end);
+    const isLast = !shouldRestart(restart, end);
     if (isLast && !end.lost) return end.code;
     const outcome = end.lost
       ? `${await describeLoss(client, leadership, stop)}; CMD was stopped`
@@ -106,7 +110,7 @@ async function untilLastRun(
     }
     const delayMs = delay.after(end, ranMs);
     const when = delayMs === 0 ? '' : ` in ${delayMs / 1_000} s`;
-    report(`${outcome}; queuing again${when}`);
+    report(`${outcome}; restarting it${when}`);
     await sleep(delayMs, undefined, { signal: stop });
     await watchdog.start();
     leadership = await acquireAgain(client, name, asked, stop);

@@ -16,7 +16,7 @@ export async function describeLoss(
   stop: AbortSignal,
 ): Promise<string> {
   const why = await causeOf(client, leadership, stop);
-  return `the grant of '${leadership.election}' was lost: ${why}`;
+  return `lost the leadership or lock '${leadership.election}': ${why}`;
 }
 
 async function causeOf(client: Client, leadership: Leadership, stop: AbortSignal): Promise<string> {

@@ -1,11 +1,11 @@
 import type { CommandEnd } from './run-while-held.js';
 
-/** When to restart CMD. Each policy includes the cases of the previous ones. */
+/** When to restart CMD. Each policy also restarts in every case in which an earlier policy does. */
 export const RESTART_POLICIES = ['never', 'on-lost', 'on-failure', 'always'] as const;
 
 export type RestartPolicy = (typeof RESTART_POLICIES)[number];
 
-export function startsAgain(policy: RestartPolicy, { code, lost }: CommandEnd): boolean {
+export function shouldRestart(policy: RestartPolicy, { code, lost }: CommandEnd): boolean {
   switch (policy) {
     case 'never':
       return false;
@@ -24,8 +24,8 @@ const DELAY_MIN_MS = 1_000;
 const DELAY_MAX_MS = 60_000;
 
 /**
- * A restart delay that doubles each time. A long run resets it. There is no delay if the command
- * was stopped because the leadership or lock was lost.
+ * The delay before the command is restarted. It doubles with each restart, and is reset after the
+ * command has run for a long time. There is no delay after the leadership or lock was lost.
  */
 export class RestartDelay {
   #nextMs = DELAY_MIN_MS;

@@ -11,8 +11,8 @@ const STOP_GRACE_MS = 10_000;
 /** If the watchdog process is this late in killing CMD, raftctl kills CMD itself. */
 const WATCHDOG_SLACK_MS = 50;
 /**
- * How many times per `--grace` period raftctl sends the watchdog process the deadline for stopping
- * CMD. A timer is needed because the client can extend the lease without emitting an event.
+ * How many times per `--grace` period raftctl sends the current lease deadline to the watchdog
+ * process. This needs a timer, because the client can extend the lease without emitting an event.
  */
 const UPDATES_PER_GRACE = 8;
 
@@ -98,7 +98,10 @@ export async function runWhileHeld(
 function forwardSignals(watchdog: Watchdog): () => void {
   return onSignals([...USER_SIGNALS, 'SIGWINCH', 'SIGTSTP'], (signal) => {
     if (signal !== 'SIGTSTP') watchdog.forward(signal);
-    else process.stderr.write('raftctl: SIGTSTP ignored: suspending would lose the grant\n');
+    else
+      process.stderr.write(
+        'raftctl: SIGTSTP ignored: a suspended raftctl cannot renew its lease\n',
+      );
   });
 }
 

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 
-// Signals all processes in a command's Unix session, including other process groups such as those
-// of `timeout`. This needs /proc; on macOS only the command's own group is reached. The kernel does
-// not reuse a session or group id while it has members.
+// Signals all processes in a command's Unix session, including those in other process groups, which
+// programs such as `timeout` create. This needs /proc, so on macOS only the command's own process
+// group is signalled. The kernel does not reuse a session id or group id that is still in use.
 
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
@@ -37,7 +37,7 @@ export function killSession(session: number): readonly number[] {
 export function isSessionAlive(session: number): boolean {
   const members = membersOf(session);
   // /proc may hide other users' processes, so probe the group with signal 0.
-  if (members.length === 0) return isGroupThere(session);
+  if (members.length === 0) return groupExists(session);
   return members.some(({ isRunning }) => isRunning);
 }
 
@@ -69,7 +69,7 @@ function signalGroup(group: number, signal: NodeJS.Signals): boolean {
   return true;
 }
 
-function isGroupThere(group: number): boolean {
+function groupExists(group: number): boolean {
   try {
     process.kill(-group, 0);
     return true;

@@ -88,7 +88,7 @@ export class Watchdog {
     this.#send({ type: 'end', graceMs });
   }
 
-  /** Kills the command's processes and the watchdog. Used if the watchdog does not respond. */
+  /** Kills the command's processes and the watchdog process, if the watchdog does not respond. */
   takeOver(): void {
     if (this.#run?.session !== undefined) killSession(this.#run.session);
     this.#process?.kill('SIGKILL');

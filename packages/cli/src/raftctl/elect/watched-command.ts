@@ -5,7 +5,7 @@ import { type ChildCommand, type ChildDeadline, monotonicMs } from './watchdog-p
 
 const POLL_MS = 10;
 /** To limit CPU use, the pause after a scan of /proc is this many times as long as the scan. */
-const REST = 4;
+const PAUSE_FACTOR = 4;
 
 export interface WatchedEnd {
   readonly code: number | null;
@@ -99,7 +99,7 @@ export class WatchedCommand {
       return;
     }
     const nowMs = monotonicMs();
-    const pauseMs = Math.max(POLL_MS, REST * (nowMs - beganAtMs));
+    const pauseMs = Math.max(POLL_MS, PAUSE_FACTOR * (nowMs - beganAtMs));
     const leftMs = this.#killAtMs - nowMs;
     setTimeout(() => this.#watch(), leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs);
   }

@@ -21,7 +21,7 @@ export function addAuthCommands(program: Command, globals: () => GlobalOptions):
     );
   auth
     .command('enable')
-    .description("require a login; if your certificate's user does not exist, add it as an admin")
+    .description('require a login; creates an admin user for your certificate if it has no user')
     .action(() =>
       changeAuth(globals(), (it) => it.enable(), { enabled: true }, 'authentication is on'),
     );

@@ -26,7 +26,7 @@ export function addCertCommands(program: Command, globals: () => GlobalOptions):
       write((files) => files.issueNode(id, appendList(hosts.join()), options)),
     );
   withAuthority(cert.command('client <USER>'))
-    .description('issue a certificate with which a user logs in')
+    .description('issue a client certificate for a user')
     .action((user: string, options: CertFiles.IssueOptions) =>
       write((files) => files.issueClient(user, options)),
     );
@@ -35,7 +35,7 @@ export function addCertCommands(program: Command, globals: () => GlobalOptions):
 function withOutput(command: Command): Command {
   return command
     .requiredOption('--out <DIR>', 'directory for the new files')
-    .option('--days <N>', 'validity of node and client certificates', days, 365);
+    .option('--days <N>', 'days until node and client certificates expire', days, 365);
 }
 
 function withAuthority(command: Command): Command {

@@ -39,7 +39,7 @@ export function addUserCommands(program: Command, globals: () => GlobalOptions):
     );
   users
     .command('grant <USER> <ROLE...>')
-    .description('give roles to a user')
+    .description('add roles to a user')
     .action((user: string, names: string[]) => {
       const roles = appendList(names.join());
       const line = `granted ${roles.join(', ')} to ${user}`;
@@ -47,7 +47,7 @@ export function addUserCommands(program: Command, globals: () => GlobalOptions):
     });
   users
     .command('revoke <USER> <ROLE...>')
-    .description('take roles from a user')
+    .description('remove roles from a user')
     .action((user: string, names: string[]) => {
       const roles = appendList(names.join());
       const line = `revoked ${roles.join(', ')} from ${user}`;

@@ -89,7 +89,7 @@ async function restoreFirst(
   const index = machine.appliedIndex;
   await output.value(
     { id: self.id, dataDir: directory, cluster, index, tokenBase: tokenBase.toString() },
-    `${directory}: restored the state at entry ${index} as cluster ${cluster} on ` +
+    `${directory}: restored the state at log index ${index} as cluster ${cluster} on ` +
       `${self.id}; new tokens start above ${tokenBase}`,
   );
 }
@@ -128,7 +128,7 @@ async function prepareToJoin(
   writeMarker(directory, 'join', { endpoints: first.address });
   await output.value(
     { id: self.id, dataDir: directory, joins: first.id, retired: retired ?? null },
-    `${directory}: empty; ${self.id} joins ${first.id} and gets the state from there`,
+    `${directory}: left empty; ${self.id} will copy the restored state from ${first.id}`,
   );
 }
 
@@ -164,7 +164,7 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const path = config ?? (process.env['RAFTD_CONFIG'] || undefined);
   const file = path === undefined ? undefined : readConfigFile(path, '--config');
   const sourced = new Map(collectSettings(flags, process.env, file));
-  // With `--peers`, ignore any `join` setting left over from when the node joined a cluster.
+  // With `--peers`, ignore a `join` setting, which may be left over in the node's configuration.
   if (peers !== undefined) sourced.delete('join');
   // Ignore TLS settings: a restore opens no connection, and RAFTD_TLS_* may be meant for raftctl.
   for (const [key, { value, source }] of sourced) {

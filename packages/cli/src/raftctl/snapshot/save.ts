@@ -1,6 +1,6 @@
 import { type Client, RaftdError, type SnapshotPart } from '@raftd/client';
-import { shownSize } from '../../size.js';
-import { shownChecksum } from '../bytes.js';
+import { formatSize } from '../../size.js';
+import { formatChecksum } from '../bytes.js';
 import { Progress } from '../progress.js';
 import { type GlobalOptions, withSession } from '../session.js';
 import { assertNamed } from './file-name.js';
@@ -17,10 +17,10 @@ export function save(file: string, globals: GlobalOptions): Promise<void> {
     const { cluster, index, term } = header;
     const { parts, bytes, replaced } = saved;
     if (replaced) process.stderr.write(`raftctl: ${file} already existed and was replaced\n`);
-    const checksum = shownChecksum(saved.checksum);
+    const checksum = formatChecksum(saved.checksum);
     await output.value(
       { file, cluster, index, term, parts, bytes, checksum },
-      `${file}: the state at entry ${index}, ${shownSize(bytes)}, checksum ${checksum}`,
+      `${file}: saved the state at log index ${index}, ${formatSize(bytes)}, checksum ${checksum}`,
     );
   });
 }
@@ -47,7 +47,7 @@ async function hasUsers(client: Client): Promise<boolean> {
   try {
     return (await client.auth.status()).users.length > 0;
   } catch (error) {
-    // If the request fails, assume that there are users, unless the node does not support them.
+    // If the check fails, assume that users exist, unless the node is too old to support them.
     return !(error instanceof RaftdError && error.code === 'UNKNOWN_REQUEST');
   }
 }

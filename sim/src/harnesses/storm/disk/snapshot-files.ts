@@ -26,13 +26,13 @@ export interface FileWork {
 
 /** Implements `SnapshotStore` for one process on the simulated directory. */
 export class SnapshotFiles implements SnapshotStore {
-  readonly #shelf: SnapshotDirectory;
+  readonly #directory: SnapshotDirectory;
   readonly #work: FileWork;
   #own: Writer | undefined;
   #received: Writer | undefined;
 
-  constructor(shelf: SnapshotDirectory, work: FileWork) {
-    this.#shelf = shelf;
+  constructor(directory: SnapshotDirectory, work: FileWork) {
+    this.#directory = directory;
     this.#work = work;
   }
 
@@ -41,7 +41,7 @@ export class SnapshotFiles implements SnapshotStore {
     const writer = new Writer(emptyFile(snapshot), this.#work, {
       onPart: () => undefined,
       onFinished: (file) => {
-        this.#shelf.finish(file);
+        this.#directory.finish(file);
         this.#work.onMade(snapshot, file);
       },
       onDropped: () => undefined,
@@ -57,12 +57,12 @@ export class SnapshotFiles implements SnapshotStore {
     this.#received?.leave();
     this.#received = undefined;
     const open = (): void => {
-      const left = this.#shelf.received(snapshot) ?? emptyFile(snapshot);
-      this.#shelf.receive(left);
+      const left = this.#directory.received(snapshot) ?? emptyFile(snapshot);
+      this.#directory.receive(left);
       this.#received = new Writer(left, this.#work, {
-        onPart: (file) => this.#shelf.receive(file),
-        onFinished: (file) => this.#shelf.finish(file),
-        onDropped: () => this.#shelf.receive(undefined),
+        onPart: (file) => this.#directory.receive(file),
+        onFinished: (file) => this.#directory.finish(file),
+        onDropped: () => this.#directory.receive(undefined),
       });
     };
     this.#work.run({ synced: false, land: open }, (error) => {
@@ -74,7 +74,7 @@ export class SnapshotFiles implements SnapshotStore {
     position: LogPosition,
     done: (error: Error | undefined, reader: SnapshotReader | undefined) => void,
   ): void {
-    const file = this.#shelf.find(position);
+    const file = this.#directory.find(position);
     this.#work.run({ synced: false, land: () => undefined }, () => {
       done(undefined, file && new Reader(file, this.#work));
     });

@@ -21,7 +21,7 @@ import { SnapshotDirectory } from './snapshot-directory.js';
 
 export interface StormDiskOptions {
   readonly id: NodeId;
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   /** Determines how long each write takes, and whether a failed write reaches the disk. */
   readonly draws: RandomStream;
   /** Like `draws`, for snapshot files. */
@@ -68,7 +68,7 @@ const FAILED_YET_LANDED_PERCENT = 50;
  */
 export class StormDisk implements DiskProbe {
   /** The snapshot files. */
-  readonly shelf: SnapshotDirectory = new SnapshotDirectory();
+  readonly directory: SnapshotDirectory = new SnapshotDirectory();
   readonly #options: StormDiskOptions;
   #content: SimulatedDisk;
   /** The acknowledged contents before the disk was damaged or wiped, kept for the checkers. */
@@ -167,7 +167,7 @@ export class StormDisk implements DiskProbe {
       damagedIndex: this.#damagedIndex,
     });
     if (recovered.type !== 'opened') return recovered;
-    this.shelf.open(this.logStart?.snapshot);
+    this.directory.open(this.logStart?.snapshot);
     this.#settle(recovered.content);
     return recovered;
   }
@@ -175,10 +175,10 @@ export class StormDisk implements DiskProbe {
   /** Writes one synced batch. Calls `done` once, asynchronously, unless the node crashes first. */
   write(content: DiskWrite, done: (error: DiskFault | undefined) => void): void {
     if (this.#pending !== undefined) throw new Error('one write in flight at a time');
-    const { agenda, draws, writeMs } = this.#options;
+    const { eventQueue, draws, writeMs } = this.#options;
     const tookMs = draws.between(writeMs[0], writeMs[1]) + this.#extraMs;
     if (this.#extraMs > 0) this.#options.onFault('disk-stall');
-    const booking = agenda.at(agenda.nowMs + tookMs, () => {
+    const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
       this.#complete();
     });
     this.#pending = { content, done, booking };
@@ -189,10 +189,10 @@ export class StormDisk implements DiskProbe {
    * unless the node crashes first.
    */
   runFile({ synced, land }: FileOperation, done: (error: DiskFault | undefined) => void): void {
-    const { agenda, fileDraws, writeMs } = this.#options;
+    const { eventQueue, fileDraws, writeMs } = this.#options;
     const [low, high] = synced ? writeMs : CACHED_MS;
     const tookMs = fileDraws.between(low, high) + (synced ? this.#extraMs : 0);
-    const booking = agenda.at(agenda.nowMs + tookMs, () => {
+    const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
       this.#fileWork.delete(booking);
       const fault = this.#isFull ? this.#takeFault() : undefined;
       if (fault === undefined) land();
@@ -210,7 +210,7 @@ export class StormDisk implements DiskProbe {
     pending?.booking.cancel();
     for (const booking of this.#fileWork) booking.cancel();
     this.#fileWork.clear();
-    this.shelf.cut(this.#options.fileDraws.next());
+    this.directory.cut(this.#options.fileDraws.next());
     const hasLanded = pending !== undefined && landed === 'whole';
     if (hasLanded) this.#land(pending.content);
     if (pending !== undefined && landed === 'torn') {
@@ -275,13 +275,13 @@ export class StormDisk implements DiskProbe {
   /** Whether the current snapshot is damaged. */
   get hasDamagedSnapshot(): boolean {
     const { snapshot } = this.logStart ?? {};
-    return snapshot !== undefined && this.shelf.find(snapshot)?.damagedPart !== undefined;
+    return snapshot !== undefined && this.directory.find(snapshot)?.damagedPart !== undefined;
   }
 
   /** Returns false if there is no snapshot. */
   corruptSnapshot(part: number): boolean {
     const { snapshot } = this.logStart ?? {};
-    return snapshot !== undefined && this.shelf.damage(snapshot, part);
+    return snapshot !== undefined && this.directory.damage(snapshot, part);
   }
 
   /** Like `wipe`, but returns the old contents for the checkers. */
@@ -302,7 +302,7 @@ export class StormDisk implements DiskProbe {
     this.#torn = undefined;
     this.#lastBatchFrom = NO_INDEX;
     this.#damagedIndex = undefined;
-    this.shelf.clear();
+    this.directory.clear();
   }
 
   get #baseIndex(): number {
@@ -346,7 +346,7 @@ export class StormDisk implements DiskProbe {
     this.#sealedBatch += 1;
     this.#apply(content);
     const start = content.type === 'log' ? content.write.start : undefined;
-    if (start !== undefined) this.shelf.keepFrom(start.snapshot.index);
+    if (start !== undefined) this.directory.keepFrom(start.snapshot.index);
   }
 
   /** Stores the result of recovery. */

@@ -70,7 +70,7 @@ export class IncarnationDials implements PeerDials {
   }
 
   fetchSnapshot(fetch: SnapshotFetchOptions): { cancel(): void } {
-    const { agenda, profile, isCalm, onFault } = this.#around;
+    const { eventQueue, profile, isCalm, onFault } = this.#around;
     const wires = this.#around.wiresTo(fetch.from.address);
     if (wires === undefined) throw new Error(`${fetch.from.address} is not a node address`);
     const { lossPercent, encoded, snapshots } = profile;
@@ -86,7 +86,7 @@ export class IncarnationDials implements PeerDials {
       handlers: this.#side.handlers,
       ...wires,
       encoded,
-      agenda,
+      eventQueue,
       fetch: {
         ...fetch,
         onEnd: (result) => {
@@ -95,7 +95,7 @@ export class IncarnationDials implements PeerDials {
         },
       },
       windowBytes: snapshots?.windowBytes ?? WINDOW_BYTES,
-      weather: {
+      linkConditions: {
         draws: this.#parts,
         breakPercent: isCalm() ? 0 : lossPercent,
         alterPercent: isAltering ? ALTERED_PERCENT : 0,

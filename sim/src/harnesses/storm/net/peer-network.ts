@@ -54,11 +54,11 @@ export class PeerNetwork {
   }
 
   #makeWire(from: PeerEnd, to: PeerEnd): Wire {
-    const { agenda, seed, profile, observe, onFault } = this.#options;
+    const { eventQueue, seed, profile, observe, onFault } = this.#options;
     const draws = new RandomStream(seed, `link/${from.id}/${to.id}`);
-    const weather = new LinkConditions(linkProfileOf(profile), draws, onFault);
-    const around = { agenda, links: this.links, encoded: profile.encoded, observe };
-    return new Wire(from, to, around, weather, () => {
+    const linkConditions = new LinkConditions(linkProfileOf(profile), draws, onFault);
+    const around = { eventQueue, links: this.links, encoded: profile.encoded, observe };
+    return new Wire(from, to, around, linkConditions, () => {
       onFault('reorder');
     });
   }

@@ -7,7 +7,7 @@ import type { StormPlan } from '../plan.js';
 import type { StormProfile } from '../profile.js';
 
 export interface PeerNetworkOptions {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly plan: StormPlan;
   readonly listeners: Listeners;
   readonly seed: number;

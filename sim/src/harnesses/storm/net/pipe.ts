@@ -10,22 +10,22 @@ const SILENCE_MS = 10_000;
 /** One direction of a TCP connection: data arrives once and in order until it closes. */
 export class Pipe {
   readonly #wire: Wire;
-  readonly #agenda: EventQueue;
+  readonly #eventQueue: EventQueue;
   readonly #onBroken: () => void;
   #underWay: (() => void)[] = [];
   #latestMs = 0;
   #silentSinceMs: number | undefined;
   #isBroken = false;
 
-  constructor(wire: Wire, agenda: EventQueue, onBroken: () => void) {
+  constructor(wire: Wire, eventQueue: EventQueue, onBroken: () => void) {
     this.#wire = wire;
-    this.#agenda = agenda;
+    this.#eventQueue = eventQueue;
     this.#onBroken = onBroken;
   }
 
   send(arrive: () => void): void {
     if (this.#isBroken) return;
-    const { nowMs } = this.#agenda;
+    const { nowMs } = this.#eventQueue;
     this.#latestMs = Math.max(this.#latestMs, nowMs + this.#wire.latencyMs());
     this.#underWay.push(arrive);
     if (this.#underWay.length === 1) this.#arriveAt(this.#latestMs);
@@ -38,7 +38,7 @@ export class Pipe {
   }
 
   #arriveAt(atMs: number): void {
-    this.#agenda.at(atMs, () => {
+    this.#eventQueue.at(atMs, () => {
       if (this.#isBroken) return;
       if (this.#wire.isCut) this.#waitForMending();
       else this.#arrive();
@@ -48,12 +48,12 @@ export class Pipe {
   #arrive(): void {
     this.#silentSinceMs = undefined;
     const arrived = this.#underWay.shift();
-    if (this.#underWay.length > 0) this.#arriveAt(Math.max(this.#agenda.nowMs, this.#latestMs));
+    if (this.#underWay.length > 0) this.#arriveAt(Math.max(this.#eventQueue.nowMs, this.#latestMs));
     arrived?.();
   }
 
   #waitForMending(): void {
-    const { nowMs } = this.#agenda;
+    const { nowMs } = this.#eventQueue;
     this.#silentSinceMs ??= nowMs;
     if (nowMs - this.#silentSinceMs < SILENCE_MS) this.#arriveAt(nowMs + RESENT_MS);
     else this.#onBroken();

@@ -13,7 +13,7 @@ const HALF_OPEN_PERCENT = 60;
 
 export interface RelayNetworkOptions {
   readonly plan: StormPlan;
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly listeners: Listeners;
   readonly links: Links;
   readonly nodes: readonly PeerEnd[];

@@ -21,11 +21,11 @@ export interface PartsConditions {
 
 export interface SnapshotConnectionOptions
   extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly fetch: SnapshotFetchOptions;
   /** The maximum number of unacknowledged bytes that the sender may have in flight. */
   readonly windowBytes: number;
-  readonly weather: PartsConditions;
+  readonly linkConditions: PartsConditions;
 }
 
 const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
@@ -48,11 +48,11 @@ export class SnapshotConnection implements PartsWay {
 
   constructor(options: SnapshotConnectionOptions) {
     this.#options = options;
-    const { from, there, back, agenda, fetch } = options;
+    const { from, there, back, eventQueue, fetch } = options;
     this.#life = from.process.life;
     this.#taken = fetch.fromPart;
-    this.#toOwner = new Pipe(there, agenda, this.#break);
-    this.#toFetcher = new Pipe(back, agenda, this.#break);
+    this.#toOwner = new Pipe(there, eventQueue, this.#break);
+    this.#toFetcher = new Pipe(back, eventQueue, this.#break);
     this.#connection = new PeerConnection({
       ...options,
       lane: 'snapshot',
@@ -73,14 +73,14 @@ export class SnapshotConnection implements PartsWay {
   // ---- called by the sender ----
 
   carryPart(part: number, bytes: Uint8Array): void {
-    const { agenda, weather } = this.#options;
-    const { draws, breakPercent, alterPercent, onFault } = weather;
+    const { eventQueue, linkConditions } = this.#options;
+    const { draws, breakPercent, alterPercent, onFault } = linkConditions;
     const isLast = draws.percent(breakPercent);
     const isAltered = draws.percent(alterPercent) && bytes.length > 0;
     const at = Math.floor(draws.next() * bytes.length);
     if (isLast) {
       onFault('drop');
-      agenda.at(agenda.nowMs, this.#break);
+      eventQueue.at(eventQueue.nowMs, this.#break);
       return;
     }
     if (isAltered) onFault('altered-part');
@@ -127,10 +127,10 @@ export class SnapshotConnection implements PartsWay {
   }
 
   #loseWith(owner: PeerSide): void {
-    const { agenda, weather } = this.#options;
-    const unnoticedMs = weather.draws.between(0, UNNOTICED_MS);
+    const { eventQueue, linkConditions } = this.#options;
+    const unnoticedMs = linkConditions.draws.between(0, UNNOTICED_MS);
     owner.onDown(() => {
-      agenda.at(agenda.nowMs + unnoticedMs, this.#break);
+      eventQueue.at(eventQueue.nowMs + unnoticedMs, this.#break);
     });
   }
 

@@ -13,7 +13,7 @@ import type { PeerEnd } from './peer-end.js';
 
 /** The dependencies that all wires of a storm share. */
 export interface WireDependencies {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly links: Links;
   /** Whether frames are encoded and decoded. */
   readonly encoded: boolean;
@@ -40,7 +40,7 @@ export class Wire {
   readonly to: PeerEnd;
   readonly #from: PeerEnd;
   readonly #around: WireDependencies;
-  readonly #weather: LinkConditions;
+  readonly #linkConditions: LinkConditions;
   readonly #onReorder: () => void;
   /** For each lane, the current frame and the latest arrival time so far. */
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
@@ -50,19 +50,19 @@ export class Wire {
     from: PeerEnd,
     to: PeerEnd,
     around: WireDependencies,
-    weather: LinkConditions,
+    linkConditions: LinkConditions,
     onReorder: () => void,
   ) {
     this.#from = from;
     this.to = to;
     this.#around = around;
-    this.#weather = weather;
+    this.#linkConditions = linkConditions;
     this.#onReorder = onReorder;
   }
 
   /** Stops random faults. Frames that are already delayed do not hold up new ones. */
   becomeCalm(): void {
-    this.#weather.becomeCalm();
+    this.#linkConditions.becomeCalm();
     this.#latestMs.fill(0);
   }
 
@@ -72,13 +72,13 @@ export class Wire {
 
   /** Draws the latency of the next packet. */
   latencyMs(): number {
-    return this.#weather.latencyMs();
+    return this.#linkConditions.latencyMs();
   }
 
   /** Sends a handshake packet. It is lost only on a cut link, because TCP retransmits. */
   carry(arrive: () => void): void {
-    const { agenda } = this.#around;
-    agenda.at(agenda.nowMs + this.latencyMs(), () => {
+    const { eventQueue } = this.#around;
+    eventQueue.at(eventQueue.nowMs + this.latencyMs(), () => {
       if (!this.isCut) arrive();
     });
   }
@@ -94,7 +94,7 @@ export class Wire {
   ): void {
     const body = freezeMessage(message);
     const lane: Lane = body.type === 'append-request' ? 1 : 0;
-    const turn = this.#around.agenda.happened;
+    const turn = this.#around.eventQueue.happened;
     const open = this.#frames[lane];
     if (open?.turn === turn && open.inbound === inbound) {
       open.messages.push(body);
@@ -124,27 +124,27 @@ export class Wire {
   }
 
   #depart(frame: Frame, lane: Lane): void {
-    const { agenda } = this.#around;
-    const { isLost, delayMs, copyDelayMs } = this.#weather.next();
-    let arrivesMs = agenda.nowMs + delayMs;
+    const { eventQueue } = this.#around;
+    const { isLost, delayMs, copyDelayMs } = this.#linkConditions.next();
+    let arrivesMs = eventQueue.nowMs + delayMs;
     const latestMs = this.#latestMs[lane];
     if (arrivesMs < latestMs) {
-      if (this.#weather.reorders) this.#onReorder();
+      if (this.#linkConditions.reorders) this.#onReorder();
       else arrivesMs = latestMs;
     } else {
       this.#latestMs[lane] = arrivesMs;
     }
     if (isLost) {
-      agenda.at(arrivesMs, () => {
+      eventQueue.at(arrivesMs, () => {
         this.#loseAll(frame, 'chance');
       });
       return;
     }
-    agenda.at(arrivesMs, () => {
+    eventQueue.at(arrivesMs, () => {
       this.#arrive(frame, 'original');
     });
     if (copyDelayMs === undefined) return;
-    agenda.at(arrivesMs + copyDelayMs, () => {
+    eventQueue.at(arrivesMs + copyDelayMs, () => {
       this.#arrive(frame, 'duplicate');
     });
   }

@@ -31,7 +31,7 @@ export type NodeRule = 'I13' | 'I16' | 'I17';
 export type ChangeOptions = (options: ServerOptions, life: number) => ServerOptions;
 
 export interface NodeDependencies {
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   readonly seed: number;
   readonly profile: StormProfile;
   /** The initial members, by position. */

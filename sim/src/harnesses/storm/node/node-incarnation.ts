@@ -225,7 +225,7 @@ export class NodeIncarnation implements NodeListener {
 
   #snapshots(): SnapshotFiles {
     const { disk } = this.#host;
-    return new SnapshotFiles(disk.shelf, {
+    return new SnapshotFiles(disk.directory, {
       run: (work, done) => {
         const tell = this.#teller();
         disk.runFile(work, (error) => {

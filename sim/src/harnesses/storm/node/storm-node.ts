@@ -68,7 +68,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
   #frozenAtMs = 0;
 
   constructor(id: NodeId, position: number, around: NodeDependencies) {
-    const { seed, agenda, profile, driverFaults } = around;
+    const { seed, eventQueue, profile, driverFaults } = around;
     this.id = id;
     this.position = position;
     this.#around = around;
@@ -79,16 +79,16 @@ export class StormNode implements NodeProbe, IncarnationHost {
     this.#draws = new RandomStream(seed, `machine/${id}`);
     const skew = profile.nodeSkews[position] ?? 0;
     this.isSkewed = skew !== 0;
-    const clock = new ProcessClock(agenda.clock, {
+    const clock = new ProcessClock(eventQueue.clock, {
       // Raft assumes the same drift bound, so a skew of 1 is the largest drift that it allows.
       rate: 1 + CLOCK_RATE_BOUND * skew,
       bootOffsetMs: this.#bootOffsetMs(),
       wallOffsetMs: this.#draws.between(-WALL_OFFSET_MS, WALL_OFFSET_MS),
     });
-    this.process = new SimProcess(id, agenda, clock);
+    this.process = new SimProcess(id, eventQueue, clock);
     this.disk = new StormDisk({
       id,
-      agenda,
+      eventQueue,
       draws: new RandomStream(seed, `disk/${id}`),
       fileDraws: new RandomStream(seed, `files/${id}`),
       writeMs: profile.writeMs,
@@ -244,7 +244,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
 
   freeze(): boolean {
     if (!this.isUp || this.process.isFrozen) return false;
-    this.#frozenAtMs = this.#around.agenda.nowMs;
+    this.#frozenAtMs = this.#around.eventQueue.nowMs;
     this.process.freeze();
     this.#around.observe({ type: 'frozen', node: this.id });
     return true;
@@ -252,7 +252,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
 
   thaw(options: { readonly timersFirst: boolean }): boolean {
     if (!this.process.isFrozen) return false;
-    const frozenMs = this.#around.agenda.nowMs - this.#frozenAtMs;
+    const frozenMs = this.#around.eventQueue.nowMs - this.#frozenAtMs;
     this.#around.observe({ type: 'thawed', node: this.id, frozenMs });
     this.process.thaw(options);
     return true;

@@ -20,13 +20,13 @@ export const CLIENT_EPISODES: readonly Episode[] = [
 
 /** Prefers holders, because faults there are most likely to expose bugs. */
 function target(script: Script): ClientTarget {
-  return script.dice.percent(60) ? 'holder' : script.anyClient();
+  return script.rng.percent(60) ? 'holder' : script.anyClient();
 }
 
 function freezeClient(script: Script): void {
   script.do({ type: 'freeze-client', client: target(script) });
-  script.wait(script.dice.skewed(50, 15_000));
-  const timersFirst = script.dice.percent(50);
+  script.wait(script.rng.skewed(50, 15_000));
+  const timersFirst = script.rng.percent(50);
   for (let client = 0; client < script.profile.clientCount; client += 1) {
     script.do({ type: 'thaw-client', client, timersFirst });
   }
@@ -34,16 +34,16 @@ function freezeClient(script: Script): void {
 
 function killClient(script: Script): void {
   script.do({ type: 'kill-client', client: target(script) });
-  script.wait(script.dice.skewed(20, 8_000));
+  script.wait(script.rng.skewed(20, 8_000));
   for (let client = 0; client < script.profile.clientCount; client += 1) {
     script.do({ type: 'start-client', client });
   }
 }
 
 function cutClient(script: Script): void {
-  const node = script.dice.pick(['all', 'leader', script.anyNode()] as const);
+  const node = script.rng.pick(['all', 'leader', script.anyNode()] as const);
   script.do({ type: 'cut-client', client: target(script), node });
-  script.wait(script.dice.skewed(50, 12_000));
+  script.wait(script.rng.skewed(50, 12_000));
   for (let client = 0; client < script.profile.clientCount; client += 1) {
     script.do({ type: 'mend-client', client });
   }
@@ -52,7 +52,7 @@ function cutClient(script: Script): void {
 /** Isolates a holder until long after another has won, so that only its own clock can stop it. */
 function outlastLease(script: Script): void {
   script.do({ type: 'cut-client', client: 'holder', node: 'all' });
-  script.wait(script.dice.between(2_000, 8_000));
+  script.wait(script.rng.between(2_000, 8_000));
   for (let client = 0; client < script.profile.clientCount; client += 1) {
     script.do({ type: 'mend-client', client });
   }
@@ -61,20 +61,20 @@ function outlastLease(script: Script): void {
 /** Resets connections repeatedly, which loses replies and causes retries. */
 function resetClient(script: Script): void {
   const client = target(script);
-  for (let times = script.dice.whole(1, 6); times > 0; times -= 1) {
+  for (let times = script.rng.whole(1, 6); times > 0; times -= 1) {
     script.do({ type: 'reset-client', client });
-    script.wait(script.dice.skewed(1, 800));
+    script.wait(script.rng.skewed(1, 800));
   }
 }
 
 /** Moves the wall clock forward or back by 100 ms to an hour, and sometimes undoes the jump. */
 function jumpClock(script: Script): void {
   const client = target(script);
-  const sign = script.dice.pick([-1, 1]);
-  const byMs = Math.round(sign * script.dice.skewed(100, 3_600_000));
+  const sign = script.rng.pick([-1, 1]);
+  const byMs = Math.round(sign * script.rng.skewed(100, 3_600_000));
   script.do({ type: 'jump-client-clock', client, byMs });
-  if (script.dice.percent(40)) {
-    script.wait(script.dice.skewed(10, 5_000));
+  if (script.rng.percent(40)) {
+    script.wait(script.rng.skewed(10, 5_000));
     script.do({ type: 'jump-client-clock', client, byMs: -byMs });
   }
 }

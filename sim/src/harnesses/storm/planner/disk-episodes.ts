@@ -11,8 +11,8 @@ export const DISK_EPISODES: readonly Episode[] = [
 
 function stall(script: Script): void {
   const node = script.target();
-  script.do({ type: 'stall-disk', node, extraMs: Math.round(script.dice.skewed(20, 3_000)) });
-  script.wait(script.dice.skewed(100, 6_000));
+  script.do({ type: 'stall-disk', node, extraMs: Math.round(script.rng.skewed(20, 3_000)) });
+  script.wait(script.rng.skewed(100, 6_000));
   for (let each = 0; each < script.machineCount; each += 1) {
     script.do({ type: 'stall-disk', node: each, extraMs: 0 });
   }
@@ -24,12 +24,12 @@ function stall(script: Script): void {
  */
 function fill(script: Script): void {
   const node = script.target();
-  if (script.dice.percent(60)) {
+  if (script.rng.percent(60)) {
     script.do({ type: 'crowd-disk', node });
-    script.wait(script.dice.skewed(500, 5_000));
+    script.wait(script.rng.skewed(500, 5_000));
   }
-  if (script.dice.percent(70)) script.do({ type: 'fill-disk', node });
-  script.wait(script.dice.skewed(100, 6_000));
+  if (script.rng.percent(70)) script.do({ type: 'fill-disk', node });
+  script.wait(script.rng.skewed(100, 6_000));
   for (let each = 0; each < script.machineCount; each += 1) {
     script.do({ type: 'free-disk', node: each });
   }
@@ -38,25 +38,25 @@ function fill(script: Script): void {
 
 function failWrite(script: Script): void {
   script.do({ type: 'fail-write', node: script.target() });
-  script.wait(script.dice.skewed(100, 4_000));
+  script.wait(script.rng.skewed(100, 4_000));
   script.do({ type: 'restart-all' });
 }
 
 function corrupt(script: Script): void {
   if (script.victims.length === 0) return;
-  const node = script.dice.pick(script.victims);
+  const node = script.rng.pick(script.victims);
   // Picks the first record and the end of the log one time in seven each, as they have their own
   // checks.
-  const fraction = Math.min(1, Math.max(0, script.dice.between(-0.2, 1.2)));
+  const fraction = Math.min(1, Math.max(0, script.rng.between(-0.2, 1.2)));
   script.do({ type: 'corrupt', node, fraction });
-  script.wait(script.dice.skewed(1, 3_000));
+  script.wait(script.rng.skewed(1, 3_000));
   script.do({ type: 'restart', node });
 }
 
 function wipe(script: Script): void {
   if (script.victims.length === 0) return;
-  const node = script.dice.pick(script.victims);
+  const node = script.rng.pick(script.victims);
   script.do({ type: 'wipe', node });
-  script.wait(script.dice.skewed(1, 3_000));
+  script.wait(script.rng.skewed(1, 3_000));
   script.do({ type: 'restart', node });
 }

@@ -11,15 +11,15 @@ const GAP_MS = 10_000;
  * holder has a successor.
  */
 export function drawContention(seed: number, profile: StormProfile): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'duels');
+  const rng = new Rng(seed, 'duels');
   const commands: TimedCommand[] = [];
-  for (let atMs = dice.between(0, 2 * GAP_MS); atMs < profile.stormMs; ) {
-    const first = dice.whole(0, profile.clientCount - 1);
+  for (let atMs = rng.between(0, 2 * GAP_MS); atMs < profile.stormMs; ) {
+    const first = rng.whole(0, profile.clientCount - 1);
     const operation: ClientOperation = {
       type: 'lead',
-      election: dice.whole(0, 2),
-      ttlMs: dice.whole(1_000, 3_000),
-      holdMs: dice.whole(4_000, 12_000),
+      election: rng.whole(0, 2),
+      ttlMs: rng.whole(1_000, 3_000),
+      holdMs: rng.whole(4_000, 12_000),
       workEveryMs: 250,
       careless: true,
       waitMs: undefined,
@@ -28,9 +28,9 @@ export function drawContention(seed: number, profile: StormProfile): readonly Ti
     for (const client of [first, (first + 1) % profile.clientCount]) {
       if (atMs >= profile.stormMs) return commands;
       commands.push({ atMs, command: { type: 'operate', client, operation } });
-      atMs += dice.between(50, 500);
+      atMs += rng.between(50, 500);
     }
-    atMs += dice.between(0, 2 * GAP_MS);
+    atMs += rng.between(0, 2 * GAP_MS);
   }
   return commands;
 }

@@ -25,24 +25,24 @@ export function drawFaults(
   profile: StormProfile,
   victims: readonly number[],
 ): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'episodes');
+  const rng = new Rng(seed, 'episodes');
   const possible = EPISODES.filter(
     ({ needs, suits }) =>
       needs.every((kind) => profile.faults.includes(kind)) && (suits?.(profile) ?? true),
   );
   if (possible.length === 0) return [];
   const choices = possible.map((episode) => [episode.weight, episode] as const);
-  const meanGapMs = dice.pick([1_000, 2_500, 6_000]);
+  const meanGapMs = rng.pick([1_000, 2_500, 6_000]);
   const commands: TimedCommand[] = [];
   for (let atMs = CALM_START_MS; ; ) {
-    atMs += dice.between(0, 2 * meanGapMs);
+    atMs += rng.between(0, 2 * meanGapMs);
     if (atMs >= profile.stormMs) return commands;
-    const script = new Script(dice, profile, victims, atMs);
-    dice.weighted(choices).write(script);
+    const script = new Script(rng, profile, victims, atMs);
+    rng.weighted(choices).write(script);
     for (const command of script.commands) {
       if (command.atMs < profile.stormMs) commands.push(command);
     }
     // Episodes usually do not overlap, so that the cluster makes progress between them.
-    if (dice.percent(70)) atMs = Math.max(atMs, script.atMs);
+    if (rng.percent(70)) atMs = Math.max(atMs, script.atMs);
   }
 }

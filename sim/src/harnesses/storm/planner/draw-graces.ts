@@ -9,14 +9,14 @@ export function drawGraces(
   seed: number,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'graces');
+  const rng = new Rng(seed, 'graces');
   return operations.map((timed) => {
     const { command } = timed;
     if (command.type !== 'operate') return timed;
     const { operation } = command;
     if (!('workEveryMs' in operation)) return timed;
-    if (!dice.percent(GRACE_PERCENT)) return timed;
-    const graceMs = Math.round(dice.skewed(GRACE_MIN_MS, operation.ttlMs - 1));
+    if (!rng.percent(GRACE_PERCENT)) return timed;
+    const graceMs = Math.round(rng.skewed(GRACE_MIN_MS, operation.ttlMs - 1));
     return { ...timed, command: { ...command, operation: { ...operation, graceMs } } };
   });
 }

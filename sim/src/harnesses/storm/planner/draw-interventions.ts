@@ -39,25 +39,25 @@ export function drawInterventions(
   profile: StormProfile,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'interventions');
+  const rng = new Rng(seed, 'interventions');
   const commands: TimedCommand[] = [];
   const add = (atMs: number, operation: Intervene): void => {
-    const client = dice.whole(0, profile.clientCount - 1);
+    const client = rng.whole(0, profile.clientCount - 1);
     commands.push({ atMs, command: { type: 'operate', client, operation } });
   };
   // Configure early, so that the setting affects most of the run.
-  if (dice.percent(SETTLED_PERCENT)) {
-    const forMs = Math.round(dice.skewed(...LOCK_DELAY_MS));
-    const election = dice.pick(ANY);
+  if (rng.percent(SETTLED_PERCENT)) {
+    const forMs = Math.round(rng.skewed(...LOCK_DELAY_MS));
+    const election = rng.pick(ANY);
     const operation = { type: 'intervene', election, by: 'lock-delay', forMs } as const;
-    add(dice.between(0, SETTLED_MS), { ...operation, now: false, permits: 0 });
+    add(rng.between(0, SETTLED_MS), { ...operation, now: false, permits: 0 });
   }
-  let atMs = dice.between(0, 2 * GAP_MS);
+  let atMs = rng.between(0, 2 * GAP_MS);
   while (atMs < profile.stormMs) {
     const elections = operations.flatMap((timed) => wantedIn(timed, atMs) ?? []);
-    const election = dice.pick(elections.length > 0 ? elections : ANY);
-    add(atMs, drawOne(dice, election));
-    atMs += dice.between(0, 2 * GAP_MS);
+    const election = rng.pick(elections.length > 0 ? elections : ANY);
+    add(atMs, drawOne(rng, election));
+    atMs += rng.between(0, 2 * GAP_MS);
   }
   return commands;
 }
@@ -71,18 +71,18 @@ function wantedIn({ atMs, command }: TimedCommand, nowMs: number): number | unde
   return 'workEveryMs' in operation ? operation.election : undefined;
 }
 
-function drawOne(dice: Rng, wanted: number): Intervene {
-  const by = dice.weighted(KINDS);
+function drawOne(rng: Rng, wanted: number): Intervene {
+  const by = rng.weighted(KINDS);
   // Leave the semaphore alone, because its users rely on its permits.
   const election = by === 'permits' ? SHARED_LOCK : wanted;
-  const pauseMs = Math.round(dice.skewed(...PAUSE_MS));
-  const delayMs = dice.percent(NO_DELAY_PERCENT) ? 0 : Math.round(dice.skewed(...LOCK_DELAY_MS));
+  const pauseMs = Math.round(rng.skewed(...PAUSE_MS));
+  const delayMs = rng.percent(NO_DELAY_PERCENT) ? 0 : Math.round(rng.skewed(...LOCK_DELAY_MS));
   return {
     type: 'intervene',
     election,
     by,
-    now: dice.percent(NOW_PERCENT),
+    now: rng.percent(NOW_PERCENT),
     forMs: by === 'pause' ? pauseMs : delayMs,
-    permits: dice.whole(0, 3),
+    permits: rng.whole(0, 3),
   };
 }

@@ -15,15 +15,15 @@ export function drawUnbinds(
   { clientCount, stormMs }: StormProfile,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'unbinds');
+  const rng = new Rng(seed, 'unbinds');
   const commands: TimedCommand[] = [];
   for (const { atMs, command } of operations) {
     if (command.type !== 'operate' || command.operation.type !== 'put-leased') continue;
-    if (!dice.percent(UNBOUND_PERCENT)) continue;
+    if (!rng.percent(UNBOUND_PERCENT)) continue;
     const { key, holdMs } = command.operation;
-    const unbindAtMs = atMs + dice.between(0, 1.2 * holdMs);
-    const client = dice.whole(0, clientCount - 1);
-    const operation = { type: 'unbind', key, by: dice.pick(UNBIND_BY) } as const;
+    const unbindAtMs = atMs + rng.between(0, 1.2 * holdMs);
+    const client = rng.whole(0, clientCount - 1);
+    const operation = { type: 'unbind', key, by: rng.pick(UNBIND_BY) } as const;
     if (unbindAtMs >= stormMs) continue;
     commands.push({ atMs: unbindAtMs, command: { type: 'operate', client, operation } });
   }
@@ -36,15 +36,15 @@ export function drawLeasedReads(
   { clientCount, stormMs }: StormProfile,
   operations: readonly TimedCommand[],
 ): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'leased-reads');
+  const rng = new Rng(seed, 'leased-reads');
   const commands: TimedCommand[] = [];
   for (const { atMs, command } of operations) {
     if (command.type !== 'operate' || command.operation.type !== 'put-leased') continue;
     const { key, holdMs, ttlMs } = command.operation;
-    for (let left = dice.whole(...READS); left > 0; left -= 1) {
-      const readAtMs = atMs + dice.between(0, 1.5 * (holdMs + ttlMs));
-      const client = dice.whole(0, clientCount - 1);
-      const operation = { type: 'get-leased', key, stale: dice.percent(10) } as const;
+    for (let left = rng.whole(...READS); left > 0; left -= 1) {
+      const readAtMs = atMs + rng.between(0, 1.5 * (holdMs + ttlMs));
+      const client = rng.whole(0, clientCount - 1);
+      const operation = { type: 'get-leased', key, stale: rng.percent(10) } as const;
       if (readAtMs >= stormMs) continue;
       commands.push({ atMs: readAtMs, command: { type: 'operate', client, operation } });
     }

@@ -11,25 +11,25 @@ const SMALL_CORES_PERCENT = 10;
  * Generates limits that clients will reach, but that still allow progress and every single request.
  */
 export function drawTightLimits(seed: number): { readonly tight?: TightLimits } {
-  const dice = new Rng(seed, 'limits');
-  const isSmallCluster = dice.percent(SMALL_CLUSTER_PERCENT);
-  const hasSmallCores = dice.percent(SMALL_CORES_PERCENT);
+  const rng = new Rng(seed, 'limits');
+  const isSmallCluster = rng.percent(SMALL_CLUSTER_PERCENT);
+  const hasSmallCores = rng.percent(SMALL_CORES_PERCENT);
   if (!isSmallCluster && !hasSmallCores) return {};
-  const settings = isSmallCluster ? { ...drawSettings(dice), ...drawEntry(seed) } : {};
-  return { tight: { settings, core: hasSmallCores ? drawCore(dice) : {} } };
+  const settings = isSmallCluster ? { ...drawSettings(rng), ...drawEntry(seed) } : {};
+  return { tight: { settings, core: hasSmallCores ? drawCore(rng) : {} } };
 }
 
 /**
  * Sessions are not limited, because a slot frees up only after ten minutes, which is longer than a
  * storm. `test/storm/odd-configurations` and `test/machines` cover that limit.
  */
-function drawSettings(dice: Rng): Partial<Settings> {
+function drawSettings(rng: Rng): Partial<Settings> {
   return {
-    leasesMax: dice.pick([2, 4, 1_000_000]),
-    electionsMax: dice.pick([1, 2, 100_000]),
-    candidatesPerElectionMax: dice.pick([1, 2, 10_000]),
-    fencesMax: dice.pick([1, 100_000]),
-    sessionReplyBytesMax: dice.pick([1, 300, 1_048_576]),
+    leasesMax: rng.pick([2, 4, 1_000_000]),
+    electionsMax: rng.pick([1, 2, 100_000]),
+    candidatesPerElectionMax: rng.pick([1, 2, 10_000]),
+    fencesMax: rng.pick([1, 100_000]),
+    sessionReplyBytesMax: rng.pick([1, 300, 1_048_576]),
   };
 }
 
@@ -38,19 +38,19 @@ function drawEntry(seed: number): Partial<Settings> {
   return { keysPerEntryMax: new Rng(seed, 'entries').pick([1, 2, 3, 10_000]) };
 }
 
-function drawCore(dice: Rng): Partial<RaftLimits> {
+function drawCore(rng: Rng): Partial<RaftLimits> {
   return {
-    uncommittedBytesMax: dice.pick([8_192, 65_536]),
-    pendingReadsMax: dice.pick([1, 3, 100_000]),
-    inflightMessagesMax: dice.pick([2, 8, 256]),
-    appendBytesMax: dice.pick([3_000, 262_144]),
+    uncommittedBytesMax: rng.pick([8_192, 65_536]),
+    pendingReadsMax: rng.pick([1, 3, 100_000]),
+    inflightMessagesMax: rng.pick([2, 8, 256]),
+    appendBytesMax: rng.pick([3_000, 262_144]),
   };
 }
 
 /** From one snapshot every few seconds to one per storm. A storm's log is about 60 KiB. */
 export function drawSnapshots(seed: number): SnapshotProfile {
-  const dice = new Rng(seed, 'snapshots');
-  const logBytesMin = dice.weighted([
+  const rng = new Rng(seed, 'snapshots');
+  const logBytesMin = rng.weighted([
     [1, 4_096],
     [2, 16_384],
     [2, 49_152],
@@ -58,7 +58,7 @@ export function drawSnapshots(seed: number): SnapshotProfile {
   return {
     logBytesMin,
     logBytesMax: 4 * logBytesMin,
-    partBytesMax: dice.pick([256, 1_024, 65_536]),
-    windowBytes: dice.pick([1, 2_048, 1_048_576]),
+    partBytesMax: rng.pick([256, 1_024, 65_536]),
+    windowBytes: rng.pick([1, 2_048, 1_048_576]),
   };
 }

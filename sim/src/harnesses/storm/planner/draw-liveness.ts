@@ -13,16 +13,14 @@ export function drawLiveness(
   profile: StormProfile,
   victims: readonly number[],
 ): LivenessPlan {
-  const dice = new Rng(seed, 'liveness');
+  const rng = new Rng(seed, 'liveness');
   const machineCount = machineCountOf(profile);
   const quorum = Math.floor(machineCount / 2) + 1;
-  const healthy = dice.shuffled(machineCount).filter((node) => !victims.includes(node));
-  const size = dice.percent(35) ? healthy.length : dice.whole(quorum, healthy.length);
+  const healthy = rng.shuffled(machineCount).filter((node) => !victims.includes(node));
+  const size = rng.percent(35) ? healthy.length : rng.whole(quorum, healthy.length);
   const core = healthy.slice(0, size).toSorted((one, other) => one - other);
   const broken = Array.from({ length: machineCount }, (_, node) => node)
     .filter((node) => !core.includes(node))
-    .map(
-      (node) => ({ node, how: victims.includes(node) ? 'down' : dice.pick(BREAKAGES) }) as const,
-    );
+    .map((node) => ({ node, how: victims.includes(node) ? 'down' : rng.pick(BREAKAGES) }) as const);
   return { core, broken };
 }

@@ -18,30 +18,30 @@ const ALONE_PERCENT = 30;
 
 /** Sometimes makes several clients compete for a shared lock or semaphore. */
 export function drawLocks(seed: number, profile: StormProfile): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'locks');
+  const rng = new Rng(seed, 'locks');
   const commands: TimedCommand[] = [];
-  for (let atMs = dice.between(0, GAP_MS); ; atMs += dice.between(0, 2 * GAP_MS)) {
-    const isSemaphore = dice.percent(50);
-    for (let left = dice.whole(...CROWD); left > 0; left -= 1) {
+  for (let atMs = rng.between(0, GAP_MS); ; atMs += rng.between(0, 2 * GAP_MS)) {
+    const isSemaphore = rng.percent(50);
+    for (let left = rng.whole(...CROWD); left > 0; left -= 1) {
       if (atMs >= profile.stormMs) return commands;
-      const client = dice.whole(0, profile.clientCount - 1);
-      const operation = drawAcquire(dice, isSemaphore);
+      const client = rng.whole(0, profile.clientCount - 1);
+      const operation = drawAcquire(rng, isSemaphore);
       commands.push({ atMs, command: { type: 'operate', client, operation } });
-      atMs += dice.skewed(10, 2_000);
+      atMs += rng.skewed(10, 2_000);
     }
   }
 }
 
-function drawAcquire(dice: Rng, isSemaphore: boolean): ClientOperation {
-  const isAlone = dice.percent(ALONE_PERCENT) && !isSemaphore;
+function drawAcquire(rng: Rng, isSemaphore: boolean): ClientOperation {
+  const isAlone = rng.percent(ALONE_PERCENT) && !isSemaphore;
   return {
     type: 'acquire',
     election: isSemaphore ? SEMAPHORE : SHARED_LOCK,
     ...(!isAlone && { permits: isSemaphore ? PERMITS : 0 }),
-    ttlMs: Math.round(dice.skewed(500, 8_000)),
-    holdMs: Math.round(dice.skewed(500, 8_000)),
-    workEveryMs: Math.round(dice.skewed(500, 3_000)),
-    waitMs: dice.percent(20) ? Math.round(dice.skewed(20, 6_000)) : undefined,
-    end: dice.percent(75) ? 'release' : 'abandon',
+    ttlMs: Math.round(rng.skewed(500, 8_000)),
+    holdMs: Math.round(rng.skewed(500, 8_000)),
+    workEveryMs: Math.round(rng.skewed(500, 3_000)),
+    waitMs: rng.percent(20) ? Math.round(rng.skewed(20, 6_000)) : undefined,
+    end: rng.percent(75) ? 'release' : 'abandon',
   };
 }

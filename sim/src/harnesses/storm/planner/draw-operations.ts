@@ -56,106 +56,104 @@ const LEASE_KINDS: readonly Weighted<Kind>[] = [
 
 /** Generates client operations in busy and idle periods. */
 export function drawOperations(seed: number, profile: StormProfile): readonly TimedCommand[] {
-  const dice = new Rng(seed, 'operations');
+  const rng = new Rng(seed, 'operations');
   const commands: TimedCommand[] = [];
-  let atMs = dice.between(20, 400);
+  let atMs = rng.between(20, 400);
   let gapMs = BUSY_GAP_MS;
   let kinds = LEASE_KINDS;
   let stretchEndMs = 0;
   while (atMs < profile.stormMs) {
     if (atMs >= stretchEndMs) {
-      gapMs = dice.pick([BUSY_GAP_MS / 3, BUSY_GAP_MS, BUSY_GAP_MS, 3 * BUSY_GAP_MS]);
-      kinds = dice.percent(50) ? KEY_KINDS : LEASE_KINDS;
-      stretchEndMs = atMs + dice.between(STRETCH_MS / 4, STRETCH_MS);
+      gapMs = rng.pick([BUSY_GAP_MS / 3, BUSY_GAP_MS, BUSY_GAP_MS, 3 * BUSY_GAP_MS]);
+      kinds = rng.percent(50) ? KEY_KINDS : LEASE_KINDS;
+      stretchEndMs = atMs + rng.between(STRETCH_MS / 4, STRETCH_MS);
     }
-    const client: ClientTarget = dice.percent(4)
-      ? 'holder'
-      : dice.whole(0, profile.clientCount - 1);
-    const operation = drawOperation(dice, kinds);
+    const client: ClientTarget = rng.percent(4) ? 'holder' : rng.whole(0, profile.clientCount - 1);
+    const operation = drawOperation(rng, kinds);
     commands.push({ atMs, command: { type: 'operate', client, operation } });
-    atMs += dice.between(0, 2 * gapMs);
+    atMs += rng.between(0, 2 * gapMs);
   }
   return commands;
 }
 
-function drawOperation(dice: Rng, kinds: readonly Weighted<Kind>[]): ClientOperation {
-  const type = dice.weighted(kinds);
+function drawOperation(rng: Rng, kinds: readonly Weighted<Kind>[]): ClientOperation {
+  const type = rng.weighted(kinds);
   switch (type) {
     case 'get':
-      return { type, key: key(dice), stale: dice.percent(10) };
+      return { type, key: key(rng), stale: rng.percent(10) };
     case 'put':
     case 'delete':
     case 'compare-and-put':
-      return { type, key: key(dice) };
+      return { type, key: key(rng) };
     case 'transact':
-      return { type, reads: txnKeys(dice), writes: txnKeys(dice) };
+      return { type, reads: txnKeys(rng), writes: txnKeys(rng) };
     case 'range':
       return { type };
     case 'delete-range': {
-      const from = key(dice);
-      return { type, from, to: Math.min(KEYS, from + dice.whole(1, 3)) };
+      const from = key(rng);
+      return { type, from, to: Math.min(KEYS, from + rng.whole(1, 3)) };
     }
     case 'put-leased':
       return {
         type,
-        key: key(dice),
-        ttlMs: ttl(dice),
-        holdMs: Math.round(dice.skewed(50, 6_000)),
-        end: dice.pick(['revoke', 'abandon']),
+        key: key(rng),
+        ttlMs: ttl(rng),
+        holdMs: Math.round(rng.skewed(50, 6_000)),
+        end: rng.pick(['revoke', 'abandon']),
       };
     case 'watch': {
-      const from = dice.pick([0, key(dice)]);
-      const to = dice.percent(50) ? KEYS : from + 1;
-      return { type, from, to, forMs: Math.round(dice.skewed(200, 25_000)) };
+      const from = rng.pick([0, key(rng)]);
+      const to = rng.percent(50) ? KEYS : from + 1;
+      return { type, from, to, forMs: Math.round(rng.skewed(200, 25_000)) };
     }
     case 'observe':
-      return { type, election: election(dice), forMs: Math.round(dice.skewed(200, 25_000)) };
+      return { type, election: election(rng), forMs: Math.round(rng.skewed(200, 25_000)) };
     case 'show-election':
-      return { type, election: election(dice) };
+      return { type, election: election(rng) };
     case 'end-grant':
-      return { type, election: election(dice), by: dice.pick(['revoke', 'withdraw']) };
+      return { type, election: election(rng), by: rng.pick(['revoke', 'withdraw']) };
     case 'fence-advance': {
-      const of = election(dice);
+      const of = election(rng);
       // A resource belongs to the first election that uses it, and must reject the others.
-      const resource = dice.percent(STRANGERS_PERCENT) ? election(dice) : of;
+      const resource = rng.percent(STRANGERS_PERCENT) ? election(rng) : of;
       return { type, election: of, resource };
     }
     case 'lead':
     case 'run':
-      return drawLeading(dice, type);
+      return drawLeading(rng, type);
   }
 }
 
-function drawLeading(dice: Rng, type: 'lead' | 'run'): ClientOperation {
+function drawLeading(rng: Rng, type: 'lead' | 'run'): ClientOperation {
   const work = {
-    election: election(dice),
-    ttlMs: ttl(dice),
-    holdMs: Math.round(dice.skewed(100, 8_000)),
-    workEveryMs: Math.round(dice.skewed(60, 1_200)),
+    election: election(rng),
+    ttlMs: ttl(rng),
+    holdMs: Math.round(rng.skewed(100, 8_000)),
+    workEveryMs: Math.round(rng.skewed(60, 1_200)),
   };
   if (type === 'run') return { type, ...work };
   return {
     type,
     ...work,
-    careless: dice.percent(25),
-    waitMs: dice.percent(30) ? Math.round(dice.skewed(20, 6_000)) : undefined,
-    end: dice.percent(75) ? 'resign' : 'abandon',
+    careless: rng.percent(25),
+    waitMs: rng.percent(30) ? Math.round(rng.skewed(20, 6_000)) : undefined,
+    end: rng.percent(75) ? 'resign' : 'abandon',
   };
 }
 
-function key(dice: Rng): number {
-  return Math.floor(dice.skewed(0, KEYS));
+function key(rng: Rng): number {
+  return Math.floor(rng.skewed(0, KEYS));
 }
 
-function election(dice: Rng): number {
-  return Math.floor(dice.skewed(0, ELECTIONS));
+function election(rng: Rng): number {
+  return Math.floor(rng.skewed(0, ELECTIONS));
 }
 
-function txnKeys(dice: Rng): readonly number[] {
-  return dice.shuffled(TXN_KEYS).slice(0, dice.whole(1, TXN_KEYS));
+function txnKeys(rng: Rng): readonly number[] {
+  return rng.shuffled(TXN_KEYS).slice(0, rng.whole(1, TXN_KEYS));
 }
 
 /** Starts at the minimum TTL, because short leases expose renewal races. */
-function ttl(dice: Rng): number {
-  return Math.round(dice.skewed(500, 14_000));
+function ttl(rng: Rng): number {
+  return Math.round(rng.skewed(500, 14_000));
 }

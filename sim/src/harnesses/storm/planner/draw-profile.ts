@@ -65,13 +65,13 @@ const SPARES_MAX = 2;
 const CALM_PERCENT = 3;
 
 export function drawProfile(seed: number, options: PlanOptions): StormProfile {
-  const dice = new Rng(seed, 'profile');
-  const nodeCount = options.nodeCount ?? dice.weighted(SIZES);
-  const clientCount = options.clientCount ?? dice.whole(1, 8);
-  const stormMs = Math.round(options.stormMs ?? dice.between(20_000, 48_000));
+  const rng = new Rng(seed, 'profile');
+  const nodeCount = options.nodeCount ?? rng.weighted(SIZES);
+  const clientCount = options.clientCount ?? rng.whole(1, 8);
+  const stormMs = Math.round(options.stormMs ?? rng.between(20_000, 48_000));
   const faults = drawFaults(seed, options);
   const has = (kind: FaultKind): boolean => faults.includes(kind);
-  const electionTimeoutMs = dice.weighted([
+  const electionTimeoutMs = rng.weighted([
     [1, 300],
     [3, 600],
     [4, 1_000],
@@ -88,25 +88,25 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     ...(balancer.percent(25) && { balancedCount: balancer.whole(1, clientCount) }),
     stormMs,
     faults,
-    heartbeatMs: Math.round(electionTimeoutMs / dice.pick([5, 5, 6])),
+    heartbeatMs: Math.round(electionTimeoutMs / rng.pick([5, 5, 6])),
     electionTimeoutMs,
-    reads: dice.percent(50) ? 'lease' : 'quorum',
-    latencyMs: dice.pick([
+    reads: rng.percent(50) ? 'lease' : 'quorum',
+    latencyMs: rng.pick([
       [0.1, 1],
       [0.5, 3],
       [1, 10],
       [5, 25],
     ] as const),
-    slowPercent: has('delay') ? dice.pick([0.5, 2, 5]) : 0,
-    slowMs: dice.pick([50, 300, 2_000]),
-    lossPercent: has('drop') ? dice.pick([0.3, 1, 3, 8]) : 0,
-    duplicatePercent: has('duplicate') ? dice.pick([0.5, 2, 6]) : 0,
-    writeMs: dice.pick([
+    slowPercent: has('delay') ? rng.pick([0.5, 2, 5]) : 0,
+    slowMs: rng.pick([50, 300, 2_000]),
+    lossPercent: has('drop') ? rng.pick([0.3, 1, 3, 8]) : 0,
+    duplicatePercent: has('duplicate') ? rng.pick([0.5, 2, 6]) : 0,
+    writeMs: rng.pick([
       [0.1, 1],
       [0.5, 5],
       [2, 20],
     ] as const),
-    turnMs: dice.pick([
+    turnMs: rng.pick([
       [0, 0],
       [0, 0],
       [0, 0.5],
@@ -114,28 +114,28 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     ] as const),
     nodeSkews: skews('node-skews', nodeCount + spareCount),
     clientSkews: skews('client-skews', clientCount),
-    encoded: dice.percent(15),
-    equalTimeouts: dice.percent(12),
-    windowEventsMax: dice.pick([20, 200, 100_000]),
-    pipelinedRequestsMax: dice.pick([2, 10_000, 10_000]),
+    encoded: rng.percent(15),
+    equalTimeouts: rng.percent(12),
+    windowEventsMax: rng.pick([20, 200, 100_000]),
+    pipelinedRequestsMax: rng.pick([2, 10_000, 10_000]),
     snapshots: drawSnapshots(seed),
     ...drawTightLimits(seed),
   };
 }
 
 function drawFaults(seed: number, options: PlanOptions): readonly FaultKind[] {
-  const dice = new Rng(seed, 'faults');
-  const isCalm = dice.percent(CALM_PERCENT);
-  const drawn = FAULT_KINDS.filter((kind) => dice.percent(PRESENCE[kind]) && !isCalm);
+  const rng = new Rng(seed, 'faults');
+  const isCalm = rng.percent(CALM_PERCENT);
+  const drawn = FAULT_KINDS.filter((kind) => rng.percent(PRESENCE[kind]) && !isCalm);
   const chosen = options.faults ?? drawn;
   return chosen.filter((kind) => options.without?.includes(kind) !== true);
 }
 
 /** Draws clock skews, usually within the drift bound or at its limits, but sometimes far beyond. */
-function drawSkews(dice: Rng, count: number): readonly number[] {
-  const isWild = dice.percent(15);
+function drawSkews(rng: Rng, count: number): readonly number[] {
+  const isWild = rng.percent(15);
   return Array.from({ length: count }, () => {
-    if (isWild && dice.percent(60)) return dice.pick([-20, 20, dice.between(-20, 20)]);
-    return dice.pick([-1, 1, 0, dice.between(-1, 1)]);
+    if (isWild && rng.percent(60)) return rng.pick([-20, 20, rng.between(-20, 20)]);
+    return rng.pick([-1, 1, 0, rng.between(-1, 1)]);
   });
 }

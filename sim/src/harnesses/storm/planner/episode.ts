@@ -5,15 +5,15 @@ import type { Rng } from './rng.js';
 
 /** Adds one episode to the plan: a fault and its later repair. */
 export class Script {
-  readonly dice: Rng;
+  readonly rng: Rng;
   readonly profile: StormProfile;
   /** Nodes that may be damaged permanently. They are never a majority. */
   readonly victims: readonly number[];
   readonly commands: TimedCommand[] = [];
   #atMs: number;
 
-  constructor(dice: Rng, profile: StormProfile, victims: readonly number[], atMs: number) {
-    this.dice = dice;
+  constructor(rng: Rng, profile: StormProfile, victims: readonly number[], atMs: number) {
+    this.rng = rng;
     this.profile = profile;
     this.victims = victims;
     this.#atMs = atMs;
@@ -34,7 +34,7 @@ export class Script {
 
   /** Waits between `low` and `high` election timeouts. */
   waitElections(low: number, high: number): void {
-    this.wait(this.profile.electionTimeoutMs * this.dice.between(low, high));
+    this.wait(this.profile.electionTimeoutMs * this.rng.between(low, high));
   }
 
   /** Includes spare hosts. */
@@ -43,16 +43,16 @@ export class Script {
   }
 
   anyNode(): number {
-    return this.dice.whole(0, this.machineCount - 1);
+    return this.rng.whole(0, this.machineCount - 1);
   }
 
   anyClient(): number {
-    return this.dice.whole(0, this.profile.clientCount - 1);
+    return this.rng.whole(0, this.profile.clientCount - 1);
   }
 
   /** Prefers leaders, because faults there are most likely to expose bugs. */
   target(): NodeTarget {
-    return this.dice.weighted<NodeTarget>([
+    return this.rng.weighted<NodeTarget>([
       [5, 'leader'],
       [2, 'follower'],
       [3, this.anyNode()],

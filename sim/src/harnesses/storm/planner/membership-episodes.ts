@@ -24,40 +24,40 @@ export const MEMBERSHIP_EPISODES: readonly Episode[] = [
 function newcomer(script: Script): number {
   const { profile, machineCount } = script;
   const isThere = machineCount > profile.nodeCount;
-  return isThere ? script.dice.whole(profile.nodeCount, machineCount - 1) : script.anyNode();
+  return isThere ? script.rng.whole(profile.nodeCount, machineCount - 1) : script.anyNode();
 }
 
 function grow(script: Script): void {
   script.do({ type: 'join', node: newcomer(script), replaces: undefined });
-  script.wait(script.dice.skewed(50, 8_000));
-  if (script.dice.percent(60)) script.do({ type: 'remove-member', node: script.target() });
+  script.wait(script.rng.skewed(50, 8_000));
+  if (script.rng.percent(60)) script.do({ type: 'remove-member', node: script.target() });
 }
 
 function replace(script: Script): void {
   script.do({ type: 'join', node: newcomer(script), replaces: script.target() });
-  script.wait(script.dice.skewed(50, 6_000));
+  script.wait(script.rng.skewed(50, 6_000));
 }
 
 function leaveAndReturn(script: Script): void {
   const node = script.anyNode();
   script.do({ type: 'remove-member', node });
-  script.wait(script.dice.skewed(50, 6_000));
+  script.wait(script.rng.skewed(50, 6_000));
   // A removed node exits. If restarted, it must not disrupt the cluster.
-  if (script.dice.percent(40)) {
+  if (script.rng.percent(40)) {
     script.do({ type: 'restart', node });
-    script.wait(script.dice.skewed(50, 2_000));
+    script.wait(script.rng.skewed(50, 2_000));
   }
   script.do({ type: 'join', node, replaces: undefined });
 }
 
 /** The leader crashes during a change. Its successor must finish or discard the change. */
 function leaderFallsDuringChange(script: Script): void {
-  if (script.dice.percent(50)) {
+  if (script.rng.percent(50)) {
     script.do({ type: 'join', node: newcomer(script), replaces: script.target() });
   } else script.do({ type: 'remove-member', node: script.target() });
-  const falls = script.dice.whole(1, 4);
+  const falls = script.rng.whole(1, 4);
   for (let fall = 0; fall < falls; fall += 1) {
-    script.wait(script.dice.skewed(1, 1_000));
+    script.wait(script.rng.skewed(1, 1_000));
     script.do({ type: 'crash', node: 'leader', landed: landed(script) });
     script.waitElections(0.2, 2.5);
     script.do({ type: 'restart-all' });
@@ -74,20 +74,20 @@ function hasSpare({ spareCount = 0 }: StormProfile): boolean {
  */
 function leaderFallsMidChange(script: Script): void {
   const [low, high] = script.profile.latencyMs;
-  const afterMs = script.dice.between(low, 3 * high);
+  const afterMs = script.rng.between(low, 3 * high);
   script.do({ type: 'crash-mid-change', landed: landed(script), afterMs });
   script.do({ type: 'join', node: newcomer(script), replaces: 'follower' });
-  script.wait(script.dice.between(1_000, 4_000));
+  script.wait(script.rng.between(1_000, 4_000));
   script.waitElections(1, 2.5);
   script.do({ type: 'restart-all' });
 }
 
 /** Stalled disks prevent a transfer, so the leader commits its own removal (§4.2.2). */
 function leaderRemovesItself(script: Script): void {
-  const extraMs = Math.round(script.profile.electionTimeoutMs * script.dice.between(1.2, 3));
+  const extraMs = Math.round(script.profile.electionTimeoutMs * script.rng.between(1.2, 3));
   stallDisks(script, extraMs);
   script.do({ type: 'stall-disk', node: 'leader', extraMs: 0 });
-  script.wait(script.dice.between(20, 300));
+  script.wait(script.rng.between(20, 300));
   script.do({ type: 'remove-member', node: 'leader' });
   script.waitElections(1.5, 3);
   stallDisks(script, 0);
@@ -102,7 +102,7 @@ function stallDisks(script: Script, extraMs: number): void {
 
 function checkStates(script: Script): void {
   script.do({ type: 'check-states' });
-  script.wait(script.dice.skewed(5, 500));
+  script.wait(script.rng.skewed(5, 500));
 }
 
 /** A leader in a minority partition proposes a change, which must be rolled back. */
@@ -116,24 +116,24 @@ function changeInTheMinority(script: Script): void {
 
 function rejoin(script: Script): void {
   script.do({ type: 'join', node: script.target(), replaces: undefined });
-  script.wait(script.dice.skewed(50, 5_000));
+  script.wait(script.rng.skewed(50, 5_000));
 }
 
 function corruptSnapshot(script: Script): void {
   const node = script.anyNode();
-  const part = script.dice.whole(0, 20);
-  script.do({ type: 'corrupt-snapshot', node, part, crash: script.dice.percent(60) });
-  script.wait(script.dice.skewed(1, 2_000));
+  const part = script.rng.whole(0, 20);
+  script.do({ type: 'corrupt-snapshot', node, part, crash: script.rng.percent(60) });
+  script.wait(script.rng.skewed(1, 2_000));
   script.do({ type: 'restart', node });
-  script.wait(script.dice.skewed(100, 4_000));
+  script.wait(script.rng.skewed(100, 4_000));
   script.do({ type: 'join', node, replaces: undefined });
 }
 
 function transfer(script: Script): void {
-  const to = script.dice.percent(50) ? undefined : script.anyNode();
+  const to = script.rng.percent(50) ? undefined : script.anyNode();
   script.do({ type: 'transfer', to });
-  script.wait(script.dice.skewed(10, 1_500));
-  if (script.has('crash') && script.dice.percent(30)) {
+  script.wait(script.rng.skewed(10, 1_500));
+  if (script.has('crash') && script.rng.percent(30)) {
     script.do({ type: 'crash', node: 'leader', landed: landed(script) });
     script.waitElections(0.2, 2);
     script.do({ type: 'restart-all' });
@@ -151,13 +151,13 @@ function transferToTheDeaf(script: Script): void {
 
 function stop(script: Script): void {
   script.do({ type: 'stop', node: script.target() });
-  script.wait(script.dice.skewed(50, 5_000));
+  script.wait(script.rng.skewed(50, 5_000));
   script.do({ type: 'restart-all' });
 }
 
 /** Restarts one node at a time, as in an upgrade. */
 function rollingRestart(script: Script): void {
-  for (const node of script.dice.shuffled(script.machineCount)) {
+  for (const node of script.rng.shuffled(script.machineCount)) {
     script.do({ type: 'stop', node });
     script.waitElections(1, 2.5);
     script.do({ type: 'restart', node });

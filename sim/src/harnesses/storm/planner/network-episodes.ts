@@ -18,7 +18,7 @@ function isolateAndHeal(script: Script): void {
 }
 
 function splitAndHeal(script: Script): void {
-  script.do({ type: 'split', mask: script.dice.whole(1, 2 ** script.machineCount - 2) });
+  script.do({ type: 'split', mask: script.rng.whole(1, 2 ** script.machineCount - 2) });
   script.waitElections(0.5, 10);
   script.do({ type: 'heal' });
 }
@@ -27,7 +27,7 @@ function splitAndHeal(script: Script): void {
 function staleLeader(script: Script): void {
   script.do({ type: 'isolate', node: 'leader' });
   script.waitElections(1, 3);
-  if (script.dice.percent(50)) {
+  if (script.rng.percent(50)) {
     script.do({ type: 'isolate', node: 'leader' });
     script.waitElections(1, 3);
   }
@@ -37,7 +37,7 @@ function staleLeader(script: Script): void {
 /** Cuts a node's links in one direction only, as a firewall rule or a failing switch can. */
 function silence(script: Script): void {
   const node = script.target();
-  if (script.dice.percent(50)) script.do({ type: 'mute', node });
+  if (script.rng.percent(50)) script.do({ type: 'mute', node });
   else script.do({ type: 'deafen', node });
   script.waitElections(0.5, 8);
   script.do({ type: 'heal' });
@@ -50,7 +50,7 @@ function fewFollowers(script: Script): void {
     if (node !== spared) script.do({ type: 'cut-one-way', from: 'leader', to: node });
   }
   script.waitElections(0.1, 1.5);
-  if (script.has('crash') && script.dice.percent(60)) {
+  if (script.has('crash') && script.rng.percent(60)) {
     script.do({ type: 'crash', node: 'leader', landed: 'nothing' });
     script.waitElections(0.5, 3);
     script.do({ type: 'restart-all' });
@@ -61,17 +61,17 @@ function fewFollowers(script: Script): void {
 /** Isolates nodes one by one and reconnects them in another order (FoundationDB's swizzle). */
 function swizzle(script: Script): void {
   const { machineCount } = script;
-  const clogged = script.dice.shuffled(machineCount).slice(0, script.dice.whole(1, machineCount));
+  const clogged = script.rng.shuffled(machineCount).slice(0, script.rng.whole(1, machineCount));
   for (const node of clogged) {
     script.do({ type: 'isolate', node });
-    script.wait(script.dice.between(50, 1_000));
+    script.wait(script.rng.between(50, 1_000));
   }
-  for (const at of script.dice.shuffled(clogged.length)) {
+  for (const at of script.rng.shuffled(clogged.length)) {
     const node = clogged[at] ?? 0;
     for (let other = 0; other < machineCount; other += 1) {
       if (other !== node) mendBothWays(script, node, other);
     }
-    script.wait(script.dice.between(50, 1_000));
+    script.wait(script.rng.between(50, 1_000));
   }
 }
 

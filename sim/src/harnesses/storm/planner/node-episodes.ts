@@ -14,14 +14,14 @@ export const NODE_EPISODES: readonly Episode[] = [
 ];
 
 export function landed(script: Script): Landed {
-  if (script.has('torn-write')) return script.dice.pick(['nothing', 'torn', 'whole']);
-  return script.dice.pick(['nothing', 'whole']);
+  if (script.has('torn-write')) return script.rng.pick(['nothing', 'torn', 'whole']);
+  return script.rng.pick(['nothing', 'whole']);
 }
 
 function crashAndRestart(script: Script): void {
   const node = script.target();
   script.do({ type: 'crash', node, landed: landed(script) });
-  script.wait(script.dice.skewed(1, 8_000));
+  script.wait(script.rng.skewed(1, 8_000));
   script.do({ type: 'restart-all' });
 }
 
@@ -31,13 +31,13 @@ function crashAndRestart(script: Script): void {
  */
 function turmoil(script: Script): void {
   script.do({ type: 'crash', node: 'leader', landed: landed(script) });
-  if (script.dice.percent(50)) script.waitElections(0.5, 1);
-  const shocks = script.dice.whole(4, 14);
+  if (script.rng.percent(50)) script.waitElections(0.5, 1);
+  const shocks = script.rng.whole(4, 14);
   for (let shock = 0; shock < shocks; shock += 1) {
-    script.wait(script.dice.skewed(1, script.profile.electionTimeoutMs / 3));
+    script.wait(script.rng.skewed(1, script.profile.electionTimeoutMs / 3));
     const node: NodeTarget = script.anyNode();
     script.do({ type: 'crash', node, landed: landed(script) });
-    script.wait(script.dice.skewed(0.1, 30));
+    script.wait(script.rng.skewed(0.1, 30));
     script.do({ type: 'restart', node });
   }
   script.do({ type: 'restart-all' });
@@ -45,7 +45,7 @@ function turmoil(script: Script): void {
 
 /** Crashes each new leader before its entries are widely replicated. */
 function leadersFall(script: Script): void {
-  const falls = script.dice.whole(2, 5);
+  const falls = script.rng.whole(2, 5);
   for (let fall = 0; fall < falls; fall += 1) {
     script.do({ type: 'crash', node: 'leader', landed: landed(script) });
     script.waitElections(0.1, 1);
@@ -56,28 +56,28 @@ function leadersFall(script: Script): void {
 
 function powerCut(script: Script): void {
   script.do({ type: 'crash-all', landed: landed(script) });
-  script.wait(script.dice.skewed(1, 5_000));
+  script.wait(script.rng.skewed(1, 5_000));
   const { machineCount } = script;
-  for (const node of script.dice.shuffled(machineCount)) {
+  for (const node of script.rng.shuffled(machineCount)) {
     script.do({ type: 'restart', node });
-    script.wait(script.dice.skewed(0, 500));
+    script.wait(script.rng.skewed(0, 500));
   }
 }
 
 function freeze(script: Script): void {
   const node = script.target();
   script.do({ type: 'freeze', node });
-  script.wait(script.dice.skewed(20, 8_000));
+  script.wait(script.rng.skewed(20, 8_000));
   thawAll(script);
 }
 
 /** A leader is frozen while its voters restart and elect another. */
 function frozenWhileOthersRestart(script: Script): void {
   script.do({ type: 'freeze', node: 'leader' });
-  for (let count = script.dice.whole(1, 3); count > 0; count -= 1) {
-    script.wait(script.dice.between(1, 200));
+  for (let count = script.rng.whole(1, 3); count > 0; count -= 1) {
+    script.wait(script.rng.between(1, 200));
     script.do({ type: 'crash', node: script.anyNode(), landed: landed(script) });
-    script.wait(script.dice.between(1, 50));
+    script.wait(script.rng.between(1, 50));
     script.do({ type: 'restart-all' });
   }
   script.waitElections(0, 3);
@@ -99,7 +99,7 @@ function overtakenTwice(script: Script): void {
   script.waitElections(2, 3.5);
   script.do({ type: 'crash', node: 'leader', landed: landed(script) });
   script.do({ type: 'heal' });
-  script.wait(script.dice.between(1, 50));
+  script.wait(script.rng.between(1, 50));
   script.do({ type: 'restart-all' });
   script.waitElections(1.5, 3);
   for (let node = 0; node < script.machineCount; node += 1) {
@@ -112,14 +112,14 @@ function overtakenTwice(script: Script): void {
 
 /** Thaws every node, because roles may have changed since the freeze. */
 function thawAll(script: Script): void {
-  const timersFirst = script.dice.percent(50);
+  const timersFirst = script.rng.percent(50);
   for (let node = 0; node < script.machineCount; node += 1) {
     script.do({ type: 'thaw', node, timersFirst });
   }
 }
 
 function jump(script: Script): void {
-  const sign = script.dice.pick([-1, 1]);
-  const byMs = Math.round(sign * script.dice.skewed(100, 3_600_000));
+  const sign = script.rng.pick([-1, 1]);
+  const byMs = Math.round(sign * script.rng.skewed(100, 3_600_000));
   script.do({ type: 'jump-node-clock', node: script.target(), byMs });
 }

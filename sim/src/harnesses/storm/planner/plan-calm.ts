@@ -11,18 +11,18 @@ const QUIET_GAP_MS = 20_000;
 export function planCalm(seed: number, calmMs: number): StormPlan {
   const world = { stormMs: calmMs, faults: [], nodeCount: 3, clientCount: 2 };
   const profile = drawProfile(seed, world);
-  const dice = new Rng(seed, 'calm');
+  const rng = new Rng(seed, 'calm');
   const commands: TimedCommand[] = [];
-  for (let atMs = 5_000; atMs < calmMs; atMs += dice.between(0, 2 * QUIET_GAP_MS)) {
-    const client = dice.whole(0, profile.clientCount - 1);
-    commands.push({ atMs, command: { type: 'operate', client, operation: drawQuiet(dice) } });
+  for (let atMs = 5_000; atMs < calmMs; atMs += rng.between(0, 2 * QUIET_GAP_MS)) {
+    const client = rng.whole(0, profile.clientCount - 1);
+    commands.push({ atMs, command: { type: 'operate', client, operation: drawQuiet(rng) } });
   }
   return { version: 1, seed, profile, commands, liveness: undefined };
 }
 
-function drawQuiet(dice: Rng): ClientOperation {
-  const key = dice.whole(0, 3);
-  return dice.weighted<ClientOperation>([
+function drawQuiet(rng: Rng): ClientOperation {
+  const key = rng.whole(0, 3);
+  return rng.weighted<ClientOperation>([
     [5, { type: 'get', key, stale: false }],
     [5, { type: 'put', key }],
     [1, LEAD],

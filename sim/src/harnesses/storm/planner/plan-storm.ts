@@ -39,8 +39,8 @@ export function planStorm(seed: number, options: PlanOptions = {}): StormPlan {
 /** Chooses the nodes that may be wiped or corrupted. The others always form a majority. */
 function drawVictims(seed: number, { nodeCount, faults }: StormProfile): readonly number[] {
   if (!faults.includes('wipe') && !faults.includes('corrupt-record')) return [];
-  const dice = new Rng(seed, 'victims');
-  return dice.shuffled(nodeCount).slice(0, Math.floor((nodeCount - 1) / 2));
+  const rng = new Rng(seed, 'victims');
+  return rng.shuffled(nodeCount).slice(0, Math.floor((nodeCount - 1) / 2));
 }
 
 /** The sort is stable, so commands with equal times run in the order in which they were planned. */

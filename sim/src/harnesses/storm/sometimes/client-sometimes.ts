@@ -70,11 +70,11 @@ export class ClientSometimes implements StormObserver {
         }
         return;
       default:
-        this.#onHarm(event);
+        this.#onFailureEvent(event);
     }
   }
 
-  #onHarm(event: StormEvent): void {
+  #onFailureEvent(event: StormEvent): void {
     switch (event.type) {
       case 'client-frozen':
         this.#frozen.add(event.client);

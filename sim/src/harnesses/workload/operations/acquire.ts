@@ -11,7 +11,7 @@ type Acquire = Extract<ClientOperation, { readonly type: 'acquire' }>;
 /** Acquires a lock or permit, works while holding it, and releases it. */
 export async function acquire(worker: Worker, operation: Acquire): Promise<void> {
   const stop = new AbortController();
-  const acquired = await worker.diary.other('acquire', () =>
+  const acquired = await worker.callLog.other('acquire', () =>
     askFor(worker, operation, stop.signal),
   );
   if (!acquired.ok) return;
@@ -35,5 +35,5 @@ function askFor(worker: Worker, operation: Acquire, signal: AbortSignal): Promis
 }
 
 async function release(worker: Worker, held: HeldLock): Promise<boolean> {
-  return (await worker.diary.other('release', () => held.release())).ok;
+  return (await worker.callLog.other('release', () => held.release())).ok;
 }

@@ -11,13 +11,13 @@ const PATIENT: CallOptions = {};
 
 /** Generates call options: usually the defaults, sometimes a short timeout or an abort. */
 export function callOptions(worker: Worker): CallOptions {
-  const drawn = worker.dice.next() * 100;
+  const drawn = worker.rng.next() * 100;
   if (drawn >= IMPATIENT_PERCENT + ABORTED_PERCENT) return PATIENT;
   if (drawn < IMPATIENT_PERCENT) {
-    return { timeoutMs: Math.ceil(worker.dice.between(...IMPATIENT_MS)) };
+    return { timeoutMs: Math.ceil(worker.rng.between(...IMPATIENT_MS)) };
   }
   const controller = new AbortController();
-  worker.afterRest(worker.dice.between(...ABORTED_MS), () => {
+  worker.afterRest(worker.rng.between(...ABORTED_MS), () => {
     controller.abort(new Stopped('the caller aborted the call'));
   });
   return { signal: controller.signal };

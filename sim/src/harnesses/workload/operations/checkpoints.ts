@@ -37,7 +37,7 @@ export class Checkpoints {
   async #resume(): Promise<Step | undefined> {
     const { leadership } = this.#holding;
     const { election, token } = leadership;
-    const resumed = await this.#worker.diary.record(
+    const resumed = await this.#worker.callLog.record(
       () => ({ type: 'resume', by: { election, token } }),
       () => leadership.resume<CheckpointSeen>(callOptions(this.#worker)),
       ({ last }) => ({ type: 'progress', last }),
@@ -48,7 +48,7 @@ export class Checkpoints {
   async #checkpoint(progress: Step): Promise<string | undefined> {
     const { election, token } = this.#holding.leadership;
     const after = progress.last?.step ?? 0;
-    const written = await this.#worker.diary.record(
+    const written = await this.#worker.callLog.record(
       (step) => ({ type: 'checkpoint', value: { step, after }, guarded: { election, token } }),
       (step) => progress.checkpoint({ step, after }, callOptions(this.#worker)),
       () => NOTHING,

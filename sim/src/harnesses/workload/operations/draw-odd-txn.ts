@@ -34,54 +34,54 @@ const PLAIN_PERCENT = 60;
 const NUMBER_MAX = 1_000;
 
 /** Picks a key to compare or read. Prefers plain keys, because they have changed many times. */
-export function drawComparedKey(dice: RandomStream): string {
-  return dice.percent(PLAIN_PERCENT) ? keyName(draw(dice, KEYS)) : drawOddKey(dice);
+export function drawComparedKey(rng: RandomStream): string {
+  return rng.percent(PLAIN_PERCENT) ? keyName(draw(rng, KEYS)) : drawOddKey(rng);
 }
 
-function drawOddKey(dice: RandomStream): string {
-  return oddKeyName(draw(dice, KEYS));
+function drawOddKey(rng: RandomStream): string {
+  return oddKeyName(draw(rng, KEYS));
 }
 
 /** Generates an arbitrary transaction. It may read ordinary keys, but writes only its own set. */
-export function drawOddTxn(dice: RandomStream, known: Known): OddTxn {
+export function drawOddTxn(rng: RandomStream, known: Known): OddTxn {
   const arm = (): readonly AskedStep[] =>
-    Array.from({ length: draw(dice, STEPS_MAX + 1) }, () => drawStep(dice, known));
+    Array.from({ length: draw(rng, STEPS_MAX + 1) }, () => drawStep(rng, known));
   return {
-    compares: Array.from({ length: pick(dice, COMPARES) }, () => drawCompare(dice, known)),
+    compares: Array.from({ length: pick(rng, COMPARES) }, () => drawCompare(rng, known)),
     then: arm(),
     otherwise: arm(),
   };
 }
 
-function drawCompare(dice: RandomStream, known: Known): AskedCompare {
-  const target = pick(dice, TARGETS);
-  const operator = pick(dice, OPERATORS);
-  const isOfKnown = dice.percent(OF_KNOWN_PERCENT);
-  const key = isOfKnown ? known.key : drawOddKey(dice);
+function drawCompare(rng: RandomStream, known: Known): AskedCompare {
+  const target = pick(rng, TARGETS);
+  const operator = pick(rng, OPERATORS);
+  const isOfKnown = rng.percent(OF_KNOWN_PERCENT);
+  const key = isOfKnown ? known.key : drawOddKey(rng);
   const record = isOfKnown ? known.record : undefined;
   if (target === 'value') {
-    return { target, key, operator, operand: record?.valueText ?? String(draw(dice, NUMBER_MAX)) };
+    return { target, key, operator, operand: record?.valueText ?? String(draw(rng, NUMBER_MAX)) };
   }
   // Use either revision as the operand, to detect code that confuses them.
   const { version = 0, createRevision = 0, modRevision = 0 } = record ?? {};
-  const number = target === 'version' ? version : pick(dice, [createRevision, modRevision]);
-  const near = Math.max(0, number + pick(dice, OFF_BY));
-  return { target, key, operator, operand: isOfKnown ? near : draw(dice, NUMBER_MAX) };
+  const number = target === 'version' ? version : pick(rng, [createRevision, modRevision]);
+  const near = Math.max(0, number + pick(rng, OFF_BY));
+  return { target, key, operator, operand: isOfKnown ? near : draw(rng, NUMBER_MAX) };
 }
 
-function drawStep(dice: RandomStream, { lease }: Known): AskedStep {
-  const type = pick(dice, STEPS);
-  const key = type === 'get' ? drawComparedKey(dice) : drawOddKey(dice);
+function drawStep(rng: RandomStream, { lease }: Known): AskedStep {
+  const type = pick(rng, STEPS);
+  const key = type === 'get' ? drawComparedKey(rng) : drawOddKey(rng);
   if (type === 'delete-range') return { type, start: key, end: oddKeyName(KEYS) };
   if (type !== 'put') return { type, key };
-  return { type, key, value: '', lease: dice.percent(LEASED_PERCENT) ? lease : undefined };
+  return { type, key, value: '', lease: rng.percent(LEASED_PERCENT) ? lease : undefined };
 }
 
-function pick<Item>(dice: RandomStream, items: readonly [Item, ...Item[]]): Item {
-  return items[draw(dice, items.length)] ?? items[0];
+function pick<Item>(rng: RandomStream, items: readonly [Item, ...Item[]]): Item {
+  return items[draw(rng, items.length)] ?? items[0];
 }
 
 /** Returns a random integer in [0, end). */
-function draw(dice: RandomStream, end: number): number {
-  return Math.floor(dice.next() * end);
+function draw(rng: RandomStream, end: number): number {
+  return Math.floor(rng.next() * end);
 }

@@ -8,13 +8,13 @@ type FenceAdvance = Extract<ClientOperation, { readonly type: 'fence-advance' }>
 
 /** Advances a resource's fence to this client's own token, or else to the current leader's. */
 export async function fenceAdvance(worker: Worker, operation: FenceAdvance): Promise<void> {
-  const { client, diary } = worker;
+  const { client, callLog } = worker;
   const name = electionName(operation.election);
   const own = worker.holdings.find(({ leadership }) => leadership.election === name);
   const token = own?.leadership.token ?? (await currentToken(worker, operation.election));
   if (token === undefined) return;
   const resource = resourceName(operation.resource);
-  await diary.record(
+  await callLog.record(
     () => ({ type: 'fence-advance', resource, guarded: { election: name, token } }),
     () => client.fenceAdvance(resource, name, token),
     () => NOTHING,

@@ -12,18 +12,18 @@ const THINKING_MS: readonly [low: number, high: number] = [0, 2_000];
 
 /** Runs an operator command on an election. */
 export async function intervene(worker: Worker, operation: Intervene): Promise<void> {
-  const { diary, client } = worker;
+  const { callLog, client } = worker;
   const election = client.election(electionName(operation.election));
   switch (operation.by) {
     case 'pause':
-      await diary.other('pause', () => election.pause({ reason: 'an incident' }));
+      await callLog.other('pause', () => election.pause({ reason: 'an incident' }));
       await worker.rest(operation.forMs);
       return resume(worker, election);
     case 'lock-delay':
-      await diary.other('configure', () => election.configure({ lockDelayMs: operation.forMs }));
+      await callLog.other('configure', () => election.configure({ lockDelayMs: operation.forMs }));
       return;
     case 'permits':
-      await diary.other('configure', () => election.configure({ permits: operation.permits }));
+      await callLog.other('configure', () => election.configure({ permits: operation.permits }));
       return;
     case 'evict':
     case 'transfer':
@@ -39,9 +39,9 @@ export function resumeElection(worker: Worker, operation: Resume): Promise<void>
 /** Retries until it succeeds, because a paused election has no leader. */
 async function resume(worker: Worker, election: Election): Promise<void> {
   for (;;) {
-    const resumed = await worker.diary.other('resume', () => election.resume());
+    const resumed = await worker.callLog.other('resume', () => election.resume());
     if (resumed.ok) return;
-    await worker.rest(worker.dice.between(50, 500));
+    await worker.rest(worker.rng.between(50, 500));
   }
 }
 
@@ -52,13 +52,13 @@ async function end(worker: Worker, election: Election, operation: Intervene): Pr
   const expectToken = record?.holders[0]?.token;
   if (record === undefined || expectToken === undefined) return;
   // The holder may change during this delay.
-  if (worker.dice.percent(50)) await worker.rest(worker.dice.between(...THINKING_MS));
+  if (worker.rng.percent(50)) await worker.rest(worker.rng.between(...THINKING_MS));
   const how = { expectToken, now: operation.now, reason: 'an operator wants it so' };
   if (operation.by === 'evict') {
-    await worker.diary.other('evict', () => election.evict(how));
+    await worker.callLog.other('evict', () => election.evict(how));
     return;
   }
   const to = record.queue.at(-1)?.campaignId;
   if (to === undefined) return;
-  await worker.diary.other('transfer', () => election.transfer({ ...how, to }));
+  await worker.callLog.other('transfer', () => election.transfer({ ...how, to }));
 }

@@ -20,7 +20,7 @@ export async function lead(worker: Worker, operation: Lead): Promise<void> {
   const election = worker.client.election(electionName(operation.election));
   const stop = new AbortController();
   const { signal } = stop;
-  const won = await worker.diary.other('campaign', () =>
+  const won = await worker.callLog.other('campaign', () =>
     election.campaign({
       candidate: worker.name,
       ttlMs,
@@ -40,10 +40,10 @@ export async function lead(worker: Worker, operation: Lead): Promise<void> {
 }
 
 export function drawPolicy(worker: Worker): SuspectPolicy {
-  return POLICIES[Math.floor(worker.dice.next() * POLICIES.length)] ?? 'pause';
+  return POLICIES[Math.floor(worker.rng.next() * POLICIES.length)] ?? 'pause';
 }
 
 async function resign(worker: Worker, leadership: Leadership): Promise<boolean> {
-  const resigned = await worker.diary.other('resign', () => leadership.resign());
+  const resigned = await worker.callLog.other('resign', () => leadership.resign());
   return resigned.ok;
 }

@@ -12,7 +12,7 @@ type Subscribing = Extract<ClientOperation, { readonly type: SubscriptionType }>
 /** Observes an election for a while. */
 export async function observe(worker: Worker, operation: Observe): Promise<void> {
   const election = electionName(operation.election);
-  const watch = worker.diary.watchOpened({ type: 'election', election });
+  const watch = worker.callLog.watchOpened({ type: 'election', election });
   await follow(worker, watch, operation, async (signal, see) => {
     for await (const { token } of worker.client.election(election).observe({ signal })) {
       see({ type: 'leader', token });
@@ -27,16 +27,16 @@ export async function follow(
   { type, forMs }: Subscribing,
   read: (signal: AbortSignal, see: (event: WatchEventSeen) => void) => Promise<void>,
 ): Promise<void> {
-  const { diary } = worker;
+  const { callLog } = worker;
   const stop = new AbortController();
   const cancel = worker.afterWatching(type, forMs, () => stop.abort(new Stopped('unsubscribed')));
   let code: string | undefined;
   try {
-    await read(stop.signal, (event) => diary.watchEvent(watch, event));
+    await read(stop.signal, (event) => callLog.watchEvent(watch, event));
   } catch (error) {
     if (error instanceof RaftdError) code = error.code;
     else if (!(error instanceof Stopped)) throw error;
   }
   cancel();
-  diary.watchClosed(watch, code);
+  callLog.watchClosed(watch, code);
 }

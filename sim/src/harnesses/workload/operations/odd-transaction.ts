@@ -13,15 +13,15 @@ const GUARDED_PERCENT = 30;
  * their histories simple. I14 and I15 check its result.
  */
 export async function oddTransaction(worker: Worker): Promise<void> {
-  const { dice, client, diary } = worker;
-  const key = drawComparedKey(dice);
+  const { rng, client, callLog } = worker;
+  const key = drawComparedKey(rng);
   const read = await getNamed(worker, key, true);
   const leadership = worker.holdings.at(-1)?.leadership;
   const record = read.ok ? read.value : undefined;
-  const drawn = drawOddTxn(dice, { key, record, lease: leadership?.lease });
-  const isGuarded = leadership !== undefined && dice.percent(GUARDED_PERCENT);
+  const drawn = drawOddTxn(rng, { key, record, lease: leadership?.lease });
+  const isGuarded = leadership !== undefined && rng.percent(GUARDED_PERCENT);
   const guarded = isGuarded ? grantOf(leadership) : undefined;
-  await diary.record(
+  await callLog.record(
     (operation) => ({ type: 'odd-transaction', ...named(drawn, String(operation)), guarded }),
     (operation) => {
       const asked = toTxn(named(drawn, String(operation)));

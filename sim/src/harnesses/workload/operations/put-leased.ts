@@ -18,27 +18,27 @@ export async function putLeased(worker: Worker, operation: PutLeased): Promise<v
 
 async function holdAndRevoke(worker: Worker, operation: PutLeased): Promise<void> {
   const { ttlMs, holdMs } = operation;
-  const granted = await worker.diary.other('lease', () => worker.client.lease({ ttlMs }));
+  const granted = await worker.callLog.other('lease', () => worker.client.lease({ ttlMs }));
   if (!granted.ok) return;
   const lease: Lease = granted.value;
   await put(worker, operation.key, lease.id);
   await worker.rest(holdMs);
-  await worker.diary.other('lease-revoke', () => lease.revoke());
+  await worker.callLog.other('lease-revoke', () => lease.revoke());
 }
 
 async function renewByHand(worker: Worker, operation: PutLeased): Promise<void> {
-  const { client, diary } = worker;
+  const { client, callLog } = worker;
   const { ttlMs, holdMs } = operation;
-  const granted = await diary.other('lease-grant', () => client.grantLease({ ttlMs }));
+  const granted = await callLog.other('lease-grant', () => client.grantLease({ ttlMs }));
   if (!granted.ok) return;
   const { id } = granted.value;
   await put(worker, operation.key, id);
   const endsMs = worker.nowMs() + holdMs;
   while (worker.nowMs() < endsMs && !worker.isWindingDown) {
     await worker.rest(ttlMs / 3);
-    const renewed = await diary.other('lease-renew', () => client.renewLease(id));
+    const renewed = await callLog.other('lease-renew', () => client.renewLease(id));
     if (!renewed.ok && renewed.code === 'LEASE_NOT_FOUND') return;
-    if (worker.dice.percent(LOOK_PERCENT)) await queryLease(worker, id, { stale: false });
+    if (worker.rng.percent(LOOK_PERCENT)) await queryLease(worker, id, { stale: false });
   }
 }
 

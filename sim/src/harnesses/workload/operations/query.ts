@@ -27,7 +27,7 @@ export function queryElection(
 ): Shown<ElectionRecord | undefined> {
   const election = electionName(number);
   const { stale } = options;
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'look', at: { type: 'election', election }, stale }),
     () => worker.client.election(election).show(readOptions(options)),
     (record) => elections({ elections: [record ?? nothingAt(election)], more: false }),
@@ -36,7 +36,7 @@ export function queryElection(
 
 export function queryElections(worker: Worker, options: QueryOptions): Shown<Elections> {
   const { stale } = options;
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'look', at: { type: 'elections' }, stale }),
     () => worker.client.listElections({ ...readOptions(options), limit: LIMIT }),
     elections,
@@ -49,7 +49,7 @@ export function queryLease(
   options: QueryOptions,
 ): Shown<LeaseRecord | undefined> {
   const { stale } = options;
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'look', at: { type: 'lease', lease }, stale }),
     () => worker.client.showLease(lease, readOptions(options)),
     (record) => leases({ leases: record === undefined ? [] : [record], more: false }),
@@ -58,7 +58,7 @@ export function queryLease(
 
 export function queryLeases(worker: Worker, options: QueryOptions): Shown<Leases> {
   const { stale } = options;
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'look', at: { type: 'leases' }, stale }),
     () => worker.client.listLeases({ ...readOptions(options), limit: LIMIT }),
     leases,

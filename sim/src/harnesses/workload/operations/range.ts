@@ -10,8 +10,8 @@ const SMALL_PAGES_PERCENT = 40;
 const SMALL_PAGE = 3;
 
 export function range(worker: Worker): Promise<Outcome<RangePage>> {
-  const limit = worker.dice.percent(SMALL_PAGES_PERCENT) ? SMALL_PAGE : undefined;
-  return worker.diary.record(
+  const limit = worker.rng.percent(SMALL_PAGES_PERCENT) ? SMALL_PAGE : undefined;
+  return worker.callLog.record(
     () => ({ type: 'range', ...ALL_KEYS }),
     () => worker.client.rangeAll(ALL_KEYS, { ...callOptions(worker), limit }),
     ({ revision, records }) => {

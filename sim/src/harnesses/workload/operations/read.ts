@@ -21,7 +21,7 @@ export function getLeased(worker: Worker, { key, stale }: Omit<Get, 'type'>): Re
 
 export function getNamed(worker: Worker, name: string, stale: boolean): Read {
   const consistency = stale ? 'stale' : 'linearizable';
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'get', key: name, stale }),
     () => worker.client.get(name, { ...callOptions(worker), consistency }),
     (record): Answer => {

@@ -23,14 +23,14 @@ export async function runElection(worker: Worker, operation: Run): Promise<void>
   const cancel = worker.afterRest(operation.holdMs + PATIENCE_MS, () => {
     stop.abort(new Stopped('the operation timed out'));
   });
-  const stuckAfterMs = STUCK_AFTER_MS[Math.floor(worker.dice.next() * STUCK_AFTER_MS.length)];
+  const stuckAfterMs = STUCK_AFTER_MS[Math.floor(worker.rng.next() * STUCK_AFTER_MS.length)];
   const { ttlMs, graceMs } = operation;
   const onSuspect = drawPolicy(worker);
   const { signal } = stop;
   const candidate = worker.name;
-  const reclaim = worker.dice.percent(RECLAIM_PERCENT);
+  const reclaim = worker.rng.percent(RECLAIM_PERCENT);
   const options = { candidate, ttlMs, graceMs, onSuspect, stuckAfterMs, reclaim, signal };
-  await worker.diary.other('run', () =>
+  await worker.callLog.other('run', () =>
     election.run(options, (leadership) => work(worker, worker.hold(leadership), operation)),
   );
   cancel();

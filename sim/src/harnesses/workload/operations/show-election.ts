@@ -11,9 +11,9 @@ const STALE_PERCENT = 15;
 
 /** Queries one election, or sometimes other election or lease state. */
 export async function showElection(worker: Worker, operation: ShowElection): Promise<void> {
-  const { client, diary, dice } = worker;
-  const drawn = Math.floor(dice.next() * 10);
-  const stale = dice.percent(STALE_PERCENT);
+  const { client, callLog, rng } = worker;
+  const drawn = Math.floor(rng.next() * 10);
+  const stale = rng.percent(STALE_PERCENT);
   switch (drawn) {
     case 0:
       await queryElections(worker, { ...callOptions(worker), stale });
@@ -25,7 +25,7 @@ export async function showElection(worker: Worker, operation: ShowElection): Pro
       return;
     }
     case 2:
-      await diary.other('status', () => client.status({ timeoutMs: 1_000 }));
+      await callLog.other('status', () => client.status({ timeoutMs: 1_000 }));
       return;
     case 3:
       return visit(worker);

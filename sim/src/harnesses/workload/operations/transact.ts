@@ -21,7 +21,7 @@ const ODD_PERCENT = 30;
 
 /** Runs a transaction, sometimes an arbitrary one. */
 export async function transact(worker: Worker, { reads, writes }: Transact): Promise<void> {
-  if (worker.dice.percent(ODD_PERCENT)) {
+  if (worker.rng.percent(ODD_PERCENT)) {
     await oddTransaction(worker);
     return;
   }
@@ -43,7 +43,7 @@ export async function compareAndPut(worker: Worker, { key }: CompareAndPut): Pro
 
 /** Runs and records a transaction that checks the versions, then reads, then writes. */
 export async function recordTransaction(worker: Worker, asked: Asked): Promise<void> {
-  await worker.diary.record(
+  await worker.callLog.record(
     (operation) => ({
       type: 'transact',
       compares: asked.compares,

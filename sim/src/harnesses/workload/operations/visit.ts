@@ -3,11 +3,11 @@ import type { Worker } from '../worker.js';
 
 /** Connects a client, writes, and closes its session cleanly. */
 export async function visit(worker: Worker): Promise<void> {
-  const { diary } = worker;
-  const connected = await diary.other('connect', () => worker.connect());
+  const { callLog } = worker;
+  const connected = await callLog.other('connect', () => worker.connect());
   if (!connected.ok) return;
   const visitor = connected.value;
-  await diary.other('visit', async (operation) => {
+  await callLog.other('visit', async (operation) => {
     await visitor.put(oddKeyName(0), String(operation), { timeoutMs: 2_000 });
   });
   await visitor.close();

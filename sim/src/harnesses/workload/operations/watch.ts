@@ -14,14 +14,14 @@ const PAST_REVISIONS = 60;
 
 /** Watches keys for a while, sometimes from a past revision. */
 export async function watch(worker: Worker, operation: Watch): Promise<void> {
-  const { client, diary, dice } = worker;
-  const everything = dice.percent(EVERYTHING_PERCENT);
+  const { client, callLog, rng } = worker;
+  const everything = rng.percent(EVERYTHING_PERCENT);
   const keys = everything ? EVERYTHING : keysBetween(operation.from, operation.to);
-  const isFromPast = dice.percent(FROM_THE_PAST_PERCENT) && worker.revisionSeen > 0;
-  const past = worker.revisionSeen - Math.floor(dice.next() * PAST_REVISIONS);
+  const isFromPast = rng.percent(FROM_THE_PAST_PERCENT) && worker.revisionSeen > 0;
+  const past = worker.revisionSeen - Math.floor(rng.next() * PAST_REVISIONS);
   const fromRevision = isFromPast ? Math.max(1, past) : undefined;
-  const number = diary.watchOpened({ type: 'keys', ...keys, fromRevision });
-  const onOpened = (from: number): void => diary.watchStands(number, from);
+  const number = callLog.watchOpened({ type: 'keys', ...keys, fromRevision });
+  const onOpened = (from: number): void => callLog.watchStands(number, from);
   await follow(worker, number, operation, async (signal, see) => {
     for await (const event of client.watch(keys, { signal, fromRevision, onOpened })) {
       sawRevision(worker, event.revision);

@@ -32,7 +32,7 @@ export async function work(worker: Worker, holding: Holding, task: Work): Promis
   const endsMs = worker.nowMs() + task.holdMs;
   const guarded = new GuardedWrites(worker, holding, keyName(task.election), careless);
   // Shared holders write no checkpoints.
-  const isKept = resource && worker.dice.percent(CHECKPOINTS_PERCENT);
+  const isKept = resource && worker.rng.percent(CHECKPOINTS_PERCENT);
   const checkpoints = isKept ? new Checkpoints(worker, holding) : undefined;
   while (worker.nowMs() < endsMs && !worker.isWindingDown && !holding.isFenced) {
     const answer = careless ? 'not asked' : ask(holding);
@@ -40,7 +40,7 @@ export async function work(worker: Worker, holding: Holding, task: Work): Promis
     if (answer !== 'in doubt') {
       guarded.write();
       checkpoints?.write();
-      await worker.rest(worker.dice.between(...COMPUTING_MS));
+      await worker.rest(worker.rng.between(...COMPUTING_MS));
       if (resource) holding.write(answer === 'held');
     }
     await worker.rest(Math.max(task.workEveryMs, ASK_AGAIN_MS));

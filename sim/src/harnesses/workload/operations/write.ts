@@ -32,7 +32,7 @@ export function recordPut(
   { key, guarded, lease }: PutTerms,
   write: (value: string) => Promise<PutResult>,
 ): Promise<Outcome<PutResult>> {
-  return worker.diary.record(
+  return worker.callLog.record(
     (operation) => ({ type: 'put', key, value: String(operation), guarded, lease }),
     (operation) => write(String(operation)),
     ({ revision, version }): Answer => {
@@ -47,7 +47,7 @@ export function deleteKey(worker: Worker, { key }: Delete): Promise<Outcome<Dele
 }
 
 export function deleteNamed(worker: Worker, key: string): Promise<Outcome<DeleteResult>> {
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'delete', key }),
     () => worker.client.delete(key, callOptions(worker)),
     ({ revision, deleted }) => ({ type: 'deleted', revision, deleted }),
@@ -65,7 +65,7 @@ export function deleteBetween(
   worker: Worker,
   keys: NamedRange,
 ): Promise<Outcome<DeleteRangeResult>> {
-  return worker.diary.record(
+  return worker.callLog.record(
     () => ({ type: 'delete-range', ...keys }),
     () => worker.client.deleteRange(keys, callOptions(worker)),
     ({ revision, deleted, more }) => ({ type: 'deleted', revision, deleted, more }),

@@ -16,7 +16,7 @@ import { AdminCall } from './admin-call.js';
 
 export interface ConsoleDependencies extends Listeners {
   readonly plan: StormPlan;
-  readonly agenda: EventQueue;
+  readonly eventQueue: EventQueue;
   /** The addresses of all hosts, including spare ones. */
   readonly addresses: readonly string[];
   observe(event: StormEvent): void;
@@ -50,17 +50,17 @@ export class Console implements Administrators {
 
   constructor(around: ConsoleDependencies) {
     this.#around = around;
-    const clock = new ProcessClock(around.agenda.clock, {
+    const clock = new ProcessClock(around.eventQueue.clock, {
       rate: 1,
       bootOffsetMs: 0,
       wallOffsetMs: 0,
     });
-    this.#process = new SimProcess('operators', around.agenda, clock);
+    this.#process = new SimProcess('operators', around.eventQueue, clock);
     this.#process.start(() => undefined);
   }
 
   get isQuiet(): boolean {
-    return this.#open.size === 0 && this.#around.agenda.nowMs >= this.#quietFromMs;
+    return this.#open.size === 0 && this.#around.eventQueue.nowMs >= this.#quietFromMs;
   }
 
   ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void {
@@ -113,15 +113,15 @@ export class Console implements Administrators {
 
   #letNothingLinger({ cables }: Desk): void {
     for (const cable of cables.values()) cable.reset();
-    this.#quietFromMs = this.#around.agenda.nowMs + LINGERING_MS;
+    this.#quietFromMs = this.#around.eventQueue.nowMs + LINGERING_MS;
   }
 
   #disturb({ cables, draws }: Desk): void {
-    const { agenda, plan, observe } = this.#around;
+    const { eventQueue, plan, observe } = this.#around;
     const isReset = draws.percent(RESET_PERCENT);
     const afterMs = draws.between(0, RESET_AFTER_MS);
     if (!isReset || !plan.profile.faults.includes('client-cut')) return;
-    agenda.at(agenda.nowMs + afterMs, () => {
+    eventQueue.at(eventQueue.nowMs + afterMs, () => {
       const broken = [...cables.values()].filter((cable) => cable.reset());
       if (broken.length > 0) observe({ type: 'fault-injected', kind: 'client-cut' });
     });
@@ -154,10 +154,10 @@ export class Console implements Administrators {
   #deskOf(client: string): Desk {
     const known = this.#desks.get(client);
     if (known !== undefined) return known;
-    const { plan, agenda, addresses } = this.#around;
+    const { plan, eventQueue, addresses } = this.#around;
     const carriage = { encoded: plan.profile.encoded };
     const cableTo = (address: string): Duplex =>
-      new Duplex({ client, address, plan, agenda, listeners: this.#around, carriage });
+      new Duplex({ client, address, plan, eventQueue, listeners: this.#around, carriage });
     const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
     this.#desks.set(client, desk);
