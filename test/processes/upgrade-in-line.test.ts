@@ -47,6 +47,8 @@ test('a standby that cannot restart its watchdog prints one line and resigns', a
   await first.resign();
   expect(await standby.next()).toBeUndefined();
   expect(await standby.exit).toBe(EXIT_INTERNAL);
-  expect(said).toMatch(/^raftctl: cannot start the watchdog of CMD: [^\n]+ENOENT[^\n]+\n$/);
+  expect(said).toMatch(
+    /^raftctl: cannot start the command's supervisor process: [^\n]+ENOENT[^\n]+\n$/,
+  );
   expect((await shared.client.election('unwatched').show())?.leader).toBeUndefined();
 });

@@ -159,9 +159,9 @@ function mistakes(make: () => StorePlace): void {
     await append(store, begin(10, 5));
     refuse(begin(10, 4), /log base decreased from 5 to 4/);
     refuse(begin(9, 5), /snapshot 9/);
-    refuse(begin(10, 11), /snapshot 10 is before base 11/);
+    refuse(begin(10, 11), /compacted to 11, beyond the snapshot at 10/);
     refuse(compaction(snapshotAt(21, 1), at(20, 1), at(20, 1)), /snapshot 21 is past log end 20/);
-    refuse(suffix(10, 12, 2), /truncating at 10, but 10 is committed/);
+    refuse(suffix(10, 12, 2), /cannot truncate at 10: entries up to 10 are committed/);
     await append(store, suffix(11, 12, 2));
     await close(store);
   });

@@ -26,7 +26,8 @@ export function parseDurationMs(text: string): number | undefined {
       return '';
     });
   const wholeMs = Math.round(sumMs);
-  // Round, because a product such as 1.1 * 3,600,000 is not exact in floating point.
+  // Allow a tiny rounding error, because a product such as 1.1 * 3,600,000 is not exact in floating
+  // point.
   const isWhole = Math.abs(sumMs - wholeMs) < 1e-6;
   return rest === '' && isWhole && wholeMs > 0 && wholeMs <= DURATION_MAX_MS ? wholeMs : undefined;
 }

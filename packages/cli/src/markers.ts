@@ -35,7 +35,8 @@ export interface Recovery {
 }
 
 /**
- * The number of recoveries kept in `begun.json`. Each retry of an interrupted recovery adds one.
+ * The number of past recoveries (restores and `--force-new-cluster` runs) kept in `begun.json`.
+ * Each retry of an interrupted recovery is recorded as another recovery.
  */
 const RECOVERIES_KEPT = 8;
 
@@ -61,8 +62,8 @@ export function addRecovery(directory: string, recovery: Recovery): void {
 }
 
 /**
- * The recoveries recorded in `begun.json`. Returns none if that file is damaged, because a recovery
- * must work on a damaged directory.
+ * The past recoveries (restores and `--force-new-cluster` runs) recorded in `begun.json`. Returns
+ * an empty list if that file is damaged, because a recovery must work on a damaged directory.
  */
 export function knownRecoveries(directory: string): readonly Recovery[] {
   try {

@@ -14,10 +14,10 @@ import { clusterHash, drawIncarnation } from './system.js';
 import { UsageError } from './usage-error.js';
 
 /**
- * Prepares the state for a restored or forced cluster: ends all leases, locks, leaderships and
- * sessions. Returns the number above which new fencing tokens start, which is the highest of
- * `above`, a value derived from the clock, and the highest token that may have been issued after an
- * earlier recovery in `directory`.
+ * Prepares the state for a restore or `--force-new-cluster`: ends all leases, locks, leaderships
+ * and sessions. Returns the number above which new fencing tokens start. It is the highest of three
+ * values: `above`, a value derived from the clock, and the highest token that may have been issued
+ * after an earlier recovery in `directory`.
  */
 export function resetForNewCluster(
   machine: Coordinator,
@@ -37,9 +37,9 @@ export function resetForNewCluster(
 }
 
 /**
- * Returns an upper bound for the fencing tokens issued since a recovery. A recovery derives its
- * first token from the clock (`tokenBaseAt`), and a cluster is assumed to issue tokens more slowly
- * than that value grows.
+ * Returns an upper bound for the fencing tokens issued since a recovery. The bound is the
+ * recovery's starting token plus the amount by which the clock-derived value `tokenBaseAt` has
+ * grown since then. This assumes that a cluster issues tokens more slowly than that value grows.
  */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
@@ -92,7 +92,8 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
       configurationIndex: NO_INDEX,
     },
     parts: partsOf(machine, options.onPart),
-    // Record the recovery before the directory switches to the new cluster's data.
+    // Record this recovery in `begun.json` once the new cluster's data is durable, just before it
+    // replaces the old data.
     onWhole: () => addRecovery(directory, recovery),
   });
   if (retired !== undefined) options.onRetired?.(retired);

@@ -19,7 +19,7 @@ function machineBegunAt(wallTimeMs: number): Coordinator {
   return machine;
 }
 
-/** A directory without recovery markers. */
+/** A data directory with no record of an earlier recovery. */
 const EMPTY = join(scratch, 'empty');
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 

@@ -83,7 +83,8 @@ export class Client {
       onClosed = resolve;
     });
     this.#onClosed = onClosed;
-    // If the cluster was replaced, close the client after pending calls have received the error.
+    // If the cluster was replaced by a new one, for example after a restore, close the client once
+    // its pending calls have received the error.
     core.track({ close: (error) => error && core.ports.timers.defer(() => void this.close()) });
   }
 
@@ -270,7 +271,10 @@ export class Client {
     return checked(this.#core, shapes.GRANT, options, () => leases.grant(this.#core, options));
   }
 
-  /** Renews a lease once. Any client may renew any lease. */
+  /**
+   * Renews a lease once, even if another client created it. If authentication is on, the user must
+   * own the lease and have `campaign` permission for every election that uses it.
+   */
   renewLease(id: string, options: CallOptions = {}): Promise<leases.RenewedLease> {
     return checked(this.#core, shapes.CALL, options, () => leases.renew(this.#core, id, options));
   }
@@ -366,7 +370,10 @@ export class Client {
 
 const cores = new WeakMap<Client, ClientCore>();
 
-/** Lets other packages send commands that have no public method. */
+/**
+ * Returns the client's internals, so that other raftd packages can send commands that have no
+ * public method.
+ */
 export function coreOf(client: Client): ClientCore {
   return cores.get(client) as ClientCore;
 }

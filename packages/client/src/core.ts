@@ -135,13 +135,16 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.router.leave(connection);
   }
 
-  /** Closes the resource with the client, unless the returned function is called first. */
+  /**
+   * Registers a resource to be closed when the client closes. Returns a function that unregisters
+   * it.
+   */
   track(closable: Closable): Cancel {
     this.#tracked.add(closable);
     return () => this.#tracked.delete(closable);
   }
 
-  /** Makes `close()` wait for `asking`, and returns the same promise. */
+  /** Makes `close()` wait for the given promise, and returns that promise. */
   untilClosed<T>(asking: Promise<T>): Promise<T> {
     this.background(asking.catch(() => undefined));
     return asking;
@@ -211,7 +214,10 @@ export class ClientCore implements LeaseContext, OperatorContext {
     });
   }
 
-  /** Fails all work with WRONG_CLUSTER. Nothing is released, because the old cluster is gone. */
+  /**
+   * Called when a new cluster has replaced the client's cluster. Fails all work with WRONG_CLUSTER.
+   * Leases and locks are not released, because the cluster that held them is gone.
+   */
   #onReplaced(error: ErrorBody): void {
     this.#replaced = error;
     this.ports.log.error({ event: 'cluster_replaced', ...error.details }, error.message);
@@ -242,8 +248,8 @@ export class ClientCore implements LeaseContext, OperatorContext {
   }
 
   /**
-   * Returns the error with which `connect()` should fail before its timeout, if any. A TLS failure
-   * counts only after every address has failed.
+   * Returns the error with which `connect()` should fail at once instead of waiting for its
+   * timeout, if any. A TLS error is returned only after every address has failed.
    */
   #finalError({ address }: Connection, error: ErrorBody): ErrorBody | undefined {
     const { code, message } = error;

@@ -3,7 +3,7 @@ import { ERRORS } from '@raftd/protocol';
 
 /** One attempt of a call at one node. */
 export interface Attempt {
-  /** HOST:PORT */
+  /** The node's address, as HOST:PORT. */
   readonly address: string;
   readonly durationMs: number;
   readonly code: ErrorCode;
@@ -14,7 +14,10 @@ export interface RaftdErrorOptions {
   readonly details?: ErrorDetails;
   readonly attempts?: readonly Attempt[];
   readonly cause?: unknown;
-  /** Overrides the code's default class if more is known about this call's outcome. */
+  /**
+   * Overrides the error class (such as `rejected` or `indeterminate`) that the error code has by
+   * default. Set it if more is known about whether this call took effect.
+   */
   readonly class?: ErrorClass;
   readonly retryable?: boolean;
 }
@@ -46,7 +49,7 @@ export class RaftdError extends Error {
 export type LossReason =
   /** No renewal was acknowledged before the local deadline. */
   | 'expired'
-  /** Another client or the cluster ended it. */
+  /** Another client or the cluster ended the leadership, lock or lease. */
   | 'revoked'
   /** A write was refused because the fencing token is no longer current. */
   | 'fenced'
@@ -62,7 +65,10 @@ export type LossReason =
   /** The callback did not stop within `stuckAfterMs`, so the lease was left to expire. */
   | 'stuck';
 
-/** Thrown by `assertHeld()` and guarded writes. Also the abort reason of a leadership or lock. */
+/**
+ * Thrown by `assertHeld()` and by writes through `leadership.guard` once the leadership or lock is
+ * lost. It is also the abort reason of the leadership's or lock's `signal`.
+ */
 export class LeadershipLostError extends RaftdError {
   override readonly name: string = 'LeadershipLostError';
   readonly reason: LossReason;

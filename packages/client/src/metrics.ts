@@ -133,7 +133,7 @@ export class Metrics {
     }
   }
 
-  /** Tracks a grant until it ends. */
+  /** Counts a newly won leadership or lock, and records its state changes until it ends. */
   follow(grant: Grant, acquireMs: number): void {
     this.#acquired += 1;
     this.#acquireMs = acquireMs;
@@ -165,7 +165,7 @@ export class Metrics {
       return { election, candidate, token, state, remainingMs };
     });
     return {
-      // Omit grants that were found to have expired when their state was read.
+      // Omit leaderships and locks that turned out to have expired when their state was read above.
       leaderships: leaderships.filter(({ state }) => HELD.includes(state)),
       campaigns: [...this.#waiting].map(({ election, candidate, sinceMs, place }) => ({
         election,

@@ -55,7 +55,10 @@ export type Cancel = () => void;
 /** The longest delay of a Node.js timer. A longer one would fire immediately. */
 export const TIMER_MAX_MS: number = 2 ** 31 - 1;
 
-/** Rounds a delay up and clamps it, so that a self-rearming timer cannot spin (K-066). */
+/**
+ * Rounds a delay up to at least 1 ms, so that a timer that restarts itself cannot cause a busy loop
+ * (K-066). Also caps the delay at `TIMER_MAX_MS`.
+ */
 export function timerDelayMs(delayMs: number): number {
   return Math.min(Math.max(Math.ceil(delayMs), 1), TIMER_MAX_MS);
 }

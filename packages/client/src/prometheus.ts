@@ -1,7 +1,10 @@
 import { Counter, Gauge, type Registry, type RegistryContentType } from 'prom-client';
 import type { ClientMetrics } from './metrics.js';
 
-/** Any guard from `raftd/fencing/*`. */
+/**
+ * An object from `raftd/fencing/*` that checks fencing tokens and counts the calls that it accepts
+ * and refuses.
+ */
 export interface CountingGuard {
   counts(): {
     readonly admitted: number;
@@ -31,8 +34,8 @@ type Definition = readonly [
 const ELECTIONS_MAX = 100;
 
 /**
- * Adds the metrics of a client and of fencing guards to a prom-client registry. They are read at
- * each scrape. Returns a function that removes them.
+ * Adds the metrics of a client and of `@raftd/fencing` guards to a prom-client registry. The
+ * metrics are read at each scrape. Returns a function that removes them.
  */
 export function registerMetrics(
   registry: Registry<RegistryContentType>,
@@ -83,7 +86,8 @@ function checkSources({ client, guards, prefix: _prefix, ...others }: MetricSour
 function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
   const roundTrip = (): number => (read().renewals.roundTripMs ?? 0) / 1_000;
   const ended = (): Sample[] =>
-    // A series must exist before its first increase, or `increase()` misses it.
+    // Export these reasons with a count of 0 before they first occur, because Prometheus's
+    // `increase()` misses the first increase of a series that did not exist before.
     Object.entries({
       expired: 0,
       revoked: 0,
@@ -110,11 +114,15 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ['client_renewal_round_trip_seconds', 'Round-trip time of the latest renewal.', roundTrip],
     [
       'client_suspect_seconds_total',
-      'Time with unacknowledged renewals.',
+      'Time that leaderships and locks were held while lease renewals went unacknowledged.',
       () => read().suspectMs / 1_000,
     ],
     ['client_fenced_writes_total', 'Writes refused for a stale token.', () => read().fencedWrites],
-    ['client_duplicate_job_attempts_total', 'Job reruns.', () => read().duplicateJobAttempts],
+    [
+      'client_duplicate_job_attempts_total',
+      'Times that a job was started again for the same scheduled time.',
+      () => read().duplicateJobAttempts,
+    ],
   ];
 }
 

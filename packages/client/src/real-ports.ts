@@ -56,7 +56,10 @@ const TIMERS: Timers = {
   },
 };
 
-/** Creates the dial function. Open sockets keep the process alive; connection timers do not. */
+/**
+ * Creates the function that connects to a node. An open socket keeps the process alive, but the
+ * connection's timers do not.
+ */
 const dialWith =
   (tls: TlsDialer | undefined): Dial =>
   (options) =>

@@ -20,7 +20,10 @@ const CLOCK_JUMP_MS = 5;
  */
 export class Timekeeper {
   readonly #clock: Clock;
-  /** The wall clock minus the monotonic clock, as of the last jump. */
+  /**
+   * The wall clock minus the monotonic clock, measured at creation or when the wall clock last
+   * jumped.
+   */
   #offsetMs: number;
   #asleepMs = 0;
 
@@ -31,8 +34,8 @@ export class Timekeeper {
   }
 
   /**
-   * Reads both clocks. If the process pauses between the two readings, the pause is counted twice.
-   * That can shorten a lease but never extend it (K-063).
+   * Reads both clocks. If the process pauses between the two readings, the pause looks like a wall
+   * clock jump and is counted twice. That can shorten a lease but never extend it (K-063).
    */
   now(): Instant {
     const monotonicMs = this.#clock.monotonicMs();
@@ -47,7 +50,10 @@ export class Timekeeper {
   }
 }
 
-/** The time between two instants, according to whichever clock advanced more. */
+/**
+ * The time between two instants on the monotonic clock, plus any time by which the wall clock
+ * jumped or ran ahead, for example during a system suspend.
+ */
 export function elapsedMs(from: Instant, to: Instant): number {
   return to.monotonicMs - from.monotonicMs + to.asleepMs - from.asleepMs + to.aheadMs;
 }

@@ -9,8 +9,8 @@ const waitingFor = new WeakMap<AbortSignal, Waiting>();
 
 /**
  * Calls back when the signal aborts, and returns a function that removes the callback. All
- * callbacks share one listener per signal, which avoids Node's leak warning without changing the
- * caller's signal.
+ * callbacks share one listener per signal, which avoids Node.js's listener leak warning without
+ * raising the listener limit on the caller's signal.
  */
 export function whenAborted(signal: AbortSignal | undefined, callback: Callback): Callback {
   if (signal === undefined || signal.aborted) return () => undefined;

@@ -133,7 +133,8 @@ describe('a campaign', () => {
     expect(first.held).toBe(false);
     const again = wait('a');
     await world.advance(20);
-    // The old grant still exists under the old lease.
+    // The cluster still records the first campaign as the holder, because its lease has not ended
+    // there. The new campaign must therefore wait.
     expect(leader()?.holder).toBe(first.holder);
     expect(again.now.state).toBe('pending');
     cluster.state.endLease(first.lease, 'lease-expired');
@@ -369,7 +370,8 @@ describe('a campaign', () => {
     const waiting = wait('b', { ttlMs: 2_000 });
     await world.advance(20);
     world.block(5_000);
-    // A delayed renewal keeps the lease alive in the cluster only.
+    // A delayed renewal keeps the lease alive in the cluster, while the blocked client considers it
+    // lost.
     cluster.state.renewAll(1);
     const promoted = queue()[0]?.campaignId;
     cluster.state.endLease(first.lease, 'lease-expired');

@@ -122,7 +122,10 @@ describe('a client', () => {
     const client = await cluster.connect({ to: [1] });
     client.unref();
     for (const node of cluster.nodes) node.kill();
-    /** Frames in flight also count as timers, so let them arrive first. */
+    /**
+     * Returns the lowest number of timers that keep the process alive over the next 10 ms. It takes
+     * the lowest because a frame in flight also counts as a timer until it arrives.
+     */
     const refTimers = async (): Promise<number> => {
       let least = Number.POSITIVE_INFINITY;
       for (let step = 0; step < 10; step += 1) {

@@ -25,7 +25,7 @@ it.each(Object.entries(ASKED))(
   '%s requested before close() is not held after it',
   async (_, ask) => {
     const ends = new Set<string>();
-    // Each step takes 2 ms, so this closes the client at and between all steps.
+    // Each request takes 2 ms, so these delays close the client during and between all requests.
     for (let afterMs = 0; afterMs <= 12; afterMs += 0.5) {
       const world = new World();
       const cluster = new FakeCluster(world);
@@ -74,7 +74,7 @@ it('calls around close() succeed or reject with CLIENT_CLOSED, though their sess
       const calls = [client.put('k', 'v'), client.get('k'), client.grantLease({ ttlMs })];
       return calls.map((one) => watchOutcome<unknown>(one));
     };
-    // Open both sessions.
+    // Make the client open its two sessions: one for key writes and one for lease commands.
     const first = call();
     await world.advance(10);
     first.forEach(valueOf);
@@ -82,7 +82,8 @@ it('calls around close() succeed or reject with CLIENT_CLOSED, though their sess
     await world.advance(afterMs);
     const closing = watchOutcome(client.close());
     const during = call();
-    // Some calls follow `session-close` in the same frame.
+    // Keep calling in later microtasks, so that some requests follow `session-close` in the same
+    // frame.
     for (let turn = 0; turn < 20; turn += 1) {
       await Promise.resolve();
       during.push(...call());

@@ -14,7 +14,7 @@ beforeEach(async () => {
   client = await new FakeCluster(world).connect({ to: [1] });
 });
 
-/** Reads the token from the async context alone. */
+/** Gets the fencing token from the async context, without receiving it as an argument. */
 async function adapter(): Promise<bigint | undefined> {
   await new Promise<void>((resolve) => world.after(50, resolve));
   return currentToken();

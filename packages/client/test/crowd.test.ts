@@ -6,7 +6,7 @@ import { lead } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** Exceeds the session window. */
+/** More than the session window, which limits a session to 1,024 unanswered commands. */
 const CROWD = 1_100;
 const OVERLOADED = { code: 'OVERLOADED', message: 'the log is full', details: {} } as const;
 

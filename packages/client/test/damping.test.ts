@@ -43,7 +43,9 @@ describe('a flapping suspect state', () => {
     const calm = watchOutcome(leadership.untilHeld());
     await world.advance(TTL - 2_000 - 100);
     expect([leadership.state, calm.now.state]).toEqual(['suspect', 'pending']);
-    // Long enough to reconnect, but not for a scheduled renewal.
+    // Advance to one TTL plus 300 ms after the last fault. The 300 ms is enough for the client to
+    // have reconnected and renewed immediately, but not if it waited for its next scheduled
+    // renewal.
     await world.advance(400);
     valueOf(calm);
     leadership.assertHeld();
@@ -56,7 +58,7 @@ describe('a flapping suspect state', () => {
     await flap(3, 500);
     expect(leadership.state).toBe('suspect');
     const waiting = watchOutcome(leadership.untilHeld());
-    // No renewal is due, so a renewal cannot cause the notification.
+    // Count the renewals, to check below that the state changed without one.
     const renewals = cluster.commands('lease-renew').length;
     for (let waitedMs = 0; leadership.state === 'suspect'; waitedMs += 10) {
       expect([waiting.now.state, seen.at(-1)]).toEqual(['pending', 'suspect']);

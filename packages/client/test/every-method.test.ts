@@ -38,7 +38,8 @@ const keys = (field: string, call: (wrong: Untyped) => unknown) => each(field, N
 const options = (call: (wrong: Untyped) => unknown, rest = {}): readonly Wrong[] => [
   ...each('options', [null, 5, 'x', () => 1], call),
   ...each('signal', [null, 5, {}, 'x'], (signal) => call({ ...rest, signal } as Untyped)),
-  // No method ignores a guard, a condition or a misspelled option.
+  // Every method must reject an invalid fencing token or condition, and a misspelled option,
+  // instead of ignoring it.
   ...['guard', 'token', 'if', 'singal'].flatMap((name) =>
     each(name, [5], (value) => call({ ...rest, [name]: value } as Untyped)),
   ),
@@ -90,7 +91,8 @@ const OF_CLIENT: Wrongs = {
     ...keys('value', (no) => client.put('k', no)),
     ...options((no) => client.put('k', 'v', no)),
     ...waits((no) => client.put('k', 'v', no)),
-    // A leadership or lock is not a lease. Accepting one would store the key without a lease.
+    // A leadership or lock must be rejected as the `lease` option. If it were accepted, the key
+    // would be stored without a lease.
     ...each('lease', [null, 5, {}, '', [], { id: 5 }], (no) => client.put('k', 'v', { lease: no })),
     ['lease', () => client.put('k', 'v', { lease: leadership as Untyped })],
     ['lease', () => client.put('k', 'v', { lease: lock as Untyped })],
@@ -342,7 +344,10 @@ function methodsOf(prototype: object): readonly string[] {
   return methods.map(([name]) => name).filter((name) => !PLAIN.has(name));
 }
 
-/** Iterables send no request until they are read. */
+/**
+ * Runs `call`. If it returns an async iterable, also reads the first item, because an iterable
+ * sends no request until it is read.
+ */
 async function outcomeOf(call: () => unknown): Promise<unknown> {
   const returned = call();
   const isIterable = typeof returned === 'object' && returned && Symbol.asyncIterator in returned;

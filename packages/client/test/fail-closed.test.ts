@@ -66,8 +66,9 @@ const faults: fc.Arbitrary<Fault> = fc.oneof(
 );
 
 /**
- * Neither clock shows a suspend combined with a backward wall clock step. Only the fencing token
- * protects against that, so no schedule contains both.
+ * The client cannot detect a suspend that is combined with a backward wall clock step, because
+ * neither of its clocks shows the lost time. Only the fencing token protects against that, so no
+ * schedule contains both.
  */
 const schedules = fc
   .array(faults, { minLength: 5, maxLength: 25 })
@@ -104,7 +105,7 @@ class Trial {
     }
   }
 
-  /** Asserts that no client holds a grant that the coordinator has ended. */
+  /** Asserts that no client believes it holds a leadership that the cluster has already ended. */
   check(): void {
     this.cluster.state.expire();
     const holder = this.cluster.state.election('e')?.leader?.holder;
@@ -128,7 +129,10 @@ class Trial {
     }
   }
 
-  /** Renews the leases from another session. */
+  /**
+   * Renews all leases `times` times from another session, each time with an attempt number that is
+   * `ahead` higher than the lease's last one.
+   */
   async renewForeign(ahead: number, times: number): Promise<void> {
     for (let time = 0; time < times; time += 1) {
       this.cluster.state.renewAll(ahead);

@@ -8,7 +8,7 @@ const GRACE_MS = 1_000;
 
 const at = (monotonicMs: number, asleepMs = 0): Instant => ({ monotonicMs, asleepMs, aheadMs: 0 });
 
-/** Only the fields that the grace period reads. */
+/** A fake connection that has only the field that `Grace` reads. */
 function connect(): { answeredAt: Instant | undefined } & Connection {
   return { answeredAt: undefined } as { answeredAt: Instant | undefined } & Connection;
 }
@@ -62,7 +62,8 @@ describe('with several connections', () => {
     grace.sent(3, sent(300, first));
     first.answeredAt = at(900);
     grace.acknowledged(1);
-    // Attempt 2 may have been applied just before its connection closed.
+    // Attempt 2 may have been applied, and its connection may have closed right afterwards. So the
+    // grace period counts from 200 ms, when that attempt was sent.
     expect(grace.remainingMs(at(900))).toBeCloseTo(holdMs(GRACE_MS) - 700, 6);
     grace.acknowledged(3);
     expect(grace.remainingMs(at(900))).toBeCloseTo(holdMs(GRACE_MS), 6);

@@ -9,7 +9,6 @@ import { World } from './harness/world.js';
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
-/** The current health check. */
 let health: HealthCheck;
 
 beforeEach(async () => {
@@ -42,7 +41,8 @@ describe('a health check', () => {
       await world.advance(TTL);
       const before = renewals();
       health = trouble;
-      // A quarter of the TTL until the next check, and a quarter for it to time out.
+      // Wait a quarter of the TTL for the next health check, and another quarter for it to time
+      // out.
       await world.advance(TTL / 2 + 10);
       expect(leadership.held).toBe(false);
       expect(leadership.signal.reason).toMatchObject({

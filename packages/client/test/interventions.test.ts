@@ -8,7 +8,7 @@ import { World } from './harness/world.js';
 let world: World;
 let cluster: FakeCluster;
 let client: Client;
-/** The commands received. */
+/** The commands that the fake cluster has received. */
 let asked: ClientCommand[];
 let result: CommandResult;
 

@@ -44,7 +44,7 @@ describe('the keep-alive worker', () => {
     const leadership = await lead(world, client);
     main.stall();
     await world.advance(2 * TTL);
-    // Checked synchronously, before any timer or message is handled.
+    // The state must be correct even before the main thread has handled any timer or message.
     expect(leadership.state).toBe('leading');
     expect(leadership.remainingMs).toBeGreaterThan(STOP - TTL / 2);
     main.resume();
@@ -96,7 +96,8 @@ describe('the keep-alive worker', () => {
     await world.advance(TTL);
     main.stall();
     cluster.state.evict('e');
-    // The lease is still renewed, but the grant ends at the deadline it had when evicted.
+    // The keep-alive thread still renews the lease, but the renewals after the eviction do not
+    // extend the leadership.
     await world.advance(STOP + 1);
     expect(leadership.held).toBe(false);
   });

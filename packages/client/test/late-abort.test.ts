@@ -5,7 +5,11 @@ import { TTL } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** Runs a body whose signal aborts `ticks` microtasks after the grant arrives. */
+/**
+ * Calls `run()` with a signal that aborts `ticks` microtasks after the reply that grants the lock
+ * or leadership arrives. Returns whether the lock or leadership was held when the callback started,
+ * or undefined if the callback never ran.
+ */
 async function heldAtBegin(kind: 'lock' | 'election', ticks: number): Promise<boolean | undefined> {
   const world = new World();
   const cluster = new FakeCluster(world);
@@ -43,7 +47,8 @@ it.each(['lock', 'election'] as const)(
   async (kind) => {
     const begun: (boolean | undefined)[] = [];
     for (let ticks = 0; ticks < 40; ticks += 1) begun.push(await heldAtBegin(kind, ticks));
-    // Covers aborts both before the grant and after the body starts.
+    // Both outcomes must occur: the body never started (undefined), or it started while the lock or
+    // leadership was held (true).
     expect(new Set(begun)).toEqual(new Set([undefined, true]));
   },
 );

@@ -126,7 +126,7 @@ describe('a leadership', () => {
     await world.advance(leadership.remainingMs - 1);
     expect(events).toEqual([]);
     await world.advance(2);
-    // The state changes before listeners run.
+    // The abort listener saw `lost`, because the state changes before listeners run.
     expect(events).toEqual(['lost']);
     expect(leadership.signal.reason).toMatchObject({
       code: 'LEADERSHIP_LOST',
@@ -194,7 +194,7 @@ describe('a leadership', () => {
     cluster.publish();
     await world.advance(5);
     expect(leadership.signal.reason).toMatchObject({ reason: 'revoked' });
-    // The grant is not released until the caller resigns.
+    // The cluster still lists this client as the holder until the caller resigns.
     expect(leader()?.holder).toBe(leadership.holder);
     await resign(leadership);
     expect(leader()).toBeUndefined();
@@ -217,7 +217,8 @@ describe('a leadership', () => {
     const campaigning = client.election('e').campaign({ candidate: 'b', ttlMs: 6_000 });
     const waiting = watchOutcome(campaigning);
     await world.advance(20);
-    // The renewal is applied while the campaign is queued, and its reply arrives after the grant.
+    // Delay the replies to renewals, so that a renewal is applied while the campaign is queued but
+    // its reply arrives after the campaign has won.
     const late: (() => void)[] = [];
     cluster.node(1).script = (request, usual, connection) => {
       const body = usual();

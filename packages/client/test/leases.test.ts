@@ -26,7 +26,9 @@ async function grant(options: LeaseOptions = {}): Promise<Lease> {
   return valueOf(granting);
 }
 
-/** The send time from which the lease's deadline is counted. */
+/**
+ * The send time of the request (creation or renewal) from which the lease's deadline is counted.
+ */
 const sentAt = (lease: Lease): number => world.nowMs + lease.remainingMs - STOP;
 
 describe('a lease', () => {
@@ -102,7 +104,8 @@ describe('a lease', () => {
     cluster.node(2).down = true;
     cluster.node(3).down = true;
     await world.advance(2_800);
-    // The first attempt is sent between 2,250 and 2,750 ms and answered at 6,000 ms.
+    // The first renewal is sent 2,250 to 2,750 ms after the request that created the lease. The
+    // frozen node answers it at 6,000 ms.
     const grantSent = sentAt(lease);
     await world.advance(6_000 - (world.nowMs - grantSent));
     const calls = cluster.commands('lease-renew').length;
@@ -133,7 +136,8 @@ describe('a lease', () => {
     while (cluster.commands('lease-renew').length < 2) await world.advance(10);
     const [superseded, above] = cluster.commands('lease-renew').map(({ atMs }) => atMs);
     expect((above ?? 0) - (superseded ?? 0)).toBe(402);
-    // The reply did not extend the deadline.
+    // The client's first renewal had a lower attempt number than the one that `renewAll` applied,
+    // so its reply did not extend the deadline.
     expect(sentAt(lease)).toBeCloseTo(counted, 6);
     expect(cluster.state.leases.get(lease.id)?.attempt).toBe(4);
     await world.advance(410);
@@ -152,7 +156,7 @@ describe('a lease', () => {
     };
     await world.advance(counted + STOP - world.nowMs + 1);
     expect(lease.signal.reason).toMatchObject({ reason: 'expired' });
-    // Retries back off.
+    // The client backs off between renewal retries, so it sends only a limited number.
     expect(cluster.commands('lease-renew').length).toBeLessThan(60);
   });
 
@@ -176,7 +180,8 @@ describe('a lease', () => {
     const lease = await grant();
     await world.advance(1_000);
     const before = lease.remainingMs;
-    // A renewal reply counts only once the event loop has read it.
+    // While the event loop is blocked, no renewal reply is read, so the remaining time keeps
+    // falling.
     world.block(3_000);
     expect(lease.remainingMs).toBeCloseTo(before - 3_000, 6);
     world.block(before - 3_000);

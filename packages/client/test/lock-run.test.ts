@@ -32,7 +32,10 @@ function stopsWithin(ms: number, { signal }: HeldLock): Promise<void> {
   });
 }
 
-/** An operator ends the grant: the successor waits for the holder. */
+/**
+ * Evicts the lock's holder as an operator would. The next holder must wait until the evicted one
+ * has stopped.
+ */
 function evict(): void {
   cluster.state.evict('nightly');
   cluster.publish();

@@ -22,7 +22,7 @@ describe('an event loop stall', () => {
     leadership.on('state', (state) => seen.push(state));
     await world.advance(TTL / 20);
     world.block(TTL * 0.35);
-    // The getter detects the stall before any timer runs.
+    // Reading `leadership.state` detects the event-loop stall, even before any timer has run.
     expect(leadership.state).toBe('suspect');
     expect(() => leadership.assertHeld()).toThrow(
       expect.objectContaining({ code: 'LEADERSHIP_SUSPECT' }),

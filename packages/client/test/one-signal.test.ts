@@ -6,7 +6,10 @@ import { FakeCluster } from './harness/cluster.js';
 import { watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-/** Node.js warns about more than 10 listeners. */
+/**
+ * The number of calls that share one signal. It exceeds the 10 listeners above which Node.js prints
+ * a warning.
+ */
 const COUNT = 20;
 
 let world: World;

@@ -6,8 +6,9 @@ import { lead } from './harness/lead.js';
 import { watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
-// Once the command is applied, renewals no longer delay the successor. The client must therefore
-// end its own handle before it sends the command.
+// When a client revokes its own lease or withdraws its own campaign, the successor can start as
+// soon as that command is applied. The client must therefore mark its leadership as lost before it
+// sends the command.
 it.each([
   ['revokes its lease', (client: Client, { lease }: Leadership) => client.revokeLease(lease)],
   [

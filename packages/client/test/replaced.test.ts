@@ -53,7 +53,7 @@ describe('the client of a cluster that was replaced', () => {
     });
     await world.advance(100);
     for (const observing of observed) {
-      // Some iterators yield the current state first.
+      // Read in a loop, because some iterators yield the current state before they wait.
       const reading = async (): Promise<void> => {
         for await (const view of observing) void view;
       };

@@ -118,7 +118,8 @@ describe('a call', () => {
     let runFirstCopy: (() => ReplyBody) | undefined;
     cluster.node(1).script = (_request, usual) => {
       runFirstCopy = usual;
-      // The leader checks the quota before proposing, so deduplication does not apply.
+      // The retry is refused although the first attempt may still apply, because the leader checks
+      // the quota before the state machine can detect a duplicate.
       cluster.node(1).script = () => refusal('QUOTA_EXCEEDED');
       cluster.node(1).dropConnections();
       return undefined;
@@ -375,7 +376,8 @@ describe('a session', () => {
     const client = await cluster.connect({ to: [1] });
     let runFirstCopy: (() => ReplyBody) | undefined;
     cluster.node(1).script = (_request, usual) => {
-      // The first copy is in a partitioned leader's log and commits much later.
+      // Hold back the first attempt, as if it were in a partitioned leader's log and committed much
+      // later.
       runFirstCopy = usual;
       cluster.node(1).script = () => NO_ROOM;
       cluster.node(1).dropConnections();
@@ -453,7 +455,8 @@ describe('a session', () => {
     expect(valueOf(put).version).toBe(1);
     expect(openedAt('put')).toBe(5_000);
     expect(cluster.commands('put')[0]?.atMs).toBeGreaterThan(nowMs);
-    // No call needs the cluster time any more, so dialing stops.
+    // The client kept dialing because it needed the cluster's time to open a session. The session
+    // is now open, so the dialing must stop.
     const after = cluster.nodes.map((node) => node.dials);
     await world.advance(60_000);
     expect(cluster.nodes.map((node) => node.dials)).toEqual(after);
@@ -470,7 +473,8 @@ describe('a session', () => {
   });
 
   it('does not reuse an open time that was refused as expired', async () => {
-    // Cluster time passes 60,000 ms between the two writes.
+    // Start shortly before the cluster's clock reaches 60,000 ms. The nodes below refuse sessions
+    // that were opened before that time.
     await world.advance(58_000);
     const client = await cluster.connect({ to: [1] });
     for (const node of cluster.nodes) {
@@ -509,7 +513,8 @@ describe('a session', () => {
     const again = watchOutcome(client.fenceAdvance('r', 'e', token));
     await world.advance(20);
     valueOf(again);
-    // The cluster rejects an open time that is ten minutes old.
+    // The new session must carry a recent creation time, because the cluster refuses to open a
+    // session that was created ten or more minutes ago.
     expect((openedAt('fence-advance') ?? 0) - opened).toBeGreaterThan(11 * 60_000);
   });
 

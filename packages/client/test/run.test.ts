@@ -108,7 +108,8 @@ describe('run', () => {
     cluster.state.evict('e');
     cluster.publish();
     await world.advance(400);
-    // After an eviction, the successor waits for this withdrawal or for expiry.
+    // The client must not withdraw while the callback still runs, because the withdrawal would let
+    // the successor lead before the lease expires.
     expect(cluster.commands('withdraw')).toHaveLength(0);
     await world.advance(200);
     expect(log.slice(0, 2)).toEqual(['signal, state lost', 'body ends, withdrawn 0']);
@@ -207,7 +208,8 @@ describe('run', () => {
   });
 
   it.each<[string, RunBody]>([
-    // Within the TTL, but more than remains when the body starts.
+    // 8,601 ms is less than the TTL, but more than the leadership has left when the body starts, so
+    // `assertHeld` throws.
     ['asks for nearly all of its TTL', (leadership) => leadership.assertHeld(8_601)],
     [
       'is evicted as soon as it begins',

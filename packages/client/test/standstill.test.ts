@@ -5,7 +5,10 @@ import { lead, TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { CLIENT_HOST, World } from './harness/world.js';
 
-/** Longer than the silence timeout and well below a quarter of the TTL. */
+/**
+ * Longer than the client waits for a node to answer (`silenceMs`), and well below a quarter of the
+ * TTL.
+ */
 const BLOCK_MS = 1_800;
 
 let world: World;

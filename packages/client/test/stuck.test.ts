@@ -20,7 +20,7 @@ beforeEach(async () => {
   stop = new AbortController();
 });
 
-/** Defaults to `onStuck: 'exit'`. */
+/** Runs `body` in election `e`, with `onStuck: 'exit'` unless `options` overrides it. */
 function run(body: () => Promise<void>, options: Partial<RunOptions> = {}) {
   const { signal } = stop;
   const all: RunOptions = { candidate: 'a', ttlMs: TTL, signal, onStuck: 'exit', ...options };
@@ -42,7 +42,8 @@ describe('onStuck exit', () => {
     expect(world.exits).toEqual([]);
     await world.advance(20);
     expect(world.exits).toHaveLength(1);
-    // The grant came within 20 ms, so this is before a successor could lead.
+    // The process must exit before a successor can lead. That is at about `20 + TTL`, because the
+    // lease was granted in the first 20 ms.
     expect(world.exits[0]).toBeLessThan(20 + TTL);
   });
 
@@ -80,7 +81,8 @@ describe('onStuck exit', () => {
     await world.advance(20);
     const passesAtMs = world.nowMs + [...cluster.state.leases.values()][0].remainingMs;
     await world.advance(2_000);
-    // Simulates a node that lags behind the leader.
+    // Drop the watches, so that no event reports the eviction, as if the node lagged behind the
+    // leader.
     for (const node of cluster.nodes) for (const one of node.connections) one.watches.clear();
     cluster.state.evict('e');
     await world.advance(3 * TTL);

@@ -96,7 +96,8 @@ describe('a watch', () => {
         },
       },
     );
-    // Both requests share a frame, and so do the replies.
+    // The watch and this read are sent in one frame, so the read's reply arrives in the same frame
+    // as the reply that makes `onOpened` throw.
     const reading = watchOutcome(client.get('a'));
     await world.advance(10);
     expect(valueOf(reading)).toBeUndefined();
@@ -154,7 +155,7 @@ describe('a watch', () => {
     const [connection] = cluster.node(1).connections;
     connection?.endWatches({ code: 'WATCH_INTERRUPTED', message: 'no leader', details: {} });
     await world.advance(500);
-    // The watch moves away from the partitioned node.
+    // The watch moves away from the node that reported having no leader.
     expect(cluster.node(1).connections.every(({ watches }) => watches.size === 0)).toBe(true);
     await put('b');
     expect(await read(watch, 2)).toEqual(['1 put a', '2 put b']);

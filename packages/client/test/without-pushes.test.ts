@@ -26,7 +26,7 @@ function refuseWatches(): void {
   }
 }
 
-/** Counts watch requests and the polls that replace them. */
+/** Counts watch requests, and the queries with which the client polls when a watch is refused. */
 function asked(): number {
   return cluster.received.filter(({ request }) => {
     return request.type === 'watch' || request.type === 'query';

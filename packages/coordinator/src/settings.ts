@@ -1,16 +1,20 @@
 import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
 
 /**
- * The highest supported feature level. Raise it whenever the behavior of `apply` changes.
+ * The highest feature level (version of the state machine's behavior) that this release supports.
+ * Raise it whenever the behavior of `apply` changes.
  * - 2: `check-state`, snapshots and membership changes.
- * - 3: operator commands, history, shared grants, election settings, priorities and grace periods.
+ * - 3: operator commands, history, shared locks, election settings, priorities and grace periods.
  * - 4: `trim`.
  * - 5: users and roles, and commands that name their sender.
  * - 6: the commands of the etcd and HTTP APIs.
  */
 export const FEATURE_LEVEL = 6;
 
-/** The level at which each feature becomes available. */
+/**
+ * The feature level (the version of the state machine's behavior) at which each feature becomes
+ * available.
+ */
 export const CHECKS_FROM_LEVEL = 2;
 export const INTERVENTIONS_FROM_LEVEL = 3;
 export const SHARING_FROM_LEVEL = 3;
@@ -19,16 +23,22 @@ export const TRIM_FROM_LEVEL = 4;
 export const AUTH_FROM_LEVEL = 5;
 
 /**
- * The maximum total size of users and roles, so that they fit in one reply. `apply` depends on this
- * limit, so changing it requires a new feature level.
+ * The maximum total size of users and roles, so that they fit in one reply. Changing it changes the
+ * result of `apply`, so it requires raising `FEATURE_LEVEL`.
  */
 export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 
-/** Leases of HTTP API candidates have this id prefix. Only they can be ended by `lease-release`. */
+/**
+ * The id prefix of leases that belong to candidates who use the HTTP API. The `lease-release`
+ * command accepts only leases with this prefix.
+ */
 export const HTTP_LEASE_PREFIX = 'http:';
 
-/** The shortest disconnect grace period. Changing it requires a new feature level. */
+/**
+ * The shortest grace period that a lease may have after its client disconnects. `apply` depends on
+ * this limit, so changing it requires raising `FEATURE_LEVEL`.
+ */
 export const GRACE_MIN_MS = 200;
 
 /**
@@ -54,7 +64,10 @@ export const DEFAULT_SETTINGS: Settings = {
   txnReplyBytesMax: 1536 * 1024,
 };
 
-/** Default limits on election history. Changing them requires a new feature level. */
+/**
+ * Default limits on election history. `apply` depends on them, so changing them requires raising
+ * `FEATURE_LEVEL`.
+ */
 export const DEFAULT_HISTORY: HistoryLimits = {
   perElectionMax: 1000,
   bytesMax: 64 * 1024 * 1024,
@@ -63,12 +76,15 @@ export const DEFAULT_HISTORY: HistoryLimits = {
 /** The settings of an unconfigured election. */
 export const DEFAULT_ELECTION: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
-/** The most key prefixes bound to one election. Changing it requires a new feature level. */
+/**
+ * The most key prefixes that can be bound to one election. All replicas must enforce the same
+ * limit, so changing it requires raising `FEATURE_LEVEL`.
+ */
 export const PREFIXES_PER_ELECTION_MAX = 100;
 
 /**
- * The highest priority that a candidate may request. `election-transfer` gives its target a higher
- * one.
+ * The highest priority that a candidate may request. `election-transfer` gives its target a
+ * priority above this limit, so that the target stays first in the queue.
  */
 export const PRIORITY_MAX = 1_000_000;
 
@@ -77,8 +93,8 @@ export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
 
 /**
  * Vacant elections are removed after this shorter time once the number of elections exceeds half of
- * `electionsMax`, so that many short-lived locks do not exhaust the limit. Removal deletes the
- * history; tokens are never reused.
+ * `electionsMax`, so that many short-lived locks do not exhaust the limit. Removing an election
+ * deletes its history, but its fencing tokens are still never reused.
  */
 export const ELECTION_VACANT_CROWDED_MS = 10_000;
 

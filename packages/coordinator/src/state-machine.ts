@@ -68,17 +68,29 @@ import { onInitialize, onRaiseFeatureLevel } from './system/system.js';
 import { onTrim, trimCommand } from './system/trim.js';
 import type { FencingToken, Revision, Settings } from './types.js';
 
-/** The empty payload of an entry that only advances cluster time. */
+/**
+ * The empty payload of an entry whose only purpose is its timestamp, which advances the state
+ * machine's clock.
+ */
 const TIME_ONLY = new Uint8Array();
 
 export interface CoordinatorOptions {
-  /** Encodes log commands. Decoded values must not be modified afterwards. */
+  /**
+   * Encodes and decodes log commands. The codec must not modify a value after `decode` has returned
+   * it.
+   */
   readonly codec: CommandCodec;
   /** Encodes snapshot parts. */
   readonly snapshotCodec: SnapshotCodec;
-  /** The highest feature level this node applies. Default: `FEATURE_LEVEL`. */
+  /**
+   * The highest feature level (version of the state machine's behavior) that this node supports.
+   * Default: `FEATURE_LEVEL`.
+   */
   readonly featureLevelMax?: number;
-  /** Used if this node is the cluster's first leader. Default: `DEFAULT_SETTINGS`. */
+  /**
+   * The settings for a new cluster, used only if this node is its first leader. Default:
+   * `DEFAULT_SETTINGS`.
+   */
   readonly settings?: Settings;
 }
 
@@ -101,8 +113,8 @@ export interface Applied {
 const CHECKS_STATE: Applied = { result: { type: 'done' }, changes: undefined, checksState: true };
 
 /**
- * The deterministic, replicated state machine. `apply` depends only on the log. It reads no clock:
- * cluster time comes from the entries.
+ * The deterministic, replicated state machine. `apply` depends only on the log. It reads no clock,
+ * and uses the timestamp that the leader put in each entry (the cluster time).
  */
 export class Coordinator {
   readonly #codec: CommandCodec;
@@ -146,8 +158,8 @@ export class Coordinator {
     settleElections(state, entry);
     if (logged.command.type === 'check-state') return CHECKS_STATE;
     const { carried, audited } = entry;
-    // An etcd command raised the revision without an event. Report the new revision to watches
-    // anyway.
+    // If an etcd command has already raised the revision without producing an event, still report
+    // the new revision to watches.
     if (state.revision >= entry.revision)
       return { result, changes: this.lastChanges, carried, audited };
     if (entry.events.length === 0) return { result, changes: undefined, carried, audited };
@@ -175,7 +187,10 @@ export class Coordinator {
     return rights ? checkQuery(rights, query, this.#state) : { code: 'UNAUTHENTICATED' };
   }
 
-  /** Users and roles. Undefined until the cluster's feature level supports authentication. */
+  /**
+   * Users and roles. Undefined until the cluster's state machine version (feature level) supports
+   * authentication.
+   */
   get auth(): AuthTable | undefined {
     return this.#state.featureLevel < AUTH_FROM_LEVEL ? undefined : this.#state.auth;
   }
@@ -202,7 +217,10 @@ export class Coordinator {
     return commands.map((command) => this.#codec.encode({ stamp: undefined, command }));
   }
 
-  /** The command to propose once every member supports `level`, or undefined if none is needed. */
+  /**
+   * Returns the command that raises the feature level (the version of the state machine's behavior)
+   * to `level`, or undefined if none is needed. Propose it only once every member supports `level`.
+   */
   raiseFeatureLevel(level: number): Uint8Array | undefined {
     if (!this.initialized || level <= this.#state.featureLevel) return undefined;
     const command: SystemCommand = { type: 'raise-feature-level', level };
@@ -210,14 +228,18 @@ export class Coordinator {
   }
 
   /**
-   * Rejects a command that needs a higher feature level than the cluster has. The leader must check
-   * this before proposing, because an older member could not apply the entry and would exit.
+   * Rejects a command that needs a higher feature level (version of the state machine's behavior)
+   * than the cluster has enabled. The leader must check this before proposing, because an older
+   * member could not apply the entry and would exit.
    */
   unavailable(command: ClientCommand): Refusal | undefined {
     return levelRefusal(this.#state, command);
   }
 
-  /** The `check-state` command, or undefined if the feature level is too low. */
+  /**
+   * The encoded command that makes all members compare state checksums, or undefined if the
+   * cluster's feature level does not support that command yet.
+   */
   checkState(): Uint8Array | undefined {
     if (this.#state.featureLevel < CHECKS_FROM_LEVEL) return undefined;
     return this.#codec.encode({ stamp: undefined, command: { type: 'check-state' } });
@@ -275,8 +297,8 @@ export class Coordinator {
   }
 
   /**
-   * Whether the leader must append its cluster time to the log every 250 ms, so that the next
-   * leader can continue from that time. True while leases exist.
+   * Whether the leader must append its cluster time (the clock by which leases expire) to the log
+   * every 250 ms, so that the next leader can continue from that time. True while leases exist.
    */
   needsTime(): boolean {
     return this.#state.leases.size > 0;
@@ -291,7 +313,10 @@ export class Coordinator {
     return this.#state.revision;
   }
 
-  /** The changes of the current revision. They are kept once the etcd API has been used. */
+  /**
+   * The changes made at the current revision. Changes are recorded only from the first use of the
+   * etcd API onward.
+   */
   get lastChanges(): Changes | undefined {
     return this.#state.etcd?.lastChanges;
   }
@@ -304,7 +329,10 @@ export class Coordinator {
     return this.#state.appliedIndex;
   }
 
-  /** 0 until initialized. */
+  /**
+   * The version of the state machine's behavior that the cluster has enabled, or 0 until the
+   * cluster is initialized.
+   */
   get featureLevel(): number {
     return this.#state.featureLevel;
   }

@@ -28,7 +28,10 @@ export type FencingToken = bigint & { readonly brand: 'FencingToken' };
 export interface KeyRecord {
   readonly key: ByteString;
   readonly value: Uint8Array;
-  /** The length of `value`. Set on records whose `value` getter copies the bytes. */
+  /**
+   * The length of `value`. Set on records that copy the bytes each time `value` is read, so that
+   * the length is available without a copy.
+   */
   readonly valueBytes?: number;
   readonly createRevision: Revision;
   readonly modRevision: Revision;
@@ -47,13 +50,16 @@ export interface HolderRecord {
   /** When the holder won, in Unix milliseconds. For display only. */
   readonly grantedAtWallMs: number;
   /**
-   * Whether another session is removing this holder. If so, writes with its token fail, but no
-   * successor is promoted yet.
+   * Whether this holder is being removed, for example by an eviction or because another session
+   * revoked its lease. If so, writes with its token fail, but no successor is promoted yet.
    */
   readonly ending: boolean;
 }
 
-/** The full record of a holder. An exclusive holder is the election's leader. */
+/**
+ * The full record of a candidate that holds an election or lock. If it holds the election
+ * exclusively, it is the leader.
+ */
 export interface LeaderRecord extends HolderRecord {
   readonly election: string;
   readonly metadata: Uint8Array;
@@ -70,7 +76,10 @@ export interface ElectionSettings {
    * its in-flight writes time to finish at resources that do not check fencing tokens.
    */
   readonly lockDelayMs: number;
-  /** Key prefixes under which writes require this election's fencing token. They never overlap. */
+  /**
+   * Key prefixes under which writes require this election's fencing token. The prefixes never
+   * overlap, so a key belongs to at most one election.
+   */
   readonly prefixes: readonly ByteString[];
 }
 
@@ -84,7 +93,10 @@ export interface QueuedCandidate {
   readonly shared: boolean;
 }
 
-/** State machine limits. `initialize` replicates them, so all replicas enforce the same ones. */
+/**
+ * State machine limits. The `initialize` command stores them in the log, so all replicas enforce
+ * the same ones.
+ */
 export interface Settings {
   readonly keysPerEntryMax: number;
   readonly keysPerLeaseMax: number;
@@ -96,9 +108,15 @@ export interface Settings {
   readonly fencesMax: number;
   readonly sessionsMax: number;
   readonly sessionTtlMs: number;
-  /** How many sequence numbers a session may use, starting at its lowest unanswered one. */
+  /**
+   * How many command sequence numbers a session may use, counted from the lowest one whose reply
+   * the client still waits for.
+   */
   readonly sessionWindow: number;
-  /** The reply cache limit per session. If a reply does not fit, only its success is recorded. */
+  /**
+   * The maximum size of one session's cached replies. If a successful command's reply does not fit,
+   * the cache records only that the command succeeded, and a retry gets REPLY_DROPPED.
+   */
   readonly sessionReplyBytesMax: number;
   readonly withdrawalsPerLeaseMax: number;
   /**
@@ -107,8 +125,8 @@ export interface Settings {
    */
   readonly txnReplyBytesMax: number;
   /**
-   * Limits on the election history. Optional, because members below feature level 3 cannot read
-   * this field. Default: `DEFAULT_HISTORY`.
+   * Limits on the election history. Optional, because members whose state machine version (feature
+   * level) is below 3 cannot read this field. Default: `DEFAULT_HISTORY`.
    */
   readonly history?: HistoryLimits | undefined;
 }

@@ -35,7 +35,10 @@ const allow = (prefix, ...accesses) => ({
 const secret = (id, kind = 'token') => ({ secret: { id, kind, digest: 'digest' } });
 const outcome = ({ refusal }) => refusal?.lacking ?? refusal?.code ?? 'ok';
 
-/** `owner` and `peer` may use everything under a/. `owner` holds a/job with the lease `held`. */
+/**
+ * The users `owner` and `peer` may read, write and campaign under the prefix `a/`. `owner` leads
+ * the election `a/job` with the lease `held`.
+ */
 function setUp(before = () => undefined) {
   const log = new TestLog({ featureLevel: FEATURE_LEVEL });
   const send = (user, command, { stamp = log.nextStamp(user), secret } = {}) =>

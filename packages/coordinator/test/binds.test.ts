@@ -7,7 +7,7 @@ import { bytes, codeOf, key, refusalOf, TestLog, token } from './support.js';
 
 const ELECTIONS = ['a', 'b'] as const;
 
-/** `a` and `b` each have a leader. */
+/** Returns a log in which elections `a` and `b` each have a leader. */
 function led(): TestLog {
   const log = new TestLog({ featureLevel: 3 });
   for (const name of ELECTIONS) {

@@ -6,7 +6,10 @@ import { TestLog } from './support.js';
 
 const EPOCH_MS = Date.UTC(2025, 0, 1);
 
-/** Sets the wall offset, so that no correction is due. */
+/**
+ * Returns a log for which the leader has nothing to propose. One tick is needed first, to record
+ * the offset between the state machine's clock and the wall clock.
+ */
 function settled(): TestLog {
   const log = new TestLog();
   log.tick();

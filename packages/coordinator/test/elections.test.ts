@@ -140,7 +140,7 @@ test('dead waiters do not delay the next grant when the holder leaves (K-023)', 
   }
   log.grantLease('live', 60_000);
   log.campaign('e', 'live', 'live');
-  // Their expiries are due but not applied yet.
+  // The leases of the `dead` candidates pass their deadline, but no log entry has removed them yet.
   log.pass(1000);
   log.withdraw('e', 'a', 'a');
   expect(log.holder('e')).toBe('live');

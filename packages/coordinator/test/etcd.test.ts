@@ -34,7 +34,7 @@ const remove = (options = {}) => ({ type: 'delete-range', ...ALL, previous: fals
 const txn = (success, compares = [], failure = []) => ({ type: 'txn', compares, success, failure });
 const shown = ({ records }) => records.map((record) => record.key + text(record.value)).join(' ');
 
-/** Revisions 2 to 5 write b, a, c and b again. */
+/** Creates a store in which revisions 2 to 5 write b=0, a=3, c=1 and b=2, in that order. */
 function filled(settings = {}) {
   const log = new TestLog({ featureLevel: FEATURE_LEVEL, settings });
   log.run({ type: 'etcd-enable' });

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { ClientCommand, Guard } from '../src/index.js';
 import { bytes, codeOf, key, refusalOf, TestLog, text, token } from './support.js';
 
-/** A held `e` with token 1001; B holds it now with 1002. */
+/**
+ * Creates a log in which `a` held election `e` with token 1001, and `b` now holds it with token
+ * 1002.
+ */
 function handedOver(): TestLog {
   const log = new TestLog();
   for (const name of ['a', 'b']) {

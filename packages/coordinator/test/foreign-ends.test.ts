@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { codeOf, refusalOf, TestLog, token } from './support.js';
 
-/** A holds `e` (token 1001), and B waits. The operator uses a separate session. */
+/**
+ * Creates a log in which `a` holds election `e` with token 1001, and `b` waits. Operator commands
+ * use a separate session.
+ */
 function heldElection(): TestLog {
   const log = new TestLog();
   log.grantLease('a', 10_000, 'a');

@@ -16,7 +16,10 @@ function closed(log: TestLog, renewals: number, id = 'l'): void {
   log.apply(log.coordinator.connectionsLost(leases));
 }
 
-/** One candidate holds `e` with lease `l`, and another waits. */
+/**
+ * Returns a log in which one candidate leads election `e` with lease `l`, and another candidate
+ * waits.
+ */
 function led(): TestLog {
   const log = new TestLog({ featureLevel: 3 });
   grant(log);
@@ -111,7 +114,8 @@ test('a restored replica keeps the grace period', () => {
   for (let part = snapshot.next(); part !== undefined; part = snapshot.next()) restore.add(part);
   restore.finish();
   snapshot.release();
-  // Both replicas apply the command, and `TestLog` compares their states.
+  // The original and the restored replica both apply the command for a closed connection, and
+  // `TestLog` checks that their states are equal.
   closed(log, 0);
   expect(log.showLease('l')?.remainingMs).toBe(GRACE_MS);
 });

@@ -177,7 +177,10 @@ describe('history keeps', () => {
 describe('a snapshot with a history', () => {
   type Change = (record: SnapshotRecord) => readonly SnapshotRecord[];
 
-  /** One election with a pause, a grant that is ending, and two hand-overs. */
+  /**
+   * Returns the snapshot parts of one paused election that has two history records and a holder
+   * that is being removed. `change` rewrites each snapshot record.
+   */
   function partsWith(change: Change): readonly Uint8Array[] {
     const log = log3();
     reign(log, 'e', 'p');

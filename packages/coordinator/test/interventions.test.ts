@@ -4,7 +4,10 @@ import type { TestOptions } from './support.js';
 
 const DAY_MS = 86_400_000;
 
-/** A holds `e` (token 1001) for 6 s more; B and C wait, in this order. */
+/**
+ * Returns a log in which `a` leads election `e` (token 1001) with 6 s left on its lease, and `b`
+ * and `c` wait in that order.
+ */
 function heldElection(options: TestOptions = {}): TestLog {
   const log = new TestLog({ featureLevel: 3, ...options });
   log.grantLease('a', 10_000, 'a');

@@ -184,7 +184,8 @@ describe('expiry', () => {
     const log = new TestLog();
     log.grantLease('l', 10_000);
     for (let change = 1; change <= 3; change += 1) {
-      // A new leader continues from the last logged time. An earlier time has no effect.
+      // Log the time, then a time 500 ms earlier, as a new leader might. The earlier time must have
+      // no effect.
       log.pass(2000).time();
       log.nowMs -= 500;
       log.time();

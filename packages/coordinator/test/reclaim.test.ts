@@ -34,7 +34,7 @@ describe('a holder that reclaims its grant', () => {
     expect(log.queue('e')).toEqual(['b']);
     const guards = [{ election: 'e', token: token(1001n) }];
     expect(codeOf(log.put('k', 'v', { guards }))).toBe('FENCED');
-    // Revoking the old lease does not affect the new grant.
+    // Revoking the old lease does not end the reclaimed leadership, which uses the new lease.
     log.revoke('a', 'a');
     expect(log.show('e')).toMatchObject({ leader });
   });

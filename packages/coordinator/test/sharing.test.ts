@@ -211,7 +211,7 @@ describe('a lock delay', () => {
     expect(log.queue('e')).toEqual(['late', 'b']);
     log.pass(1);
     expect(log.due()).toEqual([{ type: 'end-lock-delays', elections: ['e'] }]);
-    // The command stays due until it is applied.
+    // `tick` applies the due command, so `due` no longer returns it.
     log.tick();
     expect(log.holder('e')).toBe('late');
     expect(log.due()).toEqual([]);

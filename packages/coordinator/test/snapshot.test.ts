@@ -4,7 +4,10 @@ import { jsonCodec } from './json-codec.js';
 import { partsOf, restoreParts, textOf } from './model/snapshots.js';
 import { bytes, key, lease, TestLog } from './support.js';
 
-/** A state with a holder, an ending grant, a queue, a fence and cached replies. */
+/**
+ * A state with an election holder, queued candidates, a holder that is being removed, a fenced
+ * resource and cached replies.
+ */
 function filled(): TestLog {
   const log = new TestLog();
   for (const id of ['b', 'a', 'c']) log.grantLease(id, 60_000);
@@ -77,7 +80,7 @@ test('a restore expires range cursors', () => {
 });
 
 describe('a slow reader', () => {
-  /** Large enough for several parts of each kind. */
+  /** Returns a log whose snapshot needs several parts for each kind of record. */
   function crowded(): TestLog {
     const log = unchecked(new TestLog());
     for (let at = 0; at < 2500; at += 1) {
@@ -172,7 +175,7 @@ describe('invalid snapshots are rejected:', () => {
   const later = partsOf(log.coordinator);
   const head = parts[0] as Uint8Array;
 
-  /** Also checks that the failed restore leaves the existing state unchanged. */
+  /** Expects the restore to fail with `fault` and to leave the existing state unchanged. */
   function expectRefused(damaged: readonly Uint8Array[], fault: RegExp): void {
     const own = new TestLog();
     own.put('own');
@@ -259,7 +262,7 @@ describe('invalid snapshots are rejected:', () => {
           ? [{ ...record, fence: { ...record.fence, token: 9_000n as never } }]
           : [],
       ),
-      /exceeds the counter/,
+      /higher than the last token/,
     ],
     [
       'a leader above all tokens',

@@ -62,7 +62,7 @@ export interface TestOptions {
   /** If false, the log starts empty. */
   readonly initialize?: boolean;
   readonly featureLevelMax?: number;
-  /** Default: 1, the level of a new cluster. */
+  /** The initial feature level (state machine version). Default: 1, as in a new cluster. */
   readonly featureLevel?: number;
 }
 
@@ -121,7 +121,10 @@ export class TestLog {
     return this.apply(this.codec.encode({ stamp, command }));
   }
 
-  /** Applies the next command of a session that waits for one reply at a time. */
+  /**
+   * Applies `command` as the next command of session `by`, as if the client had received all
+   * earlier replies.
+   */
   run(command: ClientCommand, by = 'session-1'): CommandResult {
     return this.stamped(this.nextStamp(by), command);
   }
@@ -184,7 +187,9 @@ export class TestLog {
     return this.run({ type: 'lease-revoke', lease: lease(id) }, by);
   }
 
-  /** Uses the campaign id as the candidate name. */
+  /**
+   * Campaigns with campaign id `id` on the lease `on`. The id is also used as the candidate name.
+   */
   campaign(
     election: string,
     id: string,
@@ -311,7 +316,10 @@ export class TestLog {
   }
 }
 
-/** An empty payload only advances time. */
+/**
+ * Whether a log entry's payload is a command. An entry with an empty payload only advances the
+ * cluster time.
+ */
 export function isCommand(payload: Uint8Array): boolean {
   return payload.length > 0;
 }

@@ -1,4 +1,5 @@
-// Tokens are decimal strings. Fields named `atMs` or `sinceMs` are Unix times.
+// In these types, fencing tokens are decimal strings, and fields named `atMs` or `sinceMs` are Unix
+// times in milliseconds.
 
 export interface Page<Row> {
   readonly rows: readonly Row[];
@@ -42,7 +43,7 @@ export interface Holder {
 
 export interface ElectionRow {
   readonly name: string;
-  /** The oldest holders. `holderCount` is the total number. */
+  /** The holders, oldest first. The list may be truncated; `holderCount` is the total number. */
   readonly holders: readonly Holder[];
   readonly holderCount: number;
   readonly queueLength: number;
@@ -89,7 +90,7 @@ export type ActivityEvent =
       readonly atMs: number;
       readonly leader: string;
       readonly term: number;
-      /** Time since the last contact with the previous leader. */
+      /** The time from the last contact with the previous leader until this leader was known. */
       readonly gapMs: number | undefined;
     };
 
@@ -138,7 +139,10 @@ export interface PlaygroundView {
   readonly fencing: boolean;
   /** Newest first. */
   readonly ledger: readonly LedgerRow[];
-  /** The first refused or duplicate charge since a worker was last frozen. */
+  /**
+   * The first refused or duplicate charge in the ledger. It is reset whenever the user freezes a
+   * worker.
+   */
   readonly incident: LedgerRow | undefined;
   readonly totals: Readonly<Record<LedgerRow['outcome'], number>>;
 }

@@ -11,15 +11,24 @@ import { admit, type Maximum } from './rule.js';
 export type FenceMode = 'enforce' | 'observe';
 
 export interface FenceOptions {
-  /** Default: `enforce`. A token that is present is checked in both modes. */
+  /**
+   * Whether writes without a token are refused (`enforce`, the default) or accepted (`observe`). A
+   * token that is present is checked in both modes.
+   */
   readonly mode?: FenceMode;
-  /** Accept tokens of this election or lock only. Set it if tokens come from other programs. */
+  /**
+   * Accepts only tokens of this election or lock. Set it if tokens come from other programs,
+   * because by default a token of any lock is accepted.
+   */
   readonly lock?: string;
   /** Called for each refused write, before the error reaches the writer. It must not throw. */
   readonly onRefused?: (refusal: FenceError) => void;
 }
 
-/** `grant` is undefined for a write without a token in `observe` mode. */
+/**
+ * The lock and fencing token of a write. `grant` holds the validated token. It is undefined if the
+ * write has no token, which is allowed only if the `mode` option is `observe`.
+ */
 export interface ParsedSource {
   readonly lock: string | undefined;
   readonly grant: Grant | undefined;
@@ -46,7 +55,8 @@ export function checkDriver(db: unknown, method: string, expected: string): void
 
 /**
  * The base class of all guards, which protect a resource by checking fencing tokens. It implements
- * token validation, modes, counters and the reporting of refused writes.
+ * token validation, the `enforce` and `observe` modes, counters and the reporting of refused
+ * writes.
  */
 export abstract class BaseFence {
   readonly #options: FenceOptions;
@@ -59,10 +69,16 @@ export abstract class BaseFence {
     this.#options = options;
   }
 
-  /** The highest token stored for a lock and its holder, or `undefined` for a new lock. */
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   abstract maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
 
-  /** Counts of accepted and refused calls since this guard was created, for one lock or all. */
+  /**
+   * Counts of accepted and refused calls since this object was created, for one lock or for all
+   * locks.
+   */
   counts(lock?: string): FenceCounts {
     return this.#counters.counts(lock);
   }
@@ -93,7 +109,10 @@ export abstract class BaseFence {
     });
   }
 
-  /** Checks the token against the stored maximum. Returns true if it raises the maximum. */
+  /**
+   * Checks the token against the highest token stored for its lock, and throws if it is refused.
+   * Returns true if it becomes the new highest token.
+   */
   protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
     return this.reportRefusal(() => admit(grant, maximum)).type === 'raise';
   }

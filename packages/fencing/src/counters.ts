@@ -1,12 +1,15 @@
 import type { RefusalCode } from './fence-error.js';
 
-/** The numbers of calls that a guard accepted and refused, for one lock or for all locks. */
+/**
+ * The numbers of calls that the fencing token check accepted and refused, for one lock or for all
+ * locks.
+ */
 export interface FenceCounts {
   /** Accepted calls, including those without a token. */
   readonly admitted: number;
   /** Accepted calls that raised the highest token. */
   readonly raised: number;
-  /** Calls without a token that were accepted in `observe` mode. */
+  /** Calls without a token that were accepted because the `mode` option is `observe`. */
   readonly unfenced: number;
   readonly refused: Readonly<Record<RefusalCode, number>>;
 }
@@ -16,7 +19,7 @@ export type Outcome = 'raised' | 'held' | 'unfenced' | RefusalCode;
 /** Locks beyond this number are counted only in the total. */
 export const MAX_COUNTED_LOCKS = 1000;
 
-/** Counts a guard's accepted and refused calls, per lock and in total. */
+/** Counts the calls that a fencing token check accepted and refused, per lock and in total. */
 export class Counters {
   readonly #total = new Counter();
   readonly #locks = new Map<string, Counter>();

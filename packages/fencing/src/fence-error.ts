@@ -10,7 +10,9 @@ export type FenceErrorCode =
   | 'PARTIAL_WRITE'
   | 'OUTCOME_UNKNOWN';
 
-/** The codes with which a guard refuses a fencing token. */
+/**
+ * The error codes for a write that is refused because of a missing or unacceptable fencing token.
+ */
 export type RefusalCode = 'FENCED' | 'TOKEN_CONFLICT' | 'TOKEN_REQUIRED' | 'INVALID_GRANT';
 
 export interface FenceErrorDetails {
@@ -25,7 +27,8 @@ export interface FenceErrorDetails {
 }
 
 /**
- * An error from a guard. Nothing was written, unless `code` is OUTCOME_UNKNOWN or PARTIAL_WRITE.
+ * An error from a guard, which checks fencing tokens for a data store. Nothing was written, unless
+ * `code` is OUTCOME_UNKNOWN or PARTIAL_WRITE.
  */
 export class FenceError extends Error {
   override readonly name = 'FenceError';

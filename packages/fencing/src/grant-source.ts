@@ -15,7 +15,10 @@ export type GrantHeaders = Record<'fencing-lock' | 'fencing-token' | 'fencing-ho
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Extracts the lock, token and holder without validating them. Returns `undefined` if absent. */
+/**
+ * Extracts the lock, fencing token and holder without validating them. Returns `undefined` if
+ * `source` has none of them.
+ */
 export function readGrant(source: GrantSource): PresentedGrant | undefined {
   if (typeof source !== 'object' || source === null || source instanceof Promise) {
     const expected = 'a Leadership, process.env, headers or { lock, token, holder }';
@@ -25,7 +28,8 @@ export function readGrant(source: GrantSource): PresentedGrant | undefined {
   const { lock, election, token, holder } = fields;
   const direct = { lock: lock ?? election, token, holder } as PresentedGrant;
   if (typeof token === 'bigint') return direct;
-  // Headers and environments may have unrelated entries named "token" or "lock".
+  // Try the header and environment formats first, because headers and environments may have
+  // unrelated entries named "token" or "lock".
   const isDirect = 'lock' in fields || 'election' in fields || 'holder' in fields;
   return fromHeaders(fields) ?? fromEnvironment(fields) ?? (isDirect ? direct : undefined);
 }

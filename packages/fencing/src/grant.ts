@@ -2,11 +2,11 @@ import { FenceError } from './fence-error.js';
 
 /** The lock name, fencing token and holder that accompany a write, before validation. */
 export interface PresentedGrant {
-  /** The name of the election or lock. Tokens are compared only within one name. */
+  /** The name of the election or lock. A token is compared only with tokens of the same lock. */
   readonly lock: string;
   /** A `bigint` or a decimal string. `undefined`, `0n` and `'0'` mean no token. */
   readonly token?: bigint | string | undefined;
-  /** The holder's campaign id. Two holders never share a token. */
+  /** The holder's campaign id. A token that was already used by a different holder is refused. */
   readonly holder?: string | undefined;
 }
 
@@ -18,15 +18,18 @@ export interface Grant {
   readonly holder: string;
 }
 
-/** Longest lock name and holder, in UTF-16 code units. */
+/** The maximum length of a lock name or a holder, in UTF-16 code units. */
 export const MAX_NAME_LENGTH = 1024;
-/** The largest token that raftd issues. It is exact as a double. */
+/** The largest token that raftd issues. A JavaScript `number` represents it exactly. */
 export const MAX_TOKEN: bigint = 2n ** 53n - 1n;
 
 // Matches plain decimal digits without leading zeros, so that each token has only one spelling.
 const DECIMAL = /^(?:0|[1-9][0-9]{0,15})$/;
 
-/** Returns `undefined` if the grant has no token. Throws `INVALID_GRANT` if it is malformed. */
+/**
+ * Validates a write's lock name, fencing token and holder. Returns `undefined` if there is no
+ * token. Throws `INVALID_GRANT` if a field is malformed.
+ */
 export function parseGrant(presented: PresentedGrant): Grant | undefined {
   const { lock, token, holder } = presented;
   if (!isName(lock)) throw invalidGrant(`the lock must be ${NAME_RULE}`);
@@ -40,7 +43,7 @@ export function parseGrant(presented: PresentedGrant): Grant | undefined {
   return { lock, token: value, holder };
 }
 
-/** Returns the value, `0n` for "no token", or `undefined` if the token is malformed. */
+/** Parses a token. Returns undefined if it is malformed. Accepts 0, which means "no token". */
 export function parseToken(token: unknown): bigint | undefined {
   if (typeof token === 'string') return DECIMAL.test(token) ? inRange(BigInt(token)) : undefined;
   return typeof token === 'bigint' ? inRange(token) : undefined;
@@ -52,7 +55,8 @@ function inRange(value: bigint): bigint | undefined {
   return value >= 0n && value <= MAX_TOKEN ? value : undefined;
 }
 
-// UTF-8 encodes all lone surrogates alike, so two different names would share a record.
+// Names must not contain lone surrogates. UTF-8 encodes them all as the same bytes, so two
+// different lock names would share one stored token.
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 function isName(name: unknown): name is string {

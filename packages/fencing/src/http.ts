@@ -75,7 +75,10 @@ export function fenceHandler(
   };
 }
 
-/** Express middleware. The handler must write with `fence.write(request.headers, …)`. */
+/**
+ * Express middleware that refuses a stale fencing token before the handler runs. This is only an
+ * early check, so the handler must still write with `fence.write(request.headers, …)`.
+ */
 export function expressFence(fence: Guard): ExpressFence {
   return {
     precheck: (request, _response, next) => {
@@ -87,7 +90,11 @@ export function expressFence(fence: Guard): ExpressFence {
   };
 }
 
-/** Fastify route options. The handler must write with `fence.write(request.headers, …)`. */
+/**
+ * Fastify route options that refuse a stale token before the handler runs. The handler must still
+ * write with `fence.write(request.headers, …)`, because the token can become stale after this
+ * check.
+ */
 export function fastifyFence(fence: Guard): FastifyFence {
   return {
     preHandler: async (request) => await fence.precheck(request.headers),

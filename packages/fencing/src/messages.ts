@@ -28,9 +28,9 @@ export type Consumed =
   | { readonly accepted: false; readonly refusal: FenceError };
 
 /**
- * Runs `fence.write` with the fencing token that a message carries. A refusal is returned instead
- * of thrown, because redelivery cannot help. If this function throws, do not acknowledge the
- * message.
+ * Runs `fence.write` with the fencing token that a message carries. If the token is refused,
+ * returns the refusal instead of throwing it, because redelivering the message cannot help. If this
+ * function throws, do not acknowledge the message, so that it is redelivered.
  */
 export async function consume<Work>(
   fence: { write(source: GrantSource, work: Work): unknown },

@@ -8,7 +8,8 @@ interface Queue {
   tail: Promise<unknown>;
 }
 
-// Keyed by database, so that two guards on one handle cannot interleave their checks and writes.
+// One queue per database handle, so that two fence objects that share a handle cannot interleave
+// their token checks and writes.
 const queues = new WeakMap<object, Queue>();
 
 /** Runs `work` after all earlier work on this database has settled. */

@@ -7,7 +7,10 @@ export interface Maximum {
   readonly holder: string;
 }
 
-/** Whether the store must save a new maximum with the write. */
+/**
+ * The result of an accepted token check. With `raise`, the store must save the token as its new
+ * maximum, together with the write. With `hold`, the maximum stays.
+ */
 export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 /**
@@ -21,7 +24,7 @@ export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   const presented = `${grant.token} of ${grant.holder}`;
   if (grant.token < maximum.token) {
     const current = `${maximum.token} of ${maximum.holder}`;
-    const message = `token ${presented} is stale: lock ${grant.lock} has reached ${current}`;
+    const message = `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
     throw new FenceError('FENCED', message, details);
   }
   if (grant.holder !== maximum.holder) {
@@ -31,7 +34,7 @@ export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   return { type: 'hold' };
 }
 
-/** Validates a maximum that was read from a store. */
+/** Validates a lock's highest fencing token and its holder, as read from a store. */
 export function parseMaximum(lock: string, token: unknown, holder: unknown): Maximum {
   const value = parseToken(token);
   if (value !== undefined && typeof holder === 'string') return { token: value, holder };

@@ -12,7 +12,7 @@ export interface SqlFenceOptions extends FenceOptions {
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** What the PostgreSQL and MySQL guards share. */
+/** The base class for the fencing token checks in PostgreSQL and MySQL. */
 export abstract class SqlFence extends BaseFence {
   protected readonly idleTimeoutMs: number;
   #installed: Promise<void> | undefined;
@@ -44,9 +44,10 @@ export abstract class SqlFence extends BaseFence {
   }
 
   /**
-   * Rethrows the error of a failed write. If the writer has lost its leadership and the database
-   * has a newer token, throws FENCED instead, so that `election.run()` campaigns again. This
-   * happens when the database closes the connection of a leader that paused during a write.
+   * Rethrows the error of a failed write, or throws FENCED instead if the writer has lost its
+   * leadership and the database has a newer token. A leader that stalls during a write may get only
+   * a connection error, because the database closes the connection. Reporting FENCED in that case
+   * makes `election.run()` campaign again.
    */
   protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
     if (error instanceof FenceError || !('held' in source) || source.held !== false) throw error;

@@ -9,7 +9,8 @@ import {
 } from '@raftd/test/fencing-contract';
 import { FlawedGuard } from './flawed-guard.js';
 
-// Tests the contract itself: it must detect each known mistake.
+// Checks that the test cases shared by all fencing token checkers (guards) detect each deliberately
+// broken guard.
 const CONTRACT = [...RULE_CASES, ...FAILURE_CASES, ...BATCH_CASES, ...INTERLEAVING_CASES];
 
 for (const { flaw, breaks, parts } of BROKEN_GUARDS) {

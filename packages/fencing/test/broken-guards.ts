@@ -8,9 +8,12 @@ import type { Parts } from './flawed-guard.js';
 
 export interface BrokenGuard {
   readonly flaw: string;
-  /** Part of the name of the contract case that must fail. */
+  /** Part of the name of the test that must fail because of this flaw. */
   readonly breaks: string;
-  /** Called once per guard, so that a flaw can keep state. */
+  /**
+   * Returns the faulty steps and settings of the fencing guard. Called once per guard, so that they
+   * can keep state without sharing it between guards.
+   */
   readonly parts: () => Partial<Parts>;
 }
 
@@ -25,7 +28,7 @@ function admitsWhere(accepts: Accepts): () => Partial<Parts> {
   });
 }
 
-/** One guard for each known mistake. */
+/** Faulty implementations of the fencing token check, one for each known mistake. */
 export const BROKEN_GUARDS: readonly BrokenGuard[] = [
   {
     flaw: 'check, then act',

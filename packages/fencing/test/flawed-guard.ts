@@ -9,7 +9,7 @@ import { admit } from '../src/rule.js';
 import { Counters } from '../src/counters.js';
 import { type Guard, type GuardOptions } from '@raftd/test/fencing-contract';
 
-/** The parts of a guard, each of which a flaw can replace. */
+/** The steps and settings of a fencing guard. A test replaces some of them to introduce a bug. */
 export interface Parts {
   readonly parse: (grant: PresentedGrant) => Grant | undefined;
   readonly admit: (grant: Grant, maximum: Maximum | undefined) => Admission;
@@ -22,7 +22,7 @@ export interface Parts {
     operations: readonly FenceOperation[],
   ) => Promise<void>;
   readonly touchesRecords: (operation: FenceOperation) => boolean;
-  /** Operations that skip the check. */
+  /** Whether these operations are written without checking the fencing token. */
   readonly passes: (operations: readonly FenceOperation[]) => boolean;
   readonly requiresToken: (options: GuardOptions) => boolean;
   readonly ignoresToken: (options: GuardOptions) => boolean;
@@ -52,7 +52,10 @@ const SOUND_PARTS: Parts = {
   retriesWithCurrent: false,
 };
 
-/** A correct guard with some parts replaced. With none replaced, it passes the contract. */
+/**
+ * A correct fencing guard in which a test can replace steps to introduce a bug. If no step is
+ * replaced, it passes the contract tests.
+ */
 export class FlawedGuard implements Guard {
   readonly #db: LevelLike;
   readonly #options: GuardOptions;

@@ -23,8 +23,8 @@ import { LOCAL_ADDRESS, type LocalNode } from './local-node.js';
 const TIMEOUT_MS = 7_000;
 
 /**
- * How many times to retry FEATURE_UNAVAILABLE. A new cluster returns that error until it has raised
- * its feature level.
+ * How many times to retry a request that fails with FEATURE_UNAVAILABLE. A new cluster returns that
+ * error until it has enabled the commands that all of its members support.
  */
 const LEVEL_RETRIES = 20;
 const LEVEL_RETRY_MS = 100;
@@ -50,7 +50,10 @@ export class Backend {
   readonly node: LocalNode;
   readonly caller: Caller;
   readonly core: ClientCore;
-  /** The highest renewal attempt number in flight for each lease. */
+  /**
+   * For each lease, the highest attempt number among its pending renewals. The cluster applies a
+   * renewal only if its number is higher than that of the last one applied.
+   */
   readonly #attempts = new Map<LeaseId, number>();
 
   constructor(node: LocalNode, caller: Caller) {
@@ -72,7 +75,8 @@ export class Backend {
     const urgent = asked.type === 'lease-renew';
     for (let retries = 0; ; retries += 1) {
       try {
-        // Use `start` because `submit` copies the options, which adds a few percent of CPU per put.
+        // Call `requests.start` directly, because the usual `requests.submit` copies the options,
+        // which costs a few percent more CPU per put.
         const answer = await new Promise<{ readonly type: string }>((resolve, reject) => {
           this.core.requests.start(
             { type: 'command', lane, command: asked },
@@ -122,11 +126,13 @@ export class Backend {
 
   /** Extends a lease from now. Returns undefined if it has ended or is ending. */
   async renew(lease: LeaseId): Promise<Extract<RenewalResult, { outcome: 'renewed' }> | undefined> {
-    // Each renewal needs a higher attempt number than the last one, which any node may have sent.
-    // Start from the wall clock, and retry with a higher number if the cluster ignores the renewal.
+    // The cluster ignores a renewal unless its attempt number is higher than that of the previous
+    // renewal, which another node may have sent. So use the wall clock time as the first number,
+    // and retry with a higher number if the renewal is ignored.
     let lowest = Date.now();
     for (;;) {
-      // Concurrent renewals get different numbers, so that all of them apply.
+      // Give concurrent renewals different attempt numbers, because the cluster ignores a renewal
+      // that repeats a number.
       const attempt = Math.max(lowest, (this.#attempts.get(lease) ?? 0) + 1);
       this.#attempts.set(lease, attempt);
       const forget = (): boolean =>

@@ -24,7 +24,10 @@ export interface Output {
   drained(): Promise<void>;
 }
 
-/** Returns a promise that `start` settles. It also rejects when the signal aborts. */
+/**
+ * Returns a promise that `start` settles, or that rejects when the signal aborts. `start` returns a
+ * cleanup function, which runs in either case.
+ */
 export function untilAborted<T>(
   signal: AbortSignal,
   start: (resolve: (value: T) => void, reject: (error: unknown) => void) => () => void,

@@ -1,7 +1,10 @@
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 
-/** Implements `StreamCall.drained`. All waiters share one listener. */
+/**
+ * Returns a function that waits until the stream's send buffer drains or `signal` aborts.
+ * Concurrent waits share one `drain` listener.
+ */
 export function drainWaiter(stream: Writable, signal: AbortSignal): () => Promise<void> {
   let waiting: Promise<void> | undefined;
   const done = (): void => {

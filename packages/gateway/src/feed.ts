@@ -25,7 +25,10 @@ export class Feed {
   #stream: WatchStream;
   #connection: Connection | undefined;
   #revision: number;
-  /** The number of connection attempts since the last delivery. It selects the next member. */
+  /**
+   * The number of connection attempts since changes were last delivered. It selects the cluster
+   * member to connect to next.
+   */
   #attempts = 0;
   #isClosed = false;
 
@@ -98,7 +101,10 @@ export class Feed {
   }
 }
 
-/** Waits for the first change after a revision. Returns its revision, or 0 if that is unknown. */
+/**
+ * Waits for the first change after revision `after` and returns the change's revision. Returns 0 on
+ * timeout, or if the revisions to watch were compacted.
+ */
 export function nextChange(
   { backend, signal }: Call,
   target: WatchTarget,

@@ -56,8 +56,8 @@ export class HttpExchange implements Output {
   }
 
   /**
-   * Returns an error unless the request is a POST without an Origin header. Browsers send Origin
-   * with every POST, so web pages cannot call the API.
+   * Returns an error unless the request is a POST without an Origin header. This keeps web pages
+   * from calling the API, because browsers send Origin with every POST.
    */
   refusal(): { readonly status: number; readonly message: string } | undefined {
     const { headers, method } = this.#request;

@@ -16,7 +16,7 @@ const TARGET_FRACTION = 0.75;
 /** The memory that the calls of one connection use. */
 export interface ConnectionMemory {
   readonly socket: Socket;
-  /** The user of the last call that logged in. */
+  /** The user of the most recently authenticated call on this connection. */
   user: string | undefined;
   bytes: number;
 }
@@ -67,7 +67,7 @@ export class MemoryLimit {
 
   #closeLargest(): void {
     // Rank each connection by its memory plus that of the same user's smaller connections. The
-    // largest connection of the heaviest user then ranks highest.
+    // highest rank then goes to the largest connection of the user that uses the most memory.
     const totals = new Map<string | undefined, number>();
     const ranked = [...this.#connections.values()]
       .sort((a, b) => a.bytes - b.bytes)
@@ -93,7 +93,7 @@ export class MemoryLimit {
   }
 }
 
-/** The bytes that one call holds. */
+/** Counts the memory that one HTTP or gRPC call uses against the gateway's memory limit. */
 export class CallMemory {
   readonly connection: ConnectionMemory;
   readonly #limit: MemoryLimit;
@@ -116,8 +116,8 @@ export class CallMemory {
   }
 
   /**
-   * Counts bytes for this call, or frees them if negative. Exceeding the limit closes connections,
-   * possibly this one.
+   * Adds `bytes`, which may be negative, to this call's memory use. If the total then exceeds the
+   * gateway's limit, connections are closed, possibly including this call's.
    */
   add(bytes: number): void {
     if (this.#isReleased) return;

@@ -14,7 +14,7 @@ const LOOP_SAMPLE_MS = 100;
 
 /** Collects one node's metrics by wrapping the server's dependencies, and serves them over HTTP. */
 export class Monitor {
-  /** The state machine that the server must use. */
+  /** The state machine, wrapped to record metrics. Pass this one to the server. */
   readonly machine: ObservedCoordinator;
   readonly #recorded = new Instruments();
   readonly #consensus = new RaftObserver(this.#recorded);

@@ -16,7 +16,7 @@ export interface NodeSources {
   certificateProblem(): string | undefined;
 }
 
-/** Everything that the routes read. */
+/** The data sources that the monitoring HTTP routes read. */
 export interface Sources extends NodeSources {
   readonly recorded: Instruments;
   readonly machine: ObservedCoordinator;

@@ -6,7 +6,10 @@ import { RaftObserver } from '../src/metrics/raft-observer.js';
 
 const WALL_MS = Date.UTC(2026, 0, 1);
 
-/** An observed state machine that a test drives directly. */
+/**
+ * Creates a state machine that records metrics (`ObservedCoordinator`), for a test to drive
+ * directly.
+ */
 export function observed() {
   const recorded = new Instruments();
   const machine = new ObservedCoordinator({ codec: commandCodec, snapshotCodec }, recorded);

@@ -64,9 +64,9 @@ export interface SnapshotStream {
 
 /** The hash functions for API tokens and passwords. All results are hexadecimal. */
 export interface Hashes {
-  /** A fast one-way hash, for random keys. */
+  /** A fast one-way hash, for the random key of an API token or a key from `derive`. */
   digest(key: string): string;
-  /** A fast hash with a key that only this process knows. */
+  /** A fast keyed hash. Only this process knows the key. */
   fingerprint(text: string): string;
   /**
    * Derives a key from a password, slowly and off the event loop. Passes undefined to `done` on

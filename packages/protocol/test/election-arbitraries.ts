@@ -38,7 +38,10 @@ const fields = {
   settings: fc.oneof(plain, settings),
 };
 
-/** An exclusive leader is the only holder. Shared holders are listed. */
+/**
+ * An election with either an exclusive leader, which is its only holder, or no leader and a list of
+ * shared holders.
+ */
 export const election = fc.oneof(
   fc.record({ ...fields, leader: as<LeaderRecord>(leader) }).map((record) => {
     return { ...record, holders: [holderOf(record.leader)] };

@@ -99,7 +99,7 @@ test('FENCED has the token as a decimal string, or none for a vacant election', 
   });
   expect(refusalBody({ code: 'FENCED', election: 'e', current: undefined })).toEqual({
     code: 'FENCED',
-    message: 'e has no leader',
+    message: 'the token is not current: e has no leader',
     details: { election: 'e' },
   });
 });

@@ -47,7 +47,7 @@ function check(bytes: Uint8Array, counts: { ok: number; refused: number }): void
     }
     counts.refused += 1;
     const { code, details } = decoded.error;
-    // `expect` would take most of the time of a long run.
+    // Check without `expect`, which is slow enough to take most of the time of a long run.
     const isTyped = TYPED.has(code) && ERRORS[code].class === 'invalid';
     if (!isTyped || typeof details['field'] !== 'string') throw new Error(`untyped error ${code}`);
   }

@@ -182,7 +182,7 @@ test('a request of an unknown kind gets UNKNOWN_REQUEST, and the connection stay
     ok: true,
     value: { refused: [{ requestId: 7, error: { code: 'UNKNOWN_REQUEST' } }] },
   });
-  // A command of an unknown kind: [2, [[1, 7, bin [40]]]].
+  // [2, [[1, 7, bin [40]]]]: request 7 is a command whose encoded payload has the unknown tag 40.
   const payload = [0x91, 40];
   const command = Uint8Array.of(0x92, 2, 0x91, 0x93, 1, 7, 0xc4, payload.length, ...payload);
   expect(decodeClientFrame(command, DEFAULT_WIRE_LIMITS)).toMatchObject({

@@ -98,7 +98,7 @@ test('a cached validated command equals the one decoded from the log', () => {
         if (request.type !== 'command') continue;
         const remembered = commandCodec.decode(request.payload);
         expect(remembered).toBe(request.logged);
-        // The cache is used once, so this decodes the bytes.
+        // The first `decode` removed the cached command, so this call decodes the bytes.
         expect(commandCodec.decode(request.payload)).not.toBe(remembered);
         expect(commandCodec.decode(request.payload.slice())).toEqual(remembered);
       }

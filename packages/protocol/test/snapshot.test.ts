@@ -47,7 +47,7 @@ function populated(featureLevel = 3): Coordinator {
   const token = shown.type === 'election-show' ? shown.election?.leader?.token : undefined;
   run({ type: 'fence-advance', resource: 'db', election, token: token as FencingToken });
   run({ type: 'lease-revoke', lease: 'none' as LeaseId });
-  // Below level 3 these commands are rejected.
+  // Below feature level 3, the following election commands are rejected.
   const target = { election, reason: 'pourquoi\u00a0?' };
   run({ type: 'election-resume', ...target });
   run({ type: 'election-transfer', ...target, to: 'second', expectToken: undefined, now: true });
@@ -116,7 +116,7 @@ test('below feature level 3 every row has the length that older members read', (
 });
 
 test('a snapshot of another format is refused by its format number, whatever it contains', () => {
-  // [head, format 2, nil]
+  // A MessagePack array: [tag of the snapshot header, format 2, nil].
   const foreign = Uint8Array.of(0x93, 0x01, 0x02, 0xc0);
   expect(decodeSnapshotPart(foreign)).toMatchObject({
     ok: false,

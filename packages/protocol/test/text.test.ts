@@ -4,7 +4,8 @@ import { isNativeAccelerationEnabled } from 'msgpackr';
 import { describe, expect, it, vi } from 'vitest';
 import * as withAddon from '../src/wire/pack.js';
 
-// The CommonJS build is a second instance of msgpackr, which reads the variable when it loads.
+// Load a second instance of msgpackr (its CommonJS build) without the native addon. msgpackr reads
+// this environment variable when it loads.
 vi.stubEnv('MSGPACKR_NATIVE_ACCELERATION_DISABLED', 'true');
 const plain = createRequire(import.meta.url)('msgpackr');
 vi.unstubAllEnvs();
@@ -19,7 +20,10 @@ const character = fc.oneof(
   fc.constantFrom('\ufeff', '\ufffe', '\ufffd', '\0', 'x', '\x80', 'é', '日', '\u{10ffff}'),
   fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }),
 );
-/** Lengths around those at which msgpackr changes its method. */
+/**
+ * String lengths near those at which msgpackr switches to another way of encoding or decoding
+ * strings.
+ */
 const length = fc.oneof(fc.nat(70), fc.integer({ min: 250, max: 260 }), fc.constant(6_100));
 const text = fc
   .tuple(fc.constantFrom('', '\ufeff'), fc.string({ unit: character }), character, length)

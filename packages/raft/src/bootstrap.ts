@@ -19,7 +19,10 @@ export interface PeerIntroduction {
 export type BootstrapOutcome =
   /** Some listed nodes have not replied yet. */
   | { readonly type: 'waiting' }
-  /** All listed nodes replied. Persist the identity before voting. */
+  /**
+   * All listed nodes replied, so the cluster is formed. The caller must persist `identity` before
+   * this node votes.
+   */
   | { readonly type: 'formed'; readonly identity: ClusterIdentity }
   /** The cluster already exists and includes this node. Persist the identity before voting. */
   | { readonly type: 'adopted'; readonly identity: ClusterIdentity }
@@ -64,12 +67,15 @@ export class Bootstrap {
     this.#outcome = this.#formIfComplete();
   }
 
-  /** A single-node cluster is `formed` immediately. */
+  /** The outcome so far. For a single-node cluster, it is `formed` from the start. */
   get outcome(): BootstrapOutcome {
     return this.#outcome;
   }
 
-  /** Handles a peer's introduction. Any outcome other than `waiting` is final. */
+  /**
+   * Handles a peer's introduction and returns the bootstrap outcome. Once the outcome is no longer
+   * `waiting`, it never changes.
+   */
   hear(peer: PeerIntroduction): BootstrapOutcome {
     if (this.#outcome.type === 'waiting') this.#outcome = this.#consider(peer);
     return this.#outcome;
@@ -81,8 +87,8 @@ export class Bootstrap {
       return { type: 'waiting' };
     }
     if (cluster !== undefined) return join(this.#self, cluster);
-    // If a peer lost its disk before the cluster formed, its new data directory id replaces the
-    // old.
+    // Replace any earlier record of this peer, because a peer that lost its disk before the cluster
+    // formed has a new data directory id.
     this.#heard.set(member.id, member);
     return this.#formIfComplete();
   }

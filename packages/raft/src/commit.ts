@@ -27,7 +27,10 @@ export function followCommit(state: RaftState, leader: FollowedLeader, bound: Lo
   state.commitIndex = maxIndex(state.commitIndex, index);
 }
 
-/** A new leader's commit index may be stale until it commits an entry of its term (§6.4). */
+/**
+ * Whether an entry of the current term is committed. Until then, a new leader's commit index may be
+ * stale (§6.4).
+ */
 export function hasOwnTermCommit(state: RaftState): boolean {
   return termAt(state.log, state.commitIndex) === state.hardState.term;
 }

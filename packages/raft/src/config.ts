@@ -3,13 +3,14 @@ import type { NodeId } from './types.js';
 /** Limits on what a node buffers or sends. Each is a positive integer. */
 export interface RaftLimits {
   /**
-   * Unacknowledged appends per peer. Must cover one round trip plus one fsync, or replication
-   * stalls.
+   * The limit on unacknowledged appends per peer. Replication stalls if the leader sends more than
+   * this in the time of one round trip plus one fsync.
    */
   readonly inflightMessagesMax: number;
   /**
-   * Unacknowledged bytes per peer (bandwidth × delay). Also limits what a follower with a slow disk
-   * buffers. One message may exceed it, so that large entries can be sent.
+   * The limit on unacknowledged bytes per peer. It should cover the bandwidth-delay product. It
+   * also limits what a follower with a slow disk buffers. One message may exceed the limit, so that
+   * large entries can be sent.
    */
   readonly inflightBytesMax: number;
   /** Bytes of entries in one append, unless a single entry is larger (default 256 KiB). */
@@ -27,7 +28,10 @@ export interface RaftLimits {
   readonly logBytesMax: number;
   /** Bytes of log kept before the snapshot index, for lagging followers. */
   readonly logTailBytesMax: number;
-  /** Unconfirmed reads above which `readIndex` returns OVERLOADED. */
+  /**
+   * The limit on reads that wait for quorum confirmation. Once it is reached, `readIndex` returns
+   * OVERLOADED.
+   */
   readonly pendingReadsMax: number;
   /**
    * The longest time for which this node promises a leader not to vote for others, so that a
@@ -41,8 +45,9 @@ export interface RaftLimits {
 export interface RaftOptions {
   readonly id: NodeId;
   /**
-   * The random id of this node's data directory. A node that replays the log uses it to tell itself
-   * from an earlier member with the same node id. Default '': compare node ids only.
+   * The random id of this node's data directory. When the node replays the log, this id
+   * distinguishes it from an earlier member with the same node id. With the default, '', only node
+   * ids are compared.
    */
   readonly incarnation: string;
   /**

@@ -31,7 +31,7 @@ function readMember(row: unknown): ConfigurationMember {
   const isValid =
     typeof id === 'string' && typeof incarnation === 'string' && typeof address === 'string';
   if (!isValid || !ROLES.includes(role as MemberRole)) {
-    return violated(`unreadable member ${JSON.stringify(row)}`);
+    return violated(`invalid member in a configuration: ${JSON.stringify(row)}`);
   }
   return {
     id: id as NodeId,

@@ -56,7 +56,7 @@ function describeBody(message: Message): string {
   }
 }
 
-/** Formats a range of entries as `5/3..7/3`, `5/3` or `none`. */
+/** Formats a range of entries by index/term, as `5/3..7/3`, `5/3` or `none`. */
 export function describeSpan(entries: readonly Entry[]): string {
   const [first] = entries;
   const last = entries.at(-1);

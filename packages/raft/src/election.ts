@@ -24,7 +24,8 @@ export function electionTimeout(state: RaftState): void {
   const { role, promise, nowMs } = state;
   if (role.type === 'leader') return;
   if (!mayCampaign(state)) {
-    // A learner or removed node only forgets its leader.
+    // A learner or removed node may not start an election, so it only forgets its leader and
+    // restarts the timer.
     state.role = {
       type: 'follower',
       electionDeadlineMs: drawElectionDeadline(state),
@@ -154,8 +155,9 @@ export function onOwnVoteDurable(state: RaftState, role: CandidateState): void {
 }
 
 /**
- * Makes the candidate leader once it has a quorum and its own vote is durable. The vote must be
- * durable even if the candidate is not a voter. Makes it a follower once a quorum is impossible.
+ * Makes the candidate leader once it has a quorum and its own vote is durable. That vote must be
+ * durable even if the candidate is not a voter. Makes the candidate a follower once too many voters
+ * have refused for it to reach a quorum.
  */
 function settleElection(state: RaftState, role: CandidateState): void {
   const { membership, options } = state;

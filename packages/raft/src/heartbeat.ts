@@ -10,7 +10,7 @@ import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { noteGoal } from './up-to-date.js';
 
-/** Heartbeats carry a round number, from 1. This value marks one that needs no reply. */
+/** Heartbeat rounds are numbered from 1. A heartbeat with this round number needs no reply. */
 const NO_ROUND = 0;
 
 /** Sends every peer a heartbeat with the next round number. */
@@ -61,7 +61,7 @@ export function sendScheduledHeartbeats(state: RaftState, role: LeaderState): vo
 
 /**
  * Updates a follower's match and commit indexes. The reply says for how long the follower will not
- * vote for other nodes, which the leader uses for its lease.
+ * vote for other nodes. The leader bases its lease on that time.
  */
 export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: Heartbeat): void {
   noteGoal(state, leader, message.commitIndex);
@@ -71,8 +71,9 @@ export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: H
   }
   followCommit(state, leader, message.commitIndex);
   if (message.round === NO_ROUND) return;
-  // Resend a lost acknowledgement here. A follower whose log is at its size limit does not
-  // acknowledge repeated appends, so the leader would not learn of its progress otherwise.
+  // If the leader's match index is behind, an acknowledgement may have been lost. Resend it if this
+  // node's log is at its size limit, because the node then does not acknowledge repeated appends,
+  // and the leader would never learn of its progress.
   if (message.matchIndex < leader.matchedIndex && isLogFull(state)) leader.ackDue = true;
   sendDurably(state, {
     type: 'heartbeat-response',

@@ -38,7 +38,7 @@ function checkOrder(state: Readonly<RaftState>): void {
 function checkLog(state: Readonly<RaftState>): void {
   const { entries, bytesThrough } = state.log;
   const { base } = state.log;
-  assert(entries.length === bytesThrough.length, 'entry and size counts differ');
+  assert(entries.length === bytesThrough.length, 'entries and bytesThrough differ in length');
   assert(lastTerm(state.log) <= state.hardState.term, 'last log term exceeds the current term');
   const [first] = entries;
   assert(first === undefined || first.index === base.index + 1, 'log has a gap at its start');
@@ -162,7 +162,7 @@ function checkProgress(state: Readonly<RaftState>, role: LeaderState, progress: 
   );
   if (flow.type === 'snapshot') return;
   if (flow.type === 'probe') {
-    assert(next <= lastIndex(state.log), 'probe has no entry to send');
+    assert(next <= lastIndex(state.log), 'next index of a probed follower exceeds the last index');
     return;
   }
   const { inflight } = flow;

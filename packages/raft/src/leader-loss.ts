@@ -9,9 +9,10 @@ import type { NodeId } from './types.js';
 const STAGGER = 0.2;
 
 /**
- * Handles a report that a peer's process is gone. If it was the leader, forgets it and shortens the
- * election timer. This is equivalent to an early election timeout, so it is safe even if the leader
- * is still running. A promise not to vote for others during its lease stays in force.
+ * Handles a report that a peer's process is gone. If the peer was the leader, forgets it and
+ * shortens the election timer. This is equivalent to an early election timeout, so it is safe even
+ * if the leader is still running. If this node promised not to vote for others during the leader's
+ * lease, it still waits until that promise expires.
  */
 export function onPeerDown(state: RaftState, peer: NodeId): void {
   const { role, options } = state;
@@ -24,7 +25,10 @@ export function onPeerDown(state: RaftState, peer: NodeId): void {
   state.fastElectionUntilMs = freeAtMs + options.electionTimeoutMs;
 }
 
-/** Whether the leader was reported down within the last election timeout and has no successor. */
+/**
+ * Whether the leader was recently reported down and has no successor yet. "Recently" lasts for one
+ * election timeout from when this node became free to vote.
+ */
 export function isFastElection({ nowMs, fastElectionUntilMs }: RaftState): boolean {
   return fastElectionUntilMs !== undefined && nowMs < fastElectionUntilMs;
 }

@@ -11,8 +11,9 @@ import type { NodeId } from './types.js';
 export const LEASE_SLACK_MS = 10;
 
 /**
- * Lease duration, measured from when the heartbeat round was sent. With drift bound ρ, the lease
- * must end first even if the leader's clock runs at 1 − ρ and a voter's at 1 + ρ (§6.4.1).
+ * Lease duration, measured from when the heartbeat round was sent. With clock drift bound ρ, the
+ * lease must end before any voter's election timeout, even if the leader's clock runs at rate 1 − ρ
+ * and the voter's at 1 + ρ (§6.4.1).
  */
 export function leaseMs(options: RaftOptions): number {
   const { electionTimeoutMs, clockRateBound } = options;
@@ -20,8 +21,9 @@ export function leaseMs(options: RaftOptions): number {
 }
 
 /**
- * How long a leader asks voters not to vote for others, which is what its lease relies on. This is
- * the base election timeout, not a randomized one (R-063). It is 0 if lease reads are off.
+ * The duration for which a leader asks voters to promise not to vote for another node. The leader
+ * lease relies on these promises. The duration is the base election timeout, not a randomized one
+ * (R-063), or 0 if lease reads are off.
  */
 export function askedPromiseMs(options: RaftOptions): number {
   return options.leaseReads ? options.electionTimeoutMs : 0;
@@ -51,7 +53,10 @@ export function restorePromise(state: RaftState): void {
   state.promise = { untilMs: state.nowMs + promiseMs, to: undefined };
 }
 
-/** Whether a promise made for a leader lease still forbids this node to vote for `candidate`. */
+/**
+ * Whether this node must still refuse to vote for `candidate`, because it promised a leader not to
+ * vote for others during that leader's lease.
+ */
 export function isBoundByPromise(state: RaftState, candidate: NodeId): boolean {
   const { promise } = state;
   return promise !== undefined && state.nowMs < promise.untilMs && promise.to !== candidate;
@@ -75,7 +80,8 @@ export function extendLease(
   if (sentMs === undefined) return;
   progress.promisedFromMs = Math.max(progress.promisedFromMs ?? sentMs, sentMs);
 
-  // The leader always counts itself: it votes for no other node while its lease is valid.
+  // The leader always counts towards the quorum, because it votes for no other node while its lease
+  // is valid.
   const ownMs = Number.POSITIVE_INFINITY;
   const startMs = agreedValue(state, role, ownMs, (one) => one.promisedFromMs ?? -ownMs);
   const endMs = startMs + leaseMs(options);
@@ -90,9 +96,10 @@ export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number)
 }
 
 /**
- * Whether the target of a leadership transfer could still become leader, which makes the lease
- * unsafe. Voters accept its vote request despite the lease, however late TimeoutNow arrives. So the
- * target can win until an entry that it lacks is committed (R-051).
+ * Whether the target of a leadership transfer could still become leader, which makes the leader
+ * lease unsafe. Voters accept the target's vote request despite the lease, even if TimeoutNow
+ * reached the target very late. So the target can win until an entry that it lacks is committed
+ * (R-051).
  */
 function mayTransferTargetWin(
   state: RaftState,

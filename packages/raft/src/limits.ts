@@ -1,18 +1,24 @@
 import { bytesBetween, entryBytes, lastIndex } from './log.js';
 import type { RaftState } from './state.js';
 
-/** Urgent proposals may exceed `uncommittedBytesMax` by this factor. */
+/**
+ * Proposals marked `urgent`, such as lease renewals, may exceed `uncommittedBytesMax` by this
+ * factor.
+ */
 const UNCOMMITTED_HEADROOM = 1.25;
 
-/** Urgent proposals and followers may exceed `logBytesMax` by this factor. */
+/**
+ * The log may exceed `logBytesMax` by this factor on a follower, and for urgent proposals on the
+ * leader.
+ */
 const LOG_HEADROOM = 1.125;
 
 /** The name of the limit that a new entry would exceed. */
 export type MetLimit = 'uncommittedBytesMax' | 'logBytesMax';
 
 /**
- * Returns the limit that appending `payload` would exceed, if any. Urgent entries have higher
- * limits but are not exempt, because the log is held in memory.
+ * Returns the limit that appending `payload` would exceed, if any. Urgent entries, such as lease
+ * renewals, have higher limits. They still need a limit, because the log is held in memory.
  */
 export function metLimit(
   state: RaftState,
@@ -33,7 +39,8 @@ export function metLimit(
 /**
  * Whether a follower's log is at its size limit, so that it must reject entries until it has taken
  * a snapshot. Only committed entries count, because only they can be compacted. If uncommitted ones
- * counted, a new leader might never commit after a full cluster restart.
+ * counted, followers with full logs could reject a new leader's first entry after a full cluster
+ * restart, and nothing would ever commit.
  */
 export function isLogFull(state: RaftState): boolean {
   const { log, start, commitIndex, logBytesMax } = state;

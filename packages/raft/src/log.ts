@@ -9,8 +9,9 @@ import {
 } from './types.js';
 
 /**
- * Memory per entry in addition to its payload, measured on Node 20. If it were not counted, a log
- * of small entries would exceed its memory limit and take longer to replay.
+ * Memory per entry in addition to its payload, measured on Node 20. It counts towards the log's
+ * size. Otherwise a log of many small entries would use more memory than its limit allows, and
+ * would take longer to replay.
  */
 export const ENTRY_OVERHEAD_BYTES = 192;
 
@@ -18,8 +19,8 @@ export const ENTRY_OVERHEAD_BYTES = 192;
 export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };
 
 /**
- * The in-memory log. It holds the entries after `base` without gaps, so entry `i` is at position `i
- * − base.index − 1`. Only the functions in this file may modify it.
+ * The in-memory log. It holds the entries after `base` without gaps, so the array position of entry
+ * `i` is `i − base.index − 1`. Only the functions in this file may modify it.
  */
 export interface RaftLog {
   /** Index and term of the last compacted entry. */
@@ -27,7 +28,7 @@ export interface RaftLog {
   readonly entries: Entry[];
   /** Cumulative entry sizes, so that the size of a range takes one subtraction. */
   readonly bytesThrough: number[];
-  /** The size of all entries through `base`. */
+  /** The cumulative size at `base`, from which the sums in `bytesThrough` continue. */
   bytesBefore: number;
 }
 
@@ -74,7 +75,10 @@ export function entryAt(log: RaftLog, index: LogIndex): Entry | undefined {
   return log.entries[index - log.base.index - 1];
 }
 
-/** Returns undefined before the base and after the last entry (R-018). */
+/**
+ * Returns undefined for an index before `log.base` (the last compacted entry) or after the last
+ * entry (R-018).
+ */
 export function termAt(log: RaftLog, index: LogIndex): Term | undefined {
   return index === log.base.index ? log.base.term : entryAt(log, index)?.term;
 }
@@ -105,7 +109,10 @@ export function truncateEntries(log: RaftLog, from: LogIndex): void {
   log.bytesThrough.length = kept;
 }
 
-/** Removes the entries up to and at `through`, which becomes the base (§5.1). */
+/**
+ * Removes the entries up to and including `through`, which becomes the log's base: the position
+ * just before its first entry (§5.1).
+ */
 export function dropEntries(log: RaftLog, through: LogIndex): void {
   const term = termAt(log, through);
   assert(term !== undefined, 'compaction point is not in the log');
@@ -156,9 +163,9 @@ export function batchEnd(log: RaftLog, after: LogIndex, bytesMax: number): LogIn
 }
 
 /**
- * The highest index ≤ `bound` whose term is ≤ `term`. Leader and follower both use it to skip whole
- * terms when searching for a match (§3.5, R-017). If that index is compacted, returns some index
- * below the base.
+ * The highest index ≤ `bound` whose term is ≤ `term`. If that index is compacted, returns some
+ * index below `log.base.index`. Leader and follower both use this function to skip whole terms when
+ * they search for the point where their logs match (§3.5, R-017).
  */
 export function highestIndexWithin(log: RaftLog, bound: LogIndex, term: Term): LogIndex {
   const { base } = log;

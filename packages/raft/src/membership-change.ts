@@ -38,7 +38,11 @@ function appendConfiguration(state: RaftState, configuration: Configuration): Pr
   return appendOwn(state, 'configuration', encodeConfiguration(configuration));
 }
 
-/** Majorities overlap if only one voter changes. Larger changes need joint consensus (§4.3). */
+/**
+ * Returns the next configuration on the way to `target`. If at most one voter changes, that is
+ * `target` itself, because the old and new majorities overlap. Otherwise it is a joint
+ * configuration (§4.3).
+ */
 function nextStep(from: Configuration, target: Configuration): Configuration {
   const before = votersOf(from);
   const after = votersOf(target);

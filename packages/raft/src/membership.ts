@@ -31,7 +31,10 @@ export function isVoter({ halves }: Membership, id: NodeId): boolean {
   return halves.some((half) => half.includes(id));
 }
 
-/** Whether `ids` include a majority of every voter set. */
+/**
+ * Whether `ids` include a majority of the voters. During joint consensus, they must include a
+ * majority of both the old and the new voters.
+ */
 export function isQuorum({ halves }: Membership, ids: readonly NodeId[]): boolean {
   return halves.every((half) => {
     const agreeing = half.filter((id) => ids.includes(id));
@@ -125,8 +128,8 @@ export function membershipAt(state: RaftState, index: LogIndex): Membership {
 }
 
 /**
- * The index and term of a configuration entry. If the entry is compacted, uses the snapshot's term
- * as an upper bound.
+ * Returns the index and term of a configuration entry. If the entry is compacted, its term is
+ * unknown, so the snapshot's term is returned as an upper bound.
  */
 export function placeOf({ log, start }: Readonly<RaftState>, { index }: Membership): LogPosition {
   if (index === NO_INDEX) return { index, term: NO_TERM };
@@ -147,7 +150,8 @@ export function forgetConfigurations(state: RaftState, index: LogIndex): void {
 function trackMembers(state: RaftState, role: LeaderState): void {
   const { members } = state.membership.configuration;
   const before = state.supersededMemberships.at(-1)?.configuration.members ?? [];
-  // Probe new members with the configuration entry that added them.
+  // Start probing new members' logs at the last entry, which is the configuration entry that added
+  // them.
   const next = lastIndex(state.log);
   const kept = role.progress.filter(({ id }) => {
     const member = members.find((one) => one.id === id);

@@ -97,8 +97,8 @@ export interface HeartbeatResponse extends Envelope {
 }
 
 /**
- * InstallSnapshot without the data (§5.3). The receiver replies with `append-accepted` once it has
- * reached the snapshot index.
+ * InstallSnapshot without the data, which the receiver downloads separately (§5.3). The receiver
+ * replies with `append-accepted` once it has reached the snapshot index.
  */
 export interface SnapshotOffer extends Envelope {
   readonly type: 'snapshot-offer';

@@ -12,18 +12,22 @@ export interface Persistence {
   /** Like `durableIndex`, but including the write in flight. */
   writtenIndex: LogIndex;
   /**
-   * The last index on disk after the write in flight. If it exceeds `writtenIndex`, the next write
-   * must truncate.
+   * The last index on disk once the write in flight completes. If it exceeds `writtenIndex`, the
+   * disk has entries that were removed from the in-memory log, so the next write must truncate
+   * them.
    */
   diskLastIndex: LogIndex;
-  /** The hard state on disk after the write in flight. */
+  /** The hard state that will be on disk once the write in flight completes. */
   submittedHardState: HardState;
-  /** Where the log on disk begins after the write in flight. */
+  /** Where the log on disk will begin once the write in flight completes. */
   submittedStart: LogStart | undefined;
   inFlight: WriteInFlight | undefined;
   /** Messages to send once the write in flight is durable. */
   afterWriteInFlight: Message[];
-  /** Messages that depend on hard state that has not been submitted yet. */
+  /**
+   * Messages to send once the next write is durable, because they depend on hard state that no
+   * write has included yet.
+   */
   afterNextWrite: Message[];
 }
 

@@ -22,7 +22,7 @@ import type { Entry, HardState, LogIndex, NodeId, Snapshot, Term } from './types
 export function adoptTerm(state: RaftState, term: Term, votedFor: NodeId | undefined): void {
   assert(term > state.hardState.term, 'new term must be higher');
   state.hardState = { term, votedFor, promiseMs: state.hardState.promiseMs };
-  // Queued messages belong to the old term. Dropping messages is always safe.
+  // Drop the queued messages, because they belong to the old term. Raft tolerates lost messages.
   state.persistence.afterWriteInFlight = [];
   state.persistence.afterNextWrite = [];
 }
@@ -57,8 +57,9 @@ export function truncateLog(state: RaftState, from: LogIndex): void {
 }
 
 /**
- * Replaces the log with an empty one after `snapshot`. Until that is written, only previously
- * committed entries count as durable, because the rest may conflict.
+ * Replaces the log with an empty one that starts after `snapshot`. Until the new log is on disk,
+ * only previously committed entries count as durable, because the other old entries may conflict
+ * with the snapshot.
  */
 export function replaceLog(state: RaftState, snapshot: Snapshot): void {
   const base = { index: snapshot.index, term: snapshot.term };
@@ -68,7 +69,10 @@ export function replaceLog(state: RaftState, snapshot: Snapshot): void {
   state.commitIndex = snapshot.index;
 }
 
-/** Caps the persistence indexes at `kept`, the last entry that is unchanged in memory. */
+/**
+ * Lowers the indexes that track how much of the log is on disk to at most `kept`, the last entry
+ * that survives a truncation or replacement of the in-memory log.
+ */
 function clipWrites(persistence: Persistence, kept: LogIndex): void {
   persistence.durableIndex = minIndex(persistence.durableIndex, kept);
   persistence.writtenIndex = minIndex(persistence.writtenIndex, kept);
@@ -152,7 +156,10 @@ export function takeMessagesAfterWrite(state: RaftState): readonly Message[] {
   return messages;
 }
 
-/** Sends the pending acknowledgement if everything that it covers is already durable. */
+/**
+ * Sends a follower's pending append response if its hard state and the acknowledged entries are
+ * already durable.
+ */
 export function releaseDurableAck(state: RaftState): void {
   const { persistence, role } = state;
   if (state.hardState !== persistence.durableHardState || role.type !== 'follower') return;
@@ -187,8 +194,8 @@ export function completeWrite(state: RaftState, term: Term, index: LogIndex): bo
   if (inFlight === undefined) return false;
   if (inFlight.lastIndex !== index || inFlight.lastTerm !== term) return false;
   persistence.inFlight = undefined;
-  // This never lowers `durableIndex`, because `claimIndex` is at least as high. The two are equal
-  // if the write has no entries.
+  // `claimIndex` is the last index that the write makes durable. It is never below `durableIndex`,
+  // and equals it if the write has no entries.
   persistence.durableIndex = inFlight.claimIndex;
   persistence.durableHardState = inFlight.hardState;
   for (const message of persistence.afterWriteInFlight) outbox.messages.push(message);

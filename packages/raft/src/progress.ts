@@ -34,7 +34,10 @@ export interface Progress {
    * but not the append, the append was probably lost and is retried.
    */
   beatSinceSent: boolean;
-  /** Whether an append must be resent. In `replicate` mode, an empty append is sent instead. */
+  /**
+   * Whether an unanswered append or snapshot offer must be retried. In `replicate` mode, the retry
+   * is an empty append.
+   */
   nudge: boolean;
   /** Time of the peer's last non-duplicate response in this term, for CheckQuorum. */
   contactMs: number;

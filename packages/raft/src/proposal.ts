@@ -45,8 +45,8 @@ const EMPTY = new Uint8Array(0);
 export function appendProposal(state: RaftState, role: LeaderState, proposal: Proposal): Proposed {
   const { kind, payload, clusterTimeMs, urgent } = proposal;
   if (role.transfer !== undefined) return { type: 'rejected', code: 'TRANSFERRING' };
-  // No-ops are exempt from the size limits, because leases could not expire if no entry advanced
-  // the cluster time.
+  // No-ops are exempt from the size limits, because they carry the leader's time, by which leases
+  // expire. Without the exemption, leases could not expire while the log is full.
   const limit = kind === 'no-op' ? undefined : metLimit(state, payload, urgent);
   if (limit !== undefined) return { type: 'rejected', code: 'OVERLOADED', limit };
   return appendOwn(state, kind, payload, clusterTimeMs);
@@ -61,13 +61,13 @@ export function appendOwn(
 ): Accepted {
   const { term } = state.hardState;
   const index = nextIndex(lastIndex(state.log));
-  // Keep cluster time monotonic even if the caller passes an earlier time.
+  // Entry timestamps must never decrease, even if the caller passes an earlier time.
   const clusterTimeMs = Math.max(atMs, lastClusterTimeMs(state));
   appendToLog(state, [{ index, term, kind, clusterTimeMs, payload }]);
   return { type: 'accepted', index, term };
 }
 
-/** Cluster time of the last entry, or of the snapshot if the log is empty. */
+/** The timestamp of the last log entry, or of the snapshot if the log is empty. */
 export function lastClusterTimeMs({ log, start }: Readonly<RaftState>): number {
   return log.entries.at(-1)?.clusterTimeMs ?? start?.snapshot.clusterTimeMs ?? 0;
 }

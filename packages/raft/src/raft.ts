@@ -136,8 +136,9 @@ export class Raft {
   }
 
   /**
-   * Appends an entry on the leader. Do not modify `payload` afterwards. `clusterTimeMs` is raised
-   * to at least that of the last entry.
+   * Appends an entry on the leader. Do not modify `payload` afterwards. `clusterTimeMs` is the
+   * entry's timestamp. If it is lower than the last entry's timestamp, that timestamp is used
+   * instead.
    */
   propose(
     payload: Uint8Array,
@@ -224,8 +225,8 @@ export class Raft {
   }
 
   /**
-   * The read index if the leader lease is valid at `nowMs`, otherwise undefined. Check again after
-   * building the reply and before sending it.
+   * The read index if the leader lease is valid at `nowMs`, otherwise undefined. Call this again
+   * just before sending the reply, because the lease may expire while the reply is built.
    */
   leaseReadIndex(nowMs: number): LogIndex | undefined {
     const { role, commitIndex } = this.#state;
@@ -233,7 +234,7 @@ export class Raft {
     return mayServeLeaseReads(this.#state, role, nowMs) ? commitIndex : undefined;
   }
 
-  /** Reports that the write with this `lastTerm` and `lastIndex` is durable. */
+  /** Reports that a `Ready.write` is durable. Pass that write's `lastTerm` and `lastIndex`. */
   persisted(term: Term, index: LogIndex, nowMs: number): void {
     const state = this.#state;
     advanceTime(state, nowMs);
@@ -257,7 +258,7 @@ export class Raft {
     }
   }
 
-  /** Takes the pending work for the driver, or returns undefined if there is none. */
+  /** Takes the pending work that the caller must perform, or returns undefined if there is none. */
   ready(): Ready | undefined {
     const state = this.#state;
     if (state.role.type === 'leader') settleMembership(state, state.role);

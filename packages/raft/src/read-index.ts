@@ -31,13 +31,17 @@ export function registerRead(state: RaftState, role: LeaderState): ReadRequested
   }
   state.lastReadId += 1;
   const readId = state.lastReadId;
-  // If reads are pending, a round is already due or in flight, and `confirmReads` starts the next.
+  // Only the first pending read requests a heartbeat round. For later reads, a round is already due
+  // or in flight, and `confirmReads` starts another one if needed.
   if (reads.pending.length === 0) reads.roundDue = true;
   reads.pending.push({ readId, index: state.commitIndex, round: reads.startedRound + 1 });
   return { type: 'accepted', readId };
 }
 
-/** Allocates a round number and records its send time for the lease. */
+/**
+ * Starts a heartbeat round and returns its number. Records the send time, from which the leader
+ * lease is measured.
+ */
 export function openRound(reads: Reads, nowMs: number): number {
   reads.startedRound += 1;
   reads.roundDue = false;
@@ -52,8 +56,8 @@ export function sentMsOf(reads: Reads, round: number): number | undefined {
 }
 
 /**
- * Confirms the reads whose round a quorum has acknowledged. Schedules another round if later reads
- * remain.
+ * Confirms the reads whose heartbeat round a quorum has acknowledged. Schedules another round if
+ * the next pending read needs one that has not started yet.
  */
 export function confirmReads(state: RaftState, role: LeaderState): void {
   const { reads } = role;

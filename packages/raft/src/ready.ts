@@ -6,13 +6,16 @@ import type { Entry, HardState, LogIndex, LogStart, NodeId, Snapshot, Term } fro
  * meanwhile form the next batch (group commit).
  */
 export interface LogWrite {
-  /** Present if the term, the vote or `promiseMs` changed since the last write. */
+  /**
+   * Present if the term, the vote or `promiseMs` (the longest promise to a leader not to vote for
+   * others) changed since the last write.
+   */
   readonly hardState: HardState | undefined;
   /** Entries at and above this index are removed before `entries` are added. */
   readonly truncateFrom: LogIndex | undefined;
   /**
-   * Present if the log was compacted or replaced by a snapshot. Apply it after the truncation.
-   * Entries up to `start.base` may be deleted now or later.
+   * Present if the log was compacted or replaced by a snapshot. Apply it after `truncateFrom`.
+   * Entries up to `start.base` (the last compacted entry) may be deleted now or later.
    */
   readonly start: LogStart | undefined;
   /** Entries to append to the log that remains after `truncateFrom` and `start` are applied. */

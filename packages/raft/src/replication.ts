@@ -23,7 +23,10 @@ import { continueTransfer } from './transfer.js';
 import type { Entry, LogIndex, Term } from './types.js';
 import { noteGoal } from './up-to-date.js';
 
-/** Caches the last batch, so that peers at the same index share one array. */
+/**
+ * The last batch of entries that was built for a peer. It is cached so that peers at the same index
+ * share one array.
+ */
 interface Batch {
   after: LogIndex;
   through: LogIndex;

@@ -8,10 +8,13 @@ import { makeReads } from './reads-state.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { NO_INDEX, type NodeId, type Term } from './types.js';
 
-/** Unanswered elections lengthen the election timeout by at most this factor. */
+/**
+ * After elections that get no response, the election timeout grows to at most this multiple of its
+ * normal length.
+ */
 const BACKOFF_MAX = 8;
 
-/** Draws an election deadline in [base, 2 · base) from now (§3.4). */
+/** Draws a random election deadline, between one and two election timeouts from now (§3.4). */
 export function drawElectionDeadline(state: RaftState): number {
   return state.nowMs + drawTimeoutMs(state);
 }

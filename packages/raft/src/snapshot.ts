@@ -10,8 +10,8 @@ import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex, Snapshot } from './types.js';
 
 /**
- * The most log that a leader keeps for peers that are fetching a snapshot, as a fraction of
- * `logBytesMax`.
+ * The maximum size of the log entries that a leader keeps for peers that are fetching a snapshot,
+ * as a fraction of `logBytesMax`.
  */
 const FETCHED_TAIL = 0.5;
 
@@ -79,7 +79,8 @@ export function offerSnapshot(state: RaftState, progress: Progress): void {
 }
 
 /**
- * Asks the driver to fetch the snapshot, or acknowledges it if the log already covers it (R-028).
+ * Handles the leader's snapshot offer. If the log already covers the snapshot, acknowledges it
+ * (R-028). Otherwise asks the caller to download it, through `Ready.fetch`.
  */
 export function onSnapshotOffer(
   state: RaftState,
@@ -108,7 +109,7 @@ function holds(state: RaftState, { index, term }: Snapshot): boolean {
  * and the snapshot reference go into one write (§5.3, R-034).
  */
 export function installSnapshot(state: RaftState, snapshot: Snapshot): void {
-  // The node may have caught up or won an election during the fetch.
+  // Skip the snapshot if the node caught up or won an election during the download.
   if (state.role.type === 'leader' || holds(state, snapshot)) return;
   replaceLog(state, snapshot);
   state.membership = makeMembership(snapshot.configuration, snapshot.configurationIndex);
@@ -120,7 +121,10 @@ export function installSnapshot(state: RaftState, snapshot: Snapshot): void {
   role.leader.ackDue = true;
 }
 
-/** Returns the snapshot to restore, once the new log start is durable. */
+/**
+ * Returns the pending snapshot to restore, at most once. Returns undefined until the write that
+ * replaces the log with that snapshot is durable.
+ */
 export function takeInstallation(state: RaftState): Snapshot | undefined {
   const { installation, persistence } = state;
   if (installation === undefined || installation.isHandedOver) return undefined;

@@ -29,7 +29,10 @@ export interface RaftState {
   readonly supersededMemberships: Membership[];
   /** The highest monotonic time that the caller has supplied. Never decreases. */
   nowMs: number;
-  /** Replaced as a whole, never changed in place: persistence compares it by identity. */
+  /**
+   * Replace this object instead of modifying it, because the persistence code detects a change by
+   * comparing object identity.
+   */
   hardState: HardState;
   readonly log: RaftLog;
   /**
@@ -45,7 +48,7 @@ export interface RaftState {
   commitIndex: LogIndex;
   /** The last index returned in `Ready.committed`. At most `commitIndex` and `durableIndex`. */
   handedIndex: LogIndex;
-  /** The last index that the driver has applied. */
+  /** The last index that the caller has applied to the state machine. */
   appliedIndex: LogIndex;
   role: RoleState;
   /**
@@ -53,7 +56,10 @@ export interface RaftState {
    * it (§6.4.1).
    */
   promise: VoterPromise | undefined;
-  /** Consecutive elections that no quorum answered. Each doubles the next timeout. */
+  /**
+   * The number of consecutive elections in which no quorum answered this candidate. Each one
+   * doubles its next election timeout, up to a limit.
+   */
   failedCandidacies: number;
   /**
    * Until this time, pre-votes are retried early. Set when the leader is reported down, and cleared
@@ -65,7 +71,10 @@ export interface RaftState {
   lastReadId: number;
 }
 
-/** Role-specific state is discarded on a role change, so it cannot be read when stale. */
+/**
+ * The state that belongs to the current role. A role change replaces it, so that state from an
+ * earlier role cannot be read by mistake.
+ */
 export type RoleState = FollowerState | PreCandidateState | CandidateState | LeaderState;
 
 export interface FollowerState {
@@ -80,18 +89,22 @@ export interface FollowedLeader {
   /** When the last heartbeat or append arrived. */
   contactMs: number;
   /**
-   * A recent commit index of the leader. This node counts as up to date (`isUpToDate`) only if it
-   * applies that index soon enough.
+   * A recent commit index of the leader. `isUpToDate` counts this node as up to date if it has
+   * applied this index, or if it is within two election timeouts of `goalMs`.
    */
   goalIndex: LogIndex | undefined;
   /**
-   * When `goalIndex` was set. Undefined if the node counts as stale until it has applied
-   * `goalIndex`.
+   * When `goalIndex` was set. For two election timeouts after this time, the node counts as up to
+   * date even if it has not applied `goalIndex`. If undefined, the node is up to date only once it
+   * has applied `goalIndex`.
    */
   goalMs: number | undefined;
   /** The log is known to match this leader's up to this index. */
   matchedIndex: LogIndex;
-  /** The highest commit index received. May exceed `matchedIndex` (R-021). */
+  /**
+   * The highest commit index received from this leader. It may exceed `matchedIndex`, so this node
+   * commits only up to the lower of the two (R-021).
+   */
   commitBound: LogIndex;
   /** Whether to acknowledge `matchedIndex` to the leader once that entry is durable. */
   ackDue: boolean;
@@ -107,7 +120,8 @@ export interface PreCandidateState {
 export interface CandidateState {
   readonly type: 'candidate';
   /**
-   * Undefined until the node's own vote is durable, so a slow disk cannot cause endless elections.
+   * Undefined until the node's own vote is durable. The timeout starts only then, so that a slow
+   * disk cannot cause endless elections.
    */
   electionDeadlineMs: number | undefined;
   /** Includes this node once its own vote is durable. */
@@ -121,20 +135,26 @@ export interface LeaderState {
   /** The replication state of each other member. */
   readonly progress: Progress[];
   readonly reads: Reads;
-  /** Lease expiry on the local clock, or undefined if there is no lease. */
+  /**
+   * When the leader lease for reads expires, on the local clock, or undefined if there is no such
+   * lease.
+   */
   leaseEndMs: number | undefined;
   /** The leadership transfer in progress (§3.10). */
   transfer: Transfer | undefined;
   /**
-   * The last log index when TimeoutNow was sent. The transfer target can win an election until a
-   * later entry commits.
+   * The last log index when TimeoutNow was sent. Until a later entry commits, the transfer target
+   * can still win an election, so lease reads are unsafe.
    */
   handedOverIndex: LogIndex | undefined;
 }
 
 export interface VoterPromise {
   untilMs: number;
-  /** The only node that this node may vote for meanwhile: the leader. Undefined after a restart. */
+  /**
+   * The leader to which this node promised not to vote for any other node before `untilMs`.
+   * Undefined after a restart.
+   */
   to: NodeId | undefined;
 }
 

@@ -7,8 +7,8 @@ import { isRequestWithheld } from './withholding.js';
 
 /**
  * Adopts a higher term and rejects a stale one (§3.3). Pre-votes skip the check because their term
- * is hypothetical. A vote request is dropped without a term change if `isRequestWithheld` is true
- * (§4.2.3).
+ * is hypothetical. A vote request is dropped without a term change if this node has a live leader
+ * or promised not to vote for others, unless the request is for a leadership transfer (§4.2.3).
  * @returns whether to handle the message.
  */
 export function passTermGate(state: RaftState, message: Message): boolean {

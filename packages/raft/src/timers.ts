@@ -42,8 +42,8 @@ export function fireTimers(state: RaftState): void {
 }
 
 /**
- * Runs CheckQuorum, then sends heartbeats. If the timer fired slightly late, that delay does not
- * count against the peers, because their responses may be waiting unread.
+ * Runs CheckQuorum, then sends heartbeats. If the timer fired slightly late, CheckQuorum does not
+ * count that delay as silence of the peers, because their responses may be waiting unread.
  */
 function beat(state: RaftState, role: LeaderState): void {
   const { heartbeatDeadlineMs } = role;
@@ -66,8 +66,8 @@ export function nextDeadlineMs(state: RaftState): number | undefined {
 }
 
 /**
- * A timer that fires a whole election timeout late means that this process stalled. Messages from
- * peers may be waiting unread.
+ * Whether the timer fired a whole election timeout late. That means that this process stalled, so
+ * messages from peers may be waiting unread.
  */
 function isStalled(state: RaftState, deadlineMs: number): boolean {
   return lateMs(state, deadlineMs) >= state.options.electionTimeoutMs;

@@ -8,14 +8,18 @@ import { abortReads } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
-/** An accepted transfer is complete once a new term begins. */
+/**
+ * The result of requesting a leadership transfer. `accepted` means only that the transfer has
+ * started; it is complete once a new term begins.
+ */
 export type TransferRequested =
   | { readonly type: 'accepted'; readonly to: NodeId }
   | { readonly type: 'rejected'; readonly code: 'NOT_LEADER' | 'TRANSFERRING' | 'NO_SUCH_VOTER' };
 
 /**
- * Starts a transfer to `to`, or to the most up-to-date voter. Proposals, reads and the lease are
- * suspended, because the target may become leader at any moment (R-051).
+ * Starts a leadership transfer to `to` or, if undefined, to the most up-to-date voter. Proposals,
+ * reads and the leader lease are suspended, because the target may become leader at any moment
+ * (R-051).
  */
 export function startTransfer(
   state: RaftState,

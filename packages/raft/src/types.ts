@@ -23,7 +23,8 @@ export interface Entry {
   readonly term: Term;
   readonly kind: EntryKind;
   /**
-   * The leader's cluster time in ms when it appended the entry. It never decreases along the log.
+   * The time in ms on the cluster's replicated clock when the leader appended the entry. It never
+   * decreases along the log.
    */
   readonly clusterTimeMs: number;
   readonly payload: Uint8Array;
@@ -58,7 +59,10 @@ export interface ConfigurationMember extends Member {
   /** The member's network address. This package does not interpret it. */
   readonly address: string;
   readonly role: MemberRole;
-  /** For a learner, the voter that it replaces in one joint change after catching up. */
+  /**
+   * For a learner, the voter that it will replace once it has caught up. Both roles change in one
+   * joint consensus step.
+   */
   readonly replaces: NodeId | undefined;
 }
 
@@ -74,7 +78,8 @@ export interface LogPosition {
 }
 
 /**
- * Metadata of a snapshot that covers all entries up to `index` (§5.1). The driver stores the data.
+ * Metadata of a snapshot that covers all entries up to `index` (§5.1). The code that uses `Raft`
+ * stores the snapshot's data.
  */
 export interface Snapshot extends LogPosition {
   /** Cluster time of the entry at `index`. */
@@ -89,7 +94,10 @@ export interface Snapshot extends LogPosition {
 export interface LogStart {
   /** The latest durable snapshot. */
   readonly snapshot: Snapshot;
-  /** The last compacted entry. Entries from here to the snapshot are kept for slow followers. */
+  /**
+   * The last entry removed by compaction. Later entries are kept for slow followers, even if the
+   * snapshot covers them.
+   */
   readonly base: LogPosition;
 }
 
@@ -98,7 +106,10 @@ export interface LoadedState {
   readonly hardState: HardState;
   /** Undefined if there is no snapshot. */
   readonly start: LogStart | undefined;
-  /** Contiguous, from the entry after `start.base`, or from 1. */
+  /**
+   * The log entries, without gaps. They begin after `start.base`, or at index 1 if there is no
+   * snapshot.
+   */
   readonly entries: readonly Entry[];
   /** The initial configuration, used unless the snapshot or log contains a later one. */
   readonly configuration: Configuration;

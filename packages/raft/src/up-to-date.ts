@@ -15,7 +15,8 @@ export function isUpToDate(state: RaftState, nowMs: number): boolean {
   if (role.type !== 'follower' || role.leader === undefined) return false;
   const { contactMs, goalIndex, goalMs } = role.leader;
   const lagMaxMs = 2 * state.options.electionTimeoutMs;
-  // Check when the leader was last heard: after a stall, the election timer may not have fired yet.
+  // Check the time of the last contact with the leader, because after a stall the election timer
+  // may be overdue and not have fired yet.
   if (nowMs - contactMs >= lagMaxMs || goalIndex === undefined) return false;
   return appliedIndex >= goalIndex || (goalMs !== undefined && nowMs - goalMs < lagMaxMs);
 }

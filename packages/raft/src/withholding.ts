@@ -5,9 +5,9 @@ import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
 
 /**
- * Whether to ignore `candidate` and its term, because this node recently heard from the leader or
- * promised not to vote for others (§4.2.3, §6.4.1). A request from that leader is not ignored: if
- * it campaigns, it has stepped down (R-007).
+ * Whether to ignore a vote request from `candidate`, including its term, because this node recently
+ * heard from the leader or promised the leader not to vote for others (§4.2.3, §6.4.1). A request
+ * from that leader itself is not ignored, because a leader that campaigns has stepped down (R-007).
  */
 export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
   const { role } = state;
@@ -17,7 +17,8 @@ export function isVoteWithheld(state: RaftState, candidate: NodeId): boolean {
 }
 
 /**
- * Whether to ignore a vote request. One sent for a leadership transfer is never ignored (§4.2.3).
+ * Whether to ignore a vote request. A request that is part of a leadership transfer is never
+ * ignored (§4.2.3).
  */
 export function isRequestWithheld(state: RaftState, { from, transfer }: VoteRequest): boolean {
   return !transfer && isVoteWithheld(state, from);
@@ -38,8 +39,9 @@ function isActiveLeader(state: RaftState, role: LeaderState): boolean {
 }
 
 /**
- * Whether no quorum has responded for an election timeout (CheckQuorum, §6.2), not counting
- * `excusedMs` of local delay.
+ * Whether no quorum has responded for an election timeout (CheckQuorum, §6.2). `excusedMs` is a
+ * delay caused by this node, such as a late timer, and is subtracted from the time without
+ * responses.
  */
 export function isQuorumSilent(state: RaftState, role: LeaderState, excusedMs: number): boolean {
   const contactMs = agreedValue(state, role, state.nowMs, (progress) => progress.contactMs);

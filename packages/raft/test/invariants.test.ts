@@ -42,7 +42,7 @@ test('each broken invariant is reported', () => {
   breaks(leaderState(), (s: Loose) => Object.assign(s, { appliedIndex: -1 }), /negative/);
   breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 1 }), /uncommitted entry/);
   breaks(leaderState(), (s: Loose) => Object.assign(s, { commitIndex: 9 }), /last index/);
-  breaks(followerState(), (s: RaftState) => s.log.entries.pop(), /size counts/);
+  breaks(followerState(), (s: RaftState) => s.log.entries.pop(), /differ in length/);
   breaks(followerState(), (s: RaftState) => (s.persistence.writtenIndex = 9 as never), /written/);
   breaks(followerState(), (s: RaftState) => (s.persistence.inFlight = undefined), /unsynced/);
   breaks(

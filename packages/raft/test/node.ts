@@ -37,7 +37,10 @@ export interface Disk {
   entries: Entry[];
 }
 
-/** A Raft instance with a `Ready` driver and a disk whose writes the test completes. */
+/**
+ * A Raft instance, the code that processes its `Ready` output, and a simulated disk. A write to the
+ * disk completes only when `persist` is called.
+ */
 export class TestNode {
   readonly id: NodeId;
   readonly voters: readonly NodeId[];
@@ -49,7 +52,7 @@ export class TestNode {
   applied: Entry[] = [];
   /** The last snapshot restored since the node started. */
   restored: Snapshot | undefined;
-  /** The last requested fetch. */
+  /** The last snapshot download that Raft requested. */
   fetch: SnapshotFetch | undefined;
   confirmed: ConfirmedRead[] = [];
   aborted: number[] = [];

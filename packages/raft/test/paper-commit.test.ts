@@ -185,7 +185,8 @@ test('a commit notice is sent once, only to idle peers, and gets no reply', () =
   const notices = (): unknown =>
     only(leader.take(), 'heartbeat').map(({ to, round, commitIndex }) => [to, round, commitIndex]);
   leader.step(accepted('b>a', 1, 3), 400);
-  // An append to `c` is still in flight, and `c` acknowledges it later.
+  // Only `b` is told the new commit index now. `c` is told once it acknowledges its in-flight
+  // append.
   expect(notices()).toEqual([['b', 0, 3]]);
   leader.pump();
   expect(notices()).toEqual([]);

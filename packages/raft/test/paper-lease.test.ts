@@ -7,7 +7,10 @@ import { hardStateOf, optionsOf, TestNode } from './node.js';
 const THREE = ['a', 'b', 'c'];
 const LEASE = { leaseReads: true };
 
-/** A follower of a that, at time 100 ms, has persisted a promise of 300 ms. */
+/**
+ * A follower that promised leader `a`, at time 100 ms, not to vote for another node for 300 ms. The
+ * promise is persisted.
+ */
 function promised(): TestNode {
   const node = new TestNode('b', THREE);
   node.step(heartbeat('a>b', 1, 1, { promiseMs: 300 }), 100);
@@ -199,7 +202,8 @@ test('a single voter that made no promise does not wait after a restart', () => 
 test('the last remaining voter waits out its promise to a removed leader', () => {
   const cluster = new Cluster(['a', 'b'], { settings: LEASE });
   const leader = cluster.elect('a');
-  // a loses b's acknowledgement of the removal but still gets its promises.
+  // Node a never learns that b accepted a's removal, but b's heartbeat replies still promise not to
+  // vote for others.
   cluster.lose((message) => message.type === 'append-accepted');
   cluster.change('a', 'b');
   cluster.advance(100);
@@ -253,7 +257,11 @@ test('S24: while a lease is valid no other node can lead', () => {
   expect(cluster.leaders()).toEqual(['b']);
 });
 
-/** Real time from sending a round to the lease's end, and to the first vote for another node. */
+/**
+ * The real time from a heartbeat round until the leader's lease ends, and until a follower first
+ * grants another node a pre-vote. The leader's clock runs slow by `drift`, and the follower's runs
+ * fast by `drift`.
+ */
 function trueEnds(drift: number): { leaseMs: number; voteMs: number } {
   const cluster = new Cluster(THREE, { settings: LEASE });
   const leader = cluster.elect('a');

@@ -66,7 +66,8 @@ test('a member that lost its data gets the log again, even within the term', () 
 });
 
 test("a new incarnation does not inherit the old one's vote", () => {
-  // The log starts with a's previous incarnation as the only voter.
+  // The only voter in the stored configuration is node a with its previous data directory (its
+  // previous incarnation).
   const members = configuration('a').members.map((one) => ({ ...one, incarnation: 'first disk' }));
   const base = { index: 1 as never, term: 1 as never };
   const known = { configuration: { members }, configurationIndex: 1 as never };
@@ -257,7 +258,7 @@ test('R-033: a voter of only the old configuration still gets the snapshot that 
   expect(membersOf(cluster.node('a'))).toBe('a b +d -c');
   cluster.node('a').raft.compact(cluster.node('a').raft.snapshotPoint() as never);
   cluster.heal();
-  // Without b, a majority of the old voters needs c.
+  // Isolate b, so that a majority of the old voters (a, b, c) needs c.
   cluster.isolate('b');
   cluster.advance(200);
   expect(cluster.node('c').restored?.index).toBe(2);
@@ -279,7 +280,8 @@ test('R-044: a leader is elected after a partly replicated joint change', () => 
   cluster.elect('a');
   cluster.stop('b');
   cluster.join('d');
-  // c has the committed joint configuration. d already has the final one.
+  // Drop the entry that ends the joint configuration on its way to c. Then c has only the committed
+  // joint configuration, while d already has the final one.
   const endsIt = (message: Message): boolean =>
     message.type === 'append-request' && message.entries.some(({ index }) => index === 3);
   cluster.lose((message) => message.to === 'c' && endsIt(message));
@@ -298,7 +300,7 @@ test('a leader that is cut off from a removed voter still keeps its quorum', () 
   const cluster = new Cluster(['a', 'b']);
   cluster.elect('a');
   cluster.stop('b');
-  // This change needs b, so it never commits and a loses its quorum.
+  // The new configuration has only a, so the change commits without b.
   cluster.change('a', 'a');
   expect(cluster.node('a').commitIndex).toBe(2);
   cluster.advance(1000);

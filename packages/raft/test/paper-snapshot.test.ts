@@ -23,7 +23,9 @@ function offer(index: number, term: number, leaderTerm: number) {
   return { type: 'snapshot-offer', ...envelope, snapshot: snapshotAt(index, term) } as const;
 }
 
-/** Node a with entries of these terms, which leader b has committed up to `commit`. */
+/**
+ * Creates node a, whose log has entries of these terms. Leader b has committed them up to `commit`.
+ */
 function follower(terms: readonly number[], commit: number): TestNode {
   const node = new TestNode('a', THREE, { settings: NO_TAIL });
   const last = terms.at(-1) ?? 0;
@@ -345,7 +347,8 @@ test('a follower with a full log gets at most one append per heartbeat', () => {
 test('a follower with a full log repeats a lost acknowledgement', () => {
   const node = follower([1, 1, 1], 3);
   node.raft.limitLog(1);
-  // Duplicate entries get no ack, which would only trigger more appends.
+  // A follower whose log is full does not acknowledge an append that leaves its match index
+  // unchanged, because the acknowledgement would only make the leader send more appends.
   node.step(append('b>a', 1, '3/1', [], 3), 20);
   while (node.persist(20));
   expect(node.take()).toEqual([]);

@@ -128,7 +128,7 @@ test('a node that hears a leader grants a vote only if the request is from a tra
 test('after a failed transfer the lease is invalid until a later entry is committed', () => {
   const cluster = new Cluster(THREE, { settings: { leaseReads: true } });
   const leader = cluster.elect('a');
-  // TimeoutNow is delayed and may arrive at any time.
+  // Drop TimeoutNow. The leader must assume that the message is only delayed and may still arrive.
   cluster.lose((message) => message.type === 'timeout-now');
   transfer(cluster, 'b');
   cluster.advance(600);

@@ -57,7 +57,8 @@ test('a follower whose acks are lost is stale two election timeouts after append
   cluster.advance(100);
   cluster.lose(({ from }) => from === 'b');
   cluster.advance(1_000);
-  // It still applies the entries that the leader pipelines without acknowledgements.
+  // The acknowledgements of `b` are lost, but it still applies new entries, because the leader
+  // pipelines them without waiting.
   for (let at = 0; at < 10; at += 1) cluster.propose('a');
   cluster.advance(1_000);
   expect(isUpToDate(cluster, 'b')).toBe(true);

@@ -38,7 +38,9 @@ import { Watches } from './watches/watches.js';
 /** The interval for timeouts and other periodic work, including reading the cluster clock. */
 const TICK_MS = 50;
 
-/** A node closes its watches after lagging for this many election timeouts. */
+/**
+ * A node closes its watches once it has lagged behind the leader for this many election timeouts.
+ */
 const LEFT_BEHIND_ELECTIONS = 2;
 
 /** Connects the components of a cluster member and calls them in order in each loop iteration. */
@@ -229,7 +231,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#replica.wake();
   }
 
-  /** The cluster time of the last applied entry, or undefined while this node is not up to date. */
+  /**
+   * The leader-assigned timestamp (cluster time) of the last applied entry, or undefined while this
+   * node is not up to date.
+   */
   clusterTimeMs(): number | undefined {
     return this.#isUpToDate() ? this.#ports.machine.clusterTimeMs : undefined;
   }
@@ -337,9 +342,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
 
   /**
    * Handles requests that were queued during a leader change. A follower redirects the reads and
-   * commands to the leader, and a leader proposes the commands. Nothing happens during a leadership
-   * transfer. The role is polled, because no callback fires if a node wins and loses leadership
-   * within one loop iteration.
+   * commands to the leader, and a leader proposes the commands. During a leadership transfer they
+   * stay queued. This method checks the current role instead of relying on a role-change callback,
+   * because none fires if a node wins and loses leadership within one loop iteration.
    */
   #settleQueued(): void {
     if (this.#replica.role !== 'leader') {

@@ -18,7 +18,8 @@ export interface ServerOptions {
   readonly incarnation: string;
   /**
    * Clusters that this node replaced with `--force-new-cluster`, with the Unix time of each
-   * replacement. Nodes of those clusters are rejected, and exit if they started after that time.
+   * replacement. This node rejects nodes of those clusters. A rejected node exits if its process
+   * started after the replacement.
    */
   readonly superseded?: readonly { readonly clusterId: string; readonly atMs: number }[];
   /** The stored cluster identity, or undefined before bootstrap. */
@@ -34,14 +35,17 @@ export interface ServerOptions {
   readonly heartbeatMs: number;
   /** Base election timeout. Each timer is drawn from [base, 2·base). Default 300. */
   readonly electionTimeoutMs: number;
-  /** The highest feature level that this build supports. It is announced to peers. */
+  /**
+   * The highest feature level that this build supports. A feature level is a version number for the
+   * state machine's commands and data formats. The node announces this value to its peers.
+   */
   readonly featureLevel: number;
   /** Version of the software, shown in `status`. */
   readonly version: string;
   /** Derives the cluster id. Must be collision-resistant and the same on every node. */
   readonly hash: (text: string) => string;
   readonly limits: ServerLimits;
-  /** The transport accepts only TLS, so joining requires a node certificate. */
+  /** True if the transport accepts only TLS. A node that joins then needs a node certificate. */
   readonly requiresTls?: boolean;
 }
 
@@ -63,7 +67,7 @@ export interface ServerLimits {
   readonly relaysMax?: number;
   /** The maximum number of unanswered requests per connection. More fail with TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
-  /** Commands queued during a leader change. More fail with OVERLOADED. */
+  /** The maximum number of commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldCommandsMax: number;
   /** Total size of commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldBytesMax: number;
@@ -81,7 +85,7 @@ export interface ServerLimits {
   readonly windowEventsMax: number;
   /** Total size of the events kept for resuming watches. */
   readonly windowBytesMax: number;
-  /** Backups in progress on this node. More fail with OVERLOADED. */
+  /** The limit on backups in progress on this node. Further requests fail with OVERLOADED. */
   readonly backupsMax: number;
   /** Unsent bytes of a connection above which its watches end with SLOW_CONSUMER. */
   readonly watchBufferedBytesMax: number;
@@ -102,9 +106,12 @@ export interface ServerLimits {
    * deferred replies each get this amount. The rest wait for later iterations.
    */
   readonly answerBytesPerTurn: number;
-  /** Total size of pending queries. More fail with OVERLOADED. */
+  /** The limit on the total size of pending queries. Further queries fail with OVERLOADED. */
   readonly queryBytesMax: number;
-  /** Output is split into frames of about this size. At most half of the receiver's frame limit. */
+  /**
+   * Output is split into frames of about this size. Keep it at or below half of the receiver's
+   * frame limit.
+   */
   readonly frameBytesTarget: number;
   /**
    * The maximum size of one reply. A larger reply is replaced by LIMIT_EXCEEDED for a query, or by
@@ -112,8 +119,9 @@ export interface ServerLimits {
    */
   readonly replyBytesMax: number;
   /**
-   * Bounds for the log size that triggers a snapshot. Within them, the threshold equals the size of
-   * the state. At twice the threshold, the leader returns OVERLOADED.
+   * Bounds for the snapshot threshold, the log size that triggers a snapshot. The threshold is the
+   * size of the state, clamped to these bounds. When the log reaches twice the threshold, the
+   * leader returns OVERLOADED.
    */
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogBytesMax: number;
@@ -122,11 +130,14 @@ export interface ServerLimits {
    * size.
    */
   readonly earlySnapshotLogBytes?: number | undefined;
-  /** Time for a proposal to be applied before it fails with OUTCOME_UNKNOWN. */
+  /** How long a proposal may take to be applied. After that, it fails with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;
   /** The interval at which members automatically compare checksums of their state. */
   readonly stateCheckEveryMs: number;
-  /** Election timeouts allowed for confirming a read before it fails with UNAVAILABLE. */
+  /**
+   * How long confirming a read may take, as a number of election timeouts. After that, the read
+   * fails with UNAVAILABLE.
+   */
   readonly readTimeoutElections: number;
 }
 

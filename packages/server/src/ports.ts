@@ -57,7 +57,8 @@ export interface Ports {
   readonly peers: PeerTransport;
   readonly machine: StateMachine;
   /**
-   * The latest users and roles in the stored log, which a restarted node may not have replayed yet.
+   * The latest users and roles, including changes that are in the stored log but that a restarted
+   * node has not applied yet.
    */
   readonly storedAuth?: Pick<StateMachine, 'auth'>;
   readonly log: Logger;
@@ -76,7 +77,7 @@ export type Checksum = (bytes: Uint8Array, before: number) => number;
 export interface Clock {
   /** Monotonic time, unaffected by changes to the wall clock. */
   monotonicMs(): number;
-  /** Unix time in milliseconds. It never decides an expiry or a timeout. */
+  /** Unix time in milliseconds. It is never used to decide an expiry or a timeout. */
   wallMs(): number;
 }
 
@@ -96,7 +97,7 @@ export interface PeerTransport {
   report(report: PeerReport): void;
   /** Updates the peers to dial and rechecks existing inbound connections. */
   setPeers(members: readonly PeerAddress[]): void;
-  /** Downloads a snapshot over a separate connection, one at a time. */
+  /** Downloads a snapshot over a separate connection. A node runs only one download at a time. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
   /** If undefined, the node does not relay client connections to other members. */
   readonly dialClient?: DialClient | undefined;
@@ -119,7 +120,10 @@ export interface Upstream {
 
 /** A deterministic state machine. `Coordinator` is the production implementation. */
 export interface StateMachine {
-  /** Applies an entry. An empty payload only advances cluster time. Throws on a fatal error. */
+  /**
+   * Applies an entry. An empty payload only advances the state machine's clock to `clusterTimeMs`.
+   * Throws on a fatal error.
+   */
   apply(
     index: number,
     clusterTimeMs: number,
@@ -141,25 +145,28 @@ export interface StateMachine {
    */
   queryRefusal?(query: Query, principal: Principal | undefined): Refusal | undefined;
   readonly auth?: AuthTable | undefined;
-  /** The changes of the current revision, if the state includes them. */
+  /** The changes of the current revision, if the state machine retains them for the etcd API. */
   readonly lastChanges?: Changes | undefined;
   /**
    * Commands that the leader should propose now. Every call returns the same command until it is
-   * applied. An empty payload only advances cluster time.
+   * applied. An empty payload only advances the state machine's clock.
    */
   due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
   /** The state quota is enforced only if both `memoryUse` and `growthOf` are implemented. */
   memoryUse?(): MemoryUse;
   growthOf?(stamp: Stamp, command: ClientCommand): Growth;
-  /** The command that raises the feature level to what every member supports, if any. */
+  /**
+   * Returns the command that raises the cluster's feature level to `level`, which every member must
+   * support. Returns undefined if no command is needed.
+   */
   raiseFeatureLevel(level: number): Uint8Array | undefined;
   /** Returns an error if some member's version may be too old to apply the command. */
   unavailable(command: ClientCommand): Refusal | undefined;
   /** The command that starts the grace periods of leases whose connections closed. */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array;
   /**
-   * Whether the leader must regularly append its cluster time to the log, so that the next leader
-   * can continue from that time.
+   * Whether the leader must regularly append its cluster time (the clock by which leases expire) to
+   * the log, so that the next leader can continue from that time.
    */
   needsTime(): boolean;
   /**

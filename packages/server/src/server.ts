@@ -112,8 +112,8 @@ export class Server {
   }
 
   /**
-   * Whether the node has caught up since it started and is not restoring a snapshot. If not, its
-   * users and roles may be outdated.
+   * Whether the node has caught up since it started and is not restoring a snapshot. While this is
+   * false, the node's copy of the users and roles may be outdated.
    */
   hasState(): boolean {
     return this.#node?.hasState() === true;

@@ -4,9 +4,13 @@ import { expect, test, vi } from 'vitest';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster } from './test-cluster.js';
 
-// Exact costs on three nodes, in virtual time. A commit that raises one must say why.
+// These tests assert the exact disk and network costs of requests on three nodes, in virtual time.
+// A change that raises a cost must give the reason in its commit message.
 
-/** The costs of the requests that `act` sends, or without it, those of an idle second. */
+/**
+ * Returns the costs of the requests that `act` sends. Without `act`, returns the costs of one idle
+ * second.
+ */
 function costsOf(act?: (connect: () => TestClient) => void) {
   const time = new Scheduler(1_000);
   const cluster = new TestCluster(time, 3);
@@ -17,7 +21,8 @@ function costsOf(act?: (connect: () => TestClient) => void) {
   const writes = nodes.map(({ disk }) => vi.spyOn(disk, 'append'));
   const clients: TestClient[] = [];
   act?.(() => clients[clients.push(cluster.client(leader)) - 1] as TestClient);
-  // Requests finish before the next heartbeat.
+  // With `act`, run for only 15 ms, so that the requests finish but the next heartbeat is not
+  // counted.
   time.advance(act === undefined ? 1_000 : 15);
   const messages = sends.flatMap(({ mock }) => mock.calls.map(([message]) => message));
   const frames = clients.flatMap((client) => client.frames.filter((one) => one.type === 'replies'));

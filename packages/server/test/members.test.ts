@@ -123,7 +123,8 @@ describe('a node that joins', () => {
     const [lagging] = cluster.others(leader) as [TestNode];
     cluster.isolate(lagging.id);
     const newcomer = join('n4');
-    // This node can reach the new member but no node that knows about it.
+    // Cut `lagging` off from the leader only, so that it can reach the new member but does not
+    // learn that the member was added.
     cluster.heal();
     cluster.network.cut(leader.id, lagging.id);
     time.advance(2_000);
@@ -252,7 +253,7 @@ test('a member whose removal was never committed is accepted as leader', () => {
 test('an uncommitted replacement does not lock out the member that could undo it', () => {
   const deposed = leader;
   const [, next] = cluster.others(deposed) as [TestNode, TestNode];
-  // The node is running but cannot reach the leader.
+  // `next` keeps running, but is cut off from the leader.
   cluster.network.cut(deposed.id, next.id);
   time.advance(400);
   for (const { id } of cluster.others(deposed)) cluster.network.cut(deposed.id, id);

@@ -11,7 +11,8 @@ function start(reads: 'quorum' | 'lease'): void {
   time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3, { reads });
   leader = cluster.start();
-  // A read lease starts once a follower has persisted its promise and answered a heartbeat.
+  // Wait for the leader's read lease. It starts once a follower has persisted its promise not to
+  // vote for others and has answered a heartbeat.
   time.advance(200);
 }
 

@@ -17,7 +17,9 @@ function start(limits: Partial<ServerLimits> = {}): void {
 
 beforeEach(() => start());
 
-/** Elects a leader whose slow disk keeps it from serving yet. */
+/**
+ * Elects a new leader that cannot serve requests yet, because slow disks delay its first commit.
+ */
 function electSlowly(): TestNode {
   for (const node of cluster.others(leader)) node.disk.delayMs = 30;
   cluster.isolate(leader.id);
@@ -206,7 +208,7 @@ describe('a request', () => {
 
 describe('a node that stops', () => {
   test('fails pending requests, ends watches and rejects new clients', () => {
-    // Prevent a leadership transfer.
+    // Freeze the followers' disks, so that the leader cannot transfer leadership when it stops.
     for (const node of cluster.others(leader)) node.disk.frozen = true;
     leader.disk.delayMs = 500;
     const client = cluster.client(leader);
@@ -223,7 +225,8 @@ describe('a node that stops', () => {
     expect(client.watchEnd(1)?.code).toBe('SHUTTING_DOWN');
     expect(client.errorTo(put)?.code).toBe('OUTCOME_UNKNOWN');
     expect(client.errorTo(get)?.code).toBe('SHUTTING_DOWN');
-    // The node waits for its write in flight and still replies to new requests.
+    // The node has not stopped yet, because a disk write is in flight. Meanwhile it still replies
+    // to new requests.
     expect(stopped).toBe(false);
     const late = client.put('a', stamp(2));
     time.advance(200);

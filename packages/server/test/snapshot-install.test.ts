@@ -47,7 +47,7 @@ function hasAll(node: TestNode): boolean {
   return node.machine.revision === sequence;
 }
 
-/** Heals the network and lets some parts arrive. */
+/** Heals the network and waits until `parts` more snapshot parts have arrived. */
 function fetchSome(parts: number): void {
   cluster.heal();
   const before = cluster.snapshotParts.length;
@@ -227,7 +227,10 @@ describe('while its state is restored', () => {
 
   const MISSED = 25;
 
-  /** Makes the node fall behind so quickly that its watches are still open at the restore. */
+  /**
+   * Makes the node fall far enough behind to need a snapshot, so quickly that its watches are still
+   * open when it restores that snapshot.
+   */
   function missSome(): number {
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));

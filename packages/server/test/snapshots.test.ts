@@ -187,7 +187,8 @@ describe('after a restart', () => {
     const ids = [...cluster.nodes.keys()];
     for (const id of ids) cluster.kill(id);
     for (const id of ids) cluster.restart(id);
-    // Each node ticks and sets its log limit before a leader is elected.
+    // The election must succeed although each node has already set a log size limit that its
+    // existing log exceeds.
     leader = cluster.awaitLeader();
     time.until('all is applied again', () => leader.machine.revision === 50);
   });

@@ -83,7 +83,10 @@ export class TestCluster {
     return [...this.nodes.values()].filter((other) => other !== node);
   }
 
-  /** Kills any node with this id first. Reusing its disk makes this a restart. */
+  /**
+   * Starts a node, after killing any node with the same id. To simulate a restart, pass that node's
+   * disk.
+   */
   startNode(
     id: NodeId,
     overrides: Overrides = {},

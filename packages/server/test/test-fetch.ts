@@ -83,7 +83,10 @@ export class TestFetch implements SnapshotStream {
     }
   }
 
-  /** A cut connection is detected on the next delivery. */
+  /**
+   * Runs `handle` after the network latency, or fails the download if the connection is cut by
+   * then.
+   */
   #arrive(handle: () => void): void {
     this.#local.process.after(LATENCY_MS, () => {
       if (this.#isFinished) return;

@@ -58,7 +58,7 @@ export class TestSnapshots implements SnapshotStore {
     );
   }
 
-  /** Deletes older snapshots. */
+  /** Deletes the snapshots that are older than the one at `position`. */
   keepFrom(position: LogPosition): void {
     if (this.#find(position) === undefined) {
       throw new Error(`the log begins with snapshot ${position.index}, which is not finished`);
@@ -75,7 +75,7 @@ export class TestSnapshots implements SnapshotStore {
   }
 }
 
-/** Allows one call at a time, and none after closing. */
+/** Throws if a call starts while another is in flight, or after `isOver` is set. */
 class Turn {
   #isBusy = false;
   isOver = false;

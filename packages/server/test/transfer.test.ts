@@ -23,7 +23,10 @@ function transfer(to: string | undefined): number {
   return client.send({ type: 'transfer', to: to as NodeId | undefined })[0] ?? 0;
 }
 
-/** Followers with frozen disks respond but never catch up. */
+/**
+ * Freezes or unfreezes the followers' disks. With a frozen disk, a follower still responds but
+ * never catches up.
+ */
 function freezeFollowers(frozen: boolean): void {
   for (const { disk } of others) disk.frozen = frozen;
 }

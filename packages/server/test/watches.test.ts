@@ -204,7 +204,8 @@ describe('a watch', () => {
     const gone = { type: 'delete', key: over.record.key, reason: 'user', previous: over.record };
     publish(over);
     publish(gone as ChangeEvent);
-    // This watch replays the window, while the others use the index.
+    // This watch starts after the events, so it replays them from the buffer of recent events. The
+    // other two received them as they were published.
     watch(3, EVERYTHING, 1, views[2]);
     flushAll();
     const seen = (watchId: number): readonly unknown[] =>
@@ -252,7 +253,7 @@ describe('a watch', () => {
       { type: 'range', start: utf8ByteString('k2'), end: undefined },
       prefix('k'),
       prefix('k1'),
-      // Enough prefixes of one length to use the map lookup.
+      // Enough prefixes of one length that `PrefixMap` uses a map lookup instead of a linear scan.
       ...Array.from({ length: 20 }, (_, at) => prefix(`k${String.fromCharCode(48 + at)}`)),
       prefix('k1/longer than any name'),
       { type: 'election', election: 'e1' },
@@ -462,7 +463,8 @@ describe('a watch of a node', () => {
     client.send({ ...request, watchId: 7 });
     time.settle();
     cluster.mute(mute.id);
-    // Write more than the leader's in-flight window.
+    // Write more entries than the leader may send without an acknowledgement, so that the muted
+    // follower falls behind.
     for (let sequence = 1; sequence <= 300; sequence += 1) {
       cluster.client(leader).put('a', stamp(sequence));
       time.advance(10);

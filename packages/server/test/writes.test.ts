@@ -26,7 +26,8 @@ describe('a write', () => {
   test('takes only one round trip and one disk write, and waits for no timer', () => {
     const client = cluster.client(leader);
     const request = client.put('a', stamp(1));
-    // 1 ms out, 2 ms to write, 1 ms back. The leader's 2 ms write runs in parallel.
+    // The 4 ms are: 1 ms to reach a follower, 2 ms for its disk write and 1 ms for the response.
+    // The leader's own 2 ms write runs in parallel.
     time.advance(4);
     expect(client.replyTo(request)?.type).toBe('command');
   });

@@ -47,7 +47,8 @@ export interface LevelStorageOptions {
   readonly writeBufferBytes?: number;
   /**
    * Disk space reserved so that the node can start on a full disk; 0 disables it. The default is
-   * twice `writeBufferBytes` plus 32 MiB, because opening flushes both memtables.
+   * twice `writeBufferBytes` plus 32 MiB, because opening the database may write two LevelDB
+   * memtables of that size to disk.
    */
   readonly ballastBytes?: number;
 }
@@ -95,8 +96,8 @@ async function openPlace(place: Place): Promise<OpenStorage> {
     try {
       return await openDatabase(place, checkpoint);
     } catch (cause) {
-      // Restore LevelDB's files to their state before opening. If that fails too, the checkpoint
-      // stays and the next start restores it.
+      // Restore LevelDB's files from the checkpoint (hard links that were made before opening). If
+      // the restore fails too, the checkpoint is kept, and the next start tries again.
       await whileLocked(directory, () => checkpoint.restore()).catch(() => undefined);
       throw cause;
     }
@@ -110,7 +111,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
     await whileLocked(directory, () => checkpoint.take());
   } catch (error) {
     // `whileLocked` needs symbolic links. If the file system lacks them, continue without a
-    // checkpoint.
+    // checkpoint (the hard links from which LevelDB's files are restored after a failed start).
     if ((error as NodeJS.ErrnoException).syscall !== 'symlink' || !lacksLinks(error)) throw error;
     checkpoint.assertReadable();
   }
@@ -162,7 +163,10 @@ async function openLocked(
   };
 }
 
-/** Updates the file `mark` when it records an older write than the log's last durable one. */
+/**
+ * Writes the summary of the log's last durable write (`seal`) to the `MarkFile`. Called if that
+ * file still describes an earlier write.
+ */
 function catchUp(mark: MarkFile, seal: Seal): void {
   try {
     mark.write(encodeSeal(seal));

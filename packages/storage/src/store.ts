@@ -29,7 +29,7 @@ export interface LogStore {
 export interface LoadedStore {
   /** A random id generated when the directory was created. */
   readonly incarnation: string;
-  /** Undefined until `saveIdentity`. */
+  /** The cluster that this node belongs to. Undefined until `saveIdentity` has stored it. */
   readonly cluster: ClusterIdentity | undefined;
   readonly hardState: HardState;
   /** Undefined if there is no snapshot. */

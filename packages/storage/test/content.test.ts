@@ -205,7 +205,8 @@ describe('seeding a directory', () => {
     const fresh = join(root, 'fresh');
     await seedDirectory(seed(fresh));
     const after = await openWhole(fresh);
-    // The renames in order. Before the first, the new data is complete but not committed.
+    // The renames that replace the data, in order. Before the first rename, the new data is fully
+    // written, but the store still opens with the old data.
     const moves: readonly (readonly [string, string])[] = [
       ['seeding', 'seeded'],
       ...['mark', 'snapshots', 'log'].flatMap((name): (readonly [string, string])[] => [

@@ -65,7 +65,10 @@ async function* fill(
   yield `${kind}: finished, and no write names it`;
 }
 
-/** Waits until the last purge batch is in flight. The next write waits for that batch. */
+/**
+ * Waits until the last background deletion of compacted entries has started. There is no need to
+ * wait for its end, because the store's next write does that.
+ */
 async function purged(): Promise<void> {
   for (let turn = 1; turn <= 2; turn += 1) await new Promise((resolve) => setImmediate(resolve));
 }
@@ -120,7 +123,8 @@ describe('a crash', () => {
       const log = readFileSync(join(directory, file));
       const ends = recordEnds(log);
       const endBefore = readFileSync(join(before.directory, file)).length;
-      // Check only single-batch steps, because intermediate states are not recorded.
+      // Skip steps that wrote several batches, because the test has no record of the state between
+      // their batches.
       if (ends.at(-2) !== endBefore) continue;
       const middle = Math.floor((endBefore + log.length) / 2);
       writeFileSync(join(before.directory, file), log.subarray(0, middle));

@@ -18,7 +18,7 @@ import { temporaryDirectory } from './temporary-directory.js';
  * acknowledged batch, or fail with a `StorageError`.
  */
 
-/** `count` offsets below `size`, spread evenly with an odd stride. */
+/** About `count` evenly spaced offsets below `size`. */
 function spread(size: number, count: number): readonly number[] {
   const stride = Math.max(1, Math.floor(size / count));
   const offsets: number[] = [];
@@ -114,7 +114,8 @@ describe('a log with a damaged middle', () => {
       const opened = await openCorrupted(directory, (copy) => {
         writeFileSync(join(copy, file), Buffer.concat(without));
       });
-      // Losing a batch that a later truncation removed makes no difference.
+      // The store may also open with the correct final state, if a later truncation removed the
+      // skipped batch's entries anyway.
       expect(['DATA_DAMAGED', states.at(-1)]).toContain(opened);
     }
   });
@@ -177,7 +178,8 @@ describe('a log with a damaged middle', () => {
 describe('the mark file', () => {
   it('tolerates a damaged slot only if the log is ahead of the valid slot', async () => {
     const { directory, states } = await history();
-    // Batch 1, which creates the store, writes the second slot, batch 2 the first, and so on.
+    // The file has two slots that are written alternately: batch 1, which creates the store, writes
+    // the slot at offset 4096, batch 2 the slot at offset 0, and so on.
     const latest = states.length % 2 === 0 ? 0 : 4096;
     for (const slot of [0, 4096]) {
       const opened = await openCorrupted(directory, (copy) => flip(join(copy, 'mark'), slot + 12));

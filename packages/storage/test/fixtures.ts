@@ -60,7 +60,10 @@ export async function take(store: LogStore, snapshot: Snapshot): Promise<void> {
   await settled((done) => writer.finish(done));
 }
 
-/** Adds a log start at `base` to the write. */
+/**
+ * Adds a log compaction to the write: `snapshot` is the latest snapshot, and `base` is the last
+ * compacted entry.
+ */
 export function beginning(write: LogWrite, snapshot: Snapshot, base: LogPosition): LogWrite {
   return { ...write, start: { snapshot, base } };
 }

@@ -18,9 +18,10 @@ import {
 } from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 
-/*
- * Copies `format-1`, which the last version that used format 1 wrote. It holds the writes of
- * `history`, with a restart after the fifth. The fixture must never change.
+/**
+ * Copies the fixture directory `format-1`, which was written by the last version that used format
+ * 1. It holds the writes of `history()`, with a restart after the fifth write. The fixture must
+ * never change.
  */
 function formerDirectory(): string {
   const directory = join(memoryDirectory(), 'data');
@@ -71,7 +72,9 @@ describe('a directory of format 1', () => {
     const file = join(directory, writeAheadLog(directory));
     const renewal = readFileSync(file);
     expect(recordEnds(renewal)).toEqual([renewal.length]);
-    // Crash after the batch but before the mark file, then truncate the batch step by step.
+    // Simulate a crash during the upgrade, before the file `mark` (which records the log's last
+    // write) was updated. Each iteration keeps fewer bytes of the upgrade's batch in the
+    // write-ahead log.
     for (const bytes of [renewal.length, renewal.length - 1, 60, 7, 0]) {
       const copy = `${directory}-${bytes}`;
       cpSync(directory, copy, { recursive: true });

@@ -6,12 +6,15 @@ import { StorageError } from '../src/index.js';
 import { addition, append, close, describeEntries, load, open, suffix } from './fixtures.js';
 import { memoryDirectory } from './temporary-directory.js';
 
-/** Covers terms, votes, appends, truncations in and between runs, and hard state alone. */
+/**
+ * Writes that cover new terms, votes, appends, a change of only the hard state, and truncations
+ * both inside and between the stored batches of entries.
+ */
 export const WRITES: readonly LogWrite[] = [
   suffix(1, 5, 1),
   addition(6, 9, 1),
   suffix(4, 8, 2),
-  // A vote without entries, then a truncation without entries.
+  // A write with only a vote. The `suffix(31, 30, 5)` write below has only a truncation.
   { ...suffix(9, 8, 3), truncateFrom: undefined, lastTerm: 2 as Term },
   suffix(9, 9, 3),
   suffix(1, 2, 4),
@@ -30,7 +33,7 @@ export interface History {
   readonly directory: string;
   /** The store's state after each batch. The first is that of the new directory. */
   readonly states: readonly string[];
-  /** The mark file after each batch. */
+  /** The contents of the file `mark`, which records the log's last write, after each batch. */
   readonly marks: readonly Buffer[];
 }
 

@@ -55,7 +55,9 @@ class Bench {
   purgeEnds: Promise<void> | undefined = undefined;
   readonly store: LevelStore;
 
-  /** `compacted` is the number of compacted runs left over from before a restart. */
+  /**
+   * `compacted` simulates a restart that left this many compacted log records still to be deleted.
+   */
   constructor(compacted: number = 0) {
     const database: Database = {
       writeSynced: async (operations: Operation[]) => {
@@ -229,7 +231,7 @@ describe('invalid use throws', () => {
     ['a gap', addition(5, 5, 2), /entry 5 follows 3/],
     ['an overlap', addition(3, 3, 2), /entry 3 follows 3/],
     ['a cut beyond the end', suffix(5, 5, 2), /leaves a gap/],
-    ['a cut at 0', suffix(0, 0, 2), /truncating at 0, but 0/],
+    ['a cut at 0', suffix(0, 0, 2), /cannot truncate at 0/],
     ['an older term at the end', addition(4, 4, 1), /term 1 of 4 after 2/],
     ['a wrong last index', { ...addition(4, 4, 2), lastIndex: 5 as LogIndex }, /lastIndex is 5/],
     ['a wrong last term', { ...addition(4, 4, 2), lastTerm: 1 as Term }, /lastTerm is 1/],
@@ -291,7 +293,8 @@ describe('compacted runs', () => {
       await append(bench.store, index === 1 ? suffix(1, 1, 1) : addition(index, index, 1));
     }
     bench.asked.length = 0;
-    // Runs 1 to 20 are compacted. Each write starts inside `done`, so the store is never idle.
+    // The first write below compacts log records 1 to 20. Each later write starts in the callback
+    // of the previous one, so the store is never idle.
     await new Promise<void>((resolve) => {
       const next = (index: number): void => {
         if (index > 35) resolve();

@@ -9,7 +9,10 @@ import { memoryDirectory } from './temporary-directory.js';
 
 const SLOT_BYTES = 4096;
 
-/** The first slot holds batch 1 and then 3, the second one batch 2. */
+/**
+ * The summaries of three log writes. The mark file alternates between two slots, so write 3
+ * overwrites write 1 in the first slot, and write 2 is in the second.
+ */
 const SEALS = [1, 2, 3].map(
   (sequence): Seal => ({
     sequence,
@@ -41,7 +44,8 @@ it('detects a missing last batch with any bit flipped', () => {
   const wrong: string[] = [];
   for (let bit = 0; bit < whole.length * 8; bit += 1) {
     const at = Math.floor(bit / 8);
-    // The padding between the seals is never read, so sample only a few bits.
+    // The padding after the summary (`Seal`) in each slot of the file is never read, so flip only a
+    // few of its bits.
     if (at % SLOT_BYTES >= SEAL_BYTES && bit % 127 !== 0) continue;
     const corrupted = Buffer.from(whole);
     corrupted[at] = (corrupted[at] ?? 0) ^ (1 << (bit % 8));
@@ -62,7 +66,10 @@ it('detects a missing last batch when truncated at any offset', () => {
   expect(wrong).toEqual([]);
 });
 
-/** Whether a log with this seal is accepted against the current mark file. */
+/**
+ * Whether the check for lost writes passes for a log with this summary (`seal`) and the current
+ * `MarkFile`.
+ */
 function accepts(seal: Seal): boolean {
   try {
     assertNothingLost(seal, readMark(path));

@@ -65,7 +65,10 @@ function random(): number {
   return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
 }
 
-/** Repeatedly opens a copy with one corrupted file and counts the outcomes. */
+/**
+ * Repeatedly copies the data directory `pristine`, corrupts `file` in the copy and opens the copy.
+ * Returns how often each outcome occurred.
+ */
 async function outcomesOf(
   pristine: string,
   file: string,

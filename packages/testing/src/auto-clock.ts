@@ -64,7 +64,10 @@ export class AutoClock {
     return this.until(() => this.nowMs >= endMs);
   }
 
-  /** Stops the clock. Pending waits never settle, so leftover workers cause no rejections. */
+  /**
+   * Stops the clock. Pending waits are left unsettled, because rejecting them would cause unhandled
+   * rejections in tasks that are still running.
+   */
   end(error: Error): void {
     this.#ended ??= error;
     this.#waits.clear();
@@ -91,8 +94,8 @@ export class AutoClock {
   };
 
   readonly #runEvent = (): void => {
-    // Skip this event if an `until()` call has just resolved, so that the test can act first, or if
-    // the event was canceled.
+    // Do not run an event if an `until()` call has just resolved, so that the test can act first.
+    // Also return if the event that was due has been canceled.
     if (this.#resolveWaits() || this.scheduler.countDue() === 0) return;
     try {
       this.scheduler.runNext(this.nowMs);

@@ -97,7 +97,7 @@ export class TestCluster {
     return client;
   }
 
-  /** Resolves after `ms` of virtual time. Workers can use it to sleep. */
+  /** Resolves after `ms` of virtual time. The code under test can also use it to sleep. */
   advance(ms: number): Promise<void> {
     return this.#time.advance(ms);
   }
@@ -145,7 +145,9 @@ export class TestCluster {
     this.#network.heal();
   }
 
-  /** The next command of this client is applied, but its connection breaks before the reply. */
+  /**
+   * Lets the client's next command be applied, but breaks the connection before the reply arrives.
+   */
   loseNextReply(client: Client): void {
     this.#workerOf(client).loseNextReply();
   }

@@ -78,7 +78,8 @@ export class TestNode {
     const peers = this.#transport(process, () => server);
     const server: Server = createServer(this.#options(), this.#ports(process, peers));
     this.#running = { server, peers };
-    // Call `start` right away, because a server that is contacted earlier behaves like a new node.
+    // Call `start` before any peer can connect. Until then, the server answers handshakes as if it
+    // had not joined a cluster.
     server.start();
     peers.setPeers(this.#dependencies.members);
   }

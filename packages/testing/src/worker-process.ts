@@ -65,7 +65,7 @@ export class WorkerProcess {
       },
       dial: (dial) => this.#dial(dial),
       log,
-      // Called for `onStuck: 'exit'`.
+      // The client calls this to exit when its `onStuck: 'exit'` option takes effect.
       endProcess: () => process.kill(),
     };
   }

@@ -25,7 +25,7 @@ test('a frozen leader finds its leadership lost, and the cluster refuses its wri
     cluster.thaw(a);
     expect(stale.held).toBe(false);
     await expect(stale.guard.put('cursor', 'a')).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' });
-    // The token also stops a writer that skips the client's own check.
+    // The cluster also refuses the stale token if a writer bypasses the client's own check.
     const guard = { election: 'billing', token: stale.token };
     await expect(a.put('cursor', 'a', { guard })).rejects.toMatchObject({ code: 'FENCED' });
     expect((await b.get('cursor'))?.valueText).toBe('b');

@@ -6,7 +6,10 @@ const SEEDS = Number(process.env['RAFTD_SEEDS'] ?? 4);
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const FAULTS = 40;
 
-/** A separate generator, so that the test's draws do not affect the cluster. */
+/**
+ * Returns a random number generator for the test. It is separate from the cluster's, so that using
+ * it does not change the cluster's random numbers.
+ */
 function drawing(seed: number): (below: number) => number {
   let state = (seed * 2_654_435_761) >>> 0;
   return (below) => {
@@ -20,7 +23,7 @@ interface Reign {
   readonly leadership: Leadership;
 }
 
-/** Campaigns in a loop. */
+/** Campaigns in a loop, and adds each leadership that it wins to `reigns`. */
 async function contend(client: Client, reigns: Reign[]): Promise<void> {
   const options = { candidate: 'worker', ttlMs: 3_000, graceMs: 400 };
   await client.election('billing').run(options, async (leadership) => {
@@ -29,7 +32,10 @@ async function contend(client: Client, reigns: Reign[]): Promise<void> {
   });
 }
 
-/** Injects a fault, half of the time into the latest leader. */
+/**
+ * Injects a random fault. Half of the time, the affected worker is `last`, the latest winner of the
+ * election, instead of a random worker.
+ */
 async function strike(
   cluster: TestCluster,
   { workers, last }: { readonly workers: readonly Client[]; readonly last: Client | undefined },

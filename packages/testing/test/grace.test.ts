@@ -7,7 +7,7 @@ const GRACE_MS = 1_000;
 const OPTIONS = { ttlMs: TTL_MS, graceMs: GRACE_MS };
 /** The maximum age of the last renewal when a connection closes. */
 const RENEWED_EVERY_MS = 3_000;
-/** The maximum delay until a client learns of its grant. */
+/** The maximum delay until a client learns that it has become the leader. */
 const TOLD_AFTER_MS = 5;
 
 interface HandOver {
@@ -15,7 +15,7 @@ interface HandOver {
   readonly tookMs: number;
 }
 
-/** Waits for the next grant, and checks that the previous holder had stopped by then. */
+/** Waits until `client` becomes leader, and checks that the previous leader had stopped by then. */
 async function succeed(cluster: TestCluster, last: Leadership, client: Client): Promise<HandOver> {
   const sinceMs = cluster.nowMs;
   let heldAtMs = sinceMs;

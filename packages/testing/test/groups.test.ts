@@ -107,7 +107,7 @@ test('leaving a barrier can be repeated, also after an abort and after not waiti
     expect(isOut).toBe(false);
     await second[Symbol.asyncDispose]();
     await Promise.all([again, first.leave(), second.leave()]);
-    // A later round with the same ids does not affect them.
+    // Calling `leave()` again does not wait for a new member that reuses one of the ids.
     await parties[0].group('pair').join({ id: 'party-0' });
     await Promise.all([first.leave(), second.leave()]);
   }));

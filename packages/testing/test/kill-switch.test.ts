@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { type TestCluster, withTestCluster } from '../src/index.js';
 
 interface Parties {
-  /** The client that runs the body. */
+  /** The client that holds the leadership and runs the `run()` callback. */
   readonly own: Client;
   readonly other: Client;
   readonly leadership: Leadership;
 }
 
-/** The ways in which a grant can end while its body is running. */
+/** The ways in which a leadership can end while its `run()` callback is running. */
 const ENDS: Readonly<Record<string, (parties: Parties) => Promise<unknown>>> = {
   'evicted by an operator': ({ other, leadership }) =>
     other.election('billing').evict({ expectToken: leadership.token }),
@@ -30,7 +30,7 @@ const ENDS: Readonly<Record<string, (parties: Parties) => Promise<unknown>>> = {
   'resigned by a body that keeps running': ({ leadership }) => leadership.resign(),
 };
 
-/** Connects a client and records when its kill switch fires. */
+/** Connects a client and records when `onStuck: 'exit'` would end its process. */
 async function connectWithKillSwitch(
   cluster: TestCluster,
 ): Promise<{ client: Client; endedAtMs: () => number }> {

@@ -39,7 +39,8 @@ test('a leader that has not applied a lease yet does not report it missing (K-00
     cluster.stop(first);
     const second = await cluster.leader();
     const third = cluster.nodes.find((node) => node !== first && node !== second) ?? '';
-    // The new leader has not committed its first entry. In some runs the grant is uncommitted too.
+    // Freeze the third node, so that the new leader cannot commit its first entry. In some runs,
+    // the new leader then does not yet know that the lease grant is committed.
     cluster.freeze(third);
     const known = await client.showLease(granted.id, { consistency: 'stale' });
     if (known === undefined) unaware += 1;
@@ -120,7 +121,8 @@ test('ten thousand leases are renewed together and survive a flood of writes (K-
       await Promise.all([...writes, cluster.advance(200)]);
     }
     expect(leases.filter(({ held }) => !held)).toEqual([]);
-    // Each command renews 1,000 leases, every quarter of the TTL.
+    // Renewals are batched, so few commands are needed: one per 1,000 leases, every quarter of the
+    // TTL.
     expect(client.metrics().renewals.acknowledged - before).toBeLessThan(100);
   }));
 
@@ -140,6 +142,6 @@ test("K-088: by default, a leader change does not reset a dead holder's TTL", ()
       changes += 1;
     }
     expect(changes).toBeGreaterThan(2);
-    // Each leader change adds the leaderless time plus at most 250 ms.
+    // Each leader change delays the expiry by the time without a leader, plus at most 250 ms.
     expect(cluster.nowMs - stoppedAtMs).toBeLessThan(ttlMs + changes * 1_250 + 2_000);
   }));

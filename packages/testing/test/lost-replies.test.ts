@@ -17,7 +17,7 @@ describe('with 1,000 lost replies and node faults', () => {
     async (seed) => {
       const { lost, faults } = await storm({ seed, losses: LOSSES });
       expect(lost).toBeGreaterThanOrEqual(LOSSES);
-      expect(faults, `RAFTD_SEED=${seed} repeats it as the first`).toEqual([]);
+      expect(faults, `set RAFTD_SEED=${seed} to reproduce`).toEqual([]);
     },
   );
 

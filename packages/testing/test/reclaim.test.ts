@@ -11,7 +11,10 @@ interface Turn {
   readonly token: bigint;
 }
 
-/** Leads until aborted and is slow to stop. Its bodies must never overlap. */
+/**
+ * A candidate whose `run()` callback works until its signal aborts and then takes 50 ms to return.
+ * It checks that two runs of the callback never overlap.
+ */
 class Worker {
   readonly #cluster: TestCluster;
   readonly #turns: Turn[];
@@ -35,7 +38,7 @@ class Worker {
   }
 }
 
-/** Freezes the leader `a` for `ms` while `b` is queued. */
+/** Freezes worker `a`, which leads the election, for `ms` while worker `b` waits in the queue. */
 function freezeFor(ms: number, { reclaim }: { readonly reclaim: boolean }): Promise<Turn[]> {
   return withTestCluster({}, async (cluster) => {
     const [a, b] = [await cluster.connect(), await cluster.connect()];
@@ -58,7 +61,7 @@ test('a worker that wakes before its lease expires reclaims with a higher token'
   const turns = await freezeFor(0.9 * TTL_MS, { reclaim: true });
   expect(candidates(turns)).toEqual(['a', 'a']);
   const [before, after] = turns;
-  // Consecutive tokens show that there was no grant in between.
+  // Consecutive tokens show that nobody else became leader in between.
   expect(after?.token).toBe((before?.token ?? 0n) + 1n);
 });
 

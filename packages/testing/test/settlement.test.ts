@@ -21,7 +21,7 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
     const outcomes: (Outcome & { readonly seed: number })[] = [];
     for (const seed of SEEDS) outcomes.push({ seed, ...(await strike(settle, seed)) });
     const faulty = outcomes.filter(({ faults }) => faults.length > 0);
-    expect(faulty, 'RAFTD_SEED=SEED repeats it as the first').toEqual([]);
+    expect(faulty, 'set RAFTD_SEED to a listed seed to reproduce').toEqual([]);
     // Check that faults actually interrupted the work.
     const takenOver = outcomes.filter(({ leaders }) => leaders > 2);
     expect(takenOver.length).toBeGreaterThan(SEEDS.length / 2);

@@ -5,7 +5,10 @@ import { type TestCluster, withTestCluster } from '../src/index.js';
 
 const TTL_MS = 5_000;
 
-/** Workers that record who owns each shard. A shard takes 50 ms to stop. */
+/**
+ * Returns helpers that start workers and record which worker owns each shard. A worker takes 50 ms
+ * to stop working on a shard.
+ */
 function fleet(cluster: TestCluster, count: number) {
   const owners: { id: string; leadership: Leadership; stopped: boolean }[] = [];
   const seen = { grants: 0, overlaps: 0 };
@@ -26,7 +29,10 @@ function fleet(cluster: TestCluster, count: number) {
     });
     return { client, controller, done };
   };
-  /** Lets the workers settle. Returns how many shards each holds, and the number of new grants. */
+  /**
+   * Lets the workers settle. Returns how many shards each holds, and how many times a shard was
+   * acquired since the last call.
+   */
   const settle = async (ms = 2_000) => {
     await cluster.advance(ms);
     const held = owners.filter(({ leadership }) => leadership.held).map(({ id }) => id);

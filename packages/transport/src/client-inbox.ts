@@ -22,13 +22,16 @@ export interface ClientInboxOptions {
   readonly source: InboxSource;
   readonly scheduler: ClientScheduler;
   readonly unfinished: UnfinishedFrames;
-  /** Starts to process a frame. A large frame takes several steps. */
+  /**
+   * Starts to process a frame. If the frame is too large for one step, returns a function that
+   * performs the next step.
+   */
   readonly take: (frame: Uint8Array) => FramePart | undefined;
 }
 
 /**
- * Queues one client's frames. The socket is paused while frames wait, so the queue holds only data
- * that was already read.
+ * Queues the frames received from one client. The socket is paused while frames wait, so the queue
+ * cannot grow beyond the data that was already read from the socket.
  */
 export class ClientInbox implements WaitingFrames, Sender {
   readonly #options: ClientInboxOptions;

@@ -24,7 +24,10 @@ export class ClientScheduler {
     this.#timers = timers;
   }
 
-  /** Whether this iteration has time left. The first call also schedules the next iteration. */
+  /**
+   * Whether this event loop iteration has time left for client frames. The first call in an
+   * iteration starts the time budget and schedules the next iteration.
+   */
   hasTime(): boolean {
     const nowMs = this.#clock.monotonicMs();
     if (this.#endsAtMs === undefined) {
@@ -34,7 +37,10 @@ export class ClientScheduler {
     return nowMs < this.#endsAtMs;
   }
 
-  /** Queues work after `hasTime` returned false. */
+  /**
+   * Queues a client's frames for a later event loop iteration. Call it when `hasTime` returns
+   * false.
+   */
   wait(frames: WaitingFrames): void {
     this.#waiting.add(frames);
   }

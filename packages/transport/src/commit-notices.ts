@@ -1,6 +1,9 @@
 import type { Message, Timers } from './ports.js';
 
-/** The longest that a commit index update is held back. Watch events on a follower wait for it. */
+/**
+ * The longest time that a commit index update is held back. Watch events on a follower can be
+ * delayed by this much, because the follower needs the update to apply entries.
+ */
 const HOLD_MS = 5;
 
 /**

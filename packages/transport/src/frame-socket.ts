@@ -88,7 +88,8 @@ export class FrameSocket {
   }
 
   send(bytes: Uint8Array): void {
-    // Without a callback `ws` throws on a failed write. The close event reports the failure.
+    // Pass a callback, because `ws` otherwise throws on a failed write. The callback can ignore the
+    // failure, because the close event reports it.
     if (this.isOpen) this.#socket.send(bytes, ignoreFailure);
   }
 

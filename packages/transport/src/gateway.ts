@@ -33,7 +33,7 @@ export interface Caller {
   readonly user: string | undefined;
   /** Identifies the login, without any secret. Callers with the same key may share a connection. */
   readonly key: string;
-  /** The caller's API token. After a password login, a token that is derived from the password. */
+  /** The API token that the caller presented, or the one derived from the caller's password. */
   readonly token: string | undefined;
   /** Whether the caller has the `monitor` permission. Checks the current roles on each call. */
   mayMonitor(): boolean;
@@ -51,7 +51,10 @@ export interface Caller {
 }
 
 export interface Gateway {
-  /** Whether authentication is enabled. Also true until the node has loaded its users and roles. */
+  /**
+   * Whether authentication is enabled. While the node has not loaded its users and roles yet, this
+   * returns true.
+   */
   isAuthEnabled(): boolean;
   /**
    * Authenticates the sender of a request. Rejects with a `RaftdError`: UNAUTHENTICATED,
@@ -69,7 +72,7 @@ export function presentedBy({ socket, headers }: IncomingMessage): Presented {
   };
 }
 
-/** Long enough for the longest user name and password in Base64. */
+/** The longest `Authorization` header. It fits the longest user name and password in Base64. */
 const AUTHORIZATION_CHARS_MAX = 8_192;
 
 /**
@@ -82,6 +85,7 @@ export function parseAuthorization(header: string): Credentials {
   if (basic === undefined) return { token: header.replace(/^bearer +/i, '').trim() };
   const [user = '', ...rest] = Buffer.from(basic, 'base64').toString().split(':');
   const password = rest.join(':');
-  // Without a password, the user field may hold a token, which must not be logged as a name.
+  // Without a password, the user field may hold a token. Treat it as one, so that it is never
+  // logged as a user name.
   return password === '' ? { token: user } : { user, password, token: password };
 }

@@ -12,7 +12,10 @@ export function pathOf(request: IncomingMessage): string {
 const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
 const SUPPORTED_SUBPROTOCOLS = SUBPROTOCOLS.join(' or ');
 
-/** A reverse proxy may leave its path prefix in front of `/client`. */
+/**
+ * Whether the path accepts WebSocket upgrades. Any path that ends in `/client` does, because a
+ * reverse proxy may leave its own prefix in the path.
+ */
 function isUpgradePath(path: string): boolean {
   return path === '/peer' || path.endsWith('/client');
 }
@@ -25,14 +28,18 @@ interface HttpRefusal {
 export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefusal | undefined {
   if (!isUpgradePath(path))
     return { status: 404, text: 'not found: the WebSocket paths are /peer and /client' };
-  // Reject browsers, so that a web page cannot reach a local node. Nodes and clients send no
-  // Origin. WebSocket version 8, which `ws` accepts, uses a different header name.
+  // Reject requests with an Origin header, so that a web page cannot reach a local node. Browsers
+  // send that header, but nodes and clients do not. WebSocket version 8, which `ws` accepts, calls
+  // it Sec-WebSocket-Origin.
   if ((request.headers.origin ?? request.headers['sec-websocket-origin']) !== undefined) {
     return { status: 403, text: 'WebSocket connections from browsers are not allowed' };
   }
   const offered = String(request.headers['sec-websocket-protocol'] ?? '').split(',');
   if (chooseSubprotocol(offered.map((subprotocol) => subprotocol.trim())) === undefined) {
-    return { status: 426, text: `a subprotocol is required: ${SUPPORTED_SUBPROTOCOLS}` };
+    return {
+      status: 426,
+      text: `a supported WebSocket subprotocol is required: ${SUPPORTED_SUBPROTOCOLS}`,
+    };
   }
   return undefined;
 }
@@ -61,7 +68,10 @@ export function answerHttp(
   send(status, health, { 'content-type': 'application/json' });
 }
 
-/** Serves `/readyz?verbose`. Each check is the reason why it fails, or undefined if it passes. */
+/**
+ * Serves `/readyz?verbose`. `read` maps each check's name to the reason why it fails, or to
+ * undefined if it passes.
+ */
 export function verboseReadiness(
   read: () => Readonly<Record<string, string | undefined>>,
 ): HttpRoute {

@@ -34,7 +34,10 @@ export interface InboundClientOptions {
   readonly onClosed: () => void;
 }
 
-/** Requests decoded in one step. Even if all are invalid, a step takes about a millisecond. */
+/**
+ * The most requests of one frame that are decoded in one step. Decoding this many takes about a
+ * millisecond, even if all of them are invalid.
+ */
 const REQUESTS_PER_PART = 100;
 
 /** The server side of a client connection. Decodes the hello and then the requests. */
@@ -80,8 +83,8 @@ export class InboundClient implements ClientConnection {
     const bytes = encodeServerFrame(frame, this.#socket.version);
     const { frameBytesMax } = this.#options.limits;
     if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);
-    // Batch watch frames, because each watch has its own and a connection may get thousands at
-    // once.
+    // Batch watch frames, because each watch gets a separate frame, so one connection may be sent
+    // thousands at once.
     else if ('watchId' in frame) this.#socket.sendBatched(bytes);
     else this.#socket.send(bytes);
   }

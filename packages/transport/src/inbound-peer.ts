@@ -32,7 +32,7 @@ export interface InboundPeerOptions {
   readonly onHandshakeDone: () => void;
   /**
    * Called when the peer is accepted. The handler must close any older connection from that peer
-   * with the same `lane` (R-086).
+   * for the same kind of traffic (`hello.lane`) (R-086).
    */
   readonly onAdmitted: (hello: PeerHello) => void;
   readonly onClosed: () => void;

@@ -61,7 +61,8 @@ export class InboundSocket {
       },
       onClosed: () => this.#onClosed(),
     });
-    // This listener runs after `ws` has parsed the same data.
+    // The `ws` library registered its `data` listener first, so it has already parsed these bytes
+    // when `#onRead` runs. `#onRead` can therefore tell whether they completed a frame.
     options.stream.on('data', (bytes: Buffer) => this.#onRead(bytes.length));
     // Peers ping the connections that they dial, so only clients are pinged from this side.
     const isPeer = who === 'peer';
@@ -104,7 +105,8 @@ export class InboundSocket {
 
   send(bytes: Uint8Array): void {
     this.#frames.send(bytes);
-    // Flush a large batch now, because unsent bytes can get a client disconnected as too slow.
+    // If `sendBatched` has buffered many bytes, flush them now. Otherwise they would count as
+    // unread output, and the client could be disconnected as too slow.
     const { stream } = this.#options;
     if (stream.writableLength >= BATCH_BYTES_MAX) stream.uncork();
   }
@@ -140,8 +142,8 @@ export class InboundSocket {
   }
 
   /**
-   * Counts the bytes of incomplete frames towards the node's memory limit. Admitted peers are
-   * exempt, so that client load cannot disconnect them.
+   * Counts the bytes of incomplete frames towards the node's memory limit. Peers that have
+   * completed the handshake are exempt, so that client load cannot disconnect them.
    */
   #onRead(bytes: number): void {
     const lastRead = this.#lastRead;

@@ -5,7 +5,10 @@ export interface KeepAliveOptions {
   /** Consecutive silent intervals after which the connection counts as dead. */
   readonly missesMax: number;
   readonly timers: Timers;
-  /** Sends a ping. Does nothing on the side that only receives pings. */
+  /**
+   * Sends a ping. On the side of a connection that only receives pings, pass a function that does
+   * nothing.
+   */
   readonly ping: () => void;
   readonly dead: () => void;
 }

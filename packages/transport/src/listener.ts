@@ -48,11 +48,17 @@ export interface ListenerOptions {
   readonly peer: PeerHandlers;
   /** Called with the connection once a client's hello frame arrives. */
   readonly client: (connection: ClientConnection) => ClientHandlers;
-  /** Why the node cannot serve clients, or undefined if it can. Enables the health probes. */
+  /**
+   * Returns why the node cannot serve clients, or undefined if it can. `/livez`, `/readyz` and
+   * `/health` are served only if this option is set.
+   */
   readonly notReady?: () => string | undefined;
   /** Tried in order for each HTTP/1 request that is not a WebSocket upgrade. */
   readonly routes?: readonly HttpRoute[];
-  /** Receives each HTTP/2 socket with all its data unread. `Listener.close` destroys open ones. */
+  /**
+   * Receives each HTTP/2 socket with all its data unread. `Listener.close` destroys the sockets
+   * that are still open.
+   */
   readonly http2?: ((socket: Socket) => void) | undefined;
   readonly tls?: ListenerTls | undefined;
   readonly timers: Timers;
@@ -135,8 +141,8 @@ class NodeListener implements Listener {
       requestTimeout: handshakeTimeoutMs,
       connectionsCheckingInterval: handshakeTimeoutMs,
     });
-    // Sockets that never upgrade to WebSocket count towards this limit too, until the header
-    // timeout closes them.
+    // `maxConnections` also counts sockets that never upgrade to WebSocket, until `headersTimeout`
+    // closes them.
     this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
     // The HTTP server accepts and counts all sockets. The multiplexer detects each one's protocol
     // and hands only HTTP/1 sockets back to the server's own connection handler.
@@ -260,7 +266,8 @@ class NodeListener implements Listener {
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, isPeer: boolean): void {
     let upgraded = false;
-    // `ws` rejects a malformed upgrade without calling back, so release the slot on close.
+    // `ws` rejects a malformed upgrade without calling back. In that case, remove the connection
+    // from the connection limit counts when the socket closes.
     socket.once('close', () => {
       if (upgraded) return;
       this.#admission.handshakeDone();

@@ -107,7 +107,7 @@ export class PeerDial {
     else this.#frames.terminate(error);
   }
 
-  /** Closes without a goodbye frame. */
+  /** Closes the connection immediately, without sending the error to the peer. */
   terminate(error: ErrorBody): void {
     this.#frames.terminate(error);
   }

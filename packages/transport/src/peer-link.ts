@@ -190,7 +190,9 @@ export class PeerLink {
     const probes = lane === 'control' ? PROBE_DELAYS_MS : [];
     const isDown = this.#redials <= probes.length && error.details['reason'] === 'ECONNREFUSED';
     if (isDown) handlers.onDown?.(peer.id);
-    // Reconnect quickly only after UNAVAILABLE. Any other error shows that the peer is running.
+    // The purpose of the quick reconnects (`probes`) is to find out whether the peer's process is
+    // gone. Use them only after UNAVAILABLE, because any other error shows that the peer is
+    // running.
     const probeMs = error.code === 'UNAVAILABLE' ? probes[this.#redials] : undefined;
     this.#redials = probeMs === undefined ? Number.POSITIVE_INFINITY : this.#redials + 1;
     if (!this.#isReached && probeMs === undefined) this.#misses += 1;

@@ -20,7 +20,10 @@ export interface PeerNetworkOptions extends PeerContext {
 
 /** This node's outbound connections to its peers. */
 export interface PeerNetwork {
-  /** Opens the control and bulk connections to every peer, and keeps them open until `close`. */
+  /**
+   * Opens two connections to every peer, and keeps them open until `close`: `bulk` for appends, and
+   * `control` for other messages.
+   */
   start(): void;
   /** Opens and closes links to match `members` and their addresses. */
   setPeers(members: readonly PeerAddress[]): void;
@@ -28,11 +31,17 @@ export interface PeerNetwork {
   send(message: Message): void;
   /** Sends a report to every connected peer. */
   report(report: PeerReport): void;
-  /** Downloads a snapshot on its own connection. A peer serves only this node's latest request. */
+  /**
+   * Downloads a snapshot over a separate connection. If this node requests several from one peer,
+   * the peer serves only the latest request.
+   */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
   /** Opens a client connection to a peer, to forward a client's requests. The caller closes it. */
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial;
-  /** The peers whose control and bulk connections are both open. */
+  /**
+   * The peers to which both connections are open: control (heartbeats and votes) and bulk
+   * (appends).
+   */
   connected(): readonly NodeId[];
   /** Total messages dropped by `send`. */
   dropped(): number;
@@ -124,7 +133,10 @@ class LanedNetwork implements PeerNetwork {
     return dialClient({ address, hello, handlers, limits, settings, timers, tls, node: to.id });
   }
 
-  /** The address at which this node last dialed the peer, which may differ from that in the log. */
+  /**
+   * The address at which this node last dialed the peer. It may differ from the peer's address in
+   * the Raft configuration.
+   */
   #currentAddress({ id, address }: MemberAddress): string {
     const peer = this.#peers.get(id);
     return peer?.address === address ? peer.control.address : address;

@@ -31,7 +31,7 @@ const HANDSHAKES_PER_TURN = 2;
 /** Tells TLS, HTTP/1 and HTTP/2 apart by their first bytes, so that they share one port. */
 export class PortMultiplexer {
   readonly #options: MultiplexerOptions;
-  /** Sockets that were not handed to the HTTP/1 server, so this class must close them. */
+  /** The sockets that this class must close: all except those handed to the HTTP/1 server. */
   readonly #own = new Map<string, Socket>();
   readonly #waitingForTls: Socket[] = [];
   #tls: { readonly pems: Pems; readonly server: Server } | undefined;
@@ -102,10 +102,12 @@ export class PortMultiplexer {
     };
     const options = {
       ...pems,
-      // Certificates are optional for clients. An invalid one is refused later, with the reason.
+      // Client certificates are optional. The TLS handshake accepts an invalid certificate, so that
+      // an HTTP/1.1 client can be told the reason when it is refused later.
       requestCert: true,
       rejectUnauthorized: false,
-      // Browsers offer HTTP/1.1 and HTTP/2. gRPC clients offer only HTTP/2.
+      // HTTP/1.1 is listed first so that browsers, which offer both, get it. gRPC clients offer
+      // only HTTP/2.
       ALPNProtocols: ['http/1.1', 'h2'],
       handshakeTimeout: timeoutMs,
     };

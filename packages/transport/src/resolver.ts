@@ -9,12 +9,15 @@ type Waiter = (error: NodeJS.ErrnoException | null) => void;
 interface Name {
   /** The last DNS answer. Empty before the first answer, and after DNS reports ENOTFOUND. */
   addresses: readonly LookupAddress[];
-  /** Defined while a lookup is in flight. */
+  /**
+   * The callbacks that wait for the DNS lookup in flight, or undefined if no lookup is in flight.
+   */
   waiters: Set<Waiter> | undefined;
   dials: number;
 }
 
-// The DNS state of each host name. All connections share it, as they share the lookup threads.
+// The DNS state of each host name. It is global, because all connections use the same few
+// `getaddrinfo` threads.
 const names = new Map<string, Name>();
 
 /**
@@ -59,8 +62,8 @@ export function pendingLookup(address: string): string | undefined {
 }
 
 /**
- * Rotates the addresses, so that each connection attempt starts with a different one. Only those
- * with the same IP version as the first address in the DNS answer are moved to the front.
+ * Moves a different address to the front for each connection attempt. Only addresses with the same
+ * IP version as the first one in the DNS answer take turns.
  */
 function rotated(addresses: readonly LookupAddress[], turn: number): LookupAddress[] {
   const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);

@@ -1,6 +1,9 @@
 /** Transport timeouts and limits. Message size limits are in `WireLimits`. */
 export interface TransportSettings {
-  /** Time allowed for the remote side's first frame, from the upgrade or the start of a dial. */
+  /**
+   * Time allowed for the remote side's first frame. It counts from the WebSocket upgrade for an
+   * inbound connection, and from the start of connecting for an outbound one.
+   */
   readonly handshakeTimeoutMs: number;
   /** Limit on client and peer connections that have not sent a hello yet. */
   readonly pendingHandshakesMax: number;
@@ -38,18 +41,24 @@ export interface TransportSettings {
   readonly controlBytesMax: number;
   readonly bulkBytesMax: number;
   readonly laneMessagesMax: number;
-  /** The limit on unacknowledged snapshot bytes. A single part may exceed it. */
+  /**
+   * The limit on snapshot bytes that are sent but not yet acknowledged. A snapshot is sent in
+   * parts, and one part on its own may exceed the limit.
+   */
   readonly snapshotWindowBytes: number;
   /**
-   * The limit on incomplete or queued frame bytes of all clients together. Above it, the client
-   * with the most is disconnected with OVERLOADED.
+   * The limit on the bytes of incomplete or queued frames, for all clients together. Above it, the
+   * client that has the most such bytes is disconnected with OVERLOADED.
    */
   readonly unfinishedBytesMax: number;
-  /** Time spent on client frames per event loop iteration. */
+  /** The maximum time to spend on client frames in one event loop iteration. */
   readonly clientTurnMs: number;
-  /** How long the other side may take to answer a close. */
+  /** How long the other side may take to answer a WebSocket close frame. */
   readonly closeTimeoutMs: number;
-  /** The limit on log lines about rejected or closed inbound connections per time window. */
+  /**
+   * The maximum number of log lines about rejected or closed inbound connections in each
+   * `doorLinesWindowMs`.
+   */
   readonly doorLinesMax: number;
   readonly doorLinesWindowMs: number;
 }

@@ -61,7 +61,7 @@ export class SnapshotSender implements SnapshotStream {
   taken(parts: number): void {
     const sent = this.#taken + this.#inFlight.length;
     if (parts <= this.#taken || parts > sent) {
-      const message = `the peer acknowledged ${parts} parts; expected ${this.#taken} to ${sent}`;
+      const message = `peer acknowledged ${parts} parts; expected ${this.#taken + 1} to ${sent}`;
       this.fail(errorBody('MALFORMED_FRAME', message));
       return;
     }

@@ -82,7 +82,8 @@ export function dial(
   const secure: object | undefined = tls?.optionsFor(address, node);
   const url = `${secure ? 'wss' : 'ws'}://${address}${path}`;
   if (!URL.canParse(url)) return undefined;
-  // `ws` passes options that it does not know to `http.request`.
+  // `lookup` is not a `ws` option, but it takes effect because `ws` forwards unknown options to
+  // `http.request`.
   const withLookup = { ...options, ...secure, lookup };
   const socket = new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
   tls?.observe(address, socket);

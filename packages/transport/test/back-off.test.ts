@@ -11,7 +11,7 @@ test('redial delays stay between the floor and a bound that doubles up to the ca
       draws.forEach((_, attempt) => {
         const delayMs = backOff.nextMs();
         expect(delayMs).toBeGreaterThanOrEqual(50);
-        // A random value just below 1 rounds up to the bound itself.
+        // The delay can equal the bound, because a random value just below 1 is rounded up.
         expect(delayMs).toBeLessThanOrEqual(Math.min(1_000, 50 * 2 ** (attempt + 1)));
       });
     }),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { KeepAlive } from '../src/keep-alive.js';
 
-/** Timers that the test fires. */
+/** Fake timers that run only when the test calls `fire()`. */
 function manual(): {
   readonly timers: KeepAliveTimers;
   fire(): void;

@@ -200,7 +200,8 @@ test('an unanswered dial times out and is retried', async () => {
 
 test('a peer that answers no pings is dialed again, on both lanes', async () => {
   const peer = await muteNode(new PeerSide(n2));
-  // Only the control lane times out within this test. It must also reset the bulk lane.
+  // Only the control connection times out within this test, so its timeout must also reset the bulk
+  // connection.
   const fast = { ...settings, peerPingMs: 10, bulkMissesMax: 1_000_000 };
   const log = listening();
   startNetwork(new PeerSide(n1), n2, peer.address, { settings: fast, log });

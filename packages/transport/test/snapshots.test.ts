@@ -57,7 +57,9 @@ function bytesOf(part: number, bytes = PART_BYTES): Uint8Array {
   return new Uint8Array(bytes).fill(part);
 }
 
-/** Streams parts and reports how many have been read. */
+/**
+ * Streams snapshot parts. Returns a function that reports how many have been passed to `stream`.
+ */
 function serve(stream: SnapshotStream, fromPart: number, count: number): () => number {
   let read = 0;
   const next = (part: number): void => {
@@ -85,7 +87,8 @@ test('a snapshot arrives part by part, and is complete once all parts are taken'
     expect(Buffer.compare(arrived.bytes, bytesOf(part))).toBe(0);
     if (part < 39) arrived.taken();
   }
-  // The sender has finished and closed the file, but the last part is not written yet.
+  // The sender has finished and closed the file, but the download must not end until the receiver
+  // has written the last part.
   await ended;
   expect(fetched.ends.all).toEqual([]);
   fetched.parts.all.at(-1)?.taken();
@@ -157,7 +160,7 @@ test("the sender's error reaches the fetching node", async () => {
     type: 'failed',
     error: { code: 'SNAPSHOT_GONE', details: { index: 12 } },
   });
-  // The hello was accepted, so this is not reported as a rejection.
+  // The peer accepted the handshake, so the error is not reported as a refused connection.
   expect(self.refusals.all).toEqual([]);
 });
 

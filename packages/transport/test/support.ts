@@ -344,7 +344,7 @@ export async function silentServer(): Promise<{
   return { server, port: address.port, sockets };
 }
 
-/** Waits until both lanes are connected on both sides. */
+/** Waits until both peer connections (control and bulk) are open on both sides. */
 export async function connected(network: PeerNetwork, self: PeerSide, peer = n2): Promise<void> {
   await self.hellos.next();
   await self.hellos.next();

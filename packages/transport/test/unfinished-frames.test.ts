@@ -7,7 +7,10 @@ import { Arrivals, dialNode, n1, type Node, settings, startNode } from './suppor
 
 const KIB = 1024;
 
-/** Upgrades manually, so that the test can write raw bytes. */
+/**
+ * Performs the WebSocket upgrade by hand and returns the TCP socket, so that the test can write raw
+ * bytes.
+ */
 async function upgrade({ port }: Node, path: string): Promise<Socket> {
   const request = get({
     port,
@@ -25,7 +28,10 @@ async function upgrade({ port }: Node, path: string): Promise<Socket> {
   return socket;
 }
 
-/** Starts a zero-masked frame that declares 3 MiB but is incomplete (RFC 6455 §5.2). */
+/**
+ * Sends the header of a 3 MiB WebSocket frame with an all-zero masking key (RFC 6455 §5.2),
+ * followed by only `bytes` bytes of its payload.
+ */
 function begin(socket: Socket, bytes: number): void {
   const header = Buffer.alloc(14);
   header.set([0x82, 0xff]);

@@ -95,7 +95,9 @@ function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest 
   };
 }
 
-/** Defaults to one seed with `--seed`, and to the maximum with `--minutes`. */
+/**
+ * The default number of seeds to run: the maximum with `--minutes`, otherwise one with `--seed`.
+ */
 function defaultSeeds({ seed, minutes }: StormFlags): number {
   if (minutes !== undefined) return SEEDS_MAX;
   return seed === undefined ? SEEDS_DEFAULT : 1;

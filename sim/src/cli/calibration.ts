@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * CPU milliseconds of the calibration workload on the idle reference core. Comparing against it
- * separates the speed of the code from that of the machine.
+ * The CPU time in ms that the calibration workload takes on an idle reference core. Speed results
+ * are scaled by the ratio of this time to the time measured locally, so that they do not depend on
+ * the machine.
  */
 export const CALIBRATION_MS = 22;
 

@@ -4,7 +4,10 @@ import { showSeed } from './arguments.js';
 import type { Colors } from './colors.js';
 import { planFlags } from './plan-flags.js';
 
-/** Formats a detection: the checker, its message and the command that reproduces it. */
+/**
+ * Describes how a deliberately injected bug was detected: the checker, its message and the command
+ * that reproduces the failure.
+ */
 export function describeCatch(bug: Mutant, { hunts }: BugOutcome, paint: Colors): string {
   return hunts.flatMap((hunt) => storyOf(bug, hunt, paint)).join('\n');
 }

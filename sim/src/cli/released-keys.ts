@@ -1,6 +1,9 @@
 import type { Sometimes } from '../harnesses/storm/sometimes/sometimes.js';
 
-/** Maps renamed situations to their old names, so that the keys of `storm --json` stay stable. */
+/**
+ * Maps each renamed situation that the simulator counts (`Sometimes`) to its old name, so that the
+ * keys in the output of `storm --json` stay stable.
+ */
 const RELEASED_KEYS: Readonly<Partial<Record<Sometimes, string>>> = {
   'candidate hears from a leader of the same term': 'candidate meets a leader of its own term',
   'leader sees a term at least two higher': 'leader meets a term two above its own',

@@ -2,7 +2,7 @@ import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
 import type { StormFailure } from '../harnesses/storm/failure.js';
 import type { StormResult } from '../harnesses/storm/result.js';
 
-/** The options that generate the plan for each seed of a run. */
+/** The options from which each seed's simulation plan is generated. */
 export interface StormOrders {
   readonly plan: PlanOptions;
 }

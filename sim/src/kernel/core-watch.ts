@@ -5,7 +5,7 @@ import type { Cause, Stepped } from './events.js';
 import type { LogMirror } from './log-mirror.js';
 import { viewOf } from './raft-view.js';
 
-/** Compares a core's state before and after each input, and reports the changes. */
+/** Compares a `Raft` instance's state before and after each input, and reports the changes. */
 export class CoreWatch {
   readonly view: CoreView;
   readonly #node: NodeId;

@@ -3,7 +3,10 @@ import { CHANGES } from './change-counts.js';
 import type { ClusterProbe } from './cluster-probe.js';
 import type { Stepped, WorldEvent, WorldObserver } from './events.js';
 
-/** Event counts of a run or a suite. A suite fails if a count is zero. */
+/**
+ * How often each kind of event occurred in a run or a suite of runs. A suite fails if a count is
+ * zero, because that case was then never tested.
+ */
 export type Tally = Record<Occurrence, number>;
 
 export const OCCURRENCES = [

@@ -1,4 +1,7 @@
-/** Deliberate violations of the driver contract. The tests must detect each one. */
+/**
+ * Deliberate bugs in the code that drives `Raft` (its storage, sending and applying). The tests
+ * must detect each one.
+ */
 export type DriverFault =
   /** The disk acknowledges writes before they are durable, as if fsync were off. */
   | 'lying-disk'

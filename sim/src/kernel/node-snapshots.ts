@@ -5,7 +5,10 @@ import type { SimulatedDisk, SnapshotFile } from './disk.js';
 import type { WorldEvent } from './events.js';
 import { extendChain } from './log-mirror.js';
 
-/** A snapshot was written, fetched or restored. */
+/**
+ * An input that tells a node that a snapshot was written (`compact`), downloaded (`install`) or
+ * loaded into the state machine (`restored`).
+ */
 export interface FileInput {
   readonly type: 'compact' | 'install' | 'restored';
   readonly file: SnapshotFile;

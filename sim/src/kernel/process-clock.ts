@@ -1,6 +1,9 @@
 import type { TrueClock } from './clock.js';
 
-/** The timer resolution, which keeps rounding from firing a timer early. */
+/**
+ * Timer deadlines are rounded up to a multiple of this, so that floating-point error cannot make a
+ * timer fire early.
+ */
 const TIMER_GRAIN_MS = 1 / 1024;
 
 /** The wall time at the start of the simulation, in milliseconds since 1970. */

@@ -1,5 +1,6 @@
 /**
- * Settings chosen per run, so that faults do not mask each other. Times are true milliseconds, and
+ * Settings of one simulation run. They vary between runs, so that one kind of fault does not always
+ * hide the effects of another. Times are milliseconds on the simulator's global clock, and
  * probabilities are percentages.
  */
 export interface WorldProfile {

@@ -1,6 +1,6 @@
 import type { Configuration, NodeId } from '@raftd/raft';
 
-// These functions do not use the Raft package's quorum code, because they check it.
+// These functions are used to check the Raft package's quorum code, so they must not call it.
 
 /** The voter sets. A joint configuration has two, and needs a majority of each (§4.3). */
 export type Halves = readonly (readonly NodeId[])[];

@@ -18,7 +18,10 @@ import type { Bounds } from '../checkers/invariants/bounded.js';
 import type { CoreView, ProgressView } from './core-view.js';
 import type { WorldProfile } from './profile.js';
 
-/** Above this size, the cache drops the views from earlier terms. */
+/**
+ * The cache of follower progress views is cleared at this size, so that views from earlier terms do
+ * not accumulate.
+ */
 const VIEWS_MAX = 16;
 
 /** A live view of the real core's state for checkers. */

@@ -6,8 +6,8 @@ import type { Cause, Crashed, ReadAnswered, Stepped, WorldEvent, WorldObserver }
 const MARK_OF_ROLE = { follower: ' ', 'pre-candidate': '?', candidate: '%', leader: '*' } as const;
 
 /**
- * A deterministic trace with one line per event: true time, node, role (`*` leader, `%` candidate,
- * `?` pre-candidate), term, and commit/last index.
+ * A deterministic trace with one line per event: the simulator's global time, node, role (`*`
+ * leader, `%` candidate, `?` pre-candidate), term, and commit/last index.
  */
 export class Trace implements WorldObserver {
   readonly #cluster: ClusterProbe;

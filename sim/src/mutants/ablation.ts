@@ -4,7 +4,10 @@ import type { DetectionResult } from './orders.js';
 import type { BugOutcome } from './outcome.js';
 import { hunt, inParallel, ordersFor, type PlantedOptions } from './run.js';
 
-/** The fault kind or checker that an ablation disables. */
+/**
+ * The fault kind or checker to disable, in order to test that a planted bug (a mutant) goes
+ * undetected without it.
+ */
 export type Ablated =
   | { readonly type: 'fault'; readonly kind: NonNullable<Mutant['needs']> }
   | { readonly type: 'checker'; readonly id: string };

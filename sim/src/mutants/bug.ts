@@ -3,7 +3,10 @@ import type { DirectedStorm } from '../harnesses/directed/storms.js';
 import type { PlanOptions } from '../harnesses/replay/engine.js';
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 
-/** Determines within how many seeds a mutant must be detected. */
+/**
+ * The class of a deliberate bug (mutant). `SEED_BUDGET` gives the number of seeds within which the
+ * simulator must detect a bug of each class.
+ */
 export type BugClass = 'a' | 'b' | 'c';
 
 export const SEED_BUDGET: Readonly<Record<BugClass, number>> = { a: 100, b: 2_000, c: 20_000 };

@@ -3,8 +3,9 @@ import { preVoteBounds } from '../harnesses/explore/prevote.js';
 import { replicationBounds } from '../harnesses/explore/replication.js';
 
 /**
- * Counterexample steps that a storm derives from its seed and not from plan commands: deliveries,
- * write completions, request handling and time.
+ * Matches the steps of a counterexample that are not injected events: message deliveries, write
+ * completions, request handling and the passing of time. A storm (a randomized simulation run)
+ * derives such steps from its seed and not from the commands of its plan.
  */
 const COURSE: readonly RegExp[] = [
   /^\S+ receives /,

@@ -3,7 +3,10 @@ import type { Detector } from './bug.js';
 import type { DetectionRequest, DetectionResult } from './orders.js';
 import { isCatch } from './orders.js';
 
-/** Searches one scope breadth-first and stops at the first, and thus shortest, counterexample. */
+/**
+ * Runs the model checker within one set of bounds (a scope). The search is breadth-first, so the
+ * first counterexample is the shortest, and the search stops there.
+ */
 export function detectByScope(
   hunt: Detector,
   search: () => Exploration,

@@ -7,7 +7,10 @@ import { isCatch } from './orders.js';
 import { type Ended, failsAlike, runForFailure } from './repeat.js';
 import { shrinkSchedule } from './shrink-schedule.js';
 
-/** Runs storms, seed by seed, until an expected checker detects the mutant. */
+/**
+ * Runs one randomized fault simulation per seed, until a checker that is expected to detect the
+ * mutant does so.
+ */
 export async function detectByStorm(
   engine: StormEngine,
   orders: DetectionRequest,

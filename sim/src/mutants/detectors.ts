@@ -3,7 +3,7 @@ import type { Exploration } from '../harnesses/explore/scope.js';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import { planStorm, runStorm } from '../harnesses/storm/index.js';
 
-/** Limits the search, because a mutant may make a scope's state space infinite. */
+/** The maximum number of states to explore, because a mutant may make the state space infinite. */
 const STATES_MAX = 4_000_000;
 
 export const STORMS: StormEngine = { plan: planStorm, run: runStorm };

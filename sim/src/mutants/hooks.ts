@@ -1,7 +1,10 @@
 import type { InitializeHook, LoadHook } from 'node:module';
 import type { Patch } from './patch.js';
 
-/** Runs in the module loader's thread, without access to simulator state. */
+/**
+ * The mutated source of each module, by URL. These hooks run in the module loader's thread, so they
+ * have no access to simulator state.
+ */
 let sources: ReadonlyMap<string, string> = new Map();
 
 export const initialize: InitializeHook<Patch> = (patch) => {

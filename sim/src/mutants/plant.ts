@@ -1,6 +1,9 @@
 import type { Edit } from './bug.js';
 
-/** A mutant's anchor no longer occurs exactly once in its source file. */
+/**
+ * Thrown if the text that a mutant replaces (its anchor) does not occur exactly once in the source
+ * file.
+ */
 export class AnchorLost extends Error {
   constructor(edit: Edit, count: number) {
     super(`${edit.file} has this text ${count} times, not once:\n${edit.anchor}`);

@@ -6,7 +6,10 @@ import type { StormPlan } from '../harnesses/storm/plan.js';
 import type { ShrunkSchedule } from './orders.js';
 import { failsAlike, runForFailure } from './repeat.js';
 
-/** Shrinks a failing plan and reports what remains. */
+/**
+ * Reduces a failing simulation plan to a smaller one that still fails, and reports the commands
+ * that remain.
+ */
 export async function shrinkSchedule(
   engine: StormEngine,
   plan: StormPlan,

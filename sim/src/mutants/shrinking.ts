@@ -6,7 +6,10 @@ import type { BugOutcome } from './outcome.js';
 import type { PlantedOptions } from './run.js';
 import { runPlanted } from './run.js';
 
-/** Compares a mutant's shrunk plan with its shortest counterexample. */
+/**
+ * For one deliberate bug (mutant), compares the failing random plan, after shrinking, with the
+ * shortest counterexample that the exhaustive search found.
+ */
 export interface ShrinkRow {
   readonly bug: string;
   readonly seed: number;

@@ -3,7 +3,10 @@ import { checkersOf, cpuSecondsOf, medianSeeds } from './outcome.js';
 
 const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
 
-/** The output of `planted --table`. `seeds` is the median over the ranges. */
+/**
+ * The output of `planted --table`. The `seeds` column shows how many seeds were tried until the bug
+ * was detected. It is the median of the searches that detected the bug.
+ */
 export function markdownTable(outcomes: readonly BugOutcome[]): string {
   const rows = outcomes.map((outcome) => [
     outcome.id,

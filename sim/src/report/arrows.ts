@@ -5,7 +5,8 @@ import { isHeartbeat } from './event-kind.js';
 import type { Arrow } from './picture.js';
 
 /**
- * Matches each delivery to its send, by content and in order, because decoding creates new objects.
+ * Builds an arrow from each message's send to its delivery. The two are matched by content and
+ * order, not by object identity, because decoding creates new objects.
  */
 export class Arrows {
   readonly #underWay = new Map<string, number[]>();

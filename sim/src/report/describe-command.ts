@@ -3,7 +3,10 @@ import { machineCountOf, type StormProfile } from '../harnesses/storm/profile.js
 import { electionName, keyName, leasedKeyName, resourceName } from '../harnesses/workload/names.js';
 import type { ClientOperation } from '../harnesses/workload/operation.js';
 
-/** Positions in a plan are taken modulo these counts. */
+/**
+ * The numbers of nodes and clients. A simulation plan refers to each node or client by an index,
+ * which is taken modulo these numbers.
+ */
 export type WorldSize = Pick<StormProfile, 'nodeCount' | 'spareCount' | 'clientCount'>;
 
 /** Prints positions unchanged when the cluster size is unknown. */

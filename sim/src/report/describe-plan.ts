@@ -4,7 +4,7 @@ import type { StormCommand } from '../harnesses/storm/command.js';
 import type { WorldSize } from './describe-command.js';
 import { nameOfNode } from './describe-command.js';
 
-/** Faults that affect random messages without a command. */
+/** Faults that affect messages at random. The plan has no commands for them. */
 const BY_CHANCE: readonly FaultKind[] = ['drop', 'duplicate', 'reorder', 'delay'];
 
 /** Commands that are harmless or repair a fault. */

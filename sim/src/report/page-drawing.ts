@@ -6,7 +6,7 @@ import { termColour } from './term-colour.js';
 const LABEL_SPACING = 13;
 const TIME_SPACING = 26;
 const OPERATION_COLUMNS = 4;
-/** Longer failure messages are truncated here and shown in full in the header. */
+/** The diagram truncates the failure message to this length. The page header shows it in full. */
 const VERDICT_LENGTH = 88;
 
 /** Renders the sequence diagram as SVG. `verdict` is the failure message. */

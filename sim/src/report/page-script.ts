@@ -1,4 +1,7 @@
-/** The browser script for filters and tooltips. `events` holds [time, lane, words, changes]. */
+/**
+ * The browser script for filters and tooltips. Each item of `events` is [time, node or client,
+ * description, state changes].
+ */
 export const PAGE_SCRIPT = `
 const events = JSON.parse(document.getElementById('events').textContent);
 const drawing = document.querySelector('svg');

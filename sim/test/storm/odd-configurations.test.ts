@@ -93,7 +93,7 @@ describe('a node of no cluster, or of another, is kept out', () => {
       {
         node: 'n3',
         code: 'WRONG_IDENTITY',
-        message: expect.stringContaining('belong to another cluster than this data directory'),
+        message: expect.stringContaining('are not in this data directory'),
       },
     ]);
   });

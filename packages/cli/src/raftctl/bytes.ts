@@ -1,4 +1,4 @@
-// A byte order mark at the beginning is part of the value.
+// `ignoreBOM` keeps a leading byte order mark in the decoded text, because it is part of the value.
 const strictUtf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** A string if the bytes are valid UTF-8, otherwise `{ "base64": … }`. */

@@ -153,7 +153,10 @@ function resign(
     const named = options.holder ?? record?.holders[0]?.holder;
     const leader = record?.holders.find(({ holder }) => holder === named);
     if (leader === undefined) {
-      throw new ExitError(EXIT.notFound, `election '${name}' has no matching holder`);
+      throw new ExitError(
+        EXIT.notFound,
+        `election '${name}' has no holder${named === undefined ? '' : ` with id '${named}'`}`,
+      );
     }
     const { outcome, waitMs } = await client.election(name).withdraw(leader.lease, leader.holder);
     const wait = `the holder's token is now invalid; the next holder starts within ${waitMs} ms`;

@@ -29,7 +29,7 @@ export function addImportCommand(program: Command, globals: () => GlobalOptions)
     .description('copy and verify the keys of an etcd cluster, except those with a lease')
     .requiredOption('--from <LIST>', 'etcd endpoints: [http[s]://]HOST:PORT,…')
     .option('--prefix <PREFIX>', 'copy only the keys with this prefix')
-    .option('--overwrite', 'replace keys that exist with another value')
+    .option('--overwrite', 'overwrite keys that already have a different value in raftd')
     .option('--from-ca <FILE>', 'CA certificate for verifying etcd')
     .option('--from-cert <FILE>', 'client certificate for etcd')
     .option('--from-key <FILE>', 'private key for --from-cert')
@@ -58,7 +58,7 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
       const fact = `${mismatched.length} keys differ from etcd after the copy`;
       throw new ExitError(
         EXIT.refused,
-        `${fact}, starting with ${formatBytes(mismatched[0])}; stop other writers`,
+        `${fact}, starting with ${formatBytes(mismatched[0])}; stop other writers and import again`,
       );
     }
     await output.text(

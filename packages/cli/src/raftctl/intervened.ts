@@ -13,7 +13,7 @@ export function describeEnd(found: ElectionBefore, { waitMs, overlapMs }: Interv
     return `the leadership ended, but its holder may keep working for up to ${overlapMs} ms`;
   }
   if (waitMs === 0) return 'the leadership ended';
-  const next = found?.paused === true ? 'it may keep working for' : 'the successor waits';
+  const next = found?.paused === true ? 'the holder may keep working for' : 'the successor waits';
   return `the holder's token is no longer valid; ${next} at most ${waitMs} ms`;
 }
 
@@ -37,5 +37,5 @@ export function describePause(
   if (current === undefined || current.reason === reason) return `paused; ${rest}`;
   const why = current.reason === '' ? 'without a reason' : `with the reason '${current.reason}'`;
   const since = new Date(current.sinceWallMs).toISOString();
-  return `the election has been paused since ${since} ${why}; ${rest}`;
+  return `the election was already paused at ${since} ${why}; ${rest}`;
 }

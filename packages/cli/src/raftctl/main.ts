@@ -9,7 +9,7 @@ onSignals(USER_SIGNALS, () => undefined);
 onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
   if (process.listenerCount(signal) === 1) process.exit(codeOfSignal(signal));
 });
-// If stderr is closed, the exit code still reports the result.
+// Ignore errors from a closed stderr, because the exit code still reports the result.
 process.stderr.on('error', () => undefined);
 
 const version = (): string => readVersion(new URL('../../package.json', import.meta.url));

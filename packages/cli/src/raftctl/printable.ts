@@ -1,7 +1,10 @@
 /** Terminal control characters and bidirectional overrides. */
 const CONTROLS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/** Escapes control characters in the form `\u001b`. Text from other clients may contain them. */
+/**
+ * Escapes control characters in the form `\u001b`, because text from other clients may contain them
+ * and they would affect the terminal.
+ */
 export function printable(text: string): string {
   return text.replace(CONTROLS, escaped);
 }

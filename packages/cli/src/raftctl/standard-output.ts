@@ -28,7 +28,10 @@ export class StandardOutput implements Sink {
     return this.#isStuck;
   }
 
-  /** Resolves when written, on EPIPE or on `interrupt`. Rejects with an `ExitError` otherwise. */
+  /**
+   * Resolves when the chunk is written, the reader closes the pipe (EPIPE) or `interrupt` aborts.
+   * Rejects with an `ExitError` on any other write error.
+   */
   write(chunk: string | Uint8Array, interrupt?: AbortSignal): Promise<void> {
     // Skip empty writes, which can fail on a full device.
     const isNeeded = chunk.length > 0 && !this.#isStuck && !this.readerLeft.aborted;

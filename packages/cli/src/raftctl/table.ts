@@ -69,6 +69,6 @@ type WidthOf = (text: string) => number;
 async function widthFunction(rows: readonly (readonly string[])[]): Promise<WidthOf> {
   if (!rows.some((row) => row.some((text) => /[^ -~]/.test(text)))) return (text) => text.length;
   const { default: stringWidth } = await import('string-width');
-  // Measuring is slow, and a very long cell is never padded.
+  // Skip the slow measurement for very long text, which overflows its column and is never padded.
   return (text) => (text.length > 4 * WIDTH_MAX ? text.length : stringWidth(text));
 }

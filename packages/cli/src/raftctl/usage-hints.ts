@@ -16,7 +16,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^watch .*unknown option '--rev/, 'use --from REVISION'],
   [/^get .*unknown option '--prefix/, 'use raftctl range --prefix PREFIX'],
   [/^get .*(too many arguments|'--from-key)/, 'use raftctl range START --end KEY'],
-  [/^put .*missing required argument 'VALUE'/, 'use raftctl put KEY - to read standard input'],
+  [/^put .*missing required argument 'VALUE'/, "pass '-' as VALUE to read it from standard input"],
   [/^grant .*too many arguments/, 'use --ttl, as in raftctl lease grant --ttl 60s'],
   [/unknown command '(endpoint|health)'/, 'use raftctl status'],
   [/unknown command 'move-leader'/, 'use raftctl leader transfer --to ID'],

@@ -41,7 +41,10 @@ export async function enterCluster(settings: RaftdSettings, log: Logger): Promis
   }
 }
 
-/** Throws a `NodeFault` if this directory's data was marked as diverged or rolled back. */
+/**
+ * Throws a `NodeFault` if `unfit.json` records that this directory's data has diverged from the
+ * cluster or was rolled back.
+ */
 function assertDataValid(
   { dataDirectory }: RaftdSettings,
   { incarnation, cluster }: LoadedStore,
@@ -93,7 +96,10 @@ async function join(
   return { identity, joined: list.members };
 }
 
-/** The initial members: `--peers`, or only this node if a recovery created the cluster. */
+/**
+ * The initial members: `--peers`, or only this node if the cluster was created by a recovery (a
+ * snapshot restore or `--force-new-cluster`).
+ */
 function membersOf(
   { id, peers, dataDirectory }: RaftdSettings,
   identity: ClusterIdentity | undefined,

@@ -26,7 +26,7 @@ export function exitReason(error: unknown): ExitReason {
   if (error instanceof InvalidOption) return reason(EXIT.usage, error.code, error);
   if (error instanceof StorageError) return reason(STORAGE_EXITS[error.code], error.code, error);
   if (error instanceof NodeFault) return faultReason(error);
-  // The cluster refused this node's request to join.
+  // A `RaftdError` here means that the cluster refused this node's request to join.
   if (error instanceof RaftdError) return reason(EXIT.wrongIdentity, error.code, error);
   if (error instanceof ListenFailure) return reason(LISTEN_EXITS[error.code], error.code, error);
   if (error instanceof Error) return reason(EXIT.internal, 'INTERNAL', error);

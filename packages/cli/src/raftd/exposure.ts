@@ -21,7 +21,7 @@ export function warnIfUnsecured({ host, tls, server, gateway }: Exposed, log: Lo
       `listening on ${host} ${problem}: anyone who can connect has full access; ${remedy}`,
     );
   if (tls === undefined) return warn('without TLS', 'see docs/security.md');
-  if (tls.optional) return warn('with optional TLS', 'remove --tls-mode after the migration');
+  if (tls.optional) return warn('with optional TLS', 'remove --tls-mode once everything uses TLS');
   // Whether authentication is on is known only once the log has been applied.
   const timer = setInterval(() => {
     if (server.notReady() !== undefined) return;

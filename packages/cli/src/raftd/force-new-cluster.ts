@@ -72,7 +72,7 @@ async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise
     if (cluster === undefined || cluster.members.length === 1) return;
     const message =
       '--force-new-cluster: add --peers with all nodes of the lost cluster, so that raftd can ' +
-      'check that it has no leader';
+      'check that none of them is a leader';
     throw new UsageError('NOBODY_TO_ASK', message);
   }
   const list = await requestOnce({ endpoints: endpoints.join(','), tls: settings.tls }, (client) =>
@@ -100,7 +100,7 @@ function loggedAddresses({ id }: RaftdSettings, { start, entries }: LoadedStore)
 const RECOVERY_NOTICE =
   'started a new one-node cluster. Writes that never reached this node are lost, and ' +
   'unacknowledged writes in its log are kept. All leases, locks, leaderships and ' +
-  'sessions have ended, and new fencing tokens start above the logged tokenBase. ' +
+  'sessions have ended, and new fencing tokens start above the tokenBase in this log line. ' +
   'Start the other nodes only with --rejoin. The old data was moved to retired-N in the data ' +
   'directory';
 

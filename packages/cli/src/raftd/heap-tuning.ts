@@ -10,12 +10,14 @@ const MIB = 1024 * 1024;
 const V8_VERSION_MAX = 13;
 
 /**
- * The least that the heap may grow between full garbage collections. V8's default is up to 300%.
+ * The lowest value used for V8's `heap-growing-percent` flag, which sets how much the heap may grow
+ * between full garbage collections. V8's default is up to 300%.
  */
 const HEAP_GROWING_PERCENT = 30;
 
 /**
- * A node's memory use exceeds this only if it has a large state or keeps many events for watches.
+ * If memory use exceeds this amount, the heap is allowed to grow more between full garbage
+ * collections. Only a node that has a large state or keeps many events for watches uses that much.
  */
 const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
@@ -27,7 +29,8 @@ const GROWTH_BYTES_MIN = MIB;
 let isGrowing = (): boolean => false;
 
 /**
- * Lets the heap grow more while the stored data grows, because full collections then free little.
+ * Lets the heap grow further between full garbage collections while the stored data is growing,
+ * because those collections then free little memory.
  */
 export function tuneHeapForGrowth(storedBytes: () => number): void {
   let last = storedBytes();
@@ -58,9 +61,9 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Returns how much the heap may grow before the next full garbage collection, in percent. A node
- * with more data is allowed more growth (`room`, in bytes), because V8 runs its marking phase
- * almost constantly if the room is smaller than the young generation.
+ * Returns how much the heap may grow before the next full garbage collection, in percent. `room` is
+ * the same amount in bytes. It increases with the node's data, because V8 runs its marking phase
+ * almost constantly if `room` is smaller than the young generation.
  */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

@@ -17,9 +17,9 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   if (stored.join() === listed.join()) return;
   if (recoveryOf(dataDirectory, cluster.clusterId) !== undefined) return;
   const message =
-    `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId} of ` +
-    `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or name the ` +
-    'directory of this cluster with --data-dir. (Nodes are added by starting them with --join.)';
+    `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, which consists of ` +
+    `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or use ` +
+    '--data-dir to select another directory. (Nodes are added by starting them with --join.)';
   throw new NodeFault('WRONG_IDENTITY', message);
 }
 

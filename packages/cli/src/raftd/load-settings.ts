@@ -39,7 +39,10 @@ export function loadSettings(flags: Flags, environment: Environment): LoadedSett
   try {
     const settings = checkSettings(sourced, flags.repair);
     if (suspects.length > 0 && startsSingleNodeCluster(settings)) {
-      throw new UsageError('SETTING_IGNORED', 'refusing to start a new single node cluster');
+      throw new UsageError(
+        'SETTING_IGNORED',
+        'refusing to start a new single node cluster, because a setting was ignored',
+      );
     }
     const warnings = [...ignored.map(({ message }) => message), ...settingsWarnings(settings)];
     return { settings, warnings };
@@ -70,8 +73,8 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // Ignoring a repeated `peers` can change the peer list. So can a name that is not in `KEYS`,
-    // which is either `--config` or a node id within `peers`.
+    // Ignoring a repeated value may change the peer list in three cases: the name is `peers`,
+    // `config`, or a node id within `peers`. The last two are the names that are not in `KEYS`.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

@@ -30,7 +30,7 @@ export class LogOutput {
       fd,
       sync: true,
       maxLength: waitingBytesMax,
-      // The built-in retry would block the event loop.
+      // Disable the stream's built-in retry after EAGAIN, because it would block the event loop.
       retryEAGAIN: () => false,
     });
     // Remove pino's error listener, which disables logging permanently after an EPIPE.
@@ -71,7 +71,9 @@ export class LogOutput {
     this.write('');
   }
 
-  /** Writes the buffered output and then `text`. */
+  /**
+   * Writes the buffered output and then `text`. Returns the error code if the write was incomplete.
+   */
   #attempt(text: string): string | undefined {
     this.#fault = undefined;
     this.#stream.write(text);
@@ -114,7 +116,8 @@ function keepAuditLines(log: Logger): void {
  */
 export function openStderr(): number {
   const kind = fstatSync(STDERR);
-  // Reopening a file would reset its offset, and files do not block on a reader.
+  // Use a regular file as it is: writes to it never wait for a reader, and reopening it would reset
+  // its offset.
   if (kind.isFile()) return STDERR;
   try {
     const { O_WRONLY, O_NONBLOCK, O_NOCTTY } = constants;

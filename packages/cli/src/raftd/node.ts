@@ -85,7 +85,8 @@ async function assemble(
 ): Promise<RunningNode> {
   const machine = context.monitor?.machine ?? new Coordinator(CODECS);
   tuneHeapForGrowth(() => machine.state.keyBytes);
-  // Destructure `entered`: a closure that referred to it would keep the whole loaded log in memory.
+  // The closures below use these fields instead of `entered`, because a closure that referred to
+  // `entered` would keep the whole loaded log in memory.
   const { store, joined } = entered;
   const storedAuth: StoredAuth = new StoredAuth(
     { hasState: () => server.hasState() },
@@ -95,7 +96,8 @@ async function assemble(
   const state = { machine, storedAuth };
   const isMember = (id: string): boolean =>
     [...server.status().members, ...settings.peers, ...joined].some((one) => one.id === id);
-  // The server, peer network and listener refer to each other. None sends before it is started.
+  // The server, peer network and listener refer to each other. Using one in a callback before it is
+  // defined is safe, because none of them sends anything until it is started.
   const server = makeServer(settings, context, entered, state, {
     send: (message) => network.send(message),
     report: (report) => network.report(report),
@@ -234,7 +236,10 @@ function markInvalidData(settings: RaftdSettings, incarnation: string, error: Er
   writeMarker(settings.dataDirectory, 'unfit', { incarnation, code, message });
 }
 
-/** Whether the fault shows that the stored data is invalid. An I/O error may be only temporary. */
+/**
+ * Whether the fault shows that the stored data is invalid. An I/O error does not count, because it
+ * may be temporary.
+ */
 function isDataFault({ code, cause }: NodeFault): boolean {
   if (code !== 'SNAPSHOT_UNUSABLE') return code === 'STATE_DIVERGED' || code === 'DATA_ROLLED_BACK';
   return !(cause instanceof StorageError) || cause.code === 'DATA_DAMAGED';

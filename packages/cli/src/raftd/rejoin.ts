@@ -64,7 +64,7 @@ async function whyUnusable(
   if (list === undefined) {
     log.warn(
       { event: 'rejoin_unverified' },
-      '--rejoin: could not verify membership; using the existing data',
+      '--rejoin: could not ask the cluster whether this node is a member; using the existing data',
     );
     return undefined;
   }
@@ -73,7 +73,8 @@ async function whyUnusable(
   }
   const self = list.members.find((member) => member.id === settings.id);
   if (self?.incarnation !== incarnation) {
-    // Wait until the removal is committed. If it were rolled back, a voter would lose its data.
+    // Discard the data only once this node's removal is committed. If the removal were rolled back,
+    // the node could be a voter again, but without its data.
     if (list.settled) return `${settings.id} was removed or replaced`;
     log.warn(
       { event: 'rejoin_deferred' },

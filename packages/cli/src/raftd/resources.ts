@@ -10,7 +10,10 @@ const MIB = 1024 * 1024;
 const IDLE_MEMORY_BYTES = 96 * MIB;
 const IDLE_HEAP_BYTES = 32 * MIB;
 
-/** With a large state, the log may grow to this multiple of `--snapshot-log`. */
+/**
+ * The log size that triggers a snapshot grows with the state, up to this multiple of
+ * `--snapshot-log`.
+ */
 const LARGEST_LOG = 4;
 
 /** The limits that the operating system and V8 put on this process. */
@@ -47,7 +50,10 @@ function memoryLimit(): number {
   return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
 
-/** The size of a LevelDB write buffer. Up to two are in memory; small ones compact more often. */
+/**
+ * The size of a LevelDB write buffer. It depends on the memory limit, because LevelDB keeps up to
+ * two buffers in memory. A smaller buffer makes LevelDB compact more often.
+ */
 export function writeBufferBytes(): number {
   return least(16 * MIB, memoryLimit() / 128);
 }
@@ -60,7 +66,8 @@ export function limitsFor(
   const defaults = DEFAULT_SERVER_LIMITS;
   const transport = DEFAULT_TRANSPORT_SETTINGS;
   const budget = Math.max(48 * MIB, Math.min(heapBytes, (memoryBytes - IDLE_MEMORY_BYTES) / 2));
-  // LevelDB, snapshots, outgoing peer connections and Node.js itself need the other descriptors.
+  // Reserve some file descriptors for LevelDB, snapshots, outgoing peer connections and Node.js
+  // itself.
   const sockets = openFiles - Math.min(openFiles / 2, 1_280);
   const { snapshotLogBytes } = settings;
   const isLogRaised = snapshotLogBytes > defaults.snapshotLogBytesMin;
@@ -68,8 +75,8 @@ export function limitsFor(
   return {
     server: {
       ...defaults,
-      // Installing a snapshot keeps the old and the new state in memory, and garbage collection
-      // needs free space too.
+      // The default is about a quarter of the memory budget, because installing a snapshot keeps
+      // both the old and the new state in memory, and garbage collection needs free space too.
       stateQuotaBytes: settings.stateQuotaBytes ?? Math.floor((budget - IDLE_HEAP_BYTES) / 4),
       snapshotLogBytesMin: least(snapshotLogBytes, logBudget),
       snapshotLogBytesMax: least(LARGEST_LOG * snapshotLogBytes, logBudget),

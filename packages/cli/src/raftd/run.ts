@@ -74,7 +74,8 @@ function readyLine({ id, listen, advertise, dataDirectory }: RaftdSettings): str
 function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] {
   let stopping = false;
   return (signal) => {
-    // When a terminal closes, both the shell and the kernel may send SIGHUP.
+    // Ignore a second SIGHUP, because both the shell and the kernel may send one when a terminal
+    // closes.
     if (stopping && signal === 'SIGHUP') return;
     if (stopping) process.exit(EXIT.internal);
     stopping = true;

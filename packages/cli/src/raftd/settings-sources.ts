@@ -38,8 +38,8 @@ export type SourcedSettings = ReadonlyMap<Key, SourcedValue>;
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * An empty environment variable counts as unset, except for these settings: using their defaults by
- * mistake would start a new cluster.
+ * An empty environment variable counts as unset, except for these settings, because falling back to
+ * their defaults by mistake would start a new cluster.
  */
 const NEVER_EMPTY: readonly Key[] = ['peers', 'data-dir'];
 

@@ -41,7 +41,10 @@ export interface RaftdSettings {
   readonly electionTimeoutMs: number;
   /** Minimum log growth between snapshots. */
   readonly snapshotLogBytes: number;
-  /** If undefined, it is derived from the heap and cgroup limits. */
+  /**
+   * The limit on the state's memory use. If undefined, it is derived from the heap and cgroup
+   * limits.
+   */
   readonly stateQuotaBytes?: number | undefined;
   /** Whether to serve the etcd API. Default: true. */
   readonly etcdApi?: boolean | undefined;
@@ -80,8 +83,8 @@ const size = z
   .transform((text) => parseSizeBytes(text) ?? 0);
 
 /**
- * The minimum for `--snapshot-log`. Writes are refused when the log reaches twice that size, and
- * the largest transaction must still fit.
+ * The minimum for `--snapshot-log`. Writes are refused when the log reaches twice the
+ * `--snapshot-log` size, and the largest transaction must fit below that limit.
  */
 const SNAPSHOT_LOG_MIN = 1024 * 1024;
 

@@ -34,7 +34,10 @@ export class StoredAuth {
     );
   }
 
-  /** The users and roles. Undefined while the node loads its snapshot or, if new, catches up. */
+  /**
+   * The users and roles. Undefined while the node is loading its snapshot, or while a node that has
+   * just joined is catching up.
+   */
   get auth(): AuthTable | undefined {
     const { appliedIndex, auth } = this.#machine.state;
     if (this.#server.hasState()) {

@@ -11,7 +11,8 @@ import { runRaftctl } from '../../src/raftctl/run.js';
 import { StandardOutput } from '../../src/raftctl/standard-output.js';
 import { STORAGE_EXITS } from '../../src/storage-exits.js';
 
-// Whole command lines run against a client whose every method records its call and throws.
+// These tests run whole command lines against a fake client. Each of its methods records the call
+// and then throws.
 const fake = vi.hoisted(() => {
   const state = { error: new Error(), calls: [] as unknown[] };
   const method =
@@ -139,7 +140,7 @@ test.each([
 
 test.each([
   ['get app/ --prefix', 'range --prefix'],
-  ['put k', 'put KEY -'],
+  ['put k', "'-' as VALUE"],
   ['get k -w json', '-o json'],
   ['-w json get k', '-o json'],
   ['range --keys-only', '.records[].key'],

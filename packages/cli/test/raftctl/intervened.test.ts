@@ -25,7 +25,8 @@ test.each([
 });
 
 test('ending a grant of a paused election promises no successor', () => {
-  const words = "the holder's token is no longer valid; it may keep working for at most 700 ms";
+  const words =
+    "the holder's token is no longer valid; the holder may keep working for at most 700 ms";
   expect(describeEnd({ holders, paused: true }, later)).toBe(words);
 });
 
@@ -33,7 +34,7 @@ test('pausing a paused election reports the original time and reason', () => {
   expect(describePause(undefined, atOnce)).toBe('paused; no leader until the election is resumed');
   const before = { reason: 'one', sinceMs: 0, sinceWallMs: 0 };
   expect(describePause(before, atOnce)).toBe(
-    "the election has been paused since 1970-01-01T00:00:00.000Z with the reason 'one'; " +
+    "the election was already paused at 1970-01-01T00:00:00.000Z with the reason 'one'; " +
       'no leader until the election is resumed',
   );
 });

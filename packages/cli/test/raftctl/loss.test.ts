@@ -7,7 +7,10 @@ const TOKEN = 7n;
 const evicted = { from: { token: TOKEN }, cause: 'evicted', reason: 'deploy 17' };
 const earlier = { from: { token: 6n }, cause: 'resigned', reason: '' };
 
-/** Each history query returns the next item of `looks`, and fails after the last. */
+/**
+ * Returns the loss message for `reason`, using a fake client. Each history query returns the next
+ * item of `looks`, and fails if none is left.
+ */
 function told(reason: LossReason, ...looks: readonly object[][]): Promise<string> {
   const left = [...looks];
   const history = (): Promise<object> => {

@@ -78,7 +78,8 @@ test('an unrenewed lease expires, which deletes its key and passes on its grant'
   const client = await TestClient.dial(settings.advertise);
   const [first, second] = ['lease-1', 'lease-2'] as never[];
   await client.command({ type: 'lease-grant', lease: first as never, ttlMs: 2_000 });
-  // A watch without a start revision is refused until the node is the leader.
+  // Watch only after the first command has succeeded, because this node refuses a watch without a
+  // start revision until it is the leader.
   const ended = client.watchElection('billing', (event) => event.type === 'ended');
   await client.command({ type: 'lease-grant', lease: second as never, ttlMs: 60_000 });
   const asked = { election: 'billing', metadata: new Uint8Array(), shared: false, priority: 0 };

@@ -65,7 +65,8 @@ export class Call implements ReplySink {
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single: boolean;
   /**
-   * If set, the call must use this connection. A range cursor exists only on the node that made it.
+   * If set, the call must use this connection. Set for the later pages of a range read, because the
+   * cursor exists only on the node that served the first page.
    */
   readonly via: Connection | undefined;
   /**

@@ -5,7 +5,8 @@ import { invalidArgument, limitExceeded } from '../errors.js';
 import { checkObject, checkText } from '../keys/keys.js';
 
 /**
- * Arguments are validated before sending, because one malformed request would fail its whole frame.
+ * Arguments are validated before sending, because one malformed request would also fail all other
+ * requests in the same frame.
  */
 
 /** Checks the options that all calls share. */
@@ -47,11 +48,15 @@ export function checkNamePrefix(prefix: unknown): void {
   checkText('prefix', prefix);
 }
 
-/** Returns the name of a query or admin field whose type cannot be encoded, if there is one. */
+/**
+ * Returns the name of the first field of a query or administration request that cannot be encoded
+ * because it is not a string, number, boolean or undefined. Returns undefined if there is none.
+ */
 export function foreignField(body: CallBody): string | undefined {
   if (body.type === 'command') return undefined;
   const asked = body.type === 'query' ? body.query : body.request;
-  // Needs no check: only the etcd gateway builds this query, from a validated request.
+  // An `etcd-read` query needs no check, because only the etcd gateway builds it, from a validated
+  // request.
   if (asked.type === 'etcd-read') return undefined;
   const fields = asked.type === 'member-change' ? asked.change : asked;
   const values = fields as unknown as Readonly<Record<string, unknown>>;

@@ -4,7 +4,10 @@ import type { Cancel } from '../ports.js';
 import { type CorePorts, elapsedMs } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
 
-/** The cluster time that a node reported in its handshake, and when it was received. */
+/**
+ * A reading of the state machine's clock (cluster time) from a node's handshake, and the local time
+ * at which it arrived.
+ */
 export interface TimeSample {
   readonly timeMs: number;
   readonly at: Instant;
@@ -12,15 +15,18 @@ export interface TimeSample {
 
 export interface WelcomeSource {
   /**
-   * Reconnects to a node, whose handshake reports the cluster time. `turn` selects the node in
-   * round-robin order.
+   * Reconnects to a node in order to learn the cluster time (the state machine's clock) from its
+   * handshake. `turn` selects the node in round-robin order.
    */
   ask(turn: number): void;
-  /** Whether a call is still waiting for the cluster time. */
+  /** Whether a call is still waiting for a node to report the cluster's current time. */
   wanted(): boolean;
 }
 
-/** The maximum age of a time sample. A session opened with an older one could expire early. */
+/**
+ * The maximum age of a reading of the cluster's clock. A session opened with an older reading could
+ * expire early.
+ */
 const AGE_MAX_MS = 60_000;
 
 /**

@@ -27,7 +27,7 @@ export interface WatchSink {
 export interface ConnectionEvents {
   onWelcome(connection: Connection, welcome: Welcome): void;
   onClosed(connection: Connection, error: ErrorBody): void;
-  /** Called with the members in every status reply. */
+  /** Called for every status reply, with the member list that it contains. */
   onMembers(members: readonly MemberAddress[]): void;
   /** Called when requests are pending and nothing has arrived for `silenceMs`. */
   onSilent(connection: Connection): void;
@@ -69,8 +69,8 @@ export class Connection {
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
   /**
-   * True while the inactivity timer is a reply timeout. False while it only schedules the next
-   * ping.
+   * True while the inactivity timer is timing out an awaited reply. False while the timer only
+   * schedules the next ping.
    */
   #awaitsReply = false;
 
@@ -144,7 +144,10 @@ export class Connection {
     return this.#answeredAt;
   }
 
-  /** Records a reply to a request that was sent at or after `sentAt`. */
+  /**
+   * Records a reply that proves that the connection was still open at `sentAt`. The request must
+   * have been sent at or after that time.
+   */
   answered(sentAt: Instant): void {
     const { monotonicMs } = this.#answeredAt ?? { monotonicMs: Number.NEGATIVE_INFINITY };
     if (sentAt.monotonicMs > monotonicMs) this.#answeredAt = sentAt;
@@ -244,7 +247,9 @@ export class Connection {
     if (!this.ready) return;
     const requests = this.#outgoing;
     this.#outgoing = [];
-    // Start the reply timeout now, because the event loop may have stalled since `send()`.
+    // Restart the reply timeout now that the requests are actually sent, because the event loop may
+    // have stalled since `send()`. If earlier requests are still pending, keep their timeout
+    // running.
     if (this.#pending.size <= requests.length) this.#heardAtMs = this.#ports.clock.monotonicMs();
     let start = 0;
     let bytes = 0;
@@ -328,7 +333,7 @@ export class Connection {
     this.#cancelWatchdog?.();
     this.#awaitsReply = kind === 'silence';
     const fire = (): void => this.#onWatchdog();
-    // The socket already keeps the process alive.
+    // The timer uses `ref: false`, because the socket already keeps the process alive.
     const delay = timerDelayMs(delayMs);
     this.#cancelWatchdog = afterReading(this.#ports.timers, delay, fire, { ref: false });
   }

@@ -91,7 +91,8 @@ export class Endpoints {
   /** All known addresses, starting with the user's endpoints. */
   get addresses(): readonly string[] {
     const members = this.#members.map((member) => this.#addressOf(member));
-    // Keep addresses that worked, because a lagging node may report an outdated member list.
+    // Also keep addresses at which a node has answered, because a lagging node may report an
+    // outdated member list.
     const reached = [...this.#reached].flatMap(([id, { address, advertised }]) => {
       const member = this.#members.find((one) => one.id === id);
       return member === undefined || member.address === advertised ? [address] : [];
@@ -125,7 +126,10 @@ export class Endpoints {
     return this.#proven.has(address);
   }
 
-  /** Whether the address has never answered, or the last attempt to connect to it failed. */
+  /**
+   * Whether the last attempt to connect to this address failed, or the user did not supply the
+   * address and no node has answered at it.
+   */
   isUnverified(address: string): boolean {
     return !this.isProven(address) || this.#lastDialFailed.has(address);
   }
@@ -135,7 +139,7 @@ export class Endpoints {
   }
 
   /**
-   * Whether exactly one member advertises this address. Any other address may be a load balancer.
+   * Whether exactly one member advertises this address. If not, the address may be a load balancer.
    */
   belongsToOneMember(address: string): boolean {
     return this.#members.filter((member) => member.address === address).length === 1;
@@ -175,7 +179,8 @@ export class Endpoints {
     const known = this.#leader;
     if (known !== undefined && hint.term < known.term) return false;
     if (known !== undefined && hint.term === known.term) {
-      // After a failure, only the leader itself can confirm that it still leads this term.
+      // If the known leader was unreachable or stepped down, ignore other nodes' hints for the same
+      // term. Follow such hints again once that node itself reports that it is the leader.
       if (hint.id === source) this.#leaderFailed = false;
       return !this.#leaderFailed;
     }

@@ -42,8 +42,9 @@ export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {
 }
 
 /**
- * Whether the error rejects only this attempt of a command, so that a duplicate of it may still be
- * applied. Other state machine errors are stored in the session and returned for every duplicate.
+ * Whether the error rejects only this attempt of a command, so that another attempt may still be
+ * applied. Other state machine errors reject all attempts, because the session stores the error and
+ * returns it for every duplicate.
  */
 function rejectsOnlyThisAttempt({ code, details }: ErrorBody): boolean {
   if (code === 'SESSION_EXPIRED') return true;
@@ -59,7 +60,8 @@ export function finalError(call: Call, body: ErrorBody): RaftdError {
   if (rejectsOnlyThisAttempt(body) && !isSole) {
     return fromBody(body, { attempts, class: 'indeterminate', retryable: false });
   }
-  // No other attempt can have been applied, so SESSION_EXPIRED means the command had no effect.
+  // If another attempt might have been applied, the branch above has returned. So here
+  // SESSION_EXPIRED means that the command had no effect.
   const isUnapplied = body.code === 'SESSION_EXPIRED';
   return fromBody(body, { attempts, ...(isUnapplied && { class: 'rejected', retryable: true }) });
 }

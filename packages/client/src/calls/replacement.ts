@@ -9,8 +9,8 @@ const MAJORITY_FOREIGN_MS = 5_000;
  */
 const MEMBER_FOREIGN_MS = 600_000;
 /**
- * If an address does not reply for this long, the periods `MAJORITY_FOREIGN_MS` and
- * `MEMBER_FOREIGN_MS` restart.
+ * If an address does not reply for this long, the time for which it has reported a different
+ * cluster id is counted again from 0 (see `MAJORITY_FOREIGN_MS` and `MEMBER_FOREIGN_MS`).
  */
 const GAP_MAX_MS = 60_000;
 
@@ -29,7 +29,10 @@ export class Replacement {
   readonly #foreign = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();
   #oursAtMs = Number.NEGATIVE_INFINITY;
 
-  /** Records that the client's own cluster has a leader. */
+  /**
+   * Records that the client's own cluster has a leader, and forgets the addresses that reported
+   * another cluster.
+   */
   led(nowMs: number): void {
     this.#foreign.clear();
     this.#oursAtMs = nowMs;

@@ -99,8 +99,8 @@ export class Requests implements CallOwner, Caller {
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
     const answered = (): Promise<Answer> =>
       new Promise((resolve, reject) => {
-        // Not object spread, which is slow on Node.js 20: it builds a new hidden class on every
-        // call.
+        // Use `Object.assign`, because object spread is slow on Node.js 20, where it builds a new
+        // hidden class on every call.
         this.start(body, Object.assign({}, options, { resolve, reject }));
       });
     return traced('command', () => this.#describe(body), answered);
@@ -175,7 +175,8 @@ export class Requests implements CallOwner, Caller {
   }
 
   /**
-   * Records a connection failure. If the connection is still open, retries its calls on another.
+   * Records a connection failure. If the connection has stopped answering but is still open,
+   * retries its calls on another connection.
    */
   connectionFailed(connection: Connection, error: ErrorBody): void {
     const durationMs = this.#ports.clock.monotonicMs() - connection.startedAtMs;
@@ -232,7 +233,10 @@ export class Requests implements CallOwner, Caller {
     this.#tryAgain(call, error, from);
   }
 
-  /** Closes the sessions if the leader is connected. */
+  /**
+   * Closes the client's sessions in the cluster. Skips this if the client has no connection to the
+   * leader.
+   */
   async closeSessions(timeoutMs: number): Promise<void> {
     this.#ending = true;
     if (this.#router.leader() !== undefined) await this.#upkeep.closeAll(timeoutMs);
@@ -309,7 +313,9 @@ export class Requests implements CallOwner, Caller {
     // Read the clock before sending, so that a lease deadline computed from it is never too late.
     const now = this.#ports.time.now();
     const session = this.#sessions.acquire(body.lane, now);
-    // Opening a session may have replaced this connection.
+    // Check `leader.ready` again, because `acquire` may have replaced the connection, for this call
+    // or an earlier one. It reconnects when it needs the cluster's current time, which a node
+    // reports in its handshake.
     if (session === undefined || !session.hasRoom(windowShare) || !leader.ready) return false;
     const stamp = session.stamp(windowShare);
     call.firstSentAt = now;
@@ -334,7 +340,10 @@ export class Requests implements CallOwner, Caller {
       if (call.via === undefined) return false;
       this.#fail(
         call,
-        new RaftdError('CURSOR_EXPIRED', 'the connection of this range read was lost'),
+        new RaftdError(
+          'CURSOR_EXPIRED',
+          'the connection was lost between two pages of this range read',
+        ),
       );
       return true;
     }
@@ -398,7 +407,9 @@ export class Requests implements CallOwner, Caller {
     call.at = undefined;
     if (call.single) return this.#fail(call, attemptError(call, error));
     call.sentOver = undefined;
-    // Release the sequence number, so that the waiting retry does not hold up other commands.
+    // Release the call's sequence number while it waits to retry. A session may send only a limited
+    // range of numbers beyond its oldest unanswered one, so keeping it would hold up other
+    // commands.
     if (isCongestion(code) && call.uncertainAttempts === 0) call.unstamp();
     const refused = from.ready && call.stale;
     if (refused || isCongestion(code)) return this.#pauseThenWait(call);

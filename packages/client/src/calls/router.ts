@@ -86,7 +86,8 @@ export class Router {
   #cancelBackOff: Cancel | undefined;
   #membersAtMs = 0;
   /**
-   * The id of the client's cluster. It can change until a node of that cluster reports a leader.
+   * The id of the client's cluster. Once a node of this cluster has reported a leader, the client
+   * can no longer switch to another cluster.
    */
   #clusterId: string | undefined;
   #hasSeenLeader = false;
@@ -109,7 +110,10 @@ export class Router {
     return this.#clusterId;
   }
 
-  /** The connection to the leader. If there is none, `need()` starts a search. */
+  /**
+   * The connection to the leader, or undefined if there is none. Call `need()` to search for the
+   * leader.
+   */
   leader(): Connection | undefined {
     return this.#phase === 'leader' && this.#target?.ready ? this.#target : undefined;
   }
@@ -138,7 +142,10 @@ export class Router {
     return this.#connections.get(address) ?? this.#open(address);
   }
 
-  /** Opens a connection to a member, relayed by any connected node. The caller must `retire` it. */
+  /**
+   * Opens a connection to a member, relayed by any connected node. The caller must call `retire()`
+   * on the connection when it is no longer needed.
+   */
   relayTo(id: NodeId): Connection | undefined {
     const via = this.any();
     return via && this.#open(via.address, id);
@@ -183,8 +190,9 @@ export class Router {
   }
 
   /**
-   * Reconnects to a node, because only the handshake reports the cluster time. The current node is
-   * tried first, unless its last handshake did not include the time.
+   * Reconnects to a node to learn the cluster time, which only the handshake reports. `turn`
+   * selects the node in round-robin order. The current node comes first, unless its last handshake
+   * did not include the time.
    */
   repeatHandshake(turn: number): void {
     if (this.#closed) return;
@@ -209,8 +217,8 @@ export class Router {
   }
 
   /**
-   * Stops the open connections from keeping the process alive. Connections opened later follow
-   * `options.idle.ref`.
+   * Stops the open connections from keeping the process alive. For connections opened later,
+   * `options.idle.ref` decides whether they do.
    */
   unref(): void {
     for (const connection of this.#all) connection.unref();
@@ -242,8 +250,8 @@ export class Router {
   }
 
   /**
-   * Selects the connection for new requests. A previous, relayed connection closes after its last
-   * reply.
+   * Selects the connection for new requests. If the previous connection was relayed through another
+   * node, it closes after its last reply.
    */
   #setTarget(connection: Connection): void {
     const previous = this.#target;
@@ -285,8 +293,9 @@ export class Router {
   }
 
   /**
-   * Uses a connection that reached the leader in the background. Direct connections are preferred
-   * to relays.
+   * Switches to a connection that was opened in the background and reached the leader. Switches
+   * only if the client has no connection to the leader, or if the current connection is relayed and
+   * the new one is direct.
    */
   #adopt(connection: Connection): void {
     const isRelay = connection.relayTo !== undefined;
@@ -351,9 +360,9 @@ export class Router {
   }
 
   /**
-   * Switches to the cluster of `newcomer`, which has a leader, if the client has never seen a
-   * leader in its current cluster. This is safe because a cluster without a leader cannot have
-   * accepted any of the client's commands.
+   * Switches to the cluster of `newcomer`. Called only if that cluster has a leader and the client
+   * has never seen a leader in its current cluster. The switch is safe because a cluster without a
+   * leader cannot have accepted any of the client's commands.
    */
   #leaveCluster(newcomer: Connection, clusterId: string): void {
     this.#endpoints.forget();
@@ -462,7 +471,10 @@ export class Router {
     if (this.#phase !== 'backing-off') this.#backOff();
   }
 
-  /** Records a WRONG_CLUSTER failure, and returns whether the cluster was replaced. */
+  /**
+   * Records that a node reported a different cluster id (WRONG_CLUSTER). Returns whether the client
+   * now concludes that a new cluster has replaced its own.
+   */
   #isReplacedBy({ address }: Connection): boolean {
     if (!this.#hasSeenLeader) return false;
     const nowMs = this.#ports.clock.monotonicMs();

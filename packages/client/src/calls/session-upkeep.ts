@@ -4,14 +4,17 @@ import type { Cancel, Timers } from '../ports.js';
 import { SESSION_TOUCH_MS } from './session.js';
 import type { Sessions } from './sessions.js';
 
-/** Sends a command, and resolves when it succeeds or fails. */
+/**
+ * Sends a command in the client's `data` or `control` session (`lane`). Resolves when the command
+ * succeeds or fails.
+ */
 export type SendInLane = (
   lane: Lane,
   command: ClientCommand,
   timeoutMs: number | undefined,
 ) => Promise<void>;
 
-/** Keeps idle sessions alive, and ends them with the client. */
+/** Keeps idle sessions alive, and closes all sessions when the client closes. */
 export class SessionUpkeep {
   readonly #timers: Timers;
   readonly #sessions: Sessions;

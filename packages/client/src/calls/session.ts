@@ -21,13 +21,16 @@ const FIRST_WINDOWLESS_SEQUENCE = 2 ** 52;
 /** An idle session is refreshed this often, because the cluster expires it after 10 minutes. */
 export const SESSION_TOUCH_MS: number = 3 * 60_000;
 
-/** A session without an acknowledgement for this long may have expired and is replaced. */
+/**
+ * If the cluster has acknowledged no command of a session for this long, the session may have
+ * expired, so the client replaces it.
+ */
 const SESSION_STALE_MS = 9 * 60_000;
 
 /** Numbers commands so that the cluster can deduplicate retries (dissertation §6.3, K-027). */
 export class Session {
   readonly id: SessionId;
-  /** The cluster time at which the session was opened. */
+  /** When the session was opened, in cluster time (the replicated clock in log entries). */
   readonly openedAtMs: number;
   #next = 1;
   #nextWindowless = FIRST_WINDOWLESS_SEQUENCE;
@@ -37,7 +40,10 @@ export class Session {
   #acknowledgedAt: Instant;
   #opened = false;
 
-  /** `now` is the local time at which the client received the cluster time `openedAtMs`. */
+  /**
+   * `openedAtMs` is a reading of the cluster's replicated clock, and `now` is the local time at
+   * which the client received that reading.
+   */
   constructor(id: SessionId, openedAtMs: number, now: Instant) {
     this.id = id;
     this.openedAtMs = openedAtMs;

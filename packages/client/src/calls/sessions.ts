@@ -16,8 +16,9 @@ export class Sessions {
   }
 
   /**
-   * Returns the session for this kind of command, and creates it if necessary. Returns undefined
-   * while the client lacks the recent cluster time that a new session needs.
+   * Returns the session for this kind of command (`lane`), and creates it if necessary. Returns
+   * undefined if it cannot create one yet, because a new session needs a recent reading of the
+   * cluster's clock.
    */
   acquire(lane: Lane, now: Instant): Session | undefined {
     const present = this.#present.get(lane);
@@ -30,7 +31,7 @@ export class Sessions {
     return session;
   }
 
-  /** Discards an expired session. The next one opens with a later cluster time. */
+  /** Discards an expired session, and ensures that the next session gets a later start time. */
   expired(session: Session): void {
     this.#clusterTime.markExpired(session.openedAtMs);
     for (const [lane, present] of this.#present) {

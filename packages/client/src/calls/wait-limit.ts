@@ -7,10 +7,11 @@ import { whenAborted } from '../when-aborted.js';
 export interface WaitLimit {
   /** Aborts on the caller's signal, on client shutdown or at the timeout. */
   readonly signal: AbortSignal;
-  /** The abort reason that is used for the timeout. */
+  /** The reason with which `signal` aborts at the timeout. */
   readonly late: RaftdError;
   /**
-   * Call this when the campaign has to wait in the queue. With a timeout of 0, it aborts `signal`.
+   * Call this when the campaign has to wait in the queue. If the timeout is 0, which means "do not
+   * wait", the call aborts `signal`.
    */
   onQueued(): void;
   unlink(): void;
@@ -53,7 +54,8 @@ export function waitLimit(
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onCaller);
   const unlistenClosing = whenAborted(core.closing, onClosing);
-  // A timeout of 0 needs no timer: the wait ends when the cluster replies to the campaign.
+  // A timeout of 0 needs no timer, because `onQueued` ends the wait as soon as the cluster replies
+  // that the campaign is queued.
   const { timers } = core.ports;
   const cancel = timeoutMs ? afterReading(timers, timeoutMs, onLate, { ref: true }) : undefined;
   return {
@@ -74,7 +76,7 @@ const ignore = (): void => undefined;
 
 /**
  * Like `waitLimit`, but reuses the client's shutdown signal if there is no other signal and no
- * timeout. The caller must remove its listeners from the returned signal.
+ * timeout. That signal outlives the call, so the caller must remove its listeners from it.
  */
 export function sharedWaitLimit(
   core: CallContext,

@@ -118,8 +118,8 @@ export function checkCampaign(
 }
 
 /**
- * Waits until the state machine grants leadership. Once queued, the campaign survives outages: if
- * its lease expires, it queues again with a new lease and id (K-044).
+ * Waits until this candidate wins the election. Once queued, the campaign survives outages: if its
+ * lease expires, it queues again with a new lease and campaign id (K-044).
  */
 export function campaign(
   core: LeaseContext,
@@ -159,7 +159,8 @@ async function untilGranted(
   try {
     for (let failures = 0; ; failures += 1) {
       try {
-        // Await only if there is a health check, so that other campaigns are sent in call order.
+        // Skip the `await` if there is no health check, so that campaigns without one are sent in
+        // the order of their calls.
         if (options.health !== undefined) await untilHealthy(core, options, line);
         const grant = await campaignOnce(core, line, who);
         if (options.health !== undefined) {
@@ -276,7 +277,10 @@ function startWithdrawal(core: LeaseContext, line: Line, name: CandidacyName): P
   return withdrawal;
 }
 
-/** Builds the error for a timed-out campaign, distinguishing a held lock from an outage. */
+/**
+ * Builds the error for a campaign that timed out: UNAVAILABLE if no Raft leader answered, otherwise
+ * TIMEOUT.
+ */
 async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Promise<RaftdError> {
   const withdrawals = [...line.unconfirmed].map(
     ([name, under]) => under ?? startWithdrawal(core, line, name),
@@ -296,7 +300,8 @@ async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Pro
 }
 
 /**
- * Whether a retry must fail, because the caller's own lease is lost or allows no more campaigns.
+ * Whether retrying the campaign is certain to fail, because the lease passed as `onLease` is lost
+ * or allows no more campaigns.
  */
 export function isLeaseUnusable(
   { onLease }: Pick<CampaignOptions, 'onLease'>,

@@ -25,7 +25,10 @@ export interface CandidacyFacts {
   readonly priority: number;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
-  /** A lost leadership or lock to try to regain. The work that ran under it has stopped. */
+  /**
+   * A lost leadership or lock that this campaign tries to regain. It is set only after the work
+   * that ran under it has stopped.
+   */
   readonly reclaims: Grant | undefined;
 }
 
@@ -110,8 +113,8 @@ export class Candidacy {
   }
 
   /**
-   * Asks the cluster to give back the lost leadership in `reclaims`. Returns undefined if there is
-   * none or the cluster refuses.
+   * Asks the cluster to give back a leadership that this client has lost (`reclaims`). Returns
+   * undefined if there is no such leadership or the cluster refuses.
    */
   async #reclaim(signal: AbortSignal): Promise<CampaignStatus | undefined> {
     const { election, campaignId, reclaims } = this.#facts;
@@ -124,7 +127,8 @@ export class Candidacy {
       if (mayHaveHappened(error)) throw error;
       return undefined;
     } finally {
-      // Release the old leadership, so that the next leader need not wait for its lease to expire.
+      // Whether or not the cluster gave the leadership back, release the old one, so that the next
+      // leader need not wait for the old lease to expire.
       reclaims.releaseInBackground();
     }
   }
@@ -168,7 +172,7 @@ export class Candidacy {
         if (this.#opened > 1 && !this.#over) this.#ask();
       },
       onFailed: () => {
-        // The watch cannot resume, so query the state and open a new one.
+        // The watch cannot resume. After a delay, query the campaign's state and open a new watch.
         this.#stream = undefined;
         this.#askLater();
       },

@@ -110,8 +110,8 @@ export class Election {
   }
 
   /**
-   * Makes writes under `prefix` fail with GUARD_REQUIRED unless they carry this election's fencing
-   * token as a guard. Keys still expire with their leases.
+   * Makes writes under `prefix` fail with GUARD_REQUIRED unless they pass this election's fencing
+   * token in their `guard` option. A key under `prefix` is still deleted when its lease ends.
    */
   bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
     return checked(this.#core, shapes.CALL, options, () =>
@@ -146,8 +146,8 @@ export class Election {
     };
     checkCall(options);
     this.#core.keepAlive.loseBefore(name.lease);
-    // Withdraw as another client would, not as the holder. The cluster then delays the next holder,
-    // because the current holder's work may still be running.
+    // Send the withdrawal as a third party instead of as the holder, because the holder's work may
+    // still be running. For a third party's withdrawal, the cluster makes the next holder wait.
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
   }
 }

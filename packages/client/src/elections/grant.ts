@@ -25,7 +25,7 @@ export interface GrantFacts {
   readonly election: string;
   readonly candidate: string;
   readonly campaignId: CampaignId;
-  /** The token that the state machine issued. */
+  /** The fencing token that the cluster issued. */
   readonly token: FencingToken;
   readonly metadata: Uint8Array;
 }
@@ -41,12 +41,18 @@ export class Grant {
   readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;
-  /** The number of the last lease renewal that was sent before the client learned of this grant. */
+  /**
+   * The attempt number of the last lease renewal sent before the client learned that it had won.
+   * Replies up to that attempt may omit this leadership or lock even though it is still held.
+   */
   readonly #knownAtAttempt: number;
   /** Created on first use, because an `AbortController` is expensive to allocate. */
   #controller: AbortController | undefined;
   #onEnd: (() => void) | undefined;
-  /** Aborts pending guarded writes. Created on first use, because most grants make none. */
+  /**
+   * Aborts pending writes that carry this grant's fencing token. Created on first use, because most
+   * holders make no such writes.
+   */
   #writing: AbortController | undefined;
   #isRenewing = true;
   /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
@@ -67,8 +73,8 @@ export class Grant {
     this.#onSuspect = options.onSuspect;
     this.#suspect = new SuspectState(options.calmMs);
     this.#stopWatch = options.stopWatch;
-    // Give the lease the fencing token first, so that every later renewal checks that this grant is
-    // still current.
+    // Pass the fencing token to the keep-alive thread first, so that the thread checks on every
+    // later renewal that this leadership or lock is still held.
     lease.relyOn(facts.token);
     this.#knownAtAttempt = lease.attempt;
     this.#unlisten = lease.listen({
@@ -87,8 +93,8 @@ export class Grant {
   }
 
   /**
-   * Sets a callback to run just before `signal` aborts, or at once if the grant has ended. It
-   * replaces any earlier callback.
+   * Sets a callback to run just before `signal` aborts, or at once if the leadership or lock has
+   * already ended. It replaces any earlier callback.
    */
   whenEnded(callback: () => void): void {
     if (this.#check()) this.#onEnd = callback;
@@ -101,7 +107,7 @@ export class Grant {
     return this.#suspect.active ? 'suspect' : 'leading';
   }
 
-  /** Time until work must stop, or 0 if the grant has ended. */
+  /** Time until work must stop, or 0 if the leadership or lock has ended. */
   get remainingMs(): number {
     return this.#check() ? this.lease.remainingMs : 0;
   }
@@ -110,7 +116,7 @@ export class Grant {
     return this.#check();
   }
 
-  /** Why the grant ended, or undefined while it is held. */
+  /** Why the leadership or lock ended, or undefined while it is held. */
   get loss(): LeadershipLostError | undefined {
     this.#check();
     return this.#loss;
@@ -121,8 +127,9 @@ export class Grant {
   }
 
   /**
-   * Throws if writes with this grant's fencing token are no longer allowed. Unlike `assertAlive()`,
-   * it allows them while the work is stopping and the lease is still being renewed.
+   * Throws if writes with this holder's fencing token are no longer allowed. Unlike
+   * `assertAlive()`, it does not throw while the holder is stopping its work and the lease is still
+   * being renewed.
    */
   assertWritable(): void {
     if (this.#end !== 'resigning' || !this.lease.check()) this.assertAlive();
@@ -140,8 +147,8 @@ export class Grant {
   }
 
   /**
-   * Whether work should pause: the grant is held, but renewals are not being acknowledged and
-   * `onSuspect` is `pause`.
+   * Whether work should pause: the leadership or lock is still held, but renewals are not being
+   * acknowledged and the `onSuspect` option is `pause`.
    */
   get isPaused(): boolean {
     return this.#check() && this.#onSuspect === 'pause' && this.#suspect.active;
@@ -164,7 +171,7 @@ export class Grant {
     };
   }
 
-  /** Handles a watch event. An event can end the grant but never extend it. */
+  /** Handles a watch event. An event can end the leadership or lock, but never extend it. */
   onWatchEvent(event: ChangeEvent): void {
     if (event.type === 'ending' && event.leader.holder === this.facts.campaignId) {
       this.lose('revoked');
@@ -173,14 +180,18 @@ export class Grant {
     }
   }
 
-  /** Ends the grant after a write was refused because of its fencing token. */
+  /**
+   * Marks the leadership or lock as lost after a write was refused because its fencing token is no
+   * longer current.
+   */
   onFenced(): void {
     this.lose('fenced');
   }
 
   /**
-   * Marks the grant as lost, aborts the signal and notifies listeners, in that order. It stops
-   * renewals but does not release the grant, because work may still be running.
+   * Marks the leadership or lock as lost, aborts the signal and notifies listeners, in that order.
+   * Stops renewing the lease, but does not release the leadership or lock in the cluster, because
+   * the work may still be running.
    */
   lose(reason: LossReason, cause?: unknown): void {
     if (this.#end !== 'none') return this.#stopRenewing();
@@ -191,7 +202,8 @@ export class Grant {
   }
 
   /**
-   * Aborts the signal so that the work stops. With `renew`, the lease is still renewed meanwhile.
+   * Aborts `signal`, so that the holder's work stops. Lease renewals continue only if
+   * `options.renew` is true.
    */
   stop(reason: LossReason, options: { readonly renew: boolean; readonly cause?: unknown }): void {
     if (this.#end === 'none') {
@@ -202,7 +214,10 @@ export class Grant {
     if (!options.renew) this.#stopRenewing();
   }
 
-  /** Keeps `resign()` from releasing the grant until the returned function is called. */
+  /**
+   * Keeps `resign()` from releasing the leadership or lock until the returned function is called.
+   * Used with `onStuck: 'exit'` while the user's callback is running.
+   */
   bind(): Cancel {
     this.#isBound = true;
     return () => {
@@ -214,8 +229,9 @@ export class Grant {
   async resign(options: CallOptions = {}): Promise<void> {
     this.#check();
     if (this.#end === 'resigned') return;
-    // With `onStuck: 'exit'`, the grant must not be released while the user's callback is running.
-    // Only tell the callback to stop. `work()` releases the grant when the callback finishes.
+    // With `onStuck: 'exit'`, the leadership or lock must not be released while the user's callback
+    // is running. So only tell the callback to stop, and let `work()` do the release when the
+    // callback finishes.
     if (this.#isBound) return this.stop('resigned', { renew: false });
     if (this.#end === 'lost') return this.releaseInBackground();
     this.stop('resigned', { renew: false });
@@ -227,7 +243,10 @@ export class Grant {
     await this.#resigning;
   }
 
-  /** Releases a lost grant after its work has stopped, so that the successor need not wait. */
+  /**
+   * Releases a lost leadership or lock after its work has stopped, so that the successor need not
+   * wait for the lease to expire.
+   */
   releaseInBackground(): void {
     if (this.#released) return;
     this.#released = true;
@@ -235,8 +254,8 @@ export class Grant {
   }
 
   /**
-   * Stops renewals without releasing the grant. Used when the holder's work does not stop. If the
-   * lease is shared with other grants, they are lost too.
+   * Stops renewing the lease without releasing the leadership or lock. Used when the holder's work
+   * fails to stop in time. Any other leaderships and locks on the same lease are lost too.
    */
   abandon(): void {
     this.stop('stuck', { renew: false });
@@ -263,7 +282,10 @@ export class Grant {
     return { election, lease: this.lease.id, campaignId };
   }
 
-  /** Updates the state from the lease deadline, and returns whether the grant is still held. */
+  /**
+   * Updates the state from the lease deadline, and returns whether the leadership or lock is still
+   * held.
+   */
   #check(): boolean {
     if (this.#end !== 'none') return false;
     this.#core.loop.refresh(this.lease instanceof LeaseShare ? this.lease.whole : this.lease);
@@ -300,8 +322,9 @@ export class Grant {
   #onGrants(grants: readonly LiveGrant[], attempt: number): void {
     const { campaignId, token } = this.facts;
     const mine = grants.find((live) => live.campaignId === campaignId && live.token === token);
-    // A renewal reply that omits the grant proves a loss only if the renewal was sent after the
-    // client learned of the grant. An earlier renewal may predate the grant.
+    // If a renewal reply omits this leadership or lock, that proves a loss only if the renewal was
+    // sent after the client learned that it had won. An earlier renewal may have been applied
+    // before the win.
     const isGone = mine === undefined && attempt > this.#knownAtAttempt;
     if (isGone || mine?.ending === true) this.lose('revoked');
   }
@@ -321,7 +344,10 @@ export class Grant {
     this.#controller?.abort(loss);
   }
 
-  /** Stops renewals, the campaign's watch and guarded writes. */
+  /**
+   * Stops renewing the lease, closes the watch on the election, and aborts pending writes that
+   * carry this leadership's fencing token.
+   */
   #stopRenewing(): void {
     this.#unlisten();
     this.#stopWatch();

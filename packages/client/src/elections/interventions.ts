@@ -27,7 +27,10 @@ export interface EvictOptions extends InterventionOptions {
 export interface MoveOptions extends Omit<EvictOptions, 'expectToken'> {
   /** The name of a waiting candidate, or its campaign id if the name is not unique. */
   readonly to: string;
-  /** Default: the current leader's token. */
+  /**
+   * The fencing token of the holder to evict. The call fails with FENCED if it is not current.
+   * Default: the current leader's token.
+   */
   readonly expectToken?: bigint | undefined;
 }
 

@@ -4,17 +4,21 @@ import type { Grant } from './grant.js';
 import { checkWait } from '../calls/wait-limit.js';
 import { type Cancel, timerDelayMs } from '../ports.js';
 
-/** What to do if a `run()` callback keeps running after its grant has ended. */
+/** What to do if a `run()` callback keeps running after its leadership or lock has ended. */
 export type StuckPolicy = 'leave-to-expire' | 'exit';
 
 export interface KillSwitchOptions {
   /**
-   * `leave-to-expire` (default) lets the callback keep running after the lease expires. `exit`
-   * exits the process with code 120 when the lease may have expired. A blocked event loop delays
-   * the exit, unless the client uses `keepAlive: 'worker'`.
+   * What to do if the `run()` callback keeps running after the leadership or lock is lost.
+   * `leave-to-expire` (default) lets the lease expire while the callback runs on. `exit` exits the
+   * process with code 120 as soon as the lease may have expired. A blocked event loop delays the
+   * exit, unless the client uses `keepAlive: 'worker'`.
    */
   readonly onStuck?: StuckPolicy | undefined;
-  /** With `exit`, how long the process may outlive the lease. Default: 0. */
+  /**
+   * With `onStuck: 'exit'`, how long the process may keep running after the lease may have expired.
+   * Default: 0.
+   */
   readonly exitAfterMs?: number | undefined;
 }
 
@@ -38,7 +42,7 @@ export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions):
     );
   }
   if (onStuck === 'exit' && core.worker !== undefined && 'onLease' in options && options.onLease) {
-    throw invalidArgument('onStuck', "cannot be 'exit' on a shared lease with keepAlive: 'worker'");
+    throw invalidArgument('onStuck', "cannot be 'exit' with both onLease and keepAlive: 'worker'");
   }
   if (onStuck === 'exit' && core.worker?.canKill === false) {
     const remedy = 'start the program under an init process, such as docker run --init';
@@ -46,7 +50,10 @@ export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions):
   }
 }
 
-/** Enforces `onStuck: 'exit'` until the returned function is called. */
+/**
+ * Ends the process if the work is still running after the lease may have expired, as `onStuck:
+ * 'exit'` requires. Returns a function that cancels this.
+ */
 export function armKillSwitch(
   core: LeaseContext,
   grant: Grant,

@@ -9,8 +9,8 @@ import type {
 import type { Txn, TxnResult } from '../keys/txn.js';
 
 /**
- * Writes that commit only while this leadership is current, and fail with FENCED otherwise. A
- * `run()` callback that was told to stop can still use them until it finishes.
+ * Write methods that commit only while this leadership is current, and fail with FENCED otherwise.
+ * A `run()` callback that was told to stop can still use these methods until it finishes.
  */
 export interface LeadershipGuard {
   put(key: Bytes, value: Bytes, options?: PutOptions): Promise<PutResult>;

@@ -84,7 +84,7 @@ export class Leadership {
 
   /**
    * Aborts with LEADERSHIP_LOST before the lease can expire. A blocked event loop delays the abort,
-   * but `assertHeld()` and guarded writes read the clock and so still detect the loss.
+   * but `assertHeld()` and writes through `guard` read the clock and so still detect the loss.
    */
   get signal(): AbortSignal {
     return this.#grant.signal;
@@ -95,7 +95,10 @@ export class Leadership {
     return this.#grant.state;
   }
 
-  /** True in the states `leading` and `suspect`. */
+  /**
+   * True while the leadership is held: in the state `leading`, and also in `suspect`, where lease
+   * renewals appear to be failing but the lease has not expired.
+   */
   get held(): boolean {
     return this.#grant.held;
   }
@@ -137,9 +140,10 @@ export class Leadership {
   }
 
   /**
-   * Waits while the state is `suspect`, that is, until renewals are acknowledged again. Rejects
-   * with LEADERSHIP_LOST, or with TIMEOUT after `timeoutMs`. The wait lasts at most one TTL unless
-   * the connection fails repeatedly (see `calmMs`).
+   * Waits while the state is `suspect`, that is, until lease renewals are acknowledged again.
+   * Rejects with LEADERSHIP_LOST if the leadership is lost, or with TIMEOUT after `timeoutMs`. The
+   * wait lasts at most one TTL, except after repeated connection failures, when the state stays
+   * `suspect` until renewals have been stable for `calmMs`.
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -234,7 +238,9 @@ export class Leadership {
     } catch (error) {
       if (error instanceof RaftdError && error.code === 'FENCED') {
         this.#core.metrics.fencedWrites += 1;
-        // FENCED means that this leadership is lost, unless the write also checked another token.
+        // FENCED means that this leadership is lost, unless the write also carried another token
+        // for the election that the error names. In that case, the error may be about the other
+        // token.
         const others = toGuards(given, ...places()).filter(
           (it) => it.election !== election || it.token !== token,
         );

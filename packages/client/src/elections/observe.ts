@@ -9,7 +9,10 @@ export interface ObserveOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The leader at a revision, or undefined if vacant. Shared holders appear only in `show()`. */
+/**
+ * An election's leader at one revision. `leader` is undefined if the election is vacant. Holders of
+ * a shared lock are not reported here; use `show()` to list them.
+ */
 export interface ElectionView {
   readonly election: string;
   readonly revision: Revision;
@@ -73,7 +76,11 @@ class ObservedElection implements Observed<LeaderRecord | undefined> {
   }
 }
 
-/** The exclusive holder of each affected election at the end of one revision (K-034). */
+/**
+ * Returns the leader of each election after all events of one revision (K-034), or undefined if the
+ * election is left without one. Includes only the elections whose exclusive holder those events
+ * affect.
+ */
 export function leadersAfter(
   { events }: Changes,
   before: (election: string) => LeaderRecord | undefined,

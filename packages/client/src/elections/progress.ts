@@ -22,14 +22,17 @@ export interface CheckpointOptions extends WriteOptions {
 export interface ProgressPorts {
   readonly election: string;
   readonly guard: LeadershipGuard;
-  /** Aborts pending checkpoints once the leadership no longer allows writes. */
+  /** Aborts when the leadership no longer allows writes, which cancels pending checkpoints. */
   readonly signal: AbortSignal;
   readonly log?: Logger;
 }
 
 const NOT_WRITTEN = 0 as Revision;
 
-/** The limit on `then`: the transaction limit minus the checkpoint's own comparison and write. */
+/**
+ * The maximum number of operations in the `then` option: the transaction limit minus the
+ * checkpoint's own comparison and write.
+ */
 const OPERATIONS_MAX: number = DEFAULT_WIRE_LIMITS.txnOperationsMax - 2;
 
 /** An election's checkpoint, which is stored as JSON in the key `checkpoint/ELECTION`. */
@@ -44,7 +47,10 @@ export class Progress<T> {
     this.#revision = record?.modRevision ?? NOT_WRITTEN;
   }
 
-  /** The last checkpoint of any leader, or undefined if there is none. */
+  /**
+   * The latest checkpoint, whether this leader or an earlier one saved it, or undefined if there is
+   * none.
+   */
   get last(): T | undefined {
     return this.#last;
   }
@@ -85,7 +91,10 @@ export class Progress<T> {
   }
 }
 
-/** Reads the checkpoint linearizably. Earlier leaders can no longer change it. */
+/**
+ * Reads the election's checkpoint linearizably. Former leaders cannot change the checkpoint after
+ * this read, because their fencing tokens are no longer valid.
+ */
 export async function resume<T>(
   caller: Caller,
   ports: ProgressPorts,

@@ -13,7 +13,7 @@ export class QueuePositions {
     this.#core = core;
   }
 
-  /** Starts a refresh in the background. */
+  /** Fetches the queue positions in the background, at most once every `REFRESH_EVERY_MS`. */
   renew(): void {
     const { metrics, ports, requests, closing } = this.#core;
     const nowMs = ports.clock.monotonicMs();

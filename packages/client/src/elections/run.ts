@@ -45,7 +45,7 @@ export function run(
   body: RunBody,
 ): Promise<void> {
   const running = runLoop(core, election, options, body);
-  // Make `close()` wait until the callback has finished and the grant is released.
+  // Make `close()` wait until the callback has finished and the leadership is released.
   core.background(running.catch(() => undefined));
   return running;
 }
@@ -60,8 +60,8 @@ async function runLoop(
   checkBody(body);
   checkWork(core, options);
   /**
-   * The previous leadership, if it was lost locally and the cluster may not have ended it yet. The
-   * next campaign tries to regain it.
+   * The previous leadership, if this client considers it lost but the cluster may not have ended it
+   * yet. The next campaign tries to regain it.
    */
   let reclaims: Grant | undefined;
   /** The number of consecutive leaderships that were shorter than one TTL. */
@@ -92,13 +92,14 @@ async function runLoop(
       if (end.type === 'returned' && end.loss === undefined) return;
       const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
       shortLived = lastedMs < grant.lease.ttlMs ? shortLived + 1 : 0;
-      // Back off only from the second short leadership in a row.
+      // Back off only after two or more leaderships in a row that each lasted less than the TTL.
       if (shortLived < 2) continue;
       const delayMs = backOffMs(shortLived - 2, core.ports.random, SHORT_LEADERSHIP_BACK_OFF);
       await pause(core.ports.timers, delayMs, [options.signal, core.closing]);
     }
   } finally {
-    // Release a previous leadership that was not regained. This is idempotent.
+    // Release the leadership in `reclaims`, which was lost locally and kept so that the next
+    // campaign could regain it. Releasing it twice is harmless.
     reclaims?.releaseInBackground();
   }
 }

@@ -76,14 +76,18 @@ export class Semaphore {
     return this.#lock.run({ ...options, waitMs, shared: true }, body);
   }
 
-  /** Stores `permits` if the cluster's value differs, and returns the remaining wait time. */
+  /**
+   * Stores `permits` in the cluster if the value there differs. Returns how much of `waitMs` is
+   * left afterwards.
+   */
   async #configure(options: SemaphoreRunOptions): Promise<number | undefined> {
     const core = this.#core;
     checkCall(options);
     const { signal, waitMs } = options;
     const permits = this.#permits;
     if (permits === undefined) return waitMs;
-    // Validate first, so that an invalid call cannot change the shared setting.
+    // Validate first, so that an invalid call cannot change the number of permits, which all
+    // clients share.
     checkLock(core, this.name, options);
     const startedAtMs = core.ports.clock.monotonicMs();
     const stop = waitLimit(core, this.name, { signal, timeoutMs: waitMs });

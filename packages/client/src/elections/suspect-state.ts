@@ -17,25 +17,35 @@ export class SuspectState {
   #hasCause = false;
   #isDamped = false;
 
-  /** With a `calmMs` of 0, the grant stops being suspect as soon as a renewal is acknowledged. */
+  /**
+   * `calmMs` is how long renewals must be stable before a flapping connection is trusted again.
+   * With 0, the first acknowledged renewal is enough.
+   */
   constructor(calmMs: number) {
     this.#calmMs = calmMs;
   }
 
-  /** Whether the grant was suspect at the last update. */
+  /**
+   * Whether, as of the last update, lease renewals were unacknowledged or had not yet been stable
+   * for `calmMs` after repeated interruptions.
+   */
   get active(): boolean {
     return this.#hasCause || this.#isDamped;
   }
 
   /**
-   * When a flapping grant stops being suspect if renewals stay stable. Undefined if the grant is
-   * not flapping or renewals are still unacknowledged.
+   * If renewals were interrupted repeatedly, the leadership or lock stays `suspect` until they have
+   * succeeded for `calmMs`. Returns when that period ends, or undefined if no such period is
+   * running or renewals are still unacknowledged.
    */
   get calmAtMs(): number | undefined {
     return this.#isDamped && !this.#hasCause ? this.#endedAtMs + this.#calmMs : undefined;
   }
 
-  /** Updates the state. Pass `hasCause` as true while renewals are not acknowledged. */
+  /**
+   * Updates whether the leadership or lock is at risk (suspect). `hasCause` must be true while
+   * renewals are not acknowledged.
+   */
   refresh(hasCause: boolean, nowMs: number): void {
     if (hasCause && !this.#hasCause) this.#begin(nowMs);
     if (!hasCause && this.#hasCause) this.#endedAtMs = nowMs;

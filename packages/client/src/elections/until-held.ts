@@ -6,7 +6,8 @@ import { afterReading } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
 /**
- * Resolves once `grant.isPaused` is false, meaning work may continue. Rejects if the grant ends.
+ * Resolves once work need not pause for unacknowledged lease renewals (`grant.isPaused` is false).
+ * Rejects if the leadership or lock ends.
  */
 export function untilHeld(
   core: CallContext,
@@ -27,7 +28,9 @@ export function untilHeld(
     };
     const onAbort = (): void => finish(() => reject(signal?.reason));
     const onTimeout = (): void => {
-      const message = `lease renewals of ${grant.facts.election} still fail after ${timeoutMs} ms`;
+      const message =
+        `lease renewals for election ${grant.facts.election} are still unreliable ` +
+        `after ${timeoutMs} ms`;
       finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
     };
     const unlisten = grant.onChange(refresh);

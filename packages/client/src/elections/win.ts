@@ -4,8 +4,9 @@ import type { Grant } from './grant.js';
 import { whenAborted } from '../when-aborted.js';
 
 /**
- * Campaigns and returns the grant, which the caller must release. If `options.signal` aborts later,
- * the grant's signal aborts and renewals stop, but the grant is not released.
+ * Campaigns and returns the leadership or lock (a `Grant`), which the caller must release. If
+ * `options.signal` aborts after the win, the grant's own signal aborts and renewals stop, but the
+ * grant is not released.
  */
 export function win(core: LeaseContext, election: string, options: GrantOptions): Promise<Grant> {
   return core.untilClosed(won(core, election, options));

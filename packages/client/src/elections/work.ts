@@ -36,11 +36,16 @@ type Settled<T> =
   | { readonly type: 'returned'; readonly value: T }
   | { readonly type: 'threw'; readonly error: unknown };
 
-/** The result of a `run()` callback. `loss` is set if the grant ended before the callback did. */
+/**
+ * The result of a `run()` callback. `loss` is set if the leadership or lock was lost before the
+ * callback finished.
+ */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
   /**
-   * Set if the leadership was lost locally but not released. The caller must regain or release it.
+   * Set if the `reclaim` option is on and the client gave up the leadership because renewals were
+   * not acknowledged. The cluster may still consider it held, so the caller must reclaim or release
+   * it.
    */
   readonly reclaimable: Grant | undefined;
 };
@@ -63,7 +68,10 @@ export function checkWork(core: LeaseContext, options: WorkOptions & ReclaimOpti
   checkFlag('reclaim', options.reclaim);
 }
 
-/** Runs the user's callback under a grant, and releases the grant only after it has finished. */
+/**
+ * Runs the user's callback while holding a leadership or lock (`grant`), and releases that only
+ * after the callback has finished.
+ */
 export async function work<T>(
   core: LeaseContext,
   grant: Grant,
@@ -90,25 +98,29 @@ export async function work<T>(
 }
 
 /**
- * Whether the client gave up the grant because renewals were not acknowledged. The cluster may then
- * still consider the grant held.
+ * Whether the client gave up the leadership or lock because renewals were not acknowledged. The
+ * cluster may then still consider this client the holder.
  */
 function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
   return loss?.reason === 'expired' || loss?.reason === 'suspect';
 }
 
-/** Whether the callback's error was caused by the loss of its grant. */
+/**
+ * Whether `error`, thrown by the user's callback, was caused by the loss of its leadership or lock.
+ */
 export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown): boolean {
   if (loss === undefined || !(error instanceof Error)) return false;
   if (error === loss || error.cause === loss) return true;
-  // FENCED can also come from a database guard, which has its own error class.
+  // Compare the code, not the class, because the database guards of `@raftd/fencing` throw FENCED
+  // with their own error class.
   const code = 'code' in error ? error.code : undefined;
   return code === 'LEADERSHIP_LOST' || code === 'FENCED';
 }
 
 /**
- * Aborts the grant's signal when `signal` aborts or the client closes, but keeps renewing the
- * lease. Returns a function that removes the listeners.
+ * Tells the holder's work to stop, by aborting `grant.signal`, when `signal` aborts or the client
+ * closes. The lease is still renewed while the work stops. Returns a function that removes the
+ * listeners.
  */
 function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
@@ -130,7 +142,8 @@ function settled<T>(
   body: () => Promise<T> | T,
 ): Promise<Settled<T> | 'stuck'> {
   const { stuckAfterMs = STUCK_AFTER_MS } = options;
-  // `onStuck: 'exit'` stays in force until the callback finishes, even after `stuckAfterMs`.
+  // `onStuck: 'exit'` can end the process for as long as the callback runs, even after this
+  // function has resolved with `stuck`.
   const disarm = armKillSwitch(core, grant, options);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;
@@ -146,7 +159,7 @@ function settled<T>(
     if (grant.signal.aborted) onAbort();
     else grant.signal.addEventListener('abort', onAbort, { once: true });
     const working = async (): Promise<T> => {
-      // The grant may have ended between the win and this call.
+      // The leadership or lock may have ended since it was won.
       grant.assertAlive();
       return body();
     };

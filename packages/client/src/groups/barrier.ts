@@ -16,8 +16,9 @@ export interface EnterOptions extends JoinOptions {
 }
 
 /**
- * A double barrier, whose parties are the members of the group with the same name. Before reusing
- * the name, all parties must await `leave()`, or earlier parties may be counted again.
+ * A double barrier: the parties wait for each other both when they enter and when they leave. The
+ * parties are the members of the group that has the barrier's name. Before the name is reused, all
+ * parties must await `leave()`, or earlier parties may be counted again.
  */
 export class Barrier {
   readonly name: string;
@@ -38,10 +39,10 @@ export class Barrier {
    * after that.
    *
    * After `timeoutMs`, this party withdraws and the call rejects with TIMEOUT, unless the barrier
-   * opens first. Withdrawing can take `releaseTimeoutMs` longer, and the error is `indeterminate`
-   * if the withdrawal is not confirmed. To the others, an abort, a lost lease or closing the client
-   * looks like a crash. OUTCOME_UNKNOWN means that the barrier may have opened during a
-   * disconnection.
+   * opens first. Withdrawing can take `releaseTimeoutMs` longer, and the error's class is
+   * `indeterminate` if the withdrawal is not confirmed. To the other parties, an abort, a lost
+   * lease or closing the client looks like a crash. OUTCOME_UNKNOWN means that the barrier may have
+   * opened during a disconnection.
    */
   async enter(options: EnterOptions = {}): Promise<Entered> {
     checkOptions(this.#core, shapes.JOIN, options);
@@ -54,9 +55,9 @@ export class Barrier {
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {
-      // After this party has joined, the others count it, so it cannot just stop waiting on a
-      // timeout. `markTimedOut()` records the timeout in the cluster, so that all parties agree on
-      // who entered.
+      // Once this party has joined, the other parties count it as present, so a timeout must not
+      // end the wait directly. Instead, `markTimedOut()` records the timeout in the cluster, so
+      // that all parties agree on who entered.
       if (!isCounted || stop.signal.reason !== stop.late) gone.abort(stop.signal.reason);
     };
     if (stop.signal.aborted) onStop();
@@ -108,7 +109,7 @@ export class Barrier {
       timingOut ??= markTimedOut(this.#core, own.record).catch((error: unknown) => {
         failure = new RaftdError(
           'TIMEOUT',
-          `${stop.late.message}; could not confirm that this party withdrew`,
+          `${stop.late.message}; could not confirm that this party left the barrier`,
           {
             cause: error,
           },
@@ -153,8 +154,8 @@ interface Party {
 type States = Subscription<{ readonly parties: readonly Party[]; readonly hasGap: boolean }>;
 
 /**
- * The error for a gap in the barrier's updates. The other parties may have entered and left during
- * the gap.
+ * The error for a client that missed some of the barrier's updates. It cannot tell whether the
+ * barrier opened, because the other parties may have entered and left in the meantime.
  */
 function missed(barrier: string): RaftdError {
   const message = `barrier ${barrier} may have opened while this client was disconnected`;

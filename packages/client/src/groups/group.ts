@@ -31,14 +31,17 @@ export interface JoinWaitOptions extends JoinOptions {
   readonly waitMs?: number | undefined;
 }
 
-/** `signal` aborts when the membership is lost or the caller stops. */
+/**
+ * The callback of `Group.run()`. `signal` aborts when the membership is lost, the `signal` option
+ * of `run()` aborts, or the client closes.
+ */
 export type MemberBody = (membership: Membership, signal: AbortSignal) => Promise<void> | void;
 
 const ID_CHECK_EVERY_MS = 100;
 /** How often `run()` logs a warning while another member has the requested id. */
 const RUN_WAIT_MS = 30_000;
 
-/** A live member. Lists are sorted by `joinedAt`, which is unique. */
+/** A live member of a group. Member lists are sorted by `joinedAt`, which is unique. */
 export interface GroupMember {
   readonly id: string;
   readonly metadata: Uint8Array;
@@ -128,7 +131,10 @@ export function isMember(prefix: string, { keyText, lease }: KeyValue): boolean 
   return lease !== undefined && !keyText.includes('/', prefix.length);
 }
 
-/** Observes the members' keys, and converts each state to an item with `show`. */
+/**
+ * Observes the keys of the group's members. `show` converts each version of the member list to the
+ * item that the subscription yields.
+ */
 export function observeRecords<T>(
   core: LeaseContext,
   prefix: string,

@@ -18,9 +18,9 @@ export function prepareAbort(): (() => void) | undefined {
     const abort = new Script('%AbortJS("")');
     return () => {
       trap.runInThisContext();
-      // The process survives the breakpoint only if the program handles SIGTRAP. Abort through V8
-      // instead, but first redirect stderr to /dev/null, because printing the stack trace could
-      // block.
+      // This point is reached only if the program handles SIGTRAP and so survived the breakpoint.
+      // Abort through V8 instead. First redirect stderr to /dev/null, because the abort prints a
+      // stack trace, which could block.
       try {
         closeSync(2);
         openSync('/dev/null', 'w');

@@ -7,7 +7,10 @@ import type { Instant } from '../instant.js';
 const CELLS = {
   /** Written by the worker: the latest renewal attempt number. */
   attempt: 0,
-  /** Written by the worker: the send time of the last acknowledged attempt, on both clocks. */
+  /**
+   * Written by the worker: when the last acknowledged renewal was sent. `sentAt` is the monotonic
+   * time, and `asleepAtSend` is how long the machine had been suspended in total by then.
+   */
   sentAt: 1,
   asleepAtSend: 2,
   /**
@@ -15,11 +18,15 @@ const CELLS = {
    * if the lease has no campaign, and NOTHING while its campaign is still waiting.
    */
   token: 3,
-  /** Written by the main thread: `exitAfterMs` while `onStuck: 'exit'` applies, or NOTHING. */
+  /**
+   * Written by the main thread: how long the process may outlive the lease (`exitAfterMs`) while
+   * `onStuck: 'exit'` applies. Otherwise NOTHING.
+   */
   exitAfter: 4,
   /**
    * Written by the main thread when a `run()` callback starts: the send time of the last
-   * acknowledged renewal.
+   * acknowledged renewal. For `onStuck: 'exit'`, the worker counts the lease's remaining time from
+   * this or `sentAt`, whichever is later.
    */
   workSentAt: 5,
 } as const;
@@ -29,8 +36,10 @@ type Cell = keyof typeof CELLS;
 const NOTHING = -1n;
 
 /**
- * Lease state that the main and keep-alive threads share. It needs no lock: `sentAt` and
- * `asleepAtSend` only increase, and reading an older value can only shorten the lease.
+ * Lease state that the main and keep-alive threads share. It needs no lock, because the two fields
+ * that record when the last acknowledged renewal was sent (`sentAt` and `asleepAtSend`) only
+ * increase. A thread that reads an outdated value can therefore only underestimate the lease's
+ * remaining time.
  */
 export class LeaseMemory {
   readonly buffer: SharedArrayBuffer;
@@ -53,7 +62,10 @@ export class LeaseMemory {
     this.#set('attempt', BigInt(attempt));
   }
 
-  /** Send time of the last acknowledged renewal on the main thread's clocks, if any. */
+  /**
+   * When the last acknowledged renewal was sent, according to the main thread's clocks. Undefined
+   * if no renewal was acknowledged.
+   */
   get acknowledgedAt(): Instant | undefined {
     const sentAt = this.#get('sentAt');
     if (sentAt === NOTHING) return undefined;
@@ -91,7 +103,10 @@ export class LeaseMemory {
     this.#set('exitAfter', NOTHING);
   }
 
-  /** The parameters of `onStuck: 'exit'`, while it is enabled. */
+  /**
+   * While `onStuck: 'exit'` is enabled, returns when the last acknowledged renewal was sent and how
+   * long the process may outlive the lease. Otherwise returns undefined.
+   */
   get working(): { readonly sentAtMs: number; readonly exitAfterMs: number } | undefined {
     const exitAfter = this.#get('exitAfter');
     if (exitAfter === NOTHING) return undefined;
@@ -108,7 +123,7 @@ export class LeaseMemory {
   }
 }
 
-/** Converts to microseconds. Rounding down can only shorten a lease. */
+/** Converts to microseconds. Rounding down is safe, because it can only shorten a lease. */
 function toMicroseconds(ms: number): bigint {
   return BigInt(Math.floor(ms * 1_000));
 }

@@ -26,7 +26,10 @@ export type WorkerCommand =
       readonly memory: SharedArrayBuffer;
     }
   | { readonly type: 'drop'; readonly lease: LeaseId }
-  /** Makes the thread exit the process if the work outlives this lease (`onStuck: 'exit'`). */
+  /**
+   * Implements `onStuck: 'exit'`: the thread kills the process if the holder's callback keeps
+   * running after this lease may have expired.
+   */
   | { readonly type: 'guard'; readonly lease: LeaseId };
 
 /** A message from the keep-alive thread to the main thread. */

@@ -55,7 +55,7 @@ export class RemoteKeepAlive implements Renewals {
     );
   }
 
-  /** False if the thread has no way to end the process. */
+  /** False if the keep-alive thread cannot kill the process, which `onStuck: 'exit'` requires. */
   get canKill(): boolean {
     return this.#canKill;
   }
@@ -99,7 +99,10 @@ export class RemoteKeepAlive implements Renewals {
     return () => memory.settle();
   }
 
-  /** Waits for the thread to connect, so that it can renew the very first lease. */
+  /**
+   * Calls `then` once the keep-alive thread has connected, so that the thread is able to renew even
+   * the client's first lease.
+   */
   whenReady(then: () => void): void {
     if (this.#onceReady === undefined) then();
     else this.#onceReady.push(then);
@@ -142,7 +145,8 @@ export class RemoteKeepAlive implements Renewals {
       return;
     }
     const lease = this.#leases.get(report.lease);
-    // Ignore the report if shared memory already shows a later renewal.
+    // The thread reported a lost connection. Mark the lease as at risk, unless shared memory shows
+    // that it has been renewed since.
     if (lease !== undefined && lease.acknowledgedAtMs < report.atMs) lease.shake();
   }
 

@@ -25,12 +25,14 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     worker.on('message', (report: WorkerReport) => onReport(report));
     worker.on('error', end);
     worker.on('exit', (code) => end(new Error(`the thread exited with code ${code}`)));
-    // A held lease keeps the process alive; the thread that renews it does not.
+    // The thread must not keep the process alive. While a lease is held, the main thread keeps it
+    // alive.
     worker.unref();
   };
   start().catch(end);
   return {
-    // `worker` is set before `post` is called, because `connect()` waits for the thread.
+    // `worker` is always set by the time `post` is called, because `connect()` waits for the thread
+    // to start.
     post: (order: WorkerCommand) => worker?.postMessage(order),
     stop: () => {
       ended = true;
@@ -40,7 +42,8 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
 };
 
 function createWorker(source: string, task: WorkerTask): Worker {
-  if (source === '') throw new Error('the thread is not built: run node scripts/setup.mjs');
+  if (source === '')
+    throw new Error('the keep-alive thread is not built: run node scripts/setup.mjs');
   // Read `performance.now()` first, so that a delay between the two clock readings can only make
   // send times appear earlier, which shortens leases.
   const nowMs = performance.now();

@@ -20,13 +20,15 @@ export interface WorkerPorts extends ClientPorts {
 
 /**
  * The delay before killing the process, which gives the main thread time to exit cleanly. It is
- * shorter than the safety margin of the lease deadline.
+ * shorter than the safety margin in the client's lease deadline (see `holdMs`), so the process
+ * still dies before the cluster can expire the lease.
  */
 const KILL_DELAY_MS = 10;
 
 /**
- * Renews leases from a worker thread while the main thread's heartbeat is recent. It only reports
- * the results; the main thread computes its own deadlines.
+ * Renews leases from a worker thread, unless the main thread has been blocked for longer than
+ * `blockedMaxMs`. The worker only reports the renewal results. The main thread computes the lease
+ * deadlines from them.
  */
 export class KeepAliveWorker {
   readonly #ports: WorkerPorts;
@@ -90,7 +92,10 @@ export class KeepAliveWorker {
     return silentMs <= this.#task.blockedMaxMs;
   }
 
-  /** Kills the process if the work is still running when the lease may have expired. */
+  /**
+   * Implements `onStuck: 'exit'`: kills the process if the holder's callback keeps running after
+   * the lease may have expired.
+   */
   #guard(lease: KeptLease): void {
     const { working } = lease.shared;
     if (working === undefined) return;
@@ -103,7 +108,10 @@ export class KeepAliveWorker {
 }
 
 interface MainThread {
-  /** The main thread's total suspend time (see `Instant`) at its last heartbeat. */
+  /**
+   * The total time that the machine had been suspended (see `Instant`) when the main thread last
+   * reported that it was running.
+   */
   asleepMs(): number;
   isAlive(): boolean;
   onRenewed(result: RenewalResult, sentAt: Instant): void;
@@ -122,8 +130,8 @@ class KeptLease extends HeldLease {
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
   /**
-   * By renewal attempt number: the machine's total suspend time (see `Instant`) as last reported by
-   * the main thread before that attempt was sent.
+   * Maps each renewal attempt number to how long the machine had been suspended in total when the
+   * attempt was sent, according to the main thread's last report (see `Instant`).
    */
   readonly #asleepMs = new Map<number, number>();
 
@@ -161,7 +169,7 @@ class KeptLease extends HeldLease {
   }
 
   /**
-   * Whether this renewal may extend the deadline that the main thread sees. It may not while the
+   * Whether this renewal may extend the deadline that the main thread sees. Returns false while the
    * leadership is being revoked, because the next holder waits only until the old deadline.
    */
   #extendsDeadline(result: RenewalResult): boolean {

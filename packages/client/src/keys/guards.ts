@@ -11,7 +11,10 @@ export interface WriteGuard {
   readonly token: bigint;
 }
 
-/** A guard whose token may be a decimal string, as in `RAFTD_TOKEN`. */
+/**
+ * Like `WriteGuard`, but the fencing token may also be a decimal string, such as the value of the
+ * `RAFTD_TOKEN` environment variable.
+ */
 export interface GuardInput {
   readonly election: string;
   readonly token: bigint | string;
@@ -19,8 +22,8 @@ export interface GuardInput {
 
 export interface Guarded {
   /**
-   * Fencing tokens that must all be current, or the call fails with FENCED. Guards given in
-   * different arguments of one call are combined.
+   * Fencing tokens that must all be current, or the call fails with FENCED. If several arguments of
+   * one call give tokens, all of those tokens are checked.
    */
   readonly guard?: GuardInput | readonly GuardInput[] | undefined;
   /** The same as `guard`. */
@@ -61,9 +64,9 @@ export function toToken(field: string, given: unknown): FencingToken {
 }
 
 /**
- * Returns a function that checks a read's fencing tokens after the read, or undefined if it has
- * none. A token never becomes current again, so one that is current afterwards was also current
- * during the read.
+ * Returns a function to call after a read, which checks that the fencing tokens in `options` are
+ * still current. Returns undefined if there are no tokens. Checking afterwards is enough, because a
+ * token that has stopped being current never becomes current again.
  */
 export function readGuard(
   caller: Caller,

@@ -21,7 +21,10 @@ export interface ByteRange {
   readonly end: ByteString | undefined;
 }
 
-/** UTF-8 would encode all lone surrogates as the same replacement character. */
+/**
+ * Matches an unpaired surrogate. UTF-8 encodes all of them as U+FFFD, so different strings would
+ * become the same bytes.
+ */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /** Throws INVALID_ARGUMENT if the text cannot be encoded losslessly. */
@@ -79,7 +82,8 @@ function toByteString(key: Bytes): ByteString {
 
 export function toValue(value: Bytes): Uint8Array {
   checkBytes('value', value);
-  // Copy, because the caller may change its buffer. Buffer.from() uses a fast pool if it can.
+  // Copy the value, because the caller may change its buffer later. `Buffer.from()` is fast for
+  // small values, because it allocates them from a pool.
   const bytes = typeof value === 'string' ? Buffer.from(value, 'utf8') : Buffer.from(value);
   const limit = DEFAULT_WIRE_LIMITS.valueBytesMax;
   if (bytes.length > limit) throw limitExceeded('value', limit, 'bytes');

@@ -55,7 +55,10 @@ async function putIfAbsent(
   return { revision, version: existing?.version ?? 1, succeeded };
 }
 
-/** Grants a lease and writes under it, within one deadline. An unused lease is revoked. */
+/**
+ * Creates a lease and calls `write` with it. `timeoutMs` covers both steps. Revokes the lease if
+ * the write certainly did not happen.
+ */
 async function withTtl(
   core: CallContext,
   ttlMs: number,
@@ -76,7 +79,8 @@ async function withTtl(
     if (result.succeeded === false) core.background(revoke(core, lease));
     return result;
   } catch (error) {
-    // If the key may have been written, revoking would delete it early.
+    // Revoke the lease only if the write certainly failed, because revoking it would delete a
+    // written key before its TTL ends.
     if (!mayHaveHappened(error)) core.background(revoke(core, lease));
     throw error;
   }

@@ -20,7 +20,10 @@ export interface RangePage {
   readonly records: readonly KeyValue[];
 }
 
-/** A `Caller` that also reports the answering connection, which is needed for cursors. */
+/**
+ * A `Caller` that also reports which connection answered. A range's later pages must be requested
+ * on that connection, because only that node can continue the cursor.
+ */
 export interface TracedCaller extends Caller {
   submitTraced(
     body: CallBody,
@@ -31,7 +34,10 @@ export interface TracedCaller extends Caller {
 const LIMIT_DEFAULT = 1_000;
 const RESTARTS_MAX = 3;
 
-/** Yields pages of one revision. Fails with CURSOR_EXPIRED if the serving node is lost. */
+/**
+ * Reads a key range page by page, with all pages at the same revision. Fails with CURSOR_EXPIRED if
+ * the connection to the node that serves the pages is lost.
+ */
 export async function* range(
   caller: TracedCaller,
   keys: KeyRange,

@@ -82,8 +82,9 @@ export async function txn(
 }
 
 /**
- * Returns the objects in which a caller may have put a `guard` property: the transaction and each
- * of its operations. Every guard applies to the whole transaction, whichever branch runs.
+ * Returns the objects in which a caller may have put a `guard` property (a fencing token to check):
+ * the transaction and each of its operations. Each such token is checked for the whole transaction,
+ * whichever branch runs.
  */
 export function guardPlaces(asked: Txn): readonly object[] {
   return [asked, ...(asked.then ?? []), ...(asked.else ?? [])];

@@ -11,7 +11,10 @@ export function holdMs(ttlMs: number): number {
   return (ttlMs * (1 - CLOCK_RATE_BOUND)) / (1 + CLOCK_RATE_BOUND) - marginMs;
 }
 
-/** The time allowed for stopping work. The signal aborts this long before the lease may expire. */
+/**
+ * The time allowed for stopping work. A holder's abort signal fires this long before its lease may
+ * expire.
+ */
 export function stopBudgetMs(ttlMs: number): number {
   return Math.max(20, 0.1 * ttlMs);
 }
@@ -41,8 +44,8 @@ export class Deadline {
   #sent: Instant;
 
   /**
-   * `sent` is when the lease was first requested, because the cluster may have applied that attempt
-   * even if a retry got the reply.
+   * `sent` is when the first request for the lease was sent. The time of a retry would be too late,
+   * because the cluster may have created the lease on the first attempt.
    */
   constructor(ttlMs: number, sent: Instant) {
     this.#ttlMs = ttlMs;
@@ -68,7 +71,9 @@ export class Deadline {
     return holdMs(this.#ttlMs) - this.sinceAcknowledgedMs(now);
   }
 
-  /** Time until work must stop. */
+  /**
+   * Time until work under the lease must stop, early enough to finish before the lease may expire.
+   */
   untilStopMs(now: Instant): number {
     return this.remainingMs(now) - stopBudgetMs(this.#ttlMs);
   }

@@ -9,7 +9,7 @@ export interface GracePingOptions {
    * Renews the leases on another connection. Called when a connection they were using has closed.
    */
   renew(): void;
-  /** Tries another node if the current one has not answered for this long. */
+  /** Tries another node if the current one has not answered for `silenceMs`. */
   suspect(silenceMs: number): void;
 }
 
@@ -28,7 +28,7 @@ export class GracePings {
     this.#options = options;
   }
 
-  /** Monitors the lease until it is lost. */
+  /** Pings the lease's connection regularly until the lease is lost. */
   add(lease: HeldLease): void {
     this.#leases.add(lease);
     lease.listen({ onLost: () => this.#remove(lease) });

@@ -6,10 +6,13 @@ import { invalidArgument } from '../errors.js';
 import { elapsedMs } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
 
-/** When and on which connection a grant or renewal attempt was sent. */
+/** When and on which connection a request to create or renew a lease was sent. */
 export type Sending = Pick<Call, 'firstSentAt' | 'sentOver'>;
 
-/** Throws INVALID_ARGUMENT if the grace period is out of range or unsupported. */
+/**
+ * Throws INVALID_ARGUMENT if `graceMs` is out of range, or if the client uses `keepAlive:
+ * 'worker'`.
+ */
 export function checkGrace(
   core: { readonly ports: ClientPorts },
   graceMs: number,
@@ -33,7 +36,7 @@ export function checkGrace(
  */
 export class Grace {
   readonly ms: number;
-  /** The last acknowledged attempt and all later ones. */
+  /** The last acknowledged renewal attempt and all later attempts. */
   #sendings: readonly { readonly attempt: number; readonly sending: Sending }[];
 
   /** `granted`: the call that granted the lease, which counts as attempt 0. */
@@ -42,7 +45,10 @@ export class Grace {
     this.#sendings = [{ attempt: 0, sending: granted }];
   }
 
-  /** Registers an attempt. It affects the deadline once it is actually sent. */
+  /**
+   * Registers a renewal attempt, which may still be queued. It affects the lease deadline only once
+   * it has been written to a connection.
+   */
   sent(attempt: number, sending: Sending): void {
     this.#sendings = [...this.#sendings, { attempt, sending }];
   }
@@ -53,8 +59,8 @@ export class Grace {
   }
 
   /**
-   * The connections that must stay open to keep the lease. Includes undefined for an attempt whose
-   * connection is unknown.
+   * The connections that must stay open to keep the lease. The set includes undefined if it is
+   * unknown which connection carried one of the renewal attempts.
    */
   get connections(): ReadonlySet<Connection | undefined> {
     const sent = this.#sendings.filter(({ sending }) => sending.firstSentAt !== undefined);
@@ -77,7 +83,10 @@ export class Grace {
   }
 }
 
-/** The last time at which the attempt's connection was known to be open; undefined if not sent. */
+/**
+ * The last time at which the connection that carried a renewal was known to be open. Undefined if
+ * the renewal has not been sent.
+ */
 function lastKnownOpen({ firstSentAt, sentOver }: Sending): Instant | undefined {
   const answeredAt = sentOver?.answeredAt;
   if (firstSentAt === undefined || answeredAt === undefined) return firstSentAt;

@@ -63,8 +63,8 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
       );
     });
   } catch (error) {
-    // Clean up by revoking only if this client generated the lease id. A lease with a caller's id
-    // may have existed before this call.
+    // Revoke the lease only if this client generated its id, because a lease whose id the caller
+    // chose may have existed before this call.
     const sent = granting?.firstSentAt !== undefined;
     const isClosing = error === core.closing.reason;
     if (options.id === undefined && sent && (isClosing || mayHaveHappened(error))) {

@@ -12,20 +12,20 @@ export type HealthCheck = (options: {
 
 export interface HealthOptions {
   /**
-   * Checks that this process can do its work, before it gets a lease and then every quarter TTL. On
-   * the first failure, renewals stop and the signal aborts. `election.run()` campaigns again once
-   * the check passes.
+   * Checks that this process can do its work. The check runs before the process gets a lease, and
+   * then every quarter of the TTL. On the first failure, renewals stop and the signal of the lease
+   * or leadership aborts. `election.run()` campaigns again once the check passes.
    */
   readonly health?: HealthCheck | undefined;
   /** Timeout of each health check. Default: a quarter of the TTL. */
   readonly healthTimeoutMs?: number | undefined;
 }
 
-/** A lease or grant that is given up if the health check fails. */
+/** A lease, leadership or lock that the client gives up if the health check fails. */
 export interface ProbedNode {
   readonly name: string;
   readonly ttlMs: number;
-  /** Aborts when the lease or grant ends. */
+  /** Aborts when the lease, leadership or lock ends. */
   readonly signal: AbortSignal;
   giveUp(failure: unknown): void;
 }
@@ -59,7 +59,7 @@ export async function untilHealthy(
       { event: 'waiting_for_health', err: failure },
       'health check failed; waiting for it to pass before requesting a lease',
     );
-    // With a timeout of 0 the caller does not want to wait, so this aborts the call.
+    // Report that the call has to wait. If the caller's timeout is 0, this aborts the call.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
     ended.throwIfAborted();

@@ -16,7 +16,10 @@ export interface LeaseListener {
   onRenewed?(result: RenewalResult, sentAt: Instant): void;
   /** Called when the last renewal's connection closes or the event loop stalls for too long. */
   onShaken?(): void;
-  /** Called when the deadline or the value of `suspect` changes. */
+  /**
+   * Called when the deadline changes, or when `HeldLease.suspect` (whether renewals appear to be
+   * failing) changes.
+   */
   onChange?(): void;
   /** Called when the lease is lost. No other callback follows. */
   onLost?(reason: LossReason, cause: unknown, lease: HeldLease): void;
@@ -33,8 +36,9 @@ export function warnIfShort(ttlMs: number, log: Logger): void {
 }
 
 /**
- * The local state of a lease. Every check reads the clocks, and the timer only notifies listeners.
- * A lost lease never becomes held again.
+ * The client's local view of a lease. Every check of whether the lease is held reads the clocks, so
+ * it is correct even if the deadline timer fires late. That timer only notifies listeners. A lost
+ * lease never becomes held again.
  */
 export class HeldLease {
   readonly id: LeaseId;
@@ -50,7 +54,10 @@ export class HeldLease {
   /** Whether a lost connection or an event-loop stall has occurred since the last renewal. */
   #isInterrupted = false;
   #cancelTimer: Cancel | undefined;
-  /** Set if the keep-alive thread renews this lease. */
+  /**
+   * The lease state that is shared with the keep-alive thread. Set only if that thread renews this
+   * lease.
+   */
   #memory: LeaseMemory | undefined;
 
   constructor(ports: CorePorts, id: LeaseId, ttlMs: number, sentAt: Instant, grace?: Grace) {
@@ -66,7 +73,10 @@ export class HeldLease {
     return this.#lost;
   }
 
-  /** The highest known renewal attempt number, from any client. */
+  /**
+   * The highest attempt number known to have been used to renew this lease, by any client. The
+   * cluster ignores a renewal unless its number is higher than the last one applied.
+   */
   get attempt(): number {
     return Math.max(this.#attempt, this.#memory?.attempt ?? 0);
   }
@@ -111,7 +121,10 @@ export class HeldLease {
     return Math.min(this.#currentDeadline().remainingMs(now), byGraceMs);
   }
 
-  /** Whether no renewal was acknowledged for half the TTL, or the last one's connection closed. */
+  /**
+   * Whether the lease is at risk: no renewal was acknowledged for half the TTL, or a lost
+   * connection or a long event-loop stall has occurred since the last renewal.
+   */
   get suspect(): boolean {
     return this.isSuspectAt(this.#now());
   }
@@ -147,7 +160,10 @@ export class HeldLease {
     return this.#attempt;
   }
 
-  /** Records the call that carries a renewal attempt. */
+  /**
+   * Records the call that sends a renewal attempt, because the lease's grace period depends on when
+   * and on which connection it is sent.
+   */
   sent(attempt: number, sending: Sending): void {
     this.grace?.sent(attempt, sending);
   }
@@ -159,13 +175,14 @@ export class HeldLease {
   renewed(result: RenewalResult, sentAt: Instant): boolean {
     if (!this.check()) return false;
     if (result.outcome === 'not-found') return this.#lostBy('expired');
-    // The attempt numbers are exhausted, so the lease cannot be renewed again.
+    // Each renewal needs a higher attempt number than the last, so a lease that has reached the
+    // maximum number cannot be renewed again.
     const spent = result.lastAttempt >= Number.MAX_SAFE_INTEGER;
     if (result.ending || spent) return this.#lostBy('revoked');
     const superseded = !result.applied && result.attempt === this.#attempt;
     this.#attempt = Math.max(this.#attempt, result.lastAttempt);
-    // Notify the listeners before extending the deadline, because a leadership that is being
-    // revoked must still end by its old deadline.
+    // Notify the listeners before extending the deadline. If the reply shows that a leadership is
+    // being revoked, that leadership must still end by the old deadline.
     for (const listener of this.#listeners) {
       listener.onGrants?.(result.grants, result.attempt);
       listener.onRenewed?.(result, sentAt);
@@ -185,8 +202,8 @@ export class HeldLease {
   }
 
   /**
-   * Handles an event-loop stall of `ms`. Sets `suspect` if the stall lasted at least a quarter of
-   * the TTL and the lease was not renewed during it.
+   * Handles an event-loop stall of `ms`. Marks the lease as at risk (`suspect`) if the stall lasted
+   * at least a quarter of the TTL and the lease was not renewed during it.
    */
   stoodStill(ms: number): void {
     if (ms < this.ttlMs / 4) return;
@@ -229,8 +246,9 @@ export class HeldLease {
   }
 
   /**
-   * Sets a timer for the next state change. The timer sets itself again when it fires, so renewals
-   * need not reset it.
+   * Sets a timer for when the lease next becomes `suspect` (no renewal was acknowledged for half
+   * the TTL) or is lost. When it fires, the timer is set again from the current deadline, so
+   * renewals need not reset it.
    */
   #arm(): void {
     const now = this.#now();

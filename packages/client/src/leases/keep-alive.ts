@@ -26,16 +26,23 @@ export interface RenewalPath {
 
 /** Renews a client's leases. */
 export interface Renewals {
-  /** Renews the lease until it is lost. `granted` is the call that created it. */
+  /** Renews the lease until it is lost. `granted` describes the request that created the lease. */
   add(lease: HeldLease, granted: Granted): void;
-  /** Marks the lease as lost locally, before the caller revokes it by id. */
+  /**
+   * Marks the lease as lost if this client holds it. Call this before sending a request that
+   * revokes the lease by its id or withdraws its campaign.
+   */
   loseBefore(id: LeaseId): void;
-  /** Marks all leases as lost because the cluster was replaced. */
+  /**
+   * Marks all leases as lost. Called when a different cluster, such as one restored from a backup,
+   * has replaced the client's cluster.
+   */
   loseAll(cause: RaftdError): void;
   /** Called when a connection closes or stops answering. */
   connectionFailed(connection: Connection): void;
   /**
-   * Makes the keep-alive thread enforce `onStuck: 'exit'`. Returns a function that cancels this.
+   * Makes the keep-alive thread end the process `exitAfterMs` after the lease may have expired, as
+   * `onStuck: 'exit'` requires. Returns a function that cancels this.
    */
   guard(lease: HeldLease, exitAfterMs: number): Cancel;
   /** Calls back once renewals can be sent. */
@@ -58,7 +65,10 @@ interface Round {
 
 const JITTER = 0.1;
 
-/** The minimum wait for a reply before trying another node. It allows for a leader's slow disk. */
+/**
+ * The minimum wait for a reply before trying another node. It is long enough that a leader with a
+ * slow disk is not abandoned.
+ */
 const SILENCE_MIN_MS = 300;
 
 /**
@@ -74,7 +84,10 @@ export class KeepAlive implements Renewals {
   readonly #pings: GracePings;
   #latest: Round | undefined;
   #failures = 0;
-  /** How many consecutive renewal rounds conflicted with another client's renewals. */
+  /**
+   * How many consecutive renewal rounds had to be repeated because another client had renewed one
+   * of the leases with a higher attempt number.
+   */
   #conflicts = 0;
   #renewalConnection: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -118,26 +131,34 @@ export class KeepAlive implements Renewals {
     if (this.#leases.size === 0) this.#rest();
   }
 
-  /** If the last renewal used this connection, marks the leases as suspect and renews them now. */
+  /**
+   * If the last renewal used the failed connection, marks the leases as at risk (`suspect`) and
+   * renews them now.
+   */
   connectionFailed(connection: Connection): void {
     if (connection !== this.#renewalConnection) return;
     this.#renewalConnection = undefined;
     for (const lease of [...this.#leases.values()]) lease.shake();
     if (this.#leases.size === 0) return;
     const latest = this.#latest;
-    // No new round is needed if one is queued or in flight on another connection.
+    // Start a new round of renewals, unless a round is already queued or in flight on another
+    // connection.
     const carried = latest?.calls.some((call) => !call.settled && call.at === connection) ?? true;
     if (carried || latest?.unanswered === 0) this.#startRound();
   }
 
   /**
-   * Does nothing: without a keep-alive thread, the main thread alone enforces `onStuck: 'exit'`.
+   * Does nothing, because this class renews leases on the main thread, which enforces `onStuck:
+   * 'exit'` itself. Only the implementation for the keep-alive thread needs this method.
    */
   guard(): Cancel {
     return () => undefined;
   }
 
-  /** Calls back immediately, because these renewals use the client's existing connections. */
+  /**
+   * Calls back immediately, because the main thread renews leases over the client's existing
+   * connections.
+   */
   whenReady(then: () => void): void {
     then();
   }
@@ -227,7 +248,10 @@ export class KeepAlive implements Renewals {
     this.#scheduleAt(firstSentAt.monotonicMs + this.#jittered(this.#ttls.shortestMs / 4));
   }
 
-  /** Retries immediately with higher attempt numbers, and backs off if the conflict repeats. */
+  /**
+   * Renews leases again after another client used a higher attempt number for them. The first retry
+   * is immediate, and later ones back off.
+   */
   #renewAgain(superseded: readonly HeldLease[]): void {
     this.#conflicts += 1;
     if (this.#conflicts === 1) return this.#send(superseded);
@@ -243,7 +267,8 @@ export class KeepAlive implements Renewals {
     const code = error instanceof RaftdError ? error.code : undefined;
     if (code === 'CLIENT_CLOSED') return;
     this.#path.metrics.missed();
-    // Retry without a delay if another node is needed, because the leader search already backs off.
+    // Retry without a delay if the request must go to another node, because the client's search for
+    // the leader has its own backoff.
     const elsewhere = code === 'NOT_LEADER' || code === 'UNAVAILABLE';
     const delayMs = elsewhere ? 0 : backOffMs(this.#failures, this.#ports.random);
     this.#failures += 1;

@@ -26,7 +26,7 @@ export interface RenewedLease extends GrantedLease {
 export async function grant(core: CallContext, options: GrantOptions): Promise<GrantedLease> {
   checkCall(options);
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
-  // The cluster checks the configured TTL range.
+  // Check only for a positive integer here, because the cluster enforces its configured TTL range.
   if (!Number.isSafeInteger(askedMs) || askedMs < 1) {
     throw invalidArgument('ttlMs', 'must be a positive whole number of ms');
   }
@@ -42,13 +42,15 @@ export async function renew(
   options: CallOptions,
 ): Promise<RenewedLease> {
   const lease = checkLeaseId('id', id);
-  // A renewal needs a higher attempt number than the lease's last one, so read that first. If
-  // another client takes the same number in between, that client's renewal serves just as well.
+  // A renewal needs a higher attempt number than the lease's last one, so read the last number
+  // first. If another client renews with the same new number in between, the lease is renewed
+  // anyway.
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Renew through the `data` session. Renewing through the `control` session, which created the
-  // lease, would tie the lease to this connection and start its grace period when it closes.
+  // Renew through the client's `data` session, because its `control` session creates leases. A
+  // renewal from a lease's creating session ties the lease to this connection, so closing the
+  // connection would shorten the lease to its grace period (`graceMs`).
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

@@ -2,8 +2,9 @@ import type { CorePorts } from '../timekeeper.js';
 import { HeldLease } from './held-lease.js';
 
 /**
- * One campaign's view of a shared lease. The shared lease's renewals extend it, but it has its own
- * deadline, so that one grant can end while the other grants on the lease continue.
+ * One campaign's view of a lease that several campaigns share. Renewals of the shared lease extend
+ * the view, but the view has its own deadline, so that one leadership or lock can end while the
+ * others on the lease continue.
  */
 export class LeaseShare extends HeldLease {
   readonly whole: HeldLease;

@@ -153,7 +153,10 @@ async function leased(
   }
 }
 
-/** Wraps the lease, or revokes it if the client started closing in the meantime. */
+/**
+ * Returns the public `Lease` for a newly created lease. If the client started closing in the
+ * meantime, revokes the lease and throws instead.
+ */
 function own(core: LeaseContext, held: HeldLease, revokedMessage: string | undefined): Lease {
   if (!core.closing.aborted) return new Lease(core, held, revokedMessage);
   held.lose('closed');

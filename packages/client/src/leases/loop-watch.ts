@@ -27,12 +27,12 @@ export class LoopWatch {
     this.#ports = ports;
   }
 
-  /** The longest stall so far. It is measured only while a lease is held. */
+  /** The longest event-loop stall so far. Stalls are measured only while a lease is held. */
   get lagMaxMs(): number {
     return this.#lagMaxMs;
   }
 
-  /** Monitors the lease until it is lost. */
+  /** Checks for event-loop stalls on behalf of this lease, until the lease is lost. */
   watch(lease: HeldLease): void {
     this.#leases.add(lease);
     this.#ttls.change(lease.ttlMs, 1);
@@ -40,7 +40,10 @@ export class LoopWatch {
     if (this.#ports.clock.monotonicMs() + lease.ttlMs / TICKS < this.#dueAtMs) this.#arm();
   }
 
-  /** Checks one lease for a stall now. Others are checked on use or at the next tick. */
+  /**
+   * Reports any current event-loop stall to this lease. Other leases learn of it when they are
+   * used, or when the periodic timer fires.
+   */
   refresh(lease: HeldLease): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     if (lateMs <= 0) return;
@@ -64,7 +67,8 @@ export class LoopWatch {
   #tick(): void {
     const lateMs = this.#ports.clock.monotonicMs() - this.#dueAtMs;
     this.#lagMaxMs = Math.max(this.#lagMaxMs, lateMs);
-    // A stall below a quarter of the shortest TTL affects no lease.
+    // Report the event-loop stall to the leases only if it can affect one of them. A lease ignores
+    // a stall that is shorter than a quarter of its TTL.
     if (lateMs >= this.#ttls.shortestMs / 4) {
       for (const lease of [...this.#leases]) this.refresh(lease);
     }

@@ -15,8 +15,8 @@ export interface CandidacyName {
 
 export interface WithdrawResult {
   /**
-   * With `ending`, the token is already invalid, and the next holder waits up to `waitMs` for the
-   * old holder to stop.
+   * The outcome `ending` means that the holder's token is already invalid, but the next holder
+   * waits up to `waitMs` for the old holder to stop.
    */
   readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
   readonly waitMs: number;
@@ -31,14 +31,15 @@ export type Releaser = 'holder' | 'anybody';
 
 /**
  * The cluster treats a command as the holder's only if it comes from the session that created the
- * lease, which is the `control` session.
+ * lease. A client has two sessions, `control` and `data`, and creates leases in `control`. It
+ * therefore uses `control` to release as the holder, and `data` to release as a third party.
  */
 const COMMAND_OF = { holder: controlCommand, anybody: dataCommand } as const;
 
 export interface RevokedLease {
   /**
-   * With `ending`, the lease's tokens are already invalid, and the next holders wait up to `waitMs`
-   * for the old holder to stop.
+   * `ending` means that the lease's fencing tokens are already invalid, but the next holders wait
+   * up to `waitMs` for the old holder to stop.
    */
   readonly outcome: 'revoked' | 'ending';
   readonly waitMs: number;
@@ -51,12 +52,18 @@ function isGone(error: unknown): boolean {
   return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
 }
 
-/** Returns the call options for a release: it skips the send queue and uses `releaseTimeoutMs`. */
+/**
+ * Returns the options for a call that releases a lease or campaign. The call is sent ahead of other
+ * queued calls, and its default timeout is `releaseTimeoutMs`.
+ */
 export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
   return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, urgent: true };
 }
 
-/** Withdraws a campaign in any state. It has its own timeout, as the caller may have aborted. */
+/**
+ * Withdraws a campaign, whether it is waiting or has won. The default `options` have their own
+ * timeout and no signal, because the caller's signal may already have aborted.
+ */
 export async function withdraw(
   core: CallContext,
   name: CandidacyName,

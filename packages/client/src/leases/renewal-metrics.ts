@@ -1,4 +1,6 @@
-/** Renewals of all leases of a client; one attempt renews them together. */
+/**
+ * Renewal statistics for all leases of a client. Each attempt renews all of the leases together.
+ */
 export interface RenewalMetrics {
   readonly acknowledged: number;
   /** Attempts that failed or got no reply within a sixth of the TTL. */

@@ -52,8 +52,9 @@ export function ask(
 }
 
 /**
- * Queries the members that have not answered, using a connected node as a relay. Skips a member if
- * the client could reach its address before, because that member is most likely down.
+ * Queries the members that have not answered, using a connected node as a relay. Skips a member
+ * that the client could reach directly before, because its silence most likely means that it is
+ * down.
  */
 export function askThroughRelays<T>(
   { endpoints, router }: OperatorContext,

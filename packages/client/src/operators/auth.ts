@@ -236,7 +236,7 @@ function stored(permissions: Permissions): readonly Permission[] {
     if (!ACCESSES.includes(access))
       throw invalidArgument('access', `must be one of ${ACCESSES.join(', ')}`);
     if (access === 'monitor' || access === 'admin') {
-      if (prefix) throw invalidArgument('prefix', `is not allowed with ${access}`);
+      if (prefix) throw invalidArgument('prefix', `is not allowed with access '${access}'`);
       return { access, prefix: '' };
     }
     // Require an explicit prefix, so that omitting it by mistake does not grant access to

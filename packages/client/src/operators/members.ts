@@ -136,7 +136,8 @@ function matchesRequest({ members }: MemberList, change: MemberChange): boolean 
   const member = members.find(({ id }) => id === change.id);
   switch (change.type) {
     case 'add': {
-      // `replaces` is cleared once the old member has been removed.
+      // A replacement matches whether it is in progress or finished. Both cases need a check,
+      // because the new member's `replaces` field is cleared once the old member has been removed.
       const isReplacing = member?.replaces === change.replaces;
       const hasReplaced = !members.some(({ id }) => id === change.replaces);
       return member?.address === change.address && (isReplacing || hasReplaced);

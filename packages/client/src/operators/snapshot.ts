@@ -20,7 +20,7 @@ export interface SnapshotSource extends Snapshot {
 }
 
 export interface SnapshotPart {
-  /** The backup's state and source node. Every part repeats them. */
+  /** Identifies the state that is backed up and the node that serves it. The same in every part. */
   readonly source: SnapshotSource;
   /** The part number, starting at 0. */
   readonly part: number;
@@ -82,7 +82,10 @@ interface FirstPart {
   readonly first: BackupPart;
 }
 
-/** Fetches the first part. Retries may use another node, because the caller has no data yet. */
+/**
+ * Fetches the first part of a backup. A retry may use another node, because the caller has not
+ * received any data yet.
+ */
 async function begin(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
   const deadlineMs = core.ports.clock.monotonicMs() + options.timeoutMs;
   for (let failures = 0; ; failures += 1) {
@@ -102,7 +105,7 @@ async function beginOnce(core: OperatorContext, options: AskOptions): Promise<Fi
   const query = { type: 'lease-list', limit: 1 } as const;
   const read = { type: 'query', consistency: 'linearizable', query } as const;
   const { from } = await core.requests.submitTraced(read, options);
-  if (from === undefined) throw new Error('assertion failed: the reply has no connection');
+  if (from === undefined) throw new Error("assertion failed: the reply's connection is unknown");
   const first = await askPart(core, from, undefined, 0, options);
   const reported = await ask(core, from, { type: 'status' }, options);
   if (reported.type !== 'status') throw mismatch('status', reported.type);
@@ -125,7 +128,8 @@ async function askPart(
 
 /**
  * Rewrites a permission error to say that the user lacks `admin`, which a backup requires. The
- * original error may come from the preceding read, which requires only `monitor`.
+ * original error may name `monitor` instead, because `beginOnce` first does a read that requires
+ * only that permission.
  */
 function denied({ code, details }: RaftdError): RaftdError {
   const message = `user ${details['user']} lacks the admin permission`;
@@ -134,6 +138,6 @@ function denied({ code, details }: RaftdError): RaftdError {
 
 function gone({ address }: Connection, cause: unknown): RaftdError {
   const reason = cause instanceof Error ? cause.message : String(cause);
-  const message = `the snapshot of ${address} ended before its last part: ${reason}`;
+  const message = `the snapshot download from ${address} was interrupted: ${reason}`;
   return new RaftdError('SNAPSHOT_GONE', message, { details: { address }, cause });
 }

@@ -24,8 +24,8 @@ export interface CheckedNode {
 /** The checksums of all nodes' states at one log entry. */
 export interface ClusterCheck {
   /**
-   * The log index at which the checksums were computed, or undefined if no common checksum was
-   * reported.
+   * The log index at which the checksums were compared. Undefined if the call timed out before all
+   * responding nodes had reported a checksum for the same index.
    */
   readonly index: number | undefined;
   /** False if the reported checksums differ. */
@@ -43,7 +43,10 @@ interface NodeChecks {
   readonly error: RaftdError | undefined;
 }
 
-/** Starts a state check, and polls the members until all reachable ones have a checksum. */
+/**
+ * Proposes a log entry at which every member checksums its state, and polls the members until all
+ * reachable ones report their checksum.
+ */
 export async function checkState(
   core: OperatorContext,
   options: CallOptions,

@@ -19,7 +19,10 @@ interface Leader {
   readonly members: readonly ConfigurationMember[];
 }
 
-/** Looks up the leader before each retry, so that a lost reply cannot cause a second transfer. */
+/**
+ * Transfers Raft leadership. It checks who leads before each retry, so that a lost reply cannot
+ * cause a second transfer.
+ */
 export async function transferLeadership(
   core: OperatorContext,
   options: TransferOptions,

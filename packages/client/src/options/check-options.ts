@@ -7,8 +7,8 @@ export interface Shape<Name extends PropertyKey> {
   readonly names: Readonly<Record<Name, 1>>;
   readonly known: readonly string[];
   /**
-   * Patterns for option names that would be unsafe to ignore, each with advice. The first match
-   * wins.
+   * Patterns for unsupported option names that cause an error because ignoring them would be
+   * unsafe. The error includes the advice of the first pattern that matches.
    */
   readonly refused: readonly Advice[];
   /** Advice to add to the warning about an unknown option that is ignored. */
@@ -22,8 +22,9 @@ interface Host {
 }
 
 /**
- * Throws INVALID_ARGUMENT for an unsupported guard or condition and for a misspelled option. Warns
- * of other unknown properties. The values are checked where they are used.
+ * Throws INVALID_ARGUMENT for a misspelled option, and for a fencing token or write condition that
+ * the call does not support. Warns of other unknown properties. Option values are checked later,
+ * where they are used.
  */
 export function checkOptions<Options>(
   { ports }: Host,
@@ -37,7 +38,9 @@ export function checkOptions<Options>(
   const given = options as Readonly<Record<string, unknown>>;
   for (const name in given) {
     if (shape.known.includes(name) || given[name] === undefined) continue;
-    // The caller spread a key record into the options, so these fields are data, not conditions.
+    // If all of `RECORD_FIELDS` (such as `version`) are present, the caller spread a key record
+    // into the options. Ignore those fields instead of reporting them as wrongly named write
+    // conditions.
     if (RECORD_FIELDS.includes(name) && RECORD_FIELDS.every((field) => field in given)) continue;
     const typed = normalize(name);
     const meant = shape.known.find((known) => isNearMiss(typed, normalize(known)));
@@ -45,8 +48,8 @@ export function checkOptions<Options>(
       meant !== undefined && (given[meant] === undefined || CONDITIONS.has(meant))
         ? `did you mean ${meant}?`
         : adviceFor(typed, shape.refused);
-    // If `token` contains letters, it is probably an API token and not a fencing token, so only
-    // warn.
+    // A `token` that contains letters is probably an API token and not a fencing token, so warn
+    // about it instead of throwing.
     const isCredential =
       name === 'token' && typeof given[name] === 'string' && /[a-z]/i.test(given[name]);
     if (refusal !== undefined && !isCredential)
@@ -72,14 +75,17 @@ export function checked<Options, T>(
 }
 
 /**
- * Whether `options` is a lease or leadership, passed for its `signal`. Its other properties must
- * not be checked as options.
+ * Whether the caller passed a lease or leadership object as `options`, to supply its `signal`. The
+ * object's other properties must not be checked as options.
  */
 export function isHandle(options: object): boolean {
   return 'held' in options && Symbol.asyncDispose in options;
 }
 
-/** Options whose misspellings are refused even if the correctly spelled option is also set. */
+/**
+ * For these options, a misspelled name is an error even if the correctly spelled option is also
+ * given.
+ */
 const CONDITIONS: ReadonlySet<string> = new Set(['guard', 'guards', 'compare']);
 const RECORD_FIELDS: readonly string[] = ['createRevision', 'modRevision', 'version'];
 
@@ -113,7 +119,10 @@ const WARNINGS_MAX = 100;
 const printed = new Set<string>();
 const logged = new WeakMap<Logger, Set<string>>();
 
-/** Warns that an option is ignored, once per process and once per logger for each name. */
+/**
+ * Warns that an option is ignored. Each option name is logged once per logger, and emitted once as
+ * a process warning.
+ */
 export function warnIgnored(log: Logger, option: string, hint: string): void {
   const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
   const names = logged.get(log) ?? new Set();

@@ -1,7 +1,7 @@
 import type { Advice, Shape } from './check-options.js';
 
-// The properties that each public method accepts. `checkOptions` compiles only if a
-// shape lists every property of the options that it checks.
+// Each `Shape` lists the options that a public method accepts. A call to `checkOptions` compiles
+// only if the shape lists every property of the options type.
 
 const GUARD: Advice = [/^guard(s|ed|edby)?$/, 'only calls that read or write keys take a guard'];
 const TOKEN = /^((fence|fencing|guard)?tokens?|fence|fencing|leadership)$/;
@@ -30,7 +30,7 @@ const WRITE_CONDITIONS: readonly Advice[] = [
   ],
 ];
 const LEASE_ID: Advice = [/^leaseid$/, 'did you mean lease?'];
-const LIMIT: Advice = [/^(limit|dryrun)$/, 'this call always deletes the whole range'];
+const LIMIT: Advice = [/^(limit|dryrun)$/, 'a range delete has no limit or dry-run option'];
 
 function shape<T extends string>(
   names: Record<T, 1>,
@@ -127,13 +127,17 @@ export const PUT: Shape<Call | Guards | 'lease' | 'ttlMs' | 'ifAbsent'> = shape(
 );
 export const TXN: Shape<'compare' | 'then' | 'else' | Guards> = shape(
   { compare: 1, then: 1, else: 1, ...guards },
-  [[/^success$/, 'did you mean then?'], [/^failure$/, 'did you mean else?'], ...WRITE_CONDITIONS],
+  [
+    [/^success$/, 'did you mean "then"?'],
+    [/^failure$/, 'did you mean "else"?'],
+    ...WRITE_CONDITIONS,
+  ],
 );
 export const COMPARISON: Shape<'key' | 'target' | 'operator' | 'operand'> = shape(
   { key: 1, target: 1, operator: 1, operand: 1 },
   [
     [/^(prefix|(range)?end|not|and|or)$/, 'a comparison tests one key'],
-    [/^guard/, 'set it on the transaction, next to compare'],
+    [/^guard/, 'set it on the transaction, not inside a comparison'],
     ...NO_CONDITIONS,
   ],
 );
@@ -149,7 +153,7 @@ const bounds = { prefix: 1, start: 1, end: 1 } as const;
 const END: Advice = [/^(to|stop|until|lte?|rangeend|endkey)$/, 'did you mean end?'];
 export const BOUNDS: Shape<Bounds> = shape(bounds, [
   END,
-  [/^guard/, 'pass it in the options'],
+  [/^guard/, 'pass `guard` in the options argument, not in the key range'],
   ...KEY_GUARDS,
 ]);
 export const DELETED_BOUNDS: Shape<'type' | Bounds | Guards> = shape(

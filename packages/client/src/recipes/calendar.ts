@@ -7,7 +7,7 @@ export class Calendar {
 
   /** Throws INVALID_ARGUMENT if `cron` or `timezone` is invalid. */
   constructor(cron: string, timezone: string = 'UTC') {
-    // Croner would interpret a string with a colon as a single date.
+    // Reject colons, because the Croner library would read such a string as a single date.
     if (typeof cron !== 'string' || cron.includes(':')) {
       throw invalidArgument('cron', "must be a cron expression, such as '0 3 * * *'");
     }

@@ -5,9 +5,9 @@ import { retryTransient, type RecipeHost } from './host.js';
 const SAMPLE_EVERY_MS = 60_000;
 
 /**
- * The median of the nodes' wall clocks, advanced by the local monotonic clock. A single wrong clock
- * on a worker or node cannot start a scheduled job early. Network delay can only make this clock
- * run behind.
+ * The median of the nodes' wall clocks, advanced by the local monotonic clock. The median is used
+ * so that one wrong clock on a worker or node cannot start a scheduled job early. Network delay can
+ * only make this clock run behind.
  */
 export class ClusterClock {
   readonly #host: RecipeHost;
@@ -45,7 +45,7 @@ export class ClusterClock {
     const { nodes } = await client.status({ signal: this.#signal });
     const reached = nodes.filter((node) => node.reachable);
     const times = reached.flatMap(({ wallMs }) => wallMs ?? []);
-    // Nodes before protocol version 3 do not report their time.
+    // Nodes before protocol version 3 do not report their time, so add this machine's time instead.
     if (times.length < reached.length) times.push(ports.clock.wallMs());
     const median = times.sort((one, other) => one - other)[Math.floor((times.length - 1) / 2)];
     const voters = members.filter(({ role }) => role === 'voter');

@@ -31,8 +31,8 @@ export interface RecipeHost {
 const RETRY_MS = 250;
 
 /**
- * Retries a call after temporary errors, without a limit. To end the loop, the call must throw a
- * permanent error when its grant ends or its signal aborts.
+ * Retries a call after temporary errors, without a limit. So that the retries stop, `call` must
+ * throw a permanent error once its leadership ends or its signal aborts.
  */
 export async function retryTransient<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
   for (;;) {

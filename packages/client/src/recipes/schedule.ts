@@ -27,7 +27,10 @@ export interface ScheduleOptions extends RunOptions {
   readonly missed?: MissedPolicy | undefined;
   /** With `missed: 'skip'`, how long after its scheduled time a run may start. Default: 30,000. */
   readonly lateMs?: number | undefined;
-  /** How many times to retry a job that throws, 1 to 60 s apart. Default: 0. May be Infinity. */
+  /**
+   * How many times to retry a job that throws. The delay between attempts grows from 1 s to 60 s.
+   * Default: 0. May be Infinity.
+   */
   readonly retries?: number | undefined;
   /** Called for each attempt that throws. Default: a process warning. */
   readonly onError?: ((error: unknown, tick: Tick) => void) | undefined;
@@ -155,7 +158,8 @@ async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<bool
       break;
     } catch (error) {
       leadership.signal.throwIfAborted();
-      // `assertHeld()` throws this during a Raft failover. Do not count it as a failure of the job.
+      // The job's `assertHeld()` calls throw LEADERSHIP_SUSPECT while lease renewals are
+      // unacknowledged, as during a Raft failover. Do not count that as a failure of the job.
       if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') throw error;
       callListener(host.ports.log, () => plan.onError(error, tick));
     }

@@ -33,7 +33,8 @@ interface Task {
 
 /**
  * Workers join the group `shards/NAME`, and each shard is the election `NAME/INDEX`. The elections
- * keep ownership exclusive. The assignment only decides who campaigns for which.
+ * ensure that a shard has at most one owner. The assignment of shards to workers only decides which
+ * worker campaigns for which shard.
  */
 export async function shards(
   host: RecipeHost,
@@ -56,7 +57,10 @@ export async function shards(
   }
 }
 
-/** Runs a worker's shards while it is in the group. `run` resolves when it should rejoin. */
+/**
+ * Runs the shards assigned to a worker for as long as the worker is a member of the group. `run`
+ * resolves when the worker should join the group again.
+ */
 class ShardWorker {
   readonly #host: RecipeHost;
   readonly #task: Task;
@@ -118,7 +122,8 @@ class ShardWorker {
    */
   #plan(records: readonly KeyValue[], workers: readonly number[]): readonly number[] {
     const { client, ports } = this.#host;
-    // Store the assignment under the group's prefix itself, which no member uses as its key.
+    // The assignment's key is the group's prefix with nothing appended, so it cannot collide with a
+    // member's key.
     const key = this.#prefix;
     const stored = records.find(({ keyText }) => keyText === key);
     const previous = stored?.valueText.split(',').map(Number) ?? [];

@@ -50,7 +50,7 @@ export function readSecretFile(field: string, path: string): string {
     const { code } = error as NodeJS.ErrnoException;
     throw invalidArgument(field, `must name a readable file (${code})`);
   }
-  // Windows PowerShell redirects output as UTF-16.
+  // Also accept UTF-16, because Windows PowerShell writes redirected output in that encoding.
   const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8';
   const secret = new TextDecoder(encoding).decode(bytes).replace(/[\r\n]+$/, '');
   if (secret === '') throw invalidArgument(field, 'names an empty file');

@@ -33,7 +33,9 @@ class States implements Source {
     this.#refresh();
   }
 
-  /** Stops reporting states, so that a slow reader skips the intermediate ones. */
+  /**
+   * Stops reporting states until `resume()`. A slow reader therefore misses the states in between.
+   */
   pause(): void {
     this.#paused = true;
   }
@@ -57,7 +59,7 @@ class States implements Source {
     if (!this.#paused) this.#emit(isReady ? 'ready' : 'reconnecting');
   }
 
-  /** Reconnects even if no call is pending. */
+  /** Waits for a connection, which makes the client reconnect even if no call is pending. */
   #waitForNode(): void {
     this.#cancelWait ??= this.#core.whenReady(() => {
       this.#cancelWait = undefined;

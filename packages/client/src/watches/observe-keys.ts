@@ -12,7 +12,7 @@ export interface KeyView<T> {
   readonly filter?: (record: KeyValue) => boolean;
   /** Builds the value to yield from the current records. `hasGap` means changes were missed. */
   readonly show: (records: Iterable<KeyValue>, hasGap: boolean) => T;
-  /** Whether the first read keeps the process alive. */
+  /** Whether the initial read of the range keeps the Node.js process from exiting. */
   readonly keepsAlive: boolean;
 }
 

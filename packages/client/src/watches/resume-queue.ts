@@ -1,6 +1,6 @@
 import type { Cancel, Timers } from '../ports.js';
 
-/** The maximum number of requests to reopen a watch that one client may have in flight. */
+/** The maximum number of watches that one client may be reopening at the same time. */
 export const RESUMING_MAX = 128;
 
 /**
@@ -23,7 +23,7 @@ export class ResumeQueue {
     return true;
   }
 
-  /** Calls `waiter` once, when `begin` would succeed. */
+  /** Calls `waiter` once, when a slot for reopening a watch becomes free. */
   wait(waiter: () => void): Cancel {
     this.#waiters.add(waiter);
     return () => this.#waiters.delete(waiter);
@@ -32,7 +32,8 @@ export class ResumeQueue {
   end(watch: object): void {
     if (!this.#resuming.delete(watch) || this.#waiters.size === 0 || this.#isDrainQueued) return;
     this.#isDrainQueued = true;
-    // Wake the waiting watches in a later turn, because the connection may be closing.
+    // Wake the waiting watches in a later event-loop turn, so that they do not reopen on a
+    // connection that is being closed.
     this.#timers.defer(() => this.#drain());
   }
 

@@ -8,7 +8,10 @@ import { WatchStream } from './watch-stream.js';
 
 export interface Listed<T> {
   readonly state: T;
-  /** The revision of the listing. If it took several pages, later pages may be newer. */
+  /**
+   * The revision at which the state was read. If the read took several pages, this is the first
+   * page's revision, and later pages may be newer.
+   */
   readonly revision: Revision;
 }
 
@@ -25,7 +28,10 @@ export interface Observed<T> {
   onFailed(error: unknown): void;
 }
 
-/** Lists at revision R and watches from R + 1. Lists again if the watch falls too far behind. */
+/**
+ * Reads the full state at revision R and watches for changes from R + 1. Reads the full state again
+ * if the watch falls too far behind.
+ */
 export class StateStream<T> implements Source {
   readonly #core: WatchContext;
   readonly #observed: Observed<T>;
@@ -100,7 +106,8 @@ export class StateStream<T> implements Source {
         this.#hasFollowed = true;
       },
       onFailed: (error) => {
-        // On TOO_MANY_WATCHES, a stream that has worked before retries instead of failing.
+        // After TOO_MANY_WATCHES, retry instead of failing if this stream has opened a watch
+        // before.
         const isCrowded = error.code === 'TOO_MANY_WATCHES' && this.#hasFollowed;
         if (error.code === 'COMPACTED' || isCrowded) this.#list();
         else this.#observed.onFailed(error);

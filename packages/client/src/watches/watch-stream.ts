@@ -32,11 +32,14 @@ export interface WatchHost {
 export interface WatchHandlers {
   /** Receives whole revisions in order. A revision without events is a progress notification. */
   onChanges(changes: Changes): void;
-  /** Called each time the watch opens, with its first revision. */
+  /**
+   * Called each time a node accepts the watch, including after a reconnect. `from` is the first
+   * revision that the node will deliver.
+   */
   onOpened?(from: Revision): void;
   /**
-   * Called when the watch fails permanently, including when it times out on TOO_MANY_WATCHES. No
-   * handler is called afterwards.
+   * Called when the watch fails permanently. This includes a watch that has never opened and still
+   * gets TOO_MANY_WATCHES after the timeout. No handler is called afterwards.
    */
   onFailed(error: RaftdError): void;
 }

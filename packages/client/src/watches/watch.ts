@@ -67,13 +67,19 @@ export type WatchEvent =
       readonly last: boolean;
     };
 
-/** All events up to `revision` were delivered. Sent about every 10 s while other keys change. */
+/**
+ * Reports that all events up to `revision` were delivered. It is sent about every 10 s if only keys
+ * outside the watch are changing.
+ */
 export interface WatchProgress {
   readonly type: 'progress';
   readonly revision: Revision;
 }
 
-/** Yields key changes. Throws `signal.reason` on abort, and COMPACTED if the history is gone. */
+/**
+ * Yields key changes. Throws `signal.reason` on abort, and COMPACTED if the next changes to deliver
+ * are no longer stored.
+ */
 export function watch(
   core: WatchContext,
   scope: WatchScope,

@@ -15,7 +15,7 @@ import type { DialOptions, Wire } from '../../src/ports.js';
 import { TestCoordinator } from './coordinator.js';
 import { CLIENT_HOST, type World } from './world.js';
 
-/** Scriptable nodes that share one real coordinator. */
+/** Fake nodes whose replies a test can script. They share one real state machine. */
 export class FakeCluster {
   readonly world: World;
   readonly state: TestCoordinator;
@@ -112,12 +112,15 @@ export class FakeNode {
   down = false;
   /** The delay between handling a request and sending the reply. */
   answerDelayMs = 0;
-  /** If set, the node still belongs to this old, leaderless cluster. */
+  /** If set, the node reports this cluster id instead of the current one, and reports no leader. */
   formerCluster: string | undefined;
   /** Overrides the leader that the node reports. */
   hint: ReturnType<FakeNode['actualLeader']> | undefined;
   script: Script | undefined;
-  /** The cluster time that the node reports, or undefined if it has not caught up. */
+  /**
+   * Returns the state machine's time that the node reports to clients, or undefined to act as a
+   * node that has not caught up.
+   */
   clusterTime: () => number | undefined;
   dials = 0;
   readonly #process: VirtualProcess;
@@ -137,7 +140,10 @@ export class FakeNode {
     return connection;
   }
 
-  /** Runs when the message arrives and the node is not frozen. */
+  /**
+   * Simulates a message from the client: runs `work` once it has arrived and the node is not
+   * frozen.
+   */
   receive(work: () => void): void {
     this.cluster.world.network.send(CLIENT_HOST, this.id, () => this.#process.run(work));
   }
@@ -322,7 +328,10 @@ export class FakeConnection implements Wire {
     );
   }
 
-  /** Sends a reply that a script held back. */
+  /**
+   * Sends a late reply to a request that the node's `script` (a test's request handler) left
+   * unanswered.
+   */
   reply(requestId: number, body: ReplyBody): void {
     this.#deliver(() => this.#options.handlers.onReplies([{ requestId, body }]));
   }

@@ -16,14 +16,15 @@ export class TestCoordinator {
   compactedBelow = 1;
   /** Renewals that did not extend their lease. */
   superseded = 0;
-  /** The speed of the cluster clock relative to true time. */
+  /** The speed of the cluster's clock relative to the test's clock. */
   clockRate = 1;
   readonly #now: () => number;
   readonly #stamps = new Map<string, Stamp>();
 
   constructor(now: () => number) {
     this.#now = now;
-    // Small tokens are easy to assert, and one test needs a TTL above the longest Node.js timer.
+    // `tokenBase` is small so that tokens are easy to assert. The TTL limit is raised because one
+    // test needs a TTL above the longest Node.js timer.
     const settings = { ...DEFAULT_SETTINGS, leaseTtlMaxMs: 2 ** 33 };
     const command = { type: 'initialize', tokenBase: 100n, settings, featureLevel: FEATURE_LEVEL };
     this.#append(commandCodec.encode({ stamp: undefined, command }));
@@ -81,13 +82,19 @@ export class TestCoordinator {
     this.execute({ type: 'put', key, value: new Uint8Array(), lease, guards: [] });
   }
 
-  /** Evicts the leader. Without `now`, its grant is marked as ending and the successor waits. */
+  /**
+   * Evicts the election's leader. Unless `now` is set, the successor waits until the evicted leader
+   * has stopped.
+   */
   evict(election: string, { now = false } = {}): void {
     const expectToken = this.election(election).leader.token;
     this.execute({ type: 'election-evict', election, expectToken, now, reason: 'test' });
   }
 
-  /** Renews every lease from another session, `ahead` of its last attempt number. */
+  /**
+   * Renews every lease from another session, with an attempt number that is `ahead` higher than the
+   * lease's last one.
+   */
   renewAll(ahead: number): void {
     for (const { lease, attempt } of this.leases.values()) {
       this.execute({ type: 'lease-renew', renewals: [{ lease, attempt: attempt + ahead }] });

@@ -62,7 +62,10 @@ export class MainThread {
     };
   }
 
-  /** As between real threads, messages arrive in a later turn and reports are cloned. */
+  /**
+   * Starts the keep-alive worker in this thread. As between real threads, messages arrive
+   * asynchronously, and those from the worker are cloned.
+   */
   readonly #startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     const { world } = this.#cluster;
     let running = true;

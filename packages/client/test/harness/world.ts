@@ -2,22 +2,28 @@ import { Network, Scheduler } from '@raftd/testing/internal';
 import type { ClientPorts, Logger } from '../../src/ports.js';
 
 export const START_WALL_MS = Date.UTC(2026, 0, 1);
-/** The network host of all clients. It also tags the events that deliver their input. */
+/**
+ * The network host name of all clients. Scheduler events that deliver input to a client are tagged
+ * with this name.
+ */
 export const CLIENT_HOST = 'client';
 
 const isClientTimer = (tag?: string): boolean => tag === 'timer' || tag === 'unref-timer';
 const isClientInput = (tag?: string): boolean => tag === CLIENT_HOST;
 const isRemote = (tag?: string): boolean => !isClientTimer(tag) && !isClientInput(tag);
 
-/** Provides client ports on the shared scheduler, and lets promises run between events. */
+/**
+ * The simulated environment of a test. It gives clients clocks and timers that run on one shared
+ * scheduler, and lets promise callbacks run between scheduler events.
+ */
 export class World {
   readonly scheduler = new Scheduler();
   readonly network = new Network(this.scheduler);
   /** Change this to step the wall clock. */
   wallOffsetMs = 0;
-  /** Time that the monotonic clock missed while suspended. */
+  /** Time that the monotonic clock did not count while the machine was suspended. */
   monotonicLagMs = 0;
-  /** The times at which a kill switch exited the process. */
+  /** The times at which the client exited the process because of `onStuck: 'exit'`. */
   readonly exits: number[] = [];
   readonly logged: { readonly level: string; readonly event: string }[] = [];
   #random = 1;

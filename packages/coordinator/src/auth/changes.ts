@@ -7,7 +7,10 @@ import type { State } from '../state/state.js';
 import { ADMIN_ROLE, AuthTable } from './auth-table.js';
 import type { AuthChange, AuthRecord, Permission, RoleRecord, UserRecord } from './records.js';
 
-/** Valid names are usable as a certificate's common name and in HTTP Basic credentials. */
+/**
+ * The pattern for user and role names. It allows only names that are usable as a certificate's
+ * common name and in HTTP Basic credentials.
+ */
 const NAME = /^[A-Za-z0-9_][\w.@+-]{0,63}$/;
 const NAME_RULE = 'must be 1 to 64 letters, digits or _.@+-, and must not start with .@+-';
 

@@ -21,7 +21,7 @@ export interface Secret {
   /** A random id. For a password, it is also the salt. */
   readonly id: string;
   readonly kind: 'password' | 'token';
-  /** Empty in query results. */
+  /** The hash. It is left empty in query results. */
   readonly digest: string;
 }
 
@@ -41,7 +41,7 @@ export interface AuthRecord {
 /** Who sent a request, as verified by the node that accepted the connection. */
 export interface Principal {
   readonly user: string;
-  /** The id of the secret that was presented, or undefined for a certificate. */
+  /** The id of the password or API token that was presented, or undefined for a certificate. */
   readonly secret: string | undefined;
 }
 
@@ -63,12 +63,15 @@ export type AuthAction =
 export interface AuthChange {
   readonly type: 'auth-change';
   readonly action: AuthAction;
-  /** The user or role. */
+  /** The name of the user or role to change. */
   readonly name: string;
   readonly roles: readonly string[];
   readonly permissions: readonly Permission[];
   readonly secret: Secret | undefined;
 }
 
-/** A permission that is missing, or the kind of object that belongs to another user. */
+/**
+ * Why access was denied: the permission that the user lacks, or the kind of object that belongs to
+ * another user.
+ */
 export type Lacking = Access | 'lease' | 'session' | 'grant';

@@ -7,8 +7,8 @@ import type { State } from '../state/state.js';
 import { checkGuard, checkLease } from './ownership.js';
 import type { Rights } from './rights.js';
 
-// Permission rules. Changing a command's rule changes how log entries are applied, so it requires a
-// new feature level.
+// Permission rules. Changing a command's rule changes how log entries are applied, so it requires
+// raising `FEATURE_LEVEL`, the version of the state machine's behavior.
 
 type Rule<R> = (rights: Rights, request: R, state: State) => Refusal | undefined;
 type Rules<R extends { readonly type: string }> = { readonly [T in R as T['type']]: Rule<T> };
@@ -155,7 +155,10 @@ export function maySee(rights: Rights, result: CommandResult): boolean {
   );
 }
 
-/** The sorted name prefixes, at or under `prefix`, whose elections the user may list. */
+/**
+ * Returns the prefixes of the election names that the user may list, in sorted order. Only prefixes
+ * that start with `prefix` are included.
+ */
 export function listedPrefixes(rights: Rights | undefined, prefix: string): readonly string[] {
   if (rights === undefined || rights.has('observe', prefix)) return [prefix];
   return rights.prefixes('observe').filter((granted) => granted.startsWith(prefix));

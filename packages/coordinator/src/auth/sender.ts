@@ -6,7 +6,8 @@ import type { Principal } from './records.js';
 
 /**
  * Records the sender's user and permissions on `entry`. Returns an error if the sender is not a
- * known user or uses another user's session. The error is not stored in the session's reply cache.
+ * known user or uses another user's session. This check runs before deduplication, so its error is
+ * not stored in the session's reply cache.
  */
 export function identifySender(
   state: State,

@@ -15,9 +15,9 @@ import type {
 export interface Stamp {
   readonly session: SessionId;
   /**
-   * The cluster time at which the client created the session. The state machine opens an unknown
-   * session only if this time is within the session TTL. A late duplicate therefore cannot reopen
-   * an expired session and be applied twice.
+   * When the client created the session, in cluster time (the leader's time in log entries). The
+   * state machine opens an unknown session only if it was created less than the session TTL ago. A
+   * late duplicate therefore cannot reopen an expired session and be applied twice.
    */
   readonly openedAtMs: number;
   /** Numbers the session's commands from 1. They may arrive in any order. */
@@ -116,14 +116,18 @@ export type ClientCommand =
       readonly type: 'lease-grant';
       readonly lease: LeaseId;
       readonly ttlMs: number;
-      /** The grace period after a disconnect. If undefined, only the TTL applies. */
+      /**
+       * If set, the lease expires this long after its client's connection closes, unless it is
+       * renewed. If undefined, only the TTL applies.
+       */
       readonly graceMs?: number | undefined;
     }
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
   /**
-   * Immediately revokes the lease of a candidate that uses the HTTP API. `lease-revoke` does that
-   * only for the session that created the lease, and HTTP candidates have no session of their own.
+   * Revokes the lease of an HTTP API candidate with immediate effect. A separate command is needed
+   * because `lease-revoke` is immediate only for the session that created the lease, and HTTP
+   * candidates have no session of their own.
    */
   | { readonly type: 'lease-release'; readonly lease: LeaseId }
   | EtcdCommand
@@ -147,7 +151,9 @@ export type ClientCommand =
     }
   | {
       /**
-       * Lets the current holder, identified by `token`, take the election again with a new token.
+       * Lets the current holder, identified by `token`, replace its leadership with a new one,
+       * ahead of the queue and with a new token. A client sends this after it stopped work because
+       * its renewals went unanswered.
        */
       readonly type: 'reclaim';
       readonly election: string;
@@ -217,13 +223,17 @@ export type SystemCommand =
       readonly featureLevel: number;
     }
   | {
-      /** A lease expires only if its renewal count is unchanged and its deadline has passed. */
+      /**
+       * Expires each listed lease if its deadline has passed and its renewal count still equals
+       * `renewals`.
+       */
       readonly type: 'expire-leases';
       readonly leases: readonly { readonly lease: LeaseId; readonly renewals: number }[];
     }
   | {
       /**
-       * Starts the grace period of leases whose connection closed, unless they were renewed since.
+       * Shortens each lease whose connection closed, so that it expires no later than the end of
+       * its grace period. A lease that was renewed since the disconnect is left unchanged.
        */
       readonly type: 'shorten-leases';
       readonly leases: readonly CarriedLease[];
@@ -240,7 +250,10 @@ export type SystemCommand =
       readonly type: 'end-grants';
       readonly grants: readonly { readonly election: string; readonly token: FencingToken }[];
     }
-  /** Promotes the next candidates in elections whose lock delay has passed. */
+  /**
+   * Promotes the next candidates in elections whose lock delay (the extra wait after a holder
+   * fails) has passed.
+   */
   | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
   | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
   /**
@@ -258,7 +271,7 @@ export type LoggedCommand =
   | {
       readonly stamp: Stamp;
       readonly command: ClientCommand;
-      /** Added by the leader, unless the client is anonymous. */
+      /** The user who sent the command. The leader adds it, unless the client is anonymous. */
       readonly principal?: Principal | undefined;
     }
   | { readonly stamp: undefined; readonly command: SystemCommand };

@@ -42,7 +42,10 @@ export type ChangeEvent =
    * The holder is being removed. Writes with its token now fail, but no successor is promoted yet.
    */
   | { readonly type: 'ending'; readonly leader: LeaderRecord }
-  /** A holder was removed. An immediate successor has a `granted` event at the same revision. */
+  /**
+   * A holder was removed. If a successor is promoted at once, its `granted` event has the same
+   * revision.
+   */
   | {
       readonly type: 'ended';
       readonly election: string;

@@ -11,7 +11,10 @@ import type { Refusal } from './results.js';
 
 type Level<C> = number | ((command: C) => number);
 
-/** The feature level that each command requires. Every release supports level 0. */
+/**
+ * The feature level (the version of the state machine's behavior) that each command requires. Every
+ * release supports level 0.
+ */
 const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   put: 0,
   delete: 0,
@@ -41,8 +44,8 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
 };
 
 /**
- * Rejects a command that needs a higher feature level than the cluster has, because an older member
- * could not apply it and would exit.
+ * Rejects a command that needs a higher feature level (version of the state machine's behavior)
+ * than the cluster has enabled, because an older member could not apply it and would exit.
  */
 export function levelRefusal(state: State, command: ClientCommand): Refusal | undefined {
   const { featureLevel: level } = state;

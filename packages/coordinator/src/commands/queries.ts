@@ -77,7 +77,10 @@ export function answerQuery(
   }
 }
 
-/** Reads one page of a range. If more pages follow, retains this revision of the keys for them. */
+/**
+ * Reads one page of a range. If more pages follow, keeps the current version of the key table, so
+ * that they are read at the same revision.
+ */
 function page(state: State, cursors: Cursors, keys: KeyTable, from: Position): QueryResult {
   const { revision, end } = from;
   const limit = itemLimit(from.limit);
@@ -190,7 +193,10 @@ function firstPage<T, R>(
   return { items, more: false };
 }
 
-/** Caps the requested page size at PAGE_ITEMS_MAX, which also replaces a zero or invalid size. */
+/**
+ * Caps the requested page size at PAGE_ITEMS_MAX. Returns PAGE_ITEMS_MAX if the size is zero or
+ * invalid.
+ */
 function itemLimit(limit: number): number {
   const isValidLimit = Number.isSafeInteger(limit) && limit > 0;
   return isValidLimit ? Math.min(limit, PAGE_ITEMS_MAX) : PAGE_ITEMS_MAX;

@@ -7,7 +7,8 @@ export function refused(refusal: Refusal): CommandResult {
 
 /**
  * Builds an INVALID_ARGUMENT refusal. `reason` is stored in the session's reply cache, so it is
- * replicated state. Rewording the reason for a client command requires a new feature level.
+ * replicated state and must be the same on all nodes. Rewording the reason for a client command
+ * therefore requires a new feature level (state machine version).
  */
 export function invalidArgument(field: string, reason: string): Refusal {
   return { code: 'INVALID_ARGUMENT', field, reason };

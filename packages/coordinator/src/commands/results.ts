@@ -29,7 +29,10 @@ export type Refusal =
   | { readonly code: 'LEASE_NOT_FOUND'; readonly lease: LeaseId }
   /** Another request has already created a lease with this id. */
   | { readonly code: 'LEASE_EXISTS'; readonly lease: LeaseId }
-  /** Another session revoked the lease, so nothing can be attached to it. */
+  /**
+   * A session other than the lease's creator revoked it. The lease remains until its holders have
+   * stopped, but no key or campaign can be attached to it.
+   */
   | { readonly code: 'LEASE_ENDING'; readonly lease: LeaseId }
   | { readonly code: 'CAMPAIGN_WITHDRAWN'; readonly campaignId: CampaignId }
   /** Another campaign already uses this id. */
@@ -40,7 +43,7 @@ export type Refusal =
       readonly election: string;
       readonly candidate: string;
     }
-  /** The sender is anonymous, or its user or secret was removed. */
+  /** The sender is anonymous, or its user, password or API token was removed. */
   | { readonly code: 'UNAUTHENTICATED' }
   | {
       readonly code: 'PERMISSION_DENIED';
@@ -50,7 +53,10 @@ export type Refusal =
       readonly name: string;
     }
   | { readonly code: 'SESSION_EXPIRED' }
-  /** The client had already stopped waiting for this sequence number. */
+  /**
+   * The request arrived after its client had stopped waiting for the reply. `mark` is the lowest
+   * sequence number for which the client still expects a reply.
+   */
   | { readonly code: 'STALE_REQUEST'; readonly sequence: number; readonly mark: number }
   | { readonly code: 'SESSION_WINDOW_FULL'; readonly sequence: number; readonly limit: number }
   /** The command succeeded earlier, but its reply was not cached. */
@@ -91,10 +97,13 @@ export type RenewalResult =
        * False if the attempt is outdated or the lease is ending.
        */
       readonly applied: boolean;
-      /** The highest attempt applied from any sender. The next attempt must be higher. */
+      /**
+       * The highest renewal attempt number that was applied to the lease, from any client. The next
+       * renewal must use a higher one.
+       */
       readonly lastAttempt: number;
       readonly ttlMs: number;
-      /** Whether another session revoked the lease. */
+      /** Whether a client session other than the lease's creator revoked the lease. */
       readonly ending: boolean;
       readonly grants: readonly LiveGrant[];
     }
@@ -122,8 +131,8 @@ export type CommandResult =
   | {
       readonly type: 'lease-revoke';
       /**
-       * With `ending`, the lease's fencing tokens are already invalid, but successors wait up to
-       * `waitMs` for the holder to stop.
+       * `revoked`: the lease is gone. `ending`: the lease's fencing tokens are already invalid, but
+       * successors wait up to `waitMs` for the holder to stop.
        */
       readonly outcome: 'revoked' | 'ending';
       readonly waitMs: number;
@@ -137,15 +146,15 @@ export type CommandResult =
       readonly type: 'withdraw';
       readonly revision: Revision;
       /**
-       * Even with `not-found`, the lease records the campaign id, so that a delayed campaign
-       * request with that id is rejected.
+       * Even if the outcome is `not-found`, the campaign id is recorded in the lease, so that a
+       * delayed campaign request with that id is rejected.
        */
       readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
       readonly waitMs: number;
     }
   | { readonly type: 'fence-advance'; readonly token: FencingToken }
   | {
-      /** The result of an operator command. */
+      /** The result of an operator's evict, transfer, pause or resume command. */
       readonly type: 'intervention';
       readonly revision: Revision;
       /** The maximum time until the old holder is removed and a successor can be promoted. */
@@ -165,7 +174,10 @@ export type CampaignState =
 export interface LeaseRecord {
   readonly lease: LeaseId;
   readonly ttlMs: number;
-  /** Remaining cluster time. At 0 or below, expiry is pending but a renewal can still succeed. */
+  /**
+   * The time until expiry, by the state machine's clock. At 0 or below, the lease is about to be
+   * removed, but a renewal can still succeed.
+   */
   readonly remainingMs: number;
   /** The number of the last renewal attempt applied, or 0. */
   readonly attempt: number;

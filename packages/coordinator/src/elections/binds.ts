@@ -43,7 +43,10 @@ export function onBind(
   return { type: 'done' };
 }
 
-/** Bound prefixes must not overlap, so that a key belongs to at most one election. */
+/**
+ * Returns a refusal if `prefix` overlaps a key prefix that an election already protects with its
+ * fencing token, because a key may belong to at most one election.
+ */
 function overlapRefusal(state: State, election: string, prefix: ByteString): Refusal | undefined {
   const around = boundAround(state, prefix);
   const within = state.boundPrefixes.nextHigherKey(prefix);
@@ -79,8 +82,8 @@ export function guardMissing(
 }
 
 /**
- * Finds the bound prefix of `key`. Because prefixes do not overlap, only the last one that sorts at
- * or before the key can match.
+ * Finds the prefix of `key` under which writes require a fencing token, if any. Such prefixes do
+ * not overlap, so only the last one that sorts at or before the key can match.
  */
 function boundAround(state: State, key: ByteString): ByteString | undefined {
   const before = state.boundPrefixes.getPairOrNextLower(key)?.[0];

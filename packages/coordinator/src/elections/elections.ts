@@ -48,7 +48,7 @@ export function onCampaign(
   return { type: 'campaign', revision: revisionAfter(state, entry), state: campaign };
 }
 
-/** Checks that this campaign id may be used on this lease. */
+/** Returns a refusal if this campaign id may not be used on this lease. */
 export function idRefusal(
   state: State,
   settings: Settings,
@@ -203,8 +203,9 @@ function withdrawGrant(
 }
 
 /**
- * Records a withdrawn campaign id on the lease. A lease that has reached `withdrawalsPerLeaseMax`
- * rejects all new campaigns, so no more ids are recorded for it.
+ * Records a withdrawn campaign id on the lease, so that a later campaign with that id is rejected.
+ * Records nothing once the lease has `withdrawalsPerLeaseMax` ids, because it then rejects all new
+ * campaigns anyway.
  */
 function rememberWithdrawal(
   state: State,
@@ -242,8 +243,8 @@ export function onEndGrants(
 }
 
 /**
- * Marks the elections so that `settleElections` clears their lock delays, if elapsed, and promotes
- * their next candidates.
+ * Marks the listed elections as changed. `settleElections` then ends each lock delay (the wait
+ * after a holder fails) that has elapsed, and promotes the next candidates.
  */
 export function onEndLockDelays(
   state: State,
@@ -282,7 +283,10 @@ export function removeVacant(
   }
 }
 
-/** How long a vacant election is kept. */
+/**
+ * How long an unused election (one with no holder, candidate, pause or settings) is kept before it
+ * is removed.
+ */
 export function removedAfterMs({ elections, settings, featureLevel }: State): number {
   const isCrowded = settings !== undefined && elections.size > settings.electionsMax / 2;
   const isKnown = featureLevel >= SHARING_FROM_LEVEL;

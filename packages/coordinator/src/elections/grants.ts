@@ -18,7 +18,10 @@ export function oldestGrant(election: Election | undefined): Grant | undefined {
   return election?.grants.values().next().value;
 }
 
-/** Returns the grant with this token, unless that grant has ended or is being revoked. */
+/**
+ * Returns the holder's record (`Grant`) for this fencing token, unless that leadership or lock has
+ * ended or is being revoked.
+ */
 export function activeGrant(
   state: State,
   election: string,
@@ -28,7 +31,10 @@ export function activeGrant(
   return grant?.leader.election === election && !grant.leader.ending ? grant : undefined;
 }
 
-/** Marks an election as changed, so that `settleElections` fills its free slots in this entry. */
+/**
+ * Marks an election as changed, so that `settleElections` promotes its waiting candidates in this
+ * log entry if there is room for them.
+ */
 export function touchElection(entry: Entry, election: Election): void {
   entry.touched ??= new Set();
   entry.touched.add(election);
@@ -53,13 +59,13 @@ export function settleElections(state: State, entry: Entry): void {
 export interface Ending {
   readonly reason: EndReason;
   /**
-   * Whether the holder released the grant itself. If so, the holder has stopped working, and the
-   * successor does not wait for the lock delay.
+   * Whether the holder released the leadership or lock itself. If so, it has stopped working, so
+   * its successor skips the lock delay (the extra wait after a holder fails).
    */
   readonly released: boolean;
 }
 
-/** Removes a grant. `settleElections` then promotes any successor. */
+/** Removes a holder from the election. `settleElections` later promotes any successor. */
 export function endGrant(
   state: State,
   entry: Entry,
@@ -83,9 +89,9 @@ export function endGrant(
 }
 
 /**
- * Starts removing a holder, so that writes with its token fail. The successor waits until the
- * holder resigns or its lease's current expiry time passes, ignoring later renewals. By then, even
- * a disconnected holder has stopped working.
+ * Starts removing a holder: from now on, writes with its token fail. The successor waits until the
+ * holder resigns, or until the time at which the holder's lease is now due to expire, even if the
+ * lease is renewed later. By that time, even a disconnected holder has stopped working.
  */
 export function markEnding(
   state: State,
@@ -102,7 +108,7 @@ export function markEnding(
   entry.events.push({ type: 'ending', leader });
 }
 
-/** Removes a queued candidate without granting it (K-017, K-020). */
+/** Removes a candidate from the queue without making it a holder (K-017, K-020). */
 export function leaveQueue(
   state: State,
   entry: Entry,
@@ -153,8 +159,8 @@ export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shar
 }
 
 /**
- * Adds or replaces a holder. The tracked state size does not change, because the candidate was
- * already counted when it was queued.
+ * Adds or replaces a holder. The state's estimated size in bytes is not updated, because the
+ * candidate's size was already added when it was queued.
  */
 export function addGrant(
   state: State,

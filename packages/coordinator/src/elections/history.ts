@@ -122,7 +122,10 @@ export function noteRefusedWrite(
   if (election !== undefined) state.elections.edit(election).refusedWrites += 1;
 }
 
-/** The latest holder changes that fit both limits. Returns at least one if any exist. */
+/**
+ * Returns the latest holder changes, stopping once either limit is reached. Returns at least one if
+ * any exist.
+ */
 export function historyOf(
   election: Election,
   limits: { readonly items: number; readonly bytes: number },

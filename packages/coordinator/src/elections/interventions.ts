@@ -60,8 +60,8 @@ function grantOf(state: State, election: string, token: FencingToken): Grant | u
 
 /**
  * Moves the chosen candidate to the front of the queue and evicts the holder whose token is
- * `expectToken`. Without `expectToken`, evicts all holders for an exclusive candidate, or the
- * oldest holder for a shared one.
+ * `expectToken`. Without `expectToken`, it evicts all holders if the candidate wants exclusive
+ * access, and only the oldest holder if the candidate wants shared access.
  */
 function onTransfer(
   state: State,
@@ -83,7 +83,8 @@ function onTransfer(
   const others = Array.from(election.queue).filter(([id]) => id !== chosen.campaignId);
   const first = { ...chosen, priority: TRANSFERRED };
   state.elections.edit(election).queue = new Map([[chosen.campaignId, first], ...others]);
-  // The candidate may be able to win at once, if only those ahead of it in the queue blocked it.
+  // If the election has room for another holder, only the queue order was blocking the candidate,
+  // so let it win in this log entry.
   if (hasRoomFor(election, chosen)) touchElection(entry, election);
   const holders = Array.from(election.grants.values());
   const blockers = chosen.shared ? holders.slice(0, 1) : holders;

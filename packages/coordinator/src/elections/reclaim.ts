@@ -10,9 +10,10 @@ import { fencedBy } from './fences.js';
 import { endGrant, activeGrant, settleElections } from './grants.js';
 
 /**
- * Lets a holder regain an election after it stopped work because its renewals went unanswered. The
- * holder gets a new campaign id, lease and token, ahead of the queue. Only the session that created
- * the old lease may do this, because only that client knows that the work has stopped.
+ * Lets a former holder regain its leadership or lock after it stopped working because its renewals
+ * went unanswered. It goes ahead of the queue, with a new campaign id, lease and token. Only the
+ * session that created the old lease may do this, because only that client knows that the work has
+ * stopped.
  */
 export function onReclaim(
   state: State,
@@ -25,8 +26,8 @@ export function onReclaim(
   const refusal = levelRefusal(state, command) ?? emptyName({ election: name, campaignId });
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
-  // Reject the new lease if it has already passed its expiry time. Promotion would skip it and pick
-  // another candidate.
+  // Reject the new campaign's lease if its expiry time has passed. The election would skip a
+  // campaign on such a lease and promote another candidate.
   if (lease === undefined || lease.expiresAtMs <= entry.timeMs) {
     return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
   }

@@ -10,20 +10,23 @@ export const TOKEN_BASE_LIMIT: bigint = TOKEN_LIMIT - (1n << 40n);
 const TOKEN_EPOCH_MS = 1_735_689_600_000;
 
 /**
- * A new cluster's first fencing token is its creation time, in milliseconds, times this number. No
- * cluster issues this many tokens per millisecond, so a new cluster starts above all tokens of
+ * A new cluster's fencing tokens start above `TOKENS_PER_MS` × (creation time − `TOKEN_EPOCH_MS`).
+ * No cluster issues this many tokens per millisecond, so a new cluster starts above all tokens of
  * earlier clusters.
  */
 const TOKENS_PER_MS = 4096n;
 
-/** The latest time (in 2094) at which a new cluster's first token is still below the limit. */
+/**
+ * The latest creation time (in 2094) at which a cluster's first fencing token is still below
+ * `TOKEN_BASE_LIMIT`.
+ */
 export const LAST_BOOTSTRAP_MS: number =
   TOKEN_EPOCH_MS + Number((TOKEN_BASE_LIMIT - 1n) / TOKENS_PER_MS);
 
 /**
  * Returns the number above which fencing tokens start in a cluster created at this wall time. A
- * clock before 2025 gives 0. Such low tokens cause no harm, because resources that have seen higher
- * ones reject them.
+ * wall time before 2025 gives 0. Tokens that start too low are still safe, because a resource that
+ * has seen a higher token rejects them.
  */
 export function tokenBaseAt(wallTimeMs: number): FencingToken {
   const sinceEpochMs = Math.max(0, Math.floor(wallTimeMs) - TOKEN_EPOCH_MS);

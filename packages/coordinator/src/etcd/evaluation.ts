@@ -25,8 +25,8 @@ export const ETCD_REASONS = {
 } as const;
 
 /**
- * The maximum number of keys that one request may compare, filter or sort. Changing this limit
- * requires a new feature level.
+ * The maximum number of keys that one request may compare, filter or sort. All replicas must
+ * enforce the same limit, so changing it requires raising `FEATURE_LEVEL`.
  */
 const SCANNED_KEYS_MAX = 100_000;
 const SCAN_TOO_LARGE: Refusal = {
@@ -35,7 +35,10 @@ const SCAN_TOO_LARGE: Refusal = {
   limit: SCANNED_KEYS_MAX,
 };
 
-/** For SCANNED_KEYS_MAX, comparing this many bytes of values costs as much as visiting one key. */
+/**
+ * A value that is compared or sorted counts as one extra key towards SCANNED_KEYS_MAX for each
+ * block of this many bytes.
+ */
 const BYTES_PER_SCANNED_KEY = 128;
 
 /** A past revision is read by undoing later events. One request may undo at most this many. */

@@ -4,14 +4,18 @@ import type { EtcdState } from './types.js';
 
 /**
  * The size limit for the last revision's changes in a snapshot, so that they fit in one network
- * frame. Changing this limit requires a new feature level.
+ * frame. Changing this limit requires raising `FEATURE_LEVEL`, because all replicas must use the
+ * same limit.
  */
 const LAST_CHANGES_BYTES_MAX = 1024 * 1024;
 
-/** An upper bound on the characters of the names and ids in one event. */
+/** An upper bound on the total length of the names and ids in one event. */
 const NAMES_BYTES = 800;
 
-/** The etcd API state to store in a snapshot. Omits `lastChanges` if they are too large. */
+/**
+ * Returns the etcd API state to store in a snapshot. Omits `lastChanges` (the events of the latest
+ * revision) if their size exceeds `LAST_CHANGES_BYTES_MAX`.
+ */
 export function storedEtcdState(etcd: EtcdState): EtcdState {
   const bytes = etcd.lastChanges?.events.reduce((sum, event) => sum + eventBytes(event), 0) ?? 0;
   return bytes <= LAST_CHANGES_BYTES_MAX ? etcd : { ...etcd, lastChanges: undefined };

@@ -41,7 +41,7 @@ export interface EtcdPut {
   /** If undefined, the key must exist and keeps its value. */
   readonly value: Uint8Array | undefined;
   readonly lease: LeaseId | undefined;
-  /** The key must exist and keeps its lease. */
+  /** If true, the key must exist and keeps its current lease. */
   readonly keepLease: boolean;
   /** Returns the replaced record. */
   readonly previous: boolean;
@@ -49,7 +49,7 @@ export interface EtcdPut {
 
 export interface EtcdDelete extends KeyRange {
   readonly type: 'delete-range';
-  /** Returns the deleted records. */
+  /** Whether to return the deleted records. */
   readonly previous: boolean;
 }
 
@@ -70,7 +70,10 @@ export interface EtcdOutput {
   readonly records: readonly KeyRecord[];
   /** The number of keys in the range, regardless of filters and limits. */
   readonly count: number;
-  /** Why records were left out. If it is `size`, read the rest at the same revision. */
+  /**
+   * Why records were left out: the request's `limit`, or the reply `size` limit. After `size`, the
+   * caller should read the remaining records at the same revision.
+   */
   readonly truncated: 'limit' | 'size' | undefined;
 }
 
@@ -92,15 +95,21 @@ export type EtcdCommand =
    */
   | { readonly type: 'etcd-enable' }
   | { readonly type: 'etcd-txn'; readonly txn: EtcdTxn }
-  /** Rejects later etcd reads and watches below this revision. Native watches are unaffected. */
+  /**
+   * Makes the etcd API reject reads and watches below this revision from now on. Watches through
+   * raftd's own API are unaffected.
+   */
   | { readonly type: 'etcd-compact'; readonly revision: number }
-  /** Raises the revision to at least this one and compacts up to it. Used by imports. */
+  /** Raises the store's revision to at least `revision`, and compacts up to it. Used by imports. */
   | { readonly type: 'etcd-advance'; readonly revision: number };
 
 export type EtcdQuery =
   /** A transaction without writes. Its ranges may read past revisions. */
   | { readonly type: 'etcd-read'; readonly txn: EtcdTxn }
-  /** With `progress`, the node also sends its revision to the connection's idle watches. */
+  /**
+   * Returns the status. If `progress` is true, the node also sends its current revision to each
+   * watch on the connection that has no unsent events.
+   */
   | { readonly type: 'etcd-status'; readonly progress: boolean }
   /** Returns one page of the lease's keys, in byte order. */
   | { readonly type: 'etcd-lease-keys'; readonly lease: LeaseId; readonly after: ByteString }
@@ -112,7 +121,10 @@ export type EtcdQueryResult =
   | {
       readonly type: 'etcd-status';
       readonly revision: Revision;
-      /** The compaction revision, or undefined until `etcd-enable` is applied. */
+      /**
+       * The revision of the last etcd compaction, or -1 if there was none. Undefined until the
+       * `etcd-enable` command is applied.
+       */
       readonly compacted: number | undefined;
     }
   | {
@@ -127,16 +139,20 @@ export type EtcdQueryResult =
  * share it.
  */
 export interface EtcdState {
-  /** The revision of the last compaction, or -1. */
+  /** The revision of the last compaction, or -1 if there has been none. */
   readonly compacted: number;
   /**
-   * The changes of the current revision. Snapshots include them, because etcd clients watch from
-   * the revision that they have just read.
+   * The changes made at the current revision. Snapshots include them, so that a restored node can
+   * serve a watch that starts at this revision. etcd clients start a watch at the revision that
+   * they have just read.
    */
   readonly lastChanges: Changes | undefined;
 }
 
-/** One node's recent changes. They differ between nodes, so only queries may read them. */
+/**
+ * The recent changes that one node retains. Nodes retain different amounts, so only queries may
+ * read them; a command that did would not be deterministic.
+ */
 export interface ChangeHistory {
   /** The changes after `revision`, oldest first, or undefined if some were dropped. */
   changesAfter(revision: number): Iterable<Changes> | undefined;

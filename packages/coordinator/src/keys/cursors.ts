@@ -7,7 +7,10 @@ import type { ByteString, Revision } from '../types.js';
  */
 const CURSOR_REVISIONS_MAX = 64;
 
-/** A revision kept for paginated reads is dropped after this much cluster time without use. */
+/**
+ * A revision kept for paginated reads is dropped after it has been unused for this long, as
+ * measured by the timestamps of log entries.
+ */
 const CURSOR_IDLE_MS = 60_000;
 
 /** Where the next page starts. */
@@ -25,11 +28,15 @@ interface Pin {
 
 /**
  * Retains ("pins") old revisions of the keys for paginated range reads. This state is local, not
- * replicated. A cursor encodes its full position, so it can be retried, and after a restart it
- * either returns the same keys or expires.
+ * replicated. A cursor contains the revision and the remaining range, so a request for a page can
+ * be retried. A restart loses the retained revisions. After that, an earlier cursor either returns
+ * the same keys as it would have before, or fails as expired.
  */
 export class Cursors {
-  /** Ordered by last use. Each pin is a constant-time, copy-on-write clone. */
+  /**
+   * The retained revisions, ordered by last use. Each holds a copy-on-write clone of the keys,
+   * which takes constant time to make.
+   */
   readonly #pins = new Map<Revision, Pin>();
 
   pin(revision: Revision, keys: KeyTable, nowMs: number): void {
@@ -38,7 +45,7 @@ export class Cursors {
     if (this.#pins.size > CURSOR_REVISIONS_MAX) this.#dropOldest();
   }
 
-  /** The keys of that revision, if they are still pinned. */
+  /** Returns the keys as of `revision`, or undefined if that revision is no longer kept. */
   keysAt(revision: Revision, nowMs: number): KeyTable | undefined {
     const pinned = this.#pins.get(revision);
     if (pinned === undefined) return undefined;
@@ -47,8 +54,8 @@ export class Cursors {
   }
 
   /**
-   * Drops unused revisions. Called for every applied entry, so that they expire even without
-   * queries.
+   * Drops the old revisions that were kept for paginated reads, if no read has used them recently.
+   * Called for every applied entry, so that they expire even if no query arrives.
    */
   dropIdle(nowMs: number): void {
     for (const [revision, pin] of this.#pins) {
@@ -70,7 +77,7 @@ export class Cursors {
   }
 }
 
-/** Encodes a position as an opaque string of at most two keys plus 64 characters. */
+/** Encodes a position as an opaque string, no longer than two keys plus 64 characters. */
 export function formatCursor({ revision, start, end, limit }: Position): string {
   const head = `${revision}.${limit}.${start.length}.${start}`;
   return end === undefined ? head : `${head}-${end}`;

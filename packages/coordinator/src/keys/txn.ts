@@ -74,7 +74,10 @@ function operationsRefusal(
   return undefined;
 }
 
-/** Limits the size of `get` results, taking earlier writes in the transaction into account. */
+/**
+ * Returns a refusal if the total size of the `get` results would exceed the limit. A `get` of a key
+ * that the transaction wrote earlier counts with the new size.
+ */
 function replyRefusal(
   state: State,
   settings: Settings,

@@ -120,14 +120,15 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
     noteCarried(entry, lease.id, session === lease.owner ? lease.renewals : undefined);
   }
   if (hadTimeLeft) return true;
-  // While the lease was past its expiry time, its candidates could not be promoted. Now they can.
+  // Elections skipped this lease's candidates while it was past its expiry time. Now that it is
+  // renewed, have those elections check again whether a candidate can be promoted.
   for (const { election } of campaignsOf(state, lease)) touchElection(entry, election);
   return true;
 }
 
 /**
  * Looks up a lease to renew. Returns undefined if it does not exist or the sender may not renew it.
- * Both cases are reported as not found, so that the holder stops at once.
+ * The client is told "not found" in both cases, so that it stops the lease's work at once.
  */
 function renewable(state: State, { rights }: Entry, id: LeaseId): Lease | undefined {
   const lease = state.leases.get(id);
@@ -157,9 +158,10 @@ function renewalResult(
 }
 
 /**
- * Revokes a lease. If the session that created the lease sends the command, its work has stopped,
- * so the lease ends immediately. If another session does, the lease's fencing tokens become
- * invalid, and successors wait until the lease would have expired.
+ * Revokes a lease. If the session that created the lease sends the command, the lease ends
+ * immediately, because that session revokes it only after its work has stopped. If another session
+ * does, the lease's fencing tokens become invalid, and successors wait until the lease would have
+ * expired.
  */
 export function onLeaseRevoke(
   state: State,
@@ -181,8 +183,9 @@ export function onLeaseRevoke(
 }
 
 /**
- * Immediately ends the lease of an HTTP API candidate. Other leases are rejected, because only the
- * session that created them knows that the holder has stopped.
+ * Immediately ends the lease of a candidate that uses the HTTP API and so has no session of its
+ * own. For any other lease the command is refused, because only the session that created the lease
+ * knows that its holder has stopped working.
  */
 export function onLeaseRelease(
   state: State,
@@ -208,7 +211,10 @@ function markLeaseEnding(state: State, entry: Entry, lease: Lease): void {
   }
 }
 
-/** Removes a lease with its campaigns and keys. Successors are promoted in the same entry. */
+/**
+ * Removes a lease with its campaigns and keys. In the elections that the lease held, the next
+ * candidates are promoted in the same log entry.
+ */
 export function endLease(state: State, entry: Entry, lease: Lease, end: Ending): void {
   const { reason } = end;
   for (const { campaignId, election, grant } of campaignsOf(state, lease)) {
@@ -231,8 +237,9 @@ export function endLeaseIfReleased(state: State, entry: Entry, id: LeaseId): voi
 }
 
 /**
- * Expires leases that are overdue and were not renewed since the proposal (K-001, K-012). Leases
- * that would exceed `keysPerEntryMax` are left for a later entry.
+ * Expires leases that are overdue and were not renewed since this command was proposed (K-001,
+ * K-012). Stops before the total of removed keys and campaigns would exceed `keysPerEntryMax`, and
+ * leaves the remaining leases to a later entry.
  */
 export function onExpireLeases(
   state: State,
@@ -254,8 +261,9 @@ export function onExpireLeases(
 }
 
 /**
- * Shortens each lease to its grace period after a disconnect. The period starts at this entry's
- * time, so never before the disconnect. A renewal within the period restores the full TTL.
+ * Shortens leases whose client has disconnected, so that each expires after its grace period
+ * (`graceMs`). The period counts from this entry's time, which is never earlier than the
+ * disconnect. A renewal within the period restores the full TTL.
  */
 export function onShortenLeases(
   state: State,

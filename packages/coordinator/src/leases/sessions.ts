@@ -34,7 +34,7 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
   const kept = session.replies.get(sequence);
   if (kept === undefined) return { type: 'run', session };
   if (kept === REPLY_NOT_KEPT) return answer({ code: 'REPLY_DROPPED', sequence });
-  // The user has lost permission to see the cached reply. Answer REPLY_DROPPED, because
+  // If the user has lost permission to see the cached reply, answer REPLY_DROPPED, because
   // PERMISSION_DENIED would wrongly imply that the command was not applied.
   if (entry.rights && !maySee(entry.rights, kept))
     return answer({ code: 'REPLY_DROPPED', sequence });
@@ -42,8 +42,9 @@ export function admit(state: State, entry: Entry, settings: Settings, stamp: Sta
 }
 
 /**
- * Caches a reply for retries. Errors are cached even above the size limit, because a retry that
- * gets REPLY_DROPPED assumes that the command succeeded.
+ * Caches a reply for retries. If the session's cache is full, a successful reply is not kept, and a
+ * retry gets REPLY_DROPPED. An error is always kept, because the client takes REPLY_DROPPED to mean
+ * that the command succeeded.
  */
 export function keepReply(
   state: State,
@@ -64,8 +65,9 @@ export function keepReply(
 }
 
 /**
- * Extends the session, if it exists, on a lease renewal. Renewals are deduplicated by attempt
- * number and work without a session, so a session's expiry cannot make a client lose its lease.
+ * Extends the sender's session, if it still exists, on a lease renewal. The renewal itself needs no
+ * session, because it is deduplicated by its attempt number. A session's expiry therefore cannot
+ * make a client lose its lease.
  */
 export function touchByRenewal(state: State, entry: Entry, settings: Settings, stamp: Stamp): void {
   const session = state.sessions.get(stamp.session);
@@ -74,8 +76,9 @@ export function touchByRenewal(state: State, entry: Entry, settings: Settings, s
 }
 
 /**
- * Closes a session, even an unknown one. A record of the closed session is kept until the session
- * is too old to open, so that a delayed request cannot reopen it (K-050). Idempotent.
+ * Closes a session, even an unknown one. A record of the closed session is kept so that a delayed
+ * request cannot reopen it (K-050). The record is needed only until the session's creation time is
+ * too old to be accepted. Idempotent.
  */
 export function onSessionClose(
   state: State,
@@ -120,16 +123,18 @@ export function onExpireSessions(
 }
 
 /**
- * When the session is removed. An open session expires one TTL after its last command. A closed
- * session is kept until one TTL after its creation, when it is too old to be reopened.
+ * The time at which the session is removed. An open session expires one TTL after its last command.
+ * A closed session is kept until one TTL after its creation, because until then a late command
+ * could reopen it.
  */
 export function endsAtMs(session: Session, settings: Settings): number {
   return (session.closed ? session.openedAtMs : session.touchedAtMs) + settings.sessionTtlMs;
 }
 
 /**
- * Checks whether an unknown session may be opened. It must be younger than the session TTL, because
- * an older one may have existed and expired (K-025).
+ * Checks whether a session id that is not in the state may open a new session. Its `openedAtMs`
+ * must be less than one session TTL ago, because an older session may already have existed and
+ * expired (K-025).
  */
 function openingRefusal(
   state: State,

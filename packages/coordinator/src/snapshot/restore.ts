@@ -9,7 +9,7 @@ export class StateRestore {
   readonly #featureLevelMax: number;
   readonly #replace: (state: State) => void;
   #builder: StateBuilder | undefined;
-  /** The snapshot's last applied log index. Every part must carry the same index. */
+  /** The snapshot's last applied log index. Every chunk of the snapshot must carry this index. */
   #index = 0;
   #partsTaken = 0;
 
@@ -61,7 +61,8 @@ export class StateRestore {
     const isNext = part === this.#partsTaken && appliedIndex === this.#index;
     expectValid(
       builder !== undefined && isNext,
-      `got part ${part} at index ${appliedIndex}, expected part ${this.#partsTaken}`,
+      `got part ${part} at index ${appliedIndex}, ` +
+        `expected part ${this.#partsTaken} at index ${this.#index}`,
     );
     for (const record of records) builder.add(record);
   }

@@ -19,13 +19,16 @@ import type {
 } from '../types.js';
 
 /**
- * The snapshot format version. Increment it for a change that does not depend on the cluster's
- * feature level, so that older releases reject the snapshot. Raise `FEATURE_LEVEL` too, because
- * members that support the same level compare snapshot checksums.
+ * The snapshot format version. Increment it if a release always writes a new format, so that older
+ * releases reject its snapshots. Increment `FEATURE_LEVEL` with it: members compare snapshot
+ * checksums only if they support the same level, and different formats give different checksums.
  */
 export const SNAPSHOT_FORMAT = 1;
 
-/** Part 0: the counters and the number of records of each kind. */
+/**
+ * The first part of a snapshot (part 0). It holds the state's counters and the number of records of
+ * each kind.
+ */
 export interface SnapshotHead extends Readonly<Counters> {
   readonly type: 'head';
   readonly format: typeof SNAPSHOT_FORMAT;
@@ -51,8 +54,9 @@ export interface SnapshotRecords {
 export type SnapshotPart = SnapshotHead | SnapshotRecords;
 
 /**
- * Records appear in this order: sessions, leases, elections, fences, history, keys. Long lists are
- * stored as separate records after their parent, which holds the count.
+ * Records appear in this order: sessions, leases, elections, fences (the fencing token stored for
+ * each resource), history, keys. The items of a long list, such as a session's replies, follow
+ * their parent record as separate records, and the parent holds their count.
  */
 export type SnapshotRecord =
   /** Users and roles. This record comes first, and is omitted if there are none. */
@@ -77,8 +81,8 @@ export type SnapshotRecord =
       readonly type: 'election';
       readonly name: string;
       /**
-       * The exclusive holder. It is stored in this record, and not in its own, so that the format
-       * stays compatible with older snapshots.
+       * The exclusive holder. Unlike a shared holder, it is stored in the election's record, so
+       * that the format stays compatible with older snapshots.
        */
       readonly leader: LeaderRecord | undefined;
       readonly ending: GrantEnd | undefined;
@@ -108,7 +112,7 @@ export type DecodedPart =
   | { readonly ok: true; readonly value: SnapshotPart }
   | { readonly ok: false; readonly error: { readonly message: string } };
 
-/** Encodes snapshot parts. It is injected, like `CommandCodec`. */
+/** Encodes snapshot parts. It is injected because `@raftd/protocol` owns the format. */
 export interface SnapshotCodec {
   /** Must be deterministic, because replicas compare the bytes. */
   encode(part: SnapshotPart): Uint8Array;

@@ -92,9 +92,10 @@ function headOf(view: StateView): SnapshotHead {
 }
 
 /**
- * Yields all records of the state. Frequently changed kinds come first, so that fewer records need
- * copy-on-write copies. Log entries may be applied between yields, so each record's children are
- * copied before the record is yielded.
+ * Yields all records of the state. Kinds that change often come first, because a record that
+ * changes before it has been yielded must be copied to preserve its old version. Log entries may be
+ * applied between yields, so a record's children (such as a session's replies) are copied before
+ * the record is yielded.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
   if (view.auth.bytes > 0) yield { type: 'auth', auth: view.auth.record };
@@ -176,7 +177,10 @@ function sizeOf(record: SnapshotRecord): number {
   }
 }
 
-/** The size of an election's pause reason and of the key prefixes bound to it. */
+/**
+ * The size of an election's pause reason and of the key prefixes under which writes require its
+ * fencing token.
+ */
 function settingBytes({ pause, settings }: Extract<SnapshotRecord, { type: 'election' }>): number {
   return reasonBytes(pause) + prefixBytes(settings);
 }

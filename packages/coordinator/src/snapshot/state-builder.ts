@@ -49,15 +49,19 @@ const NO_NAMES: Names = new Set<string>();
  */
 export class StateBuilder {
   readonly #state: State = createState();
-  /** Records that the header announced but that have not been read yet. */
+  /**
+   * For each kind of record, how many the snapshot header announced that have not been read yet.
+   */
   readonly #missing: Record<Kind, number>;
   #kind: Kind = 'session';
-  /** Child records still expected for the current parent. */
+  /**
+   * The number of records still expected that belong to the session, lease or election being read.
+   */
   #following = 0;
   #session: Session | undefined;
   #lease: Lease | undefined;
   #election: Election | undefined;
-  /** The number of shared grant records still expected for `#election`. */
+  /** The number of shared holders whose records are still expected for `#election`. */
   #sharing = 0;
   /** The number of campaigns listed by a lease but not yet seen in an election. */
   #unclaimed = 0;
@@ -107,7 +111,7 @@ export class StateBuilder {
         this.#begin('fence', record.fence.resource, this.#state.fences, 0);
         expectValid(
           record.fence.token <= this.#state.token,
-          'a stored fencing token exceeds the counter',
+          'the fencing token stored for a resource is higher than the last token issued',
         );
         this.#state.fences.set(record.fence.resource, record.fence);
         return;
@@ -129,7 +133,7 @@ export class StateBuilder {
     expectValid(this.#following === 0, `${this.#following} records are missing at the end`);
     expectValid(
       this.#unclaimed === 0,
-      `${this.#unclaimed} campaigns of leases are missing from their elections`,
+      `${this.#unclaimed} campaigns are listed by a lease but missing from their election`,
     );
     return this.#state;
   }
@@ -146,7 +150,10 @@ export class StateBuilder {
     this.#following = following;
   }
 
-  /** Counts a child record of the current parent. */
+  /**
+   * Counts a record that belongs to the preceding record of type `kind`, such as a candidate after
+   * its election. Throws if no such record is expected.
+   */
   #follow(kind: Kind): void {
     expectValid(
       this.#kind === kind && this.#following > 0,
@@ -198,14 +205,14 @@ export class StateBuilder {
     setDeadline(this.#state, election);
     expectValid(
       leader !== undefined || ending === undefined,
-      `${name} is revoking a holder but has none`,
+      `${name} has no exclusive holder, but is marked as removing one`,
     );
-    expectValid(leader?.shared !== true, `${name} is both exclusive and shared`);
+    expectValid(leader?.shared !== true, `the exclusive holder of ${name} is marked as shared`);
     if (leader !== undefined) this.#addGrant(election, leader, ending);
     const isVacant = sharing + queue === 0 && !isInUse(election);
     expectValid(
       isVacant === (vacantSinceMs !== undefined),
-      `${name} must have a vacancy time if and only if it is unused`,
+      `${name} must have a vacancy time (vacantSinceMs) if and only if it is unused`,
     );
   }
 
@@ -225,7 +232,10 @@ export class StateBuilder {
       `the revocation flag and revocation record of ${name} disagree`,
     );
     expectValid(pause === undefined || leader.ending, `${name} is paused but has an active holder`);
-    expectValid(leader.token <= this.#state.token, `the token of ${name} is too high`);
+    expectValid(
+      leader.token <= this.#state.token,
+      `the token of ${name} is too high: it exceeds the token counter`,
+    );
     expectValid(!this.#state.grants.has(leader.token), `duplicate token ${leader.token}`);
     expectValid(!election.grants.has(leader.holder), `duplicate holder ${leader.holder}`);
     this.#claim(name, leader.lease, leader.holder);
@@ -245,7 +255,10 @@ export class StateBuilder {
     addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
-  /** Checks that the lease lists this campaign, and counts the campaign as found. */
+  /**
+   * Checks that an election's campaign is also listed by its lease, and decrements the number of
+   * campaigns that are listed by a lease but not yet seen in an election.
+   */
   #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
     const lease = this.#state.leases.get(id);
     const isKnown = lease?.campaigns.get(campaignId) === election;

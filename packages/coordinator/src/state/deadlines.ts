@@ -71,7 +71,7 @@ export class Deadlines<T extends Timed> {
     return found.sort((a, b) => this.#compare(a, b)).slice(0, max);
   }
 
-  /** Inserts a heap item into `open`, which is sorted with the earliest last. */
+  /** Inserts the heap item at `position` into `open`, which is sorted by descending due time. */
   #open(open: T[], position: number): void {
     const timed = this.#heap[position];
     if (timed === undefined) return;

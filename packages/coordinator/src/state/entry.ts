@@ -6,16 +6,22 @@ import type { Election, Grant, State } from './state.js';
 
 /** The log entry being applied: its time, and the changes it has made so far. */
 export interface Entry {
-  /** Cluster time of the entry, never lower than that of an earlier one. */
+  /** The entry's time on the replicated clock. It is never lower than that of an earlier entry. */
   readonly timeMs: number;
   /** The revision shared by all of the entry's changes. */
   readonly revision: Revision;
   readonly events: ChangeEvent[];
-  /** Elections that this entry changed. Their candidates are promoted at the end of the entry. */
+  /**
+   * The elections that this entry changed. Their waiting candidates are promoted after all of the
+   * entry's other changes.
+   */
   touched: Set<Election> | undefined;
   /** The holders that this entry removed and that are not yet recorded in the election history. */
   ended: Map<Election, EndedGrant[]> | undefined;
-  /** The operator action in this entry, if any. */
+  /**
+   * The operator action that this entry performs on an election (evict, transfer, pause or resume),
+   * if any.
+   */
   intervention: Intervention | undefined;
   /** The leases with a disconnect grace period that this entry created, renewed or ended. */
   carried: Carried[] | undefined;
@@ -27,9 +33,10 @@ export interface Entry {
 }
 
 /**
- * Reports that a lease with a disconnect grace period was created, renewed or ended. `renewals` is
- * the lease's renewal count, or 0 for a new lease. It is undefined if the lease ended, or if a
- * session other than its creator renewed it. In those cases, a disconnect has no effect on it.
+ * Reports that a lease was created, renewed or ended, if that lease has a grace period (it then
+ * expires early when its connection closes). `renewals` is the lease's renewal count, which is 0
+ * for a new lease. `renewals` is undefined if the lease ended or was renewed by a session other
+ * than its creator; a disconnect then does not start the grace period.
  */
 export interface Carried {
   readonly lease: LeaseId;
@@ -62,7 +69,10 @@ export function noteCarried(entry: Entry, lease: LeaseId, renewals: number | und
   entry.carried.push({ lease, renewals });
 }
 
-/** The revision to reply with: the entry's own, or the current one if nothing changed. */
+/**
+ * The revision to put in the reply: the entry's new revision if it changed anything, otherwise the
+ * state's current revision.
+ */
 export function revisionAfter(state: State, entry: Entry): Revision {
   return entry.events.length > 0 ? entry.revision : state.revision;
 }

@@ -4,14 +4,17 @@ import { countBytes, sizeBytes } from '../snapshot/snapshot-walk.js';
 import { replyBytes } from './sizes.js';
 import { type Election, type Grant, REPLY_NOT_KEPT, type State } from './state.js';
 
-/** Checks grants, tokens and cross-references. Tests and the simulator run it after each step. */
+/**
+ * Asserts that elections, fencing tokens, leases, sessions and history are consistent with each
+ * other. Tests and the simulator run it after each step.
+ */
 export function checkInvariants(state: State): void {
   for (const election of state.elections.values()) checkElection(state, election);
   checkTokens(state);
   checkBinds(state);
   checkLeases(state);
   for (const { resource, token } of state.fences.values()) {
-    assert(token <= state.token, `the token stored for ${resource} exceeds the counter`);
+    assert(token <= state.token, `the token stored for ${resource} exceeds the last token issued`);
   }
   checkSessions(state);
   checkHistory(state);
@@ -38,7 +41,7 @@ function checkElection(state: State, election: Election): void {
   const isVacant = election.vacantSinceMs !== undefined;
   assert(
     isVacant !== isInUse(election),
-    `${name} must have a vacancy time if and only if it is unused`,
+    `${name} must have a vacancy time (vacantSinceMs) if and only if it is unused`,
   );
   checkPromotion(state, election);
 }
@@ -49,7 +52,7 @@ function checkGrant(state: State, { name, queue }: Election, grant: Grant): void
   assert(lease?.campaigns.get(leader.holder) === name, `a holder of ${name} has no lease`);
   assert(
     leader.ending === (ending !== undefined),
-    `the revocation flag and record of ${name} disagree`,
+    `leader.ending and grant.ending of ${name} disagree`,
   );
   assert(!queue.has(leader.holder), `a holder of ${name} is also queued`);
   assert(state.grants.get(leader.token) === grant, `a holder of ${name} is not in the token index`);
@@ -64,7 +67,10 @@ function checkPromotion(state: State, election: Election): void {
   const [next] = election.queue.values();
   const endsAtMs = next && state.leases.get(next.lease)?.expiresAtMs;
   if (next === undefined || (endsAtMs ?? 0) <= state.clusterTimeMs) return;
-  assert(!hasRoomFor(election, next), `${election.name} has room for a waiting candidate`);
+  assert(
+    !hasRoomFor(election, next),
+    `${election.name} has a free slot but did not promote its next candidate`,
+  );
 }
 
 /** Checks that each history record is listed both globally and in its election. */
@@ -77,14 +83,17 @@ function checkHistory(state: State): void {
     }
     listed += handOvers.size;
   }
-  assert(listed === state.handOvers.size, 'history record has no election');
+  assert(listed === state.handOvers.size, 'a history record is not listed in any election');
 }
 
 /** Checks that the key prefixes bound to elections are all indexed and do not overlap. */
 function checkBinds({ boundPrefixes, elections }: State): void {
   let bound = 0;
   for (const { settings } of elections.values()) bound += settings.prefixes.length;
-  assert(bound === boundPrefixes.size, 'bound prefix counts differ');
+  assert(
+    bound === boundPrefixes.size,
+    'boundPrefixes does not match the prefixes of the elections',
+  );
   let before: string | undefined;
   for (const prefix of boundPrefixes.keys()) {
     const isApart = before === undefined || !prefix.startsWith(before);
@@ -97,7 +106,7 @@ function checkTokens(state: State): void {
   let held = 0;
   for (const { grants } of state.elections.values()) {
     for (const { leader } of grants.values()) {
-      assert(leader.token <= state.token, 'token exceeds the counter');
+      assert(leader.token <= state.token, "a holder's token exceeds the last token issued");
     }
     held += grants.size;
   }
@@ -118,11 +127,11 @@ function checkLeases(state: State): void {
       assert(isQueued !== isHolder, 'a campaign must either wait or hold its election');
       assert(lease.campaignIds.has(campaignId), 'a campaign id is missing from its lease');
     }
-    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease that holds nothing remains');
+    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease outlived its campaigns');
   }
   for (const record of state.keys.values()) attached -= record.lease === undefined ? 0 : 1;
-  assert(attached === 0, 'key is missing from its lease');
-  assert(state.deadlines.leases.size === state.leases.size, 'lease has no deadline');
+  assert(attached === 0, "a key is missing from its lease's key set");
+  assert(state.deadlines.leases.size === state.leases.size, 'lease and deadline counts differ');
 }
 
 function checkSessions(state: State): void {

@@ -7,7 +7,8 @@ import { campaignBytes, OVERHEAD_BYTES, recordBytes } from './sizes.js';
 import type { State } from './state.js';
 
 // Estimates of the memory that the state takes in a 64-bit V8. Only the leader reads them, before
-// it proposes a command, so they can change without a feature level.
+// it proposes a command. Changing them therefore cannot make replicas diverge, and does not require
+// raising `FEATURE_LEVEL`.
 
 const KEY_BYTES = 352;
 const LEASE_BYTES = 1_024;
@@ -39,7 +40,8 @@ export interface MemoryUse {
 export interface Growth {
   /**
    * The quota category. `data` covers keys, new elections and the fencing tokens stored for
-   * external resources. `leadership` and `sessions` may exceed the quota slightly.
+   * external resources. `leadership` (leases and campaigns) and `sessions` may exceed the quota
+   * slightly, so that elections keep working when it is reached.
    */
   readonly kind: 'data' | 'leadership' | 'sessions';
   readonly bytes: number;

@@ -10,8 +10,8 @@ import type { ElectionSettings, HandOver, KeyRecord, LeaderRecord, PastLeader } 
 export const OVERHEAD_BYTES = 64;
 
 /**
- * The size of a reply in a session's reply cache. `apply` depends on the result, so changing the
- * formula requires a new feature level.
+ * The size of a reply in a session's reply cache. This size affects the replicated state, so
+ * changing the formula requires a new state machine version (feature level).
  */
 export function replyBytes(result: CommandResult): number {
   if (result.type === 'txn') {

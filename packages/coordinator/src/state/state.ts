@@ -32,8 +32,9 @@ export interface LeaseFields {
   /** The user who created the lease, unless the client was anonymous. */
   readonly user?: string | undefined;
   /**
-   * The cluster time at which the lease expires: one TTL after its creation or last renewal, or
-   * earlier if a disconnect grace period has started.
+   * When the lease expires, in cluster time (the replicated clock in log entries). This is one TTL
+   * after its creation or last renewal, or earlier if its client disconnected and the lease was
+   * shortened to its grace period.
    */
   readonly expiresAtMs: number;
   /**
@@ -41,10 +42,14 @@ export interface LeaseFields {
    * the proposal (K-001, K-012).
    */
   readonly renewals: number;
-  /** The highest renewal attempt applied. */
+  /**
+   * The attempt number of the last renewal applied. A renewal is ignored unless its number is
+   * higher.
+   */
   readonly attempt: number;
   /**
-   * Whether another session revoked the lease. If so, it accepts no renewals, keys or campaigns.
+   * Whether a client session other than the lease's creator revoked it. If so, the lease accepts no
+   * renewals, keys or campaigns.
    */
   readonly ending: boolean;
   /** How long the lease survives after the connection that last renewed it closes. */
@@ -82,7 +87,7 @@ export interface Grant extends Timed {
   readonly leader: LeaderRecord;
   /**
    * When and why the holder will be removed. Set together with `leader.ending` when another session
-   * evicts the holder.
+   * starts the removal, for example by evicting the holder or revoking its lease.
    */
   readonly ending: GrantEnd | undefined;
 }
@@ -90,7 +95,7 @@ export interface Grant extends Timed {
 export interface GrantEnd {
   readonly endsAtMs: number;
   readonly reason: EndReason;
-  /** The operator action that ended the grant, if any. */
+  /** The operator action that is removing the holder, if any. */
   readonly intervention?: Intervention | undefined;
 }
 
@@ -104,7 +109,7 @@ export interface PastHandOver extends TableRecord {
 /** An election or lock with its holders and queue. Every candidate and holder has a lease. */
 export interface Election extends Timed, TableRecord {
   readonly name: string;
-  /** One exclusive grant or any number of shared ones, oldest first. */
+  /** The current holders, oldest first: one exclusive holder or any number of shared ones. */
   readonly grants: ReadonlyMap<CampaignId, Grant>;
   /** Waiting candidates, ordered by priority and then by arrival. */
   readonly queue: ReadonlyMap<CampaignId, Candidate>;
@@ -123,7 +128,10 @@ export interface Election extends Timed, TableRecord {
   readonly handOvers: Set<PastHandOver>;
 }
 
-/** The highest token used for an external resource. It outlives elections and leases. */
+/**
+ * The highest fencing token used for an external resource. This record is kept even after the
+ * token's election and lease are gone.
+ */
 export interface Fence {
   readonly resource: string;
   readonly election: string;
@@ -151,7 +159,10 @@ export interface SessionFields {
   readonly closed: boolean;
 }
 
-/** A client session. Its cached replies have sequence numbers in [mark, mark + sessionWindow). */
+/**
+ * A client session. Its cached replies have sequence numbers in [mark, mark + sessionWindow), where
+ * `mark` is the lowest one whose reply the client still waits for.
+ */
 export interface Session extends SessionFields, Timed, TableRecord {
   /** Cached replies by sequence. Their total size is the session's `bytes`. */
   readonly replies: ReadonlyMap<number, CommandResult | typeof REPLY_NOT_KEPT>;
@@ -161,12 +172,15 @@ export interface Session extends SessionFields, Timed, TableRecord {
 export interface Counters {
   appliedIndex: number;
   clusterTimeMs: number;
-  /** Added to cluster time to get wall time, for display only. */
+  /** Added to `clusterTimeMs` to get the wall-clock time, for display only. */
   wallOffsetMs: number;
   revision: Revision;
-  /** The last token issued. All later tokens are higher. */
+  /** The last fencing token issued. All later tokens are higher. */
   token: FencingToken;
-  /** Before `initialize`, the level is 0 and `settings` is undefined. */
+  /**
+   * The version of the state machine's behavior that the cluster uses. Until the `initialize`
+   * command is applied, it is 0 and `settings` is undefined.
+   */
   featureLevel: number;
   settings: Settings | undefined;
 }
@@ -182,25 +196,34 @@ export interface State extends Counters {
   readonly elections: Table<string, Election>;
   /** Derived index of elections, sorted by name. */
   readonly electionNames: OrderedMap<string, Election>;
-  /** Derived index of all grants by token, for checking the fencing tokens of writes. */
+  /**
+   * Derived index of the current holders of all elections and locks by fencing token, for checking
+   * the tokens of writes.
+   */
   readonly grants: Map<FencingToken, Grant>;
   /** Derived index from a key prefix to the election whose token is required to write under it. */
   readonly boundPrefixes: OrderedMap<ByteString, string>;
   readonly fences: OrderedMap<string, Fence>;
   /** The history of all elections, oldest first. */
   readonly handOvers: Table<string, PastHandOver>;
-  /** A local counter for history record ids. */
+  /** The id of the latest record added to `handOvers`. These ids are local to this node. */
   handOversNoted: number;
   readonly sessions: Table<SessionId, Session>;
   readonly deadlines: DeadlineIndex;
 }
 
-/** Deadlines from which the leader proposes expiries. Derived from the rest of the state. */
+/**
+ * The deadlines that the leader checks to propose expiry commands. They are derived from the rest
+ * of the state.
+ */
 export interface DeadlineIndex {
   readonly leases: Deadlines<Lease>;
   readonly sessions: Deadlines<Session>;
   readonly endingGrants: Deadlines<Grant>;
-  /** Elections that wait for their lock delay to end, or that are vacant and will be deleted. */
+  /**
+   * Elections that wait for their lock delay (the wait after a holder fails) to end, and vacant
+   * elections that wait to be deleted.
+   */
   readonly elections: Deadlines<Election>;
 }
 

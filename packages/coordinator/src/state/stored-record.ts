@@ -1,15 +1,21 @@
 import type { ByteString, KeyRecord, LeaseId, Revision } from '../types.js';
 import { ownBytes } from './own-bytes.js';
 
-/** The smallest value to store as a string. V8 stores smaller typed arrays cheaply in its heap. */
+/**
+ * The minimum size of a value that is stored as a string. Smaller values stay typed arrays, which
+ * V8 stores cheaply in its heap.
+ */
 const COMPACT_BYTES_MIN = 65;
-/** The largest value to store as a string. A string uses the heap and is copied on every read. */
+/**
+ * The largest value to store as a string. Larger values stay typed arrays, because a string uses
+ * the heap and is copied on every read.
+ */
 const COMPACT_BYTES_MAX = 512;
 
 /**
- * A key record that stores its value as a Latin-1 string. An ArrayBuffer costs about 350 bytes
- * more, and the garbage collector has to track each one. `value` is an own property, so spreading
- * the record copies it.
+ * A key record that stores its value as a Latin-1 string, because an ArrayBuffer costs about 350
+ * bytes more and the garbage collector has to track each one. The `value` getter is an own
+ * property, so that `{ ...record }` includes the value.
  */
 class CompactRecord implements KeyRecord {
   static readonly #VALUE: PropertyDescriptor = {

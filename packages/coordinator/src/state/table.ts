@@ -3,16 +3,17 @@ export interface TableRecord {
   /** The approximate size of the record's variable-length data. */
   bytes: number;
   /**
-   * The number of views that had been opened when this record was inserted or last copied. Views
-   * opened later still need a copy before the next edit.
+   * How many point-in-time views (`TableView`) had been opened when this record was inserted or
+   * last copied. A view opened after that must be given a copy of the record before the record is
+   * next edited.
    */
   savedAt: number;
   /**
-   * The number of views that had been opened when this record was deleted, or 0 if it is not
-   * deleted. Those views still include it.
+   * The number of point-in-time views (`TableView`) that had been opened when this record was
+   * deleted, or 0 if it is not deleted. Those views still include the record.
    */
   goneAt: number;
-  /** Links in insertion order. */
+  /** The neighbors in a doubly linked list of the table's records, in insertion order. */
   previous: this | undefined;
   next: this | undefined;
 }
@@ -28,8 +29,9 @@ export type Draft<R> = {
 
 /**
  * An insertion-ordered map that can open a point-in-time view in constant time, for snapshots.
- * Records are read-only until passed to `edit`, which first gives each open view a copy. The table
- * keeps the original object, so an open snapshot cannot affect `apply`.
+ * Records are read-only until passed to `edit`, which first gives each open view a copy. The
+ * original object stays in the table, so references to it remain valid and `apply` behaves the same
+ * whether or not a view is open.
  */
 export class Table<K extends string, R extends TableRecord> {
   readonly #copy: (record: R) => R;
@@ -38,7 +40,10 @@ export class Table<K extends string, R extends TableRecord> {
   #viewsTaken = 0;
   #first: R | undefined;
   #last: R | undefined;
-  /** Deleted records that stay linked until all views are released. */
+  /**
+   * Deleted records that stay in the linked list until all point-in-time views are released,
+   * because an open view may still need them.
+   */
   #gone: R[] = [];
   #bytes = 0;
 
@@ -89,7 +94,10 @@ export class Table<K extends string, R extends TableRecord> {
     else this.#unlink(record);
   }
 
-  /** Makes the record writable until the current log entry has been applied. */
+  /**
+   * Returns the record as writable, after saving a copy for any open view that needs one. Write to
+   * it only while the current log entry is being applied.
+   */
   edit(record: R): Draft<R> {
     if (record.savedAt !== this.#viewsTaken) this.#save(record);
     return record as Draft<R>;
@@ -122,7 +130,10 @@ export class Table<K extends string, R extends TableRecord> {
     this.#gone = [];
   }
 
-  /** Copies the record for each open view that has no copy yet. */
+  /**
+   * Saves a copy of the record in each open point-in-time view that has none yet, so that the view
+   * does not see later edits.
+   */
   #save(record: R): void {
     let saved: R | undefined;
     for (const view of this.#views) {
@@ -171,8 +182,8 @@ export class TableView<R extends TableRecord> {
   }
 
   /**
-   * Iterates the view's records, then releases the view. The table may change during iteration, but
-   * each yielded record must be read before the next log entry is applied.
+   * Iterates the view's records, then releases the view. The table may change during iteration. A
+   * yielded record may be the table's live object, so read it before the next log entry is applied.
    */
   *values(): Generator<R, void> {
     const { first, last, takenAt } = this.#state;

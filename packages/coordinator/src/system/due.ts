@@ -7,18 +7,22 @@ import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
 
 /**
- * Smaller changes in the offset between wall time and cluster time are not replicated, because wall
- * times are only for display.
+ * The offset between wall time and cluster time (the leader's time in log entries) is replicated
+ * again only if it changes by more than this. That precision is enough, because wall times are only
+ * for display.
  */
 const WALL_OFFSET_TOLERANCE_MS = 1000;
 
-/** A new cluster's feature level, which every release supports. The leader raises it later. */
+/**
+ * The feature level (state machine version) at which a new cluster starts. Every release supports
+ * this level. The leader raises it later.
+ */
 const FEATURE_LEVEL_AT_START = 1;
 
 /**
- * Whether an idle leader should append an empty entry to advance cluster time, which it does ten
- * times per session TTL. Clients date new sessions with the cluster time of the last entry, so if
- * that time were too old, their sessions would be rejected as expired.
+ * Whether an idle leader should append an empty entry to advance the replicated clock (cluster
+ * time). It does so ten times per session TTL. A client uses the last entry's time as the start
+ * time of a new session, so if that time were too old, the session would be rejected as expired.
  */
 export function isTimeStale(state: State, clusterTimeMs: number): boolean {
   const { settings } = state;
@@ -57,8 +61,9 @@ export function dueCommands(
   if (delayed.length > 0) {
     commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
   }
-  // The deadline heap schedules the deletion of a vacant election `ELECTION_VACANT_MS` ahead. If a
-  // shorter retention applies now, look ahead in the heap by the difference.
+  // The deadline heap holds each vacant election with a deadline of `ELECTION_VACANT_MS` after it
+  // became vacant. When there are many elections, the shorter delay `removedAfterMs` applies, so
+  // query the heap for a time that is later by the difference between the two delays.
   const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
   const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
   const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);

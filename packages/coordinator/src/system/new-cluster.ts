@@ -27,7 +27,8 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
   for (const lease of Array.from(state.leases.values())) {
     endLease(state, entry, lease, { reason: 'lease-revoked', released: false });
   }
-  // Update the elections whose grants just ended. No candidates remain to be promoted.
+  // Update the elections that lost their holders when the leases ended above. No candidate is
+  // promoted, because the candidates' leases ended too.
   settleElections(state, entry);
   for (const session of Array.from(state.sessions.values())) {
     state.sessions.delete(session.id);

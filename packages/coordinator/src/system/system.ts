@@ -14,7 +14,7 @@ export function onInitialize(
   command: Extract<SystemCommand, { type: 'initialize' }>,
 ): CommandResult {
   const { tokenBase, settings, featureLevel } = command;
-  // Two consecutive leaders may both have proposed `initialize`.
+  // Refuse a second `initialize`, which can occur if two consecutive leaders both proposed one.
   if (state.settings !== undefined) {
     return refused(invalidArgument('initialize', 'was already applied'));
   }
@@ -28,7 +28,10 @@ export function onInitialize(
   return { type: 'done' };
 }
 
-/** Enables features once every member supports them. The level never decreases (K-029). */
+/**
+ * Raises the cluster's feature level, which enables newer state machine behavior. The leader
+ * proposes this once every member supports the level. The level never decreases (K-029).
+ */
 export function onRaiseFeatureLevel(
   state: State,
   featureLevelMax: number,

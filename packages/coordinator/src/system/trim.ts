@@ -15,13 +15,20 @@ import type { State } from '../state/state.js';
 
 type Trim = Extract<SystemCommand, { type: 'trim' }>;
 
-/** The leader starts deleting vacant elections and history at this fraction of the state quota. */
+/**
+ * When the state reaches this fraction of its quota, the leader starts deleting election history
+ * and vacant elections (those with no holder, candidate, pause or settings).
+ */
 const TRIM_FROM_SHARE = 3 / 4;
-/** The fraction of the state quota that election history may keep once deletion has started. */
+/**
+ * When memory is low, the leader deletes election history until it uses at most this fraction of
+ * the state quota.
+ */
 const HISTORY_SHARE = 1 / 8;
 /**
- * Vacant elections are not deleted while all elections together use less than this fraction of the
- * quota. A restarted client can then campaign even if no new election could be created.
+ * Vacant elections are not deleted early while all elections together use less than this fraction
+ * of the quota. A restarted client can then still campaign in its existing election, even if there
+ * is no room to create one.
  */
 const ELECTIONS_SHARE = 1 / 8;
 

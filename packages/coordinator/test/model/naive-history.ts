@@ -1,22 +1,26 @@
-/** History records per election, in both the model and the coordinator. */
+/** The number of history records kept per election, in both the model and the coordinator. */
 export const HISTORY_MAX = 5;
 
 /** A holder as recorded in the history. */
 export interface NaiveReign {
   readonly id: string;
   readonly token: bigint | undefined;
-  /** The operator action that is ending the grant. */
+  /** The operator action that is removing this holder, if any. */
   readonly word: string | undefined;
 }
 
 /**
- * Derives the history by comparing the holders before and after each entry, oldest first. The
- * coordinator records changes as they happen, and both must agree.
+ * A reference model of the election history, oldest record first. It derives the history by
+ * comparing the holders before and after each log entry. The result must match the history that the
+ * real coordinator records as the changes happen.
  */
 export class NaiveHistory {
   readonly #lines = new Map<string, string[]>();
   readonly #refused = new Map<string, number>();
-  /** Operator actions that took effect in this entry. */
+  /**
+   * For each election, the operator action (such as an eviction) that took effect in the current
+   * log entry.
+   */
   readonly #said = new Map<string, string>();
   #before = new Map<string, readonly NaiveReign[]>();
 

@@ -6,7 +6,7 @@ type Intervention = Extract<
   { type: `election-${'evict' | 'transfer' | 'pause' | 'resume'}` }
 >;
 
-/** Models the operator commands. */
+/** Models the operator commands: evict, transfer, pause and resume. */
 export function intervene(model: NaiveState, command: Intervention): string {
   const { election } = command;
   const holders = model.holders(election);

@@ -28,7 +28,7 @@ export class NaiveModel {
   readonly keys = new Map<string, { version: number; lease: string | undefined }>();
   readonly fences = new Map<string, { election: string; token: bigint }>();
   readonly sessions: NaiveSessions;
-  /** Every grant ever made. */
+  /** Every win of a campaign so far. */
   readonly grants: { election: string; campaign: string; token: bigint }[] = [];
   readonly history = new NaiveHistory();
   readonly paused = new Set<string>();
@@ -85,7 +85,7 @@ export class NaiveModel {
     return this.#end('done');
   }
 
-  /** The oldest grant first. */
+  /** The campaigns that hold the election, in the order in which they won it. */
   holders(election: string): NaiveCampaign[] {
     return this.campaigns
       .filter((c) => c.election === election && c.token !== undefined)
@@ -378,7 +378,7 @@ export class NaiveModel {
     this.happened.push('election removed');
   }
 
-  /** Records when an election was last in use. */
+  /** If the election is in use, records the current time as the earliest start of its vacancy. */
   #noteVacancy(name: string): void {
     const { permits, lockDelayMs } = this.settingsOf(name);
     const isKept = this.paused.has(name) || permits > 0 || lockDelayMs > 0;
@@ -400,7 +400,9 @@ export class NaiveModel {
     );
   }
 
-  /** Removes all the campaigns before promoting any successor. */
+  /**
+   * Removes the campaigns in `gone`, and promotes successors only after all of them are removed.
+   */
   drop(gone: readonly NaiveCampaign[], { released }: { readonly released: boolean }): number {
     this.campaigns = this.campaigns.filter((campaign) => !gone.includes(campaign));
     for (const { election, token } of gone) {
@@ -437,7 +439,7 @@ export class NaiveModel {
   }
 
   #heldBack(election: string): string | undefined {
-    // An elapsed delay is cleared, even during a pause.
+    // Clear a lock delay that has elapsed, even while the election is paused.
     const sinceMs = this.delayedSinceMs.get(election) ?? Number.NEGATIVE_INFINITY;
     const isDelayed = this.nowMs < sinceMs + this.settingsOf(election).lockDelayMs;
     if (!isDelayed) this.delayedSinceMs.delete(election);

@@ -1,7 +1,10 @@
 import type { ClientCommand, Stamp } from '../../src/index.js';
 import type { NaiveState } from './naive-state.js';
 
-/** Models `reclaim`: the owner replaces its grant with a new campaign on a valid lease. */
+/**
+ * Models `reclaim`, with which a holder regains its election under a new campaign, lease and token,
+ * ahead of the queue. Only the session that created the old lease may do so.
+ */
 export function reclaim(
   model: NaiveState,
   stamp: Stamp,

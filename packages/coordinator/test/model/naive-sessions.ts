@@ -10,7 +10,10 @@ interface NaiveSession {
   readonly replies: Map<number, string>;
 }
 
-/** Models sessions as a list. Only expiry removes data from it. */
+/**
+ * A simple model of client sessions. It keeps each session and all its replies until the session
+ * expires.
+ */
 export class NaiveSessions {
   list: NaiveSession[] = [];
   readonly #ttlMs: number;

@@ -16,12 +16,15 @@ export interface NaiveCampaign {
   readonly id: string;
   readonly election: string;
   readonly lease: string;
-  /** Undefined while queued. */
+  /** The fencing token. Undefined while the campaign is queued. */
   token: bigint | undefined;
   endsAtMs: number | undefined;
-  /** The operator action that is ending the grant. */
+  /** The operator action, if any, that is removing this campaign as a holder. */
   word: string | undefined;
-  /** The sequence number of the last transfer to this campaign. The highest goes first. */
+  /**
+   * The sequence number of the last `transfer` that named this campaign, or 0. The queued campaign
+   * with the highest number wins first.
+   */
   preferred: number;
   readonly shared: boolean;
   readonly priority: number;

@@ -60,12 +60,18 @@ export class Renewers {
     if (!result.ending) world.count(`${sent.by} renewal overtaken`);
   }
 
-  /** A reused lease id is a different lease. */
+  /**
+   * Clears the client deadlines for a lease id, so that a new lease with that id does not inherit
+   * them.
+   */
   forget(id: string): void {
     for (const by of RENEWERS) this.#untilMs.delete(`${by} ${id}`);
   }
 
-  /** Caps the deadline at `untilMs` after the connection has closed. */
+  /**
+   * Called when the connection of lease `id` closes. Lowers the time until which each client may
+   * rely on the lease to at most `untilMs`, the end of the grace period.
+   */
   closed(id: string, untilMs: number): void {
     for (const by of RENEWERS) {
       const key = `${by} ${id}`;

@@ -6,9 +6,12 @@ import type { NaiveModel } from './naive-model.js';
 import { same, World } from './world.js';
 
 interface Taken {
-  /** The parts, read immediately. */
+  /** The parts of a snapshot that was read completely as soon as it was taken. */
   readonly parts: readonly Uint8Array[];
-  /** A second snapshot of the same state, which is read after later entries have changed it. */
+  /**
+   * A second snapshot of the same state. It is read only after later entries have changed the live
+   * state.
+   */
   readonly slow: StateSnapshot;
   readonly slowParts: Uint8Array[];
 }

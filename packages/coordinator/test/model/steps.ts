@@ -23,11 +23,14 @@ function step<T extends object>(
 const client = fc.nat(CLIENTS - 1);
 const election = fc.constantFrom(...ELECTIONS);
 const leaseId = fc.nat(LEASES - 1).map((at) => lease(`lease-${at}`));
-/** Selects a recent grant, where 0 is the newest. */
+/** Selects one of the most recent fencing tokens of an election, where 0 is the newest. */
 const grantsBack = fc.constantFrom(0, 0, 1, 2);
 const foreign = fc.constantFrom(false, false, true);
 
-/** Prefers the lease owner's session, so that most releases come from the owner. */
+/**
+ * The index of the client that created the lease, or `otherwise` if there is none. Steps use it so
+ * that most releases come from the lease's owner.
+ */
 function ownerOf(world: World, model: NaiveModel, id: string, otherwise: number): number {
   const owner = model.lease(id)?.owner;
   const at = world.clients.findIndex((each) => each.id === owner);
@@ -111,7 +114,8 @@ const leases: readonly fc.Arbitrary<Step>[] = [
       send(world, model, by, { type: 'lease-grant', lease: id, ttlMs, graceMs });
     },
   ),
-  // The closed connection carried the last renewal or the one before. The report may be late.
+  // `back` selects whether the closed connection carried the last renewal (0) or the one before
+  // (1). With `late`, the resulting `shorten-leases` command is delayed.
   step(
     'connection-closes',
     fc.record({ id: leaseId, back: fc.constantFrom(0, 0, 1), late: fc.boolean() }),
@@ -333,7 +337,10 @@ const tick: fc.Arbitrary<Step> = step('tick', fc.constant({}), (world, model) =>
   }
 });
 
-/** Rare, because a day later only vacant elections remain. */
+/**
+ * Advances time by a day, which is how long vacant elections are kept. It does so in only 1 of 16
+ * cases, because all leases and sessions also expire in that time.
+ */
 const day: fc.Arbitrary<Step> = step(
   'pass-a-day',
   fc.nat(15).map((rare) => ({ rare })),
@@ -343,8 +350,8 @@ const day: fc.Arbitrary<Step> = step(
 );
 
 /**
- * A step's weight is the number of times it is listed. Each step carries its own generated
- * parameters, so shrinking preserves them.
+ * A step that is listed more often is chosen more often. Each step carries its own generated
+ * parameters, so that they are preserved when a failing sequence is shrunk.
  */
 export const steps: fc.Arbitrary<Step>[] = [
   ...writes,

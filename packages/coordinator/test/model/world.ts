@@ -14,10 +14,13 @@ import { describePast, HISTORY_MAX } from './naive-history.js';
 import type { NaiveModel, NaiveOutcome } from './naive-model.js';
 import { Renewers } from './renewers.js';
 
-/** Short, so that sessions expire while leases live. */
+/** Short, so that some sessions expire while their leases are still alive. */
 export const SESSION_TTL_MS = 20_000;
 export const SESSION_WINDOW = 6;
-/** Hashing reads the whole state, so do it rarely. `replay` catches any remaining difference. */
+/**
+ * The replicas' state hashes are compared only once per this many entries, because hashing reads
+ * the whole state. `World.replay` compares them again after the last entry.
+ */
 const DIGEST_EVERY = 8;
 export const CLIENTS = 3;
 export const LEASES = 4;
@@ -34,8 +37,8 @@ interface ClientSide {
 export type Logged = Extract<LoggedCommand, { stamp: Stamp }>;
 
 /**
- * Feeds the same entries to two replicas and the model, and checks that they agree. Also holds
- * client and leader state.
+ * Feeds the same entries to two replicas and the reference model, and checks that they agree. Also
+ * tracks the simulated clients' sessions and the commands that clients and leaders have sent.
  */
 export class World {
   readonly codec = new TableCodec();
@@ -88,7 +91,8 @@ export class World {
     const client = this.#client(at);
     client.sequence += 1;
     const { sequence, openedAtMs } = client;
-    // Keep the last two replies pending, as if they were lost.
+    // Set `mark`, the lowest sequence number still awaiting a reply, as if the last two replies
+    // were lost.
     return { session: session(client.id), openedAtMs, sequence, mark: Math.max(1, sequence - 2) };
   }
 
@@ -149,7 +153,7 @@ export class World {
   #append(logged: LoggedCommand): CommandResult {
     const payload = this.codec.encode(logged);
     this.log.push({ timeMs: this.nowMs, payload });
-    // An open snapshot must not affect `apply`.
+    // Keep a snapshot open on one replica, to check that this does not affect `apply`.
     const snapshot = this.replicas[1].snapshot();
     const [first, second] = this.replicas.map((replica) =>
       replica.apply(this.log.length, this.nowMs, payload),

@@ -85,7 +85,7 @@ export function Election({ name }: { name: string }): VNode {
                 of={{
                   'Held by': holders(election),
                   'Refused writes': refused(election),
-                  'Queue, next first': queue(election),
+                  'Queue (in order)': queue(election),
                 }}
               />
               {election.holderCount > 0 && (

@@ -4,7 +4,10 @@ import { Time } from './parts.js';
 
 const ROWS_MAX = 8;
 
-/** The newest event's position, in percent of the chart width. Current holders' bars go past it. */
+/**
+ * The horizontal position of the newest event, in percent of the chart width. The bars of current
+ * holders extend beyond this position.
+ */
 const LAST_EVENT_AT = 88;
 
 /**

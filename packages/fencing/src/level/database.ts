@@ -14,8 +14,9 @@ interface OperationOptions {
 }
 
 /**
- * The part of `level` or `classic-level` that the guard uses. No other database object may have the
- * same directory open. A batch written with `sync` must be on disk when its promise resolves.
+ * The part of the `level` or `classic-level` API that this package uses. No other database object
+ * may have the same directory open. A batch written with `sync` must be on disk when its promise
+ * resolves.
  */
 export interface LevelLike {
   /** The root database, if this is a sublevel of one. */

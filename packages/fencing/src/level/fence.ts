@@ -7,7 +7,7 @@ import type { FenceOperation, LevelLike } from './database.js';
 import { putMaximum, readMaximum, touchesRecords } from './records.js';
 import { assertWritable, writeBatch } from './write-batch.js';
 
-/** Guards the writes to one LevelDB database. */
+/** Creates a `Fence`, which checks the fencing tokens of writes to one LevelDB database. */
 export function createFence(db: LevelLike, options: FenceOptions = {}): Fence {
   return new Fence(db, options);
 }
@@ -28,9 +28,9 @@ export class Fence extends BaseFence {
   }
 
   /**
-   * Checks the fencing token, then stores it and applies the operations in one synced batch. Throws
-   * a `FenceError` when nothing was written; a database error leaves the outcome unknown. After an
-   * I/O error, writes throw REOPEN_REQUIRED until the database is reopened.
+   * Checks the fencing token, then stores it and applies the operations in one synced batch. If
+   * this throws a `FenceError`, nothing was written. If it throws a database error, the outcome is
+   * unknown. After an I/O error, writes throw REOPEN_REQUIRED until the database is reopened.
    */
   async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
     const parsed = this.parse(source);

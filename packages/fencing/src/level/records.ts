@@ -15,13 +15,16 @@ export async function readMaximum(db: LevelLike, lock: string): Promise<Maximum 
   return text === undefined ? undefined : decodeMaximum(lock, text);
 }
 
-/** The operation that stores the highest token. It goes in the same batch as the guarded write. */
+/**
+ * Returns the operation that stores a lock's highest fencing token. It goes in the same batch as
+ * the write that the token protects.
+ */
 export function putMaximum({ lock, token, holder }: Grant): FenceOperation {
   const value = JSON.stringify([String(token), holder]);
   return { type: 'put', key: PREFIX + lock, value, ...UTF8 };
 }
 
-/** Whether the operation would change the keys in which the guard stores its tokens. */
+/** Whether the operation would change the reserved keys in which the fencing tokens are stored. */
 export function touchesRecords(operation: FenceOperation): boolean {
   const { key, sublevel } = operation;
   if (sublevel !== undefined) return sublevel.prefix.includes(PREFIX);
@@ -30,9 +33,13 @@ export function touchesRecords(operation: FenceOperation): boolean {
 }
 
 function decodeMaximum(lock: string, text: string): Maximum {
-  const damaged = new FenceError('FENCE_DAMAGED', `invalid record of lock ${lock}: ${text}`, {
-    lock,
-  });
+  const damaged = new FenceError(
+    'FENCE_DAMAGED',
+    `the stored token of lock ${lock} is invalid: ${text}`,
+    {
+      lock,
+    },
+  );
   let record: unknown;
   try {
     record = JSON.parse(text);

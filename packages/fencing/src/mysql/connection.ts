@@ -27,9 +27,11 @@ export async function withConnection<T>(
     const connection = await db.getConnection();
     return await use(connection).finally(() => connection.release());
   }
-  // Several promise wrappers can share one underlying connection.
+  // Run one call at a time per underlying connection, not per `db`, because several promise
+  // wrappers can share that connection.
   return await enqueue((db as { connection?: object }).connection ?? db, async () => {
-    // START TRANSACTION and CREATE TABLE would commit the caller's transaction.
+    // Refuse a connection that has an open transaction, because START TRANSACTION and CREATE TABLE
+    // would commit it.
     if (await inTransaction(db)) throw usageError('inTransaction');
     return await use(db);
   });
@@ -57,7 +59,10 @@ export async function transact<T>(
     const result = await work();
     await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: QueryError) => {
       if (error.code !== 'ER_SP_DOES_NOT_EXIST') throw error;
-      throw outcomeUnknown(grant, 'the callback ran DDL or COMMIT, or caught a deadlock error');
+      throw outcomeUnknown(
+        grant,
+        'the callback ended the transaction (by DDL, COMMIT or a caught deadlock error)',
+      );
     });
     await connection.query('COMMIT').catch((error: unknown) => {
       throw outcomeUnknown(grant, error);

@@ -13,7 +13,10 @@ import {
 } from './connection.js';
 import { lockMaximum, readMaximum, SCHEMA_SQL, storeMaximum } from './records.js';
 
-/** Guards writes to MySQL or MariaDB, through a pool or a connection that nothing else uses. */
+/**
+ * Creates an object that checks fencing tokens on writes to MySQL or MariaDB. `db` is either a
+ * pool, or a single connection that nothing else uses.
+ */
 export function createFence(
   db: EitherApi<Pool | Connection>,
   options: SqlFenceOptions = {},
@@ -84,8 +87,8 @@ export class Fence extends SqlFence {
 
   protected async createSchema(): Promise<void> {
     await withConnection(this.#db, async (connection) => {
-      // Create the table only if it is missing, so that a user without CREATE can use an existing
-      // one.
+      // Run CREATE TABLE only if the table is missing, so that a user without the CREATE privilege
+      // can use an existing table.
       await connection.query('SELECT 1 FROM raftd_fence LIMIT 0').catch(async (error: unknown) => {
         if (!isMissingTable(error)) throw error;
         await connection.query(SCHEMA_SQL);

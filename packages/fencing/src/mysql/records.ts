@@ -4,8 +4,8 @@ import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 
 /**
- * Creates the fence table. Names are binary because text collations may ignore case or trailing
- * spaces.
+ * Creates the table of fencing tokens. Lock and holder names are stored as binary, because text
+ * collations may ignore case or trailing spaces.
  */
 export const SCHEMA_SQL = `CREATE TABLE IF NOT EXISTS raftd_fence (
   id BINARY(32) PRIMARY KEY COMMENT 'SHA-256 of lock_name',

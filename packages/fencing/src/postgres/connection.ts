@@ -14,14 +14,16 @@ export async function withConnection<T>(
     failure ??= error;
   };
   const run = async (client: ClientBase): Promise<T> => {
-    // A checked-out client has no error listener, so a lost connection would end the process.
+    // A client that is checked out of the pool has no error listener. Add one, because a lost
+    // connection would otherwise end the process.
     client.on('error', onError);
     try {
       return await use(client, () => {
         if (failure !== undefined) throw failure;
       });
     } catch (error) {
-      // The driver's error for a query on a closed connection omits why it was closed.
+      // For a query on a closed connection, throw the error that closed it, because the driver's
+      // own error omits the reason.
       const cause = /^Error: .*not queryable/.test(String(error)) ? failure : undefined;
       await client.query('ROLLBACK').catch(onError);
       throw cause ?? error;
@@ -43,8 +45,9 @@ export async function withConnection<T>(
 
 export async function commit(client: ClientBase, grant: Grant | undefined): Promise<void> {
   const { command } = await client.query('COMMIT').catch((error: DatabaseError) => {
-    // Detect a definite rejection of the commit, such as a deferred constraint violation. Also
-    // match common error codes, because the server may translate `severity`.
+    // Tell a definite rejection of the commit, such as a deferred constraint violation, from an
+    // unknown outcome. Check common error codes as well as `severity`, because the server may
+    // report `severity` in another language.
     const refused = error.severity === 'ERROR' || /^(23...|40001|25P03)$/.test(error.code ?? '');
     throw refused ? error : outcomeUnknown(grant, error);
   });

@@ -51,12 +51,15 @@ export class Fence extends SqlFence {
     }).catch((error: unknown) => this.rethrow(source, error));
   }
 
-  /** Checks the fencing token in a transaction that the caller opened. A refusal aborts it. */
+  /**
+   * Checks the fencing token in a transaction that the caller opened. Aborts the transaction if the
+   * token is refused.
+   */
   async check(source: GrantSource, transaction: Transaction): Promise<void> {
     try {
       const parsed = this.parse(source);
-      // Check that a transaction is open: LOCK TABLE fails outside one. ACCESS SHARE mode does not
-      // block writers.
+      // This statement only checks that a transaction is open, because LOCK TABLE fails outside
+      // one. ACCESS SHARE mode does not block writers.
       await transaction.query('LOCK TABLE raftd_fence IN ACCESS SHARE MODE');
       const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, transaction));
       this.countAccepted(parsed, raised);
@@ -126,7 +129,10 @@ export class Fence extends SqlFence {
   }
 }
 
-/** A string literal with all punctuation escaped, including the placeholders of query builders. */
+/**
+ * Returns a PostgreSQL string literal. Special characters are escaped, including those that a query
+ * builder would read as placeholders.
+ */
 function quote(text: string): string {
   const escape = (character: string): string =>
     `\\U${character.codePointAt(0)?.toString(16).padStart(8, '0')}`;

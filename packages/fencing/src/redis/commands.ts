@@ -25,8 +25,8 @@ const GROUPS: readonly (readonly [string, IsKey])[] = [
 ];
 
 /**
- * Maps each supported command to the positions of its keys. The guard needs them to apply
- * `keyPrefix` and to refuse writes to its own keys.
+ * Maps each supported command to the positions of its keys. The fencing guard needs the positions
+ * to apply `keyPrefix` and to refuse writes to the keys in which it stores tokens.
  */
 const KEY_POSITIONS = new Map(
   GROUPS.flatMap(([names, isKey]) => names.split(/\s+/).map((name) => [name, isKey] as const)),
@@ -40,7 +40,7 @@ export function appendCommand(
   command: RedisCommand,
   keyPrefix: string,
 ): void {
-  if (!Array.isArray(command)) throw invalid("a command must be an array: [['SET', key, value]]");
+  if (!Array.isArray(command)) throw invalid("expected an array of arrays: [['SET', key, value]]");
   const name = String(command[0]).toUpperCase();
   const isKey = KEY_POSITIONS.get(name);
   if (isKey === undefined) {

@@ -8,7 +8,7 @@ import { appendCommand, RECORD_PREFIX, type RedisCommand } from './commands.js';
 import { SCRIPT, SCRIPT_SHA } from './script.js';
 import { sendOnce } from './send-once.js';
 
-/** Guards writes to one Redis server. */
+/** Creates a `Fence`, which checks the fencing tokens of writes to one Redis server. */
 export function createFence(redis: Redis, options: FenceOptions = {}): Fence {
   return new Fence(redis, options);
 }
@@ -24,7 +24,10 @@ export class Fence extends BaseFence {
     this.#redis = redis;
   }
 
-  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  /**
+   * Stores the fencing token, so that older tokens are refused. A new leader calls this before it
+   * reads the data, so that the previous leader cannot write after that read.
+   */
   async raise(source: GrantSource): Promise<void> {
     await this.write(source, []);
   }
@@ -53,7 +56,8 @@ export class Fence extends BaseFence {
       const message = 'Redis may evict the token: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);
     }
-    // `admit` throws FENCED or TOKEN_CONFLICT, with the same message as for other databases.
+    // The script refused the token. Repeat the check with `admit`, so that it throws FENCED or
+    // TOKEN_CONFLICT with the same message as for other databases.
     if (status === 'refused' && grant) this.admit(grant, decode(lock, String(replies[0])));
     const applied = Number(replies[1]);
     const message = `command ${applied + 1} failed, ${applied} applied: ${replies[0]}`;

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 
 /**
- * Checks the token and runs the commands. KEYS[1] stores the lock's highest token. ARGV[1] is
- * "TOKEN HOLDER", or empty for a write without a token. The commands follow, each preceded by its
- * length. The reply is an array that starts with a status. For speed, a single command's scalar
- * reply is returned without the array if the stored token did not change.
+ * A Lua script that checks the fencing token and then runs the Redis commands. KEYS[1] stores the
+ * lock's highest token. ARGV[1] is "TOKEN HOLDER", or empty for a write without a token. The
+ * remaining ARGV items are the commands, each preceded by its number of items. The reply is an
+ * array that starts with a status. For speed, a single command's scalar reply is returned without
+ * the array if the stored token did not change.
  */
 export const SCRIPT = `
 local grant, status = ARGV[1], 'held'

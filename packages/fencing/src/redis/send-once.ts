@@ -19,14 +19,18 @@ class SingleUseCommand extends Command {
   }
 }
 
-/** Sends a command at most once, and never after it has failed. `keyPrefix` is not applied. */
+/**
+ * Sends a command at most once, and never after the returned promise has been rejected. The
+ * client's `keyPrefix` option is not applied to the arguments.
+ */
 export async function sendOnce(
   redis: Redis,
   name: string,
   args: (string | Buffer)[],
 ): Promise<unknown> {
   const pending = unanswered.get(redis) ?? watch(redis);
-  // The constructor's argument conversion is slow, and only Buffers need it.
+  // The argument conversion in ioredis's `Command` constructor is slow and only Buffers need it, so
+  // skip it if all arguments are strings.
   const binary = args.some((arg) => typeof arg !== 'string');
   const command = new SingleUseCommand(name, binary ? args : [], { replyEncoding: 'utf8' });
   if (!binary) command.args = args;

@@ -33,7 +33,10 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     db.exec(CREATE);
   }
 
-  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  /**
+   * Stores the fencing token, so that older tokens are refused. A new leader calls this before it
+   * reads the data, so that the previous leader cannot write after that read.
+   */
   raise(source: GrantSource): void {
     this.write(source, () => undefined);
   }

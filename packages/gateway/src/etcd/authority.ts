@@ -19,8 +19,9 @@ const AUTHORITY_LITERAL = 0x41;
 const HUFFMAN_FLAG = 0x80;
 
 /**
- * HPACK Huffman codes (RFC 7541). The codes for a dot and a slash have the same length, so
- * replacing one with the other does not change frame or table sizes.
+ * The HPACK Huffman codes (RFC 7541) of the characters in `https://`, and of a dot. The codes for a
+ * dot and a slash have the same length, so replacing the slashes in `:authority` with dots does not
+ * change frame or table sizes.
  */
 const HUFFMAN: Readonly<Record<string, string>> = {
   h: '100111',
@@ -36,9 +37,10 @@ const URL_START = new RegExp(`(?<=^${bitsOf('http:')}|^${bitsOf('https:')})${bit
 const URL_START_BYTES = 6;
 
 /**
- * Reads a connection up to its first request, replaces the slashes in `:authority`, puts the bytes
- * back and calls `serve`. Clients send no request until they get the server's SETTINGS frame, so
- * this function sends one itself and hides the acknowledgement from Node.js.
+ * Reads a connection up to its first request, replaces the slashes in `:authority` (which Node.js
+ * rejects), puts the bytes back and calls `serve`. Clients send no request until they get the
+ * server's SETTINGS frame, so this function sends that frame itself and hides the client's
+ * acknowledgement from Node.js.
  */
 export function repairAuthority(
   socket: Duplex,

@@ -67,7 +67,10 @@ export async function defragment({ backend }: Call): Promise<object> {
   return { header: header(backend.node) };
 }
 
-/** There are no alarms to list or disarm: writes resume as soon as there is space. */
+/**
+ * Handles etcd's Alarm call. raftd has no alarms to list or disarm, because writes resume
+ * automatically as soon as there is space.
+ */
 export async function alarm(
   { backend }: Call,
   request: { readonly action: number },
@@ -90,8 +93,8 @@ export async function authenticate(
     .catch((error: unknown) => {
       throw hasCode(error, 'UNAUTHENTICATED') ? etcdError('authFailed') : error;
     });
-  // Check again that authentication is on, because the node may have been loading its users
-  // earlier.
+  // Check again, because `isAuthEnabled()` returns true until the node has loaded its
+  // authentication settings, which `identify` waits for.
   if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };

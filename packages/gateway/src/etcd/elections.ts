@@ -49,8 +49,8 @@ export async function campaign(
   const entered = await write(backend, {
     ...ifCreatedAt(key, 0),
     success: [put, get],
-    // Write an existing key again, so that the cleanup of an earlier failed call does not delete
-    // it.
+    // If the key exists, write it again to change its mod revision. This stops an earlier, failed
+    // call from deleting the key, because its cleanup requires an unchanged revision.
     failure: [{ ...put, value: request.value }, get],
   });
   const own = entered.outputs.at(-1)?.records[0] as KeyRecord;
@@ -75,15 +75,20 @@ export async function campaign(
       await nextChange(call, { type: 'range', ...oneKey(predecessor.key) }, result.revision);
     }
   } catch (error) {
-    // Delete the key if this call created it. An existing key may hold the lock for an earlier
-    // call, so delete it only while another candidate is still ahead.
+    // Delete the key if this call created it. If the key already existed, an earlier call may hold
+    // the lock through it. In that case, delete it only if another candidate is still ahead, which
+    // shows that the key does not hold the lock.
     if (entered.branches[0]) await withdraw(backend, own);
     else if (predecessor !== undefined) await withdraw(backend, own, predecessor);
     throw error;
   }
 }
 
-/** Deletes the key unless a later call has written it. If this fails, the lease removes the key. */
+/**
+ * Deletes a candidate's key (`own`), but only if no later call has rewritten it and, when `ahead`
+ * is given, that earlier candidate's key still exists. Errors are ignored, because `own` is also
+ * deleted when its lease ends.
+ */
 async function withdraw(backend: Backend, own: KeyRecord, ahead?: KeyRecord): Promise<void> {
   const compares = [
     { ...oneKey(own.key), target: 'modRevision', operator: '=', operand: own.modRevision } as const,

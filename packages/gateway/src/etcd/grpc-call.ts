@@ -79,7 +79,8 @@ export class GrpcCall implements Incoming {
     this.memory.add(CALL_BYTES + String(this.#call.getHost()).length + metadataBytes(metadata));
     this.#pause();
     if (incomingEncoding !== 'identity') {
-      // Refuse compression, because a small message could expand to megabytes before it is counted.
+      // Refuse compression, because a small message could expand to megabytes before it is counted
+      // towards the memory limit.
       const text = `grpc: Decompressor is not installed for grpc-encoding "${incomingEncoding}"`;
       return this.#end(undefined, new EtcdError('Unimplemented', text));
     }
@@ -134,8 +135,8 @@ export class GrpcCall implements Incoming {
   }
 
   /**
-   * Returns the request stream. Reading starts immediately, because a paused stream counts as a
-   * full HTTP/2 window against the memory limit.
+   * Returns the request stream and starts reading it immediately. Waiting would waste memory quota,
+   * because a paused stream is charged for a full HTTP/2 flow control window.
    */
   requests(): AsyncIterable<object> {
     this.#resume();

@@ -2,7 +2,8 @@ import protobuf from 'protobufjs';
 import { EtcdError, etcdError } from './errors.js';
 import { decode, encode } from './schema.js';
 
-// etcd's JSON mapping: proto field names, base64 bytes, 64-bit integers as strings, no defaults.
+// etcd's JSON mapping uses the proto field names, base64 for bytes and strings for 64-bit integers.
+// It omits fields that have their default value.
 
 /**
  * Matches strings, numbers and braces. An unterminated string also matches, to keep the scan

@@ -36,7 +36,8 @@ export async function put(call: Call, request: PutRequest): Promise<object> {
   const operation = toPut(request);
   const { key, value, lease, keepLease, previous } = operation;
   if (value === undefined && lease !== undefined) {
-    // Outside a transaction, etcd reports a missing lease before a missing key.
+    // Check the lease first, because outside a transaction etcd reports a missing lease before a
+    // missing key.
     const shown = await backend.query('lease-show', { type: 'lease-show', lease });
     if (shown.lease === undefined) throw etcdError('leaseNotFound');
   }

@@ -1,4 +1,5 @@
-// Decoded messages. Every field outside a oneof is present, and enums are numbers.
+// The types of decoded etcd protobuf messages. Every field outside a oneof is present, and enums
+// are numbers.
 
 /** A 64-bit integer in decimal. */
 export type Int64 = string;

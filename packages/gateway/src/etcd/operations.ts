@@ -134,8 +134,8 @@ export function toTxn(request: TxnRequest): EtcdTxn {
 }
 
 /**
- * Converts a transaction. `limit` is how many operations it may have after those of its enclosing
- * transactions are counted.
+ * Converts a transaction. `limit` is the number of operations that it may have: the overall limit
+ * minus the operations of its enclosing transactions.
  */
 function toNestedTxn(
   { compare, success, failure }: TxnRequest,
@@ -174,7 +174,10 @@ type Write = EtcdPut | EtcdDelete;
 /** The limit on writes per branch, because the duplicate key check compares every pair of them. */
 const WRITES_MAX = 1024;
 
-/** Lists the possible writes. Throws if a key that is put could be written a second time. */
+/**
+ * Lists the writes that the operation may make. Throws if one execution could put a key twice, or
+ * both put and delete it.
+ */
 function checkedWrites(operation: EtcdOperation): readonly Write[] {
   if (operation.type !== 'txn') return operation.type === 'range' ? [] : [operation];
   return [operation.success, operation.failure].flatMap((branch) => {

@@ -6,7 +6,8 @@ import { EtcdError } from './errors.js';
 const MIB = 1024 * 1024;
 
 /**
- * The response size limit. Encoding a response blocks the event loop and delays Raft heartbeats.
+ * The response size limit. It is needed because encoding a large response blocks the event loop and
+ * delays Raft heartbeats.
  */
 const RESPONSE_MIB_MAX = 64;
 

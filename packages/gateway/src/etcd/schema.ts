@@ -191,7 +191,7 @@ const FIELDS_MAX = 50_000;
 
 /**
  * Throws if a field has the wrong wire type or there are too many fields. protobufjs does not check
- * this: it decodes a known field as its declared type.
+ * wire types: it decodes every known field as its declared type.
  */
 function checkWireTypes(
   type: protobuf.Type,

@@ -17,8 +17,8 @@ type Status = Extract<QueryResult, { readonly type: 'etcd-status' }>;
 const STATUS = { type: 'etcd-status', progress: false } as const;
 
 /**
- * Reads the store's current and compacted revisions. Without a leader it reads local state, so that
- * watches can still be created.
+ * Reads the store's current and compacted revisions. If there is no Raft leader, reads this node's
+ * local state instead, so that watches can still be created.
  */
 export function storeStatus(backend: Backend): Promise<Status> {
   return backend.node.hasLeader
@@ -50,8 +50,8 @@ export async function read(
     const { hasLeader, seenRevision } = backend.node;
     const reading = backend.queryLocally('etcd-result', query);
     if (!hasLeader) return reading;
-    // Use the local result only if it includes all writes that this node acknowledged, as etcd
-    // does.
+    // Like etcd, return a serializable read only if it includes all writes that this node has
+    // acknowledged. Otherwise fall back to a linearizable read.
     const result = await reading.catch(() => undefined);
     if (result !== undefined && result.revision >= seenRevision) return result;
   }
@@ -68,7 +68,8 @@ export class Pager {
   readonly #serializable: boolean;
   readonly #size: ResponseSize;
   /**
-   * The results of the first reply. They are cleared once they are counted in the response size.
+   * The results of the first reply that are not yet counted in `#size`. `complete` counts them only
+   * if it has to read more pages.
    */
   #uncounted: readonly EtcdOutput[];
 
@@ -83,7 +84,10 @@ export class Pager {
     this.#size.release();
   }
 
-  /** Reads all further pages at the revision of the first. */
+  /**
+   * Completes a range read whose first page is `first`, by reading the remaining pages at the same
+   * revision.
+   */
   async complete(range: EtcdRange, first: EtcdOutput): Promise<EtcdOutput> {
     if (first.truncated !== 'size') return first;
     for (const output of this.#uncounted) this.#count(output);

@@ -35,7 +35,10 @@ interface Watch {
    */
   readonly request: Pick<WatchCreateRequest, 'filters' | 'fragment' | 'progress_notify'>;
   readonly bytes: number;
-  /** Whether no event was sent since the last periodic notification. */
+  /**
+   * Whether no event was sent in the current `progress_notify` interval. Only idle watches get the
+   * periodic progress notification.
+   */
   isIdle: boolean;
 }
 
@@ -57,7 +60,7 @@ export function watch(call: StreamCall, requests: AsyncIterable<WatchRequest>): 
   });
 }
 
-/** The watches of one stream. */
+/** The watches that an etcd client has created on one Watch stream. */
 class WatchSet {
   readonly #call: StreamCall;
   readonly #end: () => void;
@@ -68,7 +71,11 @@ class WatchSet {
   #nextId = 0;
   #hasAllRequests = false;
   #isClosed = false;
-  /** A progress response must not report a revision below this, because clients resume from it. */
+  /**
+   * The lowest revision that the next progress response may report. It covers all events already
+   * delivered, because a client resumes from the reported revision and would otherwise get them
+   * again.
+   */
   #progressRevision = 0;
   /** Set while a progress request is unanswered. */
   #progressPoll: NodeJS.Timeout | undefined;
@@ -240,7 +247,8 @@ class WatchSet {
   }
 
   /**
-   * For watches that are behind, asks the nodes that serve them to report their current revision.
+   * Finds the watches that have not reached `#progressRevision`, and asks the nodes that serve them
+   * to report their current revision.
    */
   #pollProgress(): void {
     const lagging = [...this.#watches.values()].filter(
@@ -270,7 +278,7 @@ class WatchSet {
   #notifyIdle(): void {
     const { revision } = this.#call.backend.node.status();
     for (const [id, watch] of this.#watches) {
-      // A watch that starts in the future has no progress to report yet.
+      // A watch that starts at a future revision has no progress to report yet.
       const isDue =
         watch.request.progress_notify && watch.isIdle && watch.feed.revision <= revision;
       if (isDue && !this.#send(id, watch.feed.revision, {})) return;

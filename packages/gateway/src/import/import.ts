@@ -15,9 +15,12 @@ export type ImportPhase = 'checking' | 'copying' | 'verifying';
 
 export interface ImportOptions extends SourceOptions {
   readonly prefix: string;
-  /** Whether to replace keys that have a different value in raftd. If false, the import fails. */
+  /**
+   * Whether to replace keys that have a different value in raftd. If false, such a key makes the
+   * import fail.
+   */
   readonly overwrite: boolean;
-  /** Reports progress. `totalBytes` is undefined during the first phase. */
+  /** Reports progress. `totalBytes` is undefined during the `checking` phase. */
   onProgress(phase: ImportPhase, bytes: number, totalBytes: number | undefined): void;
 }
 

@@ -132,7 +132,8 @@ function createClient(address: string, tls: SourceOptions['tls']): Client {
   const security = credentials.createSsl(tls.ca, tls.key, tls.cert, {
     checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
   });
-  // Use a placeholder for an IP address: grpc-js always sends SNI, which must be a host name.
+  // If the host is an IP address, send a placeholder as the TLS server name (SNI): grpc-js always
+  // sends one, and it must be a host name.
   const serverName = isIP(host) ? { 'grpc.ssl_target_name_override': 'etcd.invalid' } : {};
   return new Client(address, security, { ...channel, ...serverName });
 }

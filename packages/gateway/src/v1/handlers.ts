@@ -26,8 +26,8 @@ export const HANDLERS: {
 } = { campaign, renew, resign, leader, observe, write, read };
 
 /**
- * Derives the lease and campaign ids by hashing the client's secret id. Observers can see both, but
- * cannot recover the secret that is needed to resign.
+ * Derives the lease and campaign ids by hashing the client's secret id. Observers can see the
+ * derived ids, but cannot use them to recover the secret, which is needed to resign.
  */
 function idsOf({ election, id }: Requests['resign']): { lease: LeaseId; campaignId: CampaignId } {
   const hash = createHash('sha256')
@@ -50,8 +50,8 @@ async function campaign(call: Call, request: Requests['campaign']): Promise<obje
     const fields = { election, lease, campaignId, candidate, metadata: toBuffer(request.metadata) };
     await backend.command('campaign', { type: 'campaign', ...fields, shared: false, priority: 0 });
   } catch (error) {
-    // Release the lease only after a permanent error. After a temporary error, the client may have
-    // retried through another node and already won with this lease.
+    // Release the lease only after a permanent error, because after a temporary one the client may
+    // have retried through another node and already won with this lease.
     const isFinal =
       error instanceof RaftdError && !error.retryable && error.class !== 'indeterminate';
     if (granted && isFinal) await resign(call, { election, id }).catch(() => undefined);

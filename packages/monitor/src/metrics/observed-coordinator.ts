@@ -16,7 +16,10 @@ const REFUSED_KEPT = 1_000;
 const END_REASONS = ['user', 'lease-expired', 'lease-revoked'];
 const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 300];
 
-/** A coordinator that records metrics and refused writes. Its results and state are unchanged. */
+/**
+ * A coordinator that also records metrics and refused writes. The recording does not affect its
+ * results or state.
+ */
 export class ObservedCoordinator extends Coordinator {
   /** Writes rejected for a stale fencing token, grouped by token and election, oldest first. */
   readonly refused: Map<string, RefusedWrite> = new Map();
@@ -31,15 +34,16 @@ export class ObservedCoordinator extends Coordinator {
   /** For each lease that the entry being applied may expire, the time of its last renewal. */
   readonly #expiring = new Map<Lease['id'], number>();
   /**
-   * The last renewal time of each lease in its disconnect grace period. For other leases, that time
-   * is the expiry time minus the TTL.
+   * The last renewal time of each lease whose expiry was moved earlier because its connection
+   * closed. Other leases need no entry, because their last renewal time is the expiry time minus
+   * the TTL.
    */
   readonly #shortened = new WeakMap<Lease, { renewals: number; renewedMs: number }>();
   /** For each election that awaits a successor, the expired holder's last renewal time. */
   readonly #failingOver = new WeakMap<object, number>();
   /**
-   * Rejections that are already counted. A retried request gets the same object from the session's
-   * reply cache.
+   * Rejections that are already counted. This prevents counting a retried request twice, because
+   * the retry gets the same object from the session's reply cache.
    */
   readonly #seenRefusals = new WeakSet<Refusal>();
 

@@ -62,7 +62,7 @@ function addNode(metrics: Instruments, { server, machine, clusterName }: Sources
     ['disk_free_bytes', 'Free space for the data directory.', status.freeBytes],
     ['quota_used_bytes', 'Estimated memory use of the state.', status.quotaUsedBytes],
     ['quota_bytes', 'The lowest state quota among the voters.', status.quotaBytes],
-    ['revision', 'The revision of keys and elections.', status.revision],
+    ['revision', 'Rises with each change to keys or elections.', status.revision],
     ['keys', 'Stored keys.', state.keys.size],
     ['leases', 'Live leases.', state.leases.size],
     ['sessions', 'Client sessions, including recently closed ones.', state.sessions.size],

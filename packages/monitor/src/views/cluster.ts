@@ -35,8 +35,8 @@ export class ClusterViews {
     );
     const { raft } = consensus;
     const voters = raft?.state.membership.halves.flat();
-    // Prefer the leader's commit index. Nodes answer at different moments, so a follower's may be
-    // higher.
+    // Measure lag against the leader's commit index, if known. The highest reported index could
+    // overstate the lag, because nodes answer at different moments.
     const commitIndex =
       statuses.find((status) => status?.id === own.leader?.id)?.commitIndex ??
       Math.max(...statuses.map((status) => status?.commitIndex ?? 0));

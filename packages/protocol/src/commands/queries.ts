@@ -113,7 +113,10 @@ function readKeyQuery(fields: readonly unknown[], limits: WireLimits): Query {
   }
 }
 
-/** The longest range cursor: three numbers, the next key and the end of the range. */
+/**
+ * The maximum length of a range cursor, which holds three numbers, the next key and the end of the
+ * range.
+ */
 function cursorCharsMax({ keyBytesMax }: WireLimits): number {
   return 2 * keyBytesMax + 64;
 }

@@ -152,7 +152,8 @@ const SETTING_NAMES = Object.keys(SETTINGS_ORDER) as readonly NumericSetting[];
 export function packSettings(settings: Settings): readonly unknown[] {
   const numbers = SETTING_NAMES.map((setting) => settings[setting]);
   const { history } = settings;
-  // Omit unset history limits, so that older nodes (below feature level 3) can decode the settings.
+  // Omit unset history limits, so that older nodes (below feature level 3), which do not know that
+  // field, can decode the settings.
   return history === undefined ? numbers : [...numbers, [history.perElectionMax, history.bytesMax]];
 }
 

@@ -108,8 +108,8 @@ export function isErrorCode(text: string): text is ErrorCode {
 }
 
 /**
- * Whether the state machine can return this code, in which case retries get the same cached result.
- * Other codes describe only one node or one attempt.
+ * Whether the state machine can return this code. Such a result is cached, so a retry gets the same
+ * one. Other codes describe only one node or one attempt.
  */
 export function isRefusalCode(code: ErrorCode): code is RefusalCode {
   return Object.hasOwn(REFUSAL, code);
@@ -138,9 +138,10 @@ export const SINCE_VERSION_4: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /**
- * Replaces an error code that the receiver's protocol version lacks, and would treat as malformed,
- * with an older code. If the request was rejected, the replacement is OVERLOADED. That makes the
- * client retry, and so find out whether an earlier attempt was applied.
+ * Maps an error code to one that the receiver's protocol version knows, because the receiver would
+ * treat an unknown code as malformed. For version 1, a code added in version 2 becomes OVERLOADED
+ * unless its class is `invalid`. OVERLOADED makes the client retry, and the retry reveals whether
+ * an earlier attempt was applied.
  */
 export function codeFor(version: ProtocolVersion, code: ErrorCode): ErrorCode {
   if (version < 4 && SINCE_VERSION_4.has(code)) return 'UNSUPPORTED_VERSION';

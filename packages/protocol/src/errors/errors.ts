@@ -165,10 +165,14 @@ function boundBody(refusal: BoundRefusal): ErrorBody {
   switch (refusal.code) {
     case 'STALE_REQUEST': {
       const { code, sequence, mark } = refusal;
-      return errorBody(code, `request ${sequence} is older than the oldest pending one (${mark})`, {
-        sequence,
-        mark,
-      });
+      return errorBody(
+        code,
+        `request ${sequence} is older than the oldest pending request, ${mark}`,
+        {
+          sequence,
+          mark,
+        },
+      );
     }
     case 'SESSION_WINDOW_FULL': {
       const { code, sequence, limit } = refusal;
@@ -210,7 +214,7 @@ function campaignMessage(code: 'CAMPAIGN_WITHDRAWN' | 'CAMPAIGN_EXISTS'): string
 function fenced(election: string, current: bigint | undefined): ErrorBody {
   const message =
     current === undefined
-      ? `${election} has no leader`
+      ? `the token is not current: ${election} has no leader`
       : `the current token of ${election} is ${current}`;
   const details = current === undefined ? { election } : { election, current: current.toString() };
   return errorBody('FENCED', message, details);

@@ -6,6 +6,7 @@ const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
     (limit) => `a transaction can read at most ${limit} bytes: get fewer keys at once`,
   ],
   ['prefix', (limit) => `at most ${limit} key prefixes can be bound to an election: unbind one`],
+  ['users and roles', (limit) => `users and roles can take at most ${limit} bytes: remove some`],
 ]);
 
 export function limitMessage(field: string, limit: number): string {

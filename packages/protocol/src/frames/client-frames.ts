@@ -53,7 +53,8 @@ const VALUES_PER_REQUEST = 12;
 
 /** Checks the request count before decoding, so that rejecting a frame is cheap. */
 function checkRequestsCount(bytes: Uint8Array, countMax: number): void {
-  // In `[tag, requests]`, the outer header and the tag take one byte each.
+  // The frame is `[tag, requests]`. Its array header is byte 0 and the tag is byte 1, so `requests`
+  // starts at byte 2.
   if (bytes[1] !== CLIENT_FRAME.requests) return;
   const count = arrayItems(bytes, 2);
   if (count > countMax) throw exceeded('requests', countMax, count, 'items');

@@ -122,7 +122,10 @@ export type ClientRequest =
        * The first revision to deliver; by default the next one. If too old, fails with COMPACTED.
        */
       readonly fromRevision: Revision | undefined;
-      /** By default, all events are delivered, without previous records. */
+      /**
+       * Event filter and extra fields. By default, all events are delivered, without each key's
+       * previous record.
+       */
       readonly view?: WatchView | undefined;
     }
   | { readonly type: 'unwatch'; readonly requestId: number; readonly watchId: number }

@@ -22,7 +22,10 @@ import {
 } from '../wire/fields.js';
 import { packUser, readUser, rowWithUser } from './auth.js';
 
-/** No field limits, because replicas must be able to read any snapshot. */
+/**
+ * Passed as a field's size limit to disable the limit, because replicas must be able to read any
+ * snapshot.
+ */
 const ANY = Number.MAX_SAFE_INTEGER;
 
 /** Values are stored and sent as their position in this list, so only append to it. */

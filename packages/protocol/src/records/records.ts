@@ -59,7 +59,10 @@ export function readKeyRecord(value: unknown, keep: typeof retain = retain): Key
   };
 }
 
-/** Omits `shared` if false, so that older nodes (below feature level 3) can decode the record. */
+/**
+ * Omits `shared` if false, so that older nodes (below feature level 3), which do not know that
+ * field, can decode the record.
+ */
 export function packLeader(leader: LeaderRecord): readonly unknown[] {
   return [
     leader.election,
@@ -98,8 +101,8 @@ export function packLiveGrant(grant: LiveGrant): readonly unknown[] {
 }
 
 /**
- * Each decoded record is created by copying this object. With an object literal, V8 would allocate
- * the records in the old generation, which delays freeing them.
+ * A template that `readLiveGrant` copies to create each record. If it used a plain object literal
+ * instead, V8 would allocate the records in the old generation, which delays freeing them.
  */
 const LIVE_GRANT = { election: '', campaignId: '', token: 0n, ending: false };
 

@@ -17,11 +17,15 @@ import { pack, retain, unpack } from '../wire/pack.js';
 import { SNAPSHOT_PART } from '../wire/tags.js';
 import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
 
-/** The only supported snapshot format. Its type forces it to equal `SNAPSHOT_FORMAT`. */
+/**
+ * The only supported snapshot format. The type annotation makes the compiler check that the value
+ * equals `SNAPSHOT_FORMAT`.
+ */
 const FORMAT: SnapshotHead['format'] = 1;
 
 /**
- * The limit on nested arrays. A key's record in a cached transaction result is the deepest case.
+ * The limit on the nesting depth of arrays in a snapshot part. The most deeply nested value is a
+ * key's record inside a cached transaction result.
  */
 const PART_DEPTH_MAX = 8;
 
@@ -33,8 +37,8 @@ export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
 }
 
 /**
- * Decodes a snapshot part. The result shares memory with `bytes`. No field limits apply, because
- * replicas must be able to read each other's snapshots.
+ * Decodes a snapshot part. The result shares memory with `bytes`. Field lengths are not limited,
+ * because a replica must be able to read any other replica's snapshot.
  */
 export function decodeSnapshotPart(bytes: Uint8Array): Decoded<SnapshotPart> {
   return decoding(() => {

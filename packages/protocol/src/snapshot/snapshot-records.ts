@@ -100,8 +100,8 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
 }
 
 /**
- * Returns a value as a view of the snapshot's buffer. Copying would take one more second per
- * million keys.
+ * Returns the value as is, so that it remains a view of the snapshot's buffer. Copying values would
+ * add one second per million keys.
  */
 const withoutCopy = (value: Uint8Array): Uint8Array => value;
 
@@ -200,8 +200,8 @@ function packEnding({ ending }: { readonly ending: Ending }): readonly unknown[]
 }
 
 /**
- * Encodes the election fields that feature level 3 added. Omits those with default values, so that
- * older nodes can read the record.
+ * Encodes the election fields that were added in feature level 3 (see `FEATURE_LEVEL`). Omits
+ * trailing fields that have default values, so that older nodes can read the record.
  */
 function packSinceLevel3(record: RecordOf<'election'>): readonly unknown[] {
   const { pause, refusedWrites, settings, delayedSinceMs, sharing } = record;

@@ -88,7 +88,7 @@ export function token(value: unknown, field: string): FencingToken {
 }
 
 export function packToken(value: FencingToken): bigint {
-  assert(value >= 0n && value <= TOKEN_MAX, `token ${value} does not fit 63 bits`);
+  assert(value >= 0n && value <= TOKEN_MAX, `token ${value} does not fit in 63 bits`);
   return value;
 }
 
@@ -138,9 +138,9 @@ export function list<T>(
   if (value.length > itemsMax) throw exceeded(field, itemsMax, value.length, 'items');
   let at = 0;
   try {
-    // Use `map` instead of pushing to a `[]`. All decoders share this code, and if one of them
-    // keeps its lists for long, V8 would allocate every array from that literal in the old
-    // generation.
+    // Use `map` instead of pushing to a `[]` literal. V8 decides per literal where to allocate, and
+    // all decoders share this code. If one decoder's lists were long-lived, V8 would allocate the
+    // lists of all decoders in the old generation.
     return value.map((item: unknown, index) => {
       at = index;
       return read(item);

@@ -24,8 +24,8 @@ function tooLarge(actual: number, limit: number): DecodeFault {
 }
 
 /**
- * Checks a hello's version against the negotiated one. The version always follows the tag, so it
- * can be read before any version-specific field.
+ * Checks the protocol version in a handshake (hello) frame against the negotiated version. The
+ * version always follows the frame's type tag, so it can be read before any version-specific field.
  */
 export function checkVersion(value: unknown, version: ProtocolVersion): void {
   if (value === version) return;

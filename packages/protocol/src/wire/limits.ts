@@ -24,8 +24,8 @@ export const DEFAULT_WIRE_LIMITS: WireLimits = {
   reasonCharsMax: 1024,
   metadataBytesMax: 4 * 1024,
   rangeLimitMax: 10_000,
-  // The replies to all renewals in a request must fit in one frame, and each lists the leaderships
-  // and locks of its lease.
+  // The number of renewals per request is limited, because their results must fit in one frame and
+  // each result lists the leaderships and locks of its lease.
   renewalsMax: 1_000,
   requestsPerFrameMax: 1_000,
 };

@@ -3,9 +3,9 @@ import { invalid } from './decoded.js';
 import { type ShapeBounds, shapeFault } from './wire-shape.js';
 
 /**
- * msgpackr's record extension is off because it keeps state and uses `new Function`. Extension
- * types are unused. `copyBuffers` is off because each copy costs 1.5 µs on Node 20; `retain` is
- * cheaper.
+ * msgpackr's record extension is off because it keeps state and uses `new Function`. The protocol
+ * uses no extension types. `copyBuffers` is off because each copy costs 1.5 µs on Node 20. Instead,
+ * callers that keep decoded bytes copy them with `retain`, which is cheaper.
  */
 const packr = new Packr({
   useRecords: false,
@@ -52,13 +52,17 @@ function withTexts(root: unknown, texts: ReadonlyMap<number, string>): unknown {
   return visit(root);
 }
 
-/** The range for msgpackr to read, reused to avoid an allocation per call. */
+/**
+ * The byte range of the buffer that msgpackr reads. The object is reused to avoid an allocation per
+ * call.
+ */
 const window = { start: 0, end: 0 };
 let source: Uint8Array = new Uint8Array(0);
 
 /**
  * Returns a cached view of the whole buffer, to pass to msgpackr in place of the payload. msgpackr
- * attaches a DataView to its input, which would waste memory on every payload in the log.
+ * attaches a DataView to its input, so passing the payload itself would waste memory for every
+ * payload kept in the log.
  */
 function sourceOf(buffer: ArrayBufferLike): Uint8Array {
   if (source.buffer !== buffer) source = new Uint8Array(buffer);
@@ -72,8 +76,8 @@ let slabUsed = 0;
 
 /**
  * Copies bytes out of a network frame, so that the frame can be freed. Small copies share a buffer
- * (slab), which is cheaper than an ArrayBuffer each. Neighbors in a slab are neighbors in the log,
- * so log compaction frees whole slabs.
+ * (slab), which is cheaper than an ArrayBuffer each. Consecutive log entries share a slab, so log
+ * compaction frees whole slabs.
  */
 export function retain(view: Uint8Array): Uint8Array {
   const length = view.length;

@@ -8,13 +8,17 @@
  */
 export interface ShapeBounds {
   readonly depthMax: number;
-  /** The total number of array items, which bounds allocation. */
+  /**
+   * The limit on the total number of items in all arrays. It bounds the memory that decoding
+   * allocates.
+   */
   readonly valuesMax: number;
 }
 
 /**
- * Returns what is wrong with `bytes`, or undefined if they are valid. `onBom` receives each string
- * that starts with U+FEFF, and its index among the non-array values.
+ * Returns what is wrong with `bytes`, or undefined if they are valid. `onBom` is called for each
+ * string that starts with a byte order mark (U+FEFF). Its `index` is the number of non-array values
+ * before that string.
  */
 export function shapeFault(
   bytes: Uint8Array,
@@ -77,7 +81,9 @@ export function arrayItems(bytes: Uint8Array, position: number): number {
   return NOT_ARRAY;
 }
 
-/** The offset of the text of the string at `position` if it starts with U+FEFF, else undefined. */
+/**
+ * If the string at `position` starts with a byte order mark (U+FEFF), returns that mark's offset.
+ */
 function bomAt(bytes: Uint8Array, position: number): number | undefined {
   const token = bytes[position] ?? 0;
   const isShort = token >= 0xa0 && token < 0xc0;
@@ -101,7 +107,10 @@ function lengthAt(bytes: Uint8Array, position: number, width: number): number {
   return length;
 }
 
-/** The end offset of the value at `position`, possibly past the input, or a negative error code. */
+/**
+ * Returns the end offset of the value at `position`, or a negative error code. If the value is
+ * truncated, the offset is past the end of `bytes`.
+ */
 function scalarEnd(bytes: Uint8Array, position: number): number {
   const token = bytes[position];
   if (token === undefined) return Number.MAX_SAFE_INTEGER;

@@ -13,13 +13,16 @@ import { Passwords } from './passwords.js';
 import { RefusalLog } from './refusal-log.js';
 
 /**
- * After a failed login, wait this long, and check again if the users have changed. A follower may
- * not have applied a newly created user yet.
+ * After a failed login, the node waits this long. If the users have changed meanwhile, it checks
+ * the credentials again, because a follower may not have applied a newly created user at first.
  */
 const REFUSAL_DELAY_MS = 250;
 
 export interface Login {
-  /** Undefined for a node, and for an anonymous client while authentication is off. */
+  /**
+   * The authenticated user. Undefined if the client is another node, or if it is anonymous while
+   * authentication is off.
+   */
   readonly principal: Principal | undefined;
   /** The token that was presented, or the one derived from the password. */
   readonly token?: string | undefined;
@@ -94,7 +97,8 @@ export class Logins {
     const { hashes } = this.#ports;
     const parts = parseApiToken(token);
     const secret = parts && this.#auth()?.secrets.get(parts.id);
-    // A constant-time comparison is not needed: comparing digests reveals nothing about the key.
+    // A constant-time comparison is not needed, because the time to compare digests reveals nothing
+    // about the key.
     if (!parts || !secret || hashes?.digest(parts.key) !== secret.digest) return undefined;
     return { principal: { user: secret.user, secret: secret.id }, token };
   }

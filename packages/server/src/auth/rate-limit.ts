@@ -5,7 +5,7 @@ const KEYS_MAX = 10_000;
 export class RateLimit {
   readonly #burst: number;
   readonly #intervalMs: number;
-  /** For each key, the time at which it may make `burst` attempts at once again. */
+  /** For each key, the time at which its full allowance of `burst` attempts is restored. */
   readonly #restoredAtMs = new Map<string, number>();
 
   constructor(burst: number, intervalMs: number) {

@@ -2,7 +2,10 @@ import type { Logger, Timers } from '../ports.js';
 
 const WINDOW_MS = 10_000;
 
-/** The limit on distinct log lines per interval. Further refusals are counted together. */
+/**
+ * The limit on distinct log lines per `WINDOW_MS`. Further refusals are logged only as a count,
+ * without user or address.
+ */
 const LINES_MAX = 200;
 const USER_CHARS_MAX = 64;
 
@@ -35,7 +38,7 @@ export class RefusalLog {
         event: line.event,
         user: undefined,
         address: undefined,
-        reason: 'too many refusals to log',
+        reason: 'too many different refusals to log each one',
       };
     }
     const key = JSON.stringify(line);

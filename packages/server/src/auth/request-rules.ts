@@ -7,12 +7,13 @@ const admin: Rule<unknown> = (rights) => rights.check('admin');
 
 /** The permission check that each request type must pass on arrival, after authentication. */
 const RULES: { readonly [R in ClientRequest as R['type']]: Rule<R> } = {
-  // The state machine checks a command when it is applied, and a query when it is answered.
+  // Commands and queries pass here, because the state machine checks permissions when it applies a
+  // command or answers a query.
   command: anyUser,
   query: anyUser,
   watch: (rights, { target }) => checkWatch(rights, target),
   unwatch: anyUser,
-  // Clients need these two to find the leader.
+  // Any user may send `status` and `member-list`, because clients need them to find the leader.
   status: anyUser,
   'member-list': anyUser,
   'member-change': admin,

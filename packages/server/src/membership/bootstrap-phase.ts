@@ -185,8 +185,8 @@ export class BootstrapPhase {
   }
 
   /**
-   * Rejects a peer from another cluster. If most listed peers are from another cluster, this node
-   * has the wrong data directory and exits.
+   * Rejects a peer from another cluster. If most of the nodes in `--peers` are from another
+   * cluster, this node concludes that it has the wrong data directory and exits.
    */
   #onHelloAsMember(hello: PeerHello, members: KnownMembers): ErrorBody | undefined {
     const theirs = hello.cluster?.clusterId;
@@ -202,8 +202,8 @@ export class BootstrapPhase {
       const others = [...this.#foreign].join(', ');
       const own = this.#identity?.clusterId;
       this.#refuse(
-        `${others} belong to another cluster than this data directory (${own}): start ` +
-          'this node with its data directory for that cluster, or correct --peers',
+        `${others} are not in this data directory's cluster (${own}): start ` +
+          'this node with its data directory for their cluster, or correct --peers',
       );
     }
     return refusal;

@@ -26,7 +26,8 @@ export function memberHealth(state: Readonly<RaftState>, nowMs: number): MemberH
     livenessOf: (id) => {
       if (id === options.id) return 'alive';
       const progress = progressOf(id);
-      // Until the first response, `contactMs` is when the leader started tracking the member.
+      // A member that has not responded yet is `unheard` for one election timeout before it becomes
+      // `silent`, because `contactMs` starts at the time when the leader began to track it.
       if (progress === undefined || nowMs - progress.contactMs > options.electionTimeoutMs) {
         return 'silent';
       }

@@ -39,7 +39,8 @@ export function planChange(
 
 /**
  * Promotes the first learner that is ready, removing any voter that it replaces. Returns undefined
- * if none is ready. There are no permanent learners.
+ * if none is ready. Every learner is promoted once it is ready, because raftd has no permanent
+ * learners.
  */
 export function planPromotion(
   configuration: Configuration,
@@ -56,7 +57,10 @@ function isReady({ id }: ConfigurationMember, health: MemberHealth): boolean {
   return health.livenessOf(id) === 'alive' && health.isCaughtUp(id);
 }
 
-/** Registers a node that has not started yet. Idempotent. */
+/**
+ * Plans the addition of a node that has not started yet, as a learner. Repeating the request before
+ * the node joins changes nothing.
+ */
 function planAdd(
   configuration: Configuration,
   known: ConfigurationMember | undefined,
@@ -73,7 +77,10 @@ function planAdd(
   return addressTaken(configuration, member) ?? planned(withMember(configuration, member));
 }
 
-/** Admits a registered node, a new node or a member that lost its data. */
+/**
+ * Admits a node that was added to the configuration in advance, a new node, or a member that lost
+ * its data.
+ */
 function planJoin(
   configuration: Configuration,
   known: ConfigurationMember | undefined,
@@ -100,7 +107,8 @@ function planJoin(
     const message = `${id} is running with another data directory; stop it first`;
     return refuse('MEMBER_EXISTS', message, { alive: true });
   }
-  // A voter that lost its data has forgotten its votes, so it rejoins as a learner.
+  // A voter that lost its data has forgotten its votes, so it rejoins as a learner. That removes a
+  // voter, so check that the remaining voters still have a quorum.
   return known.role === 'voter' ? keepQuorum(configured, health) : planned(configured);
 }
 

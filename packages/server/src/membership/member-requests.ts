@@ -33,7 +33,10 @@ export interface MemberRequestsParts {
   readonly notLeader: () => ErrorBody;
 }
 
-/** The first feature level with membership changes. Older nodes exit on a configuration entry. */
+/**
+ * The first feature level (state machine version) that allows membership changes. Nodes that
+ * support only lower levels exit if they receive a configuration entry.
+ */
 const CONFIGURATIONS_FROM_LEVEL = 2;
 
 interface Waiting {
@@ -103,8 +106,8 @@ export class MemberRequests {
   }
 
   /**
-   * Fails the waiting requests when this node loses leadership. The next leader may commit or
-   * discard the pending change.
+   * Fails the waiting requests with OUTCOME_UNKNOWN when this node loses leadership, because the
+   * next leader may either commit or discard the pending change.
    */
   abandon(): void {
     const waiting = this.#waiting;
@@ -138,7 +141,8 @@ export class MemberRequests {
 
   #redirect(connection: Connection, requestId: number, change: MemberChange): void {
     this.#parts.handOver((handedOver) => {
-      // This node may have stepped down even though no successor is known yet.
+      // `handedOver` is false if no successor is known yet, but this node may still have stepped
+      // down, so check its role too.
       const stillLeads = !handedOver && this.#parts.replica.role === 'leader';
       if (stillLeads) this.change(connection, requestId, change);
       else connection.replyError(requestId, this.#parts.notLeader());

@@ -23,7 +23,7 @@ export interface KnownMembership {
   /** The latest committed configuration. */
   readonly settledMembership: Membership;
   readonly role: Role;
-  /** The log position of a configuration. */
+  /** The index and term of the log entry that holds this configuration. */
   placeOf(membership: Membership): LogPosition;
 }
 
@@ -92,8 +92,8 @@ export class Members {
   }
 
   /**
-   * A member's peer address, from the log or else from the member's handshake. Undefined for a
-   * member that left before this node joined.
+   * A member's peer address, from the log or from the member's handshake. For this node itself, its
+   * client address. Undefined for a member that left before this node joined.
    */
   addressOf(id: NodeId): string | undefined {
     if (id === this.#self.id) return this.#parts.address;
@@ -155,8 +155,8 @@ export class Members {
         'raftd --rejoin';
       return errorBody('WRONG_CLUSTER', message, { clusterId });
     }
-    // Compare only indexes: a configuration that is newer than a committed one always has a higher
-    // index, whatever its term.
+    // Compare the peer's configuration with this node's committed one by index only, because any
+    // configuration that is newer than a committed one has a higher index, whatever its term.
     const mayBeAhead = cluster !== undefined && configuredAt.index > this.#settledAt.index;
     if (mayBeAhead && isLater(configuredAt, this.#configuredAt)) {
       // The peer has a newer configuration and may be the leader, so admit it.

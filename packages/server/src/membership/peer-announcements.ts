@@ -4,8 +4,8 @@ import type { NodeId } from '@raftd/raft';
 type Announced = Pick<PeerHello, 'featureLevel' | 'clientAddress' | 'stateQuotaBytes'>;
 
 /**
- * The feature level, client address and state quota from each member's last handshake. They are
- * kept while the member is down.
+ * What each member announced in its last handshake: its highest supported state machine version
+ * (`featureLevel`), client address and state quota. The values are kept while the member is down.
  */
 export class PeerAnnouncements {
   #members: readonly NodeId[];
@@ -33,13 +33,19 @@ export class PeerAnnouncements {
     return this.#members.filter((id) => !this.#announced.has(id));
   }
 
-  /** Whether every member has announced the same feature level. */
+  /**
+   * Whether every member has announced the same feature level (the newest state machine version
+   * that it supports).
+   */
   haveSameLevel(): boolean {
     const levels = new Set(this.#members.map((id) => this.of(id)?.featureLevel));
     return levels.size === 1 && !levels.has(undefined);
   }
 
-  /** The lowest feature level of all members, or undefined until each has sent a handshake. */
+  /**
+   * The highest feature level (state machine version) that all members support. Undefined until
+   * every member has sent a handshake.
+   */
   supportedByAll(): number | undefined {
     let lowest = Number.POSITIVE_INFINITY;
     for (const id of this.#members) {

@@ -52,19 +52,23 @@ export class PeerReports {
   }
 
   /**
-   * A voter that lacks space for another snapshot and a full log, as of the last tick. Writes are
-   * rejected while there is one, so that no disk fills up.
+   * A voter whose disk, as of the last tick, has no room for another snapshot plus a log of the
+   * maximum size. While such a voter exists, writes are rejected, so that no disk fills up.
    */
   get shortOfSpace(): NodeId | undefined {
     return this.#shortOfSpace;
   }
 
-  /** Checks each voter's free disk space, and reports this node's to its peers once a second. */
+  /**
+   * Looks for a voter that is low on disk space. Once a second, also sends this node's free space
+   * to its peers.
+   */
   observe(nowMs: number, voters: readonly NodeId[], logCapBytes: number): void {
     for (const [id, { atMs }] of this.#heard) {
       if (nowMs - atMs > REPORT_COUNTS_MS) this.#heard.delete(id);
     }
-    // All members have the same state, so the local size applies to each.
+    // All members have the same state, so this node's state size also tells how much disk space
+    // each voter needs.
     const needed = this.#machine.sizeBytes + logCapBytes + SPARE_BYTES;
     this.#shortOfSpace = voters.find((id) => this.#freeBytesOf(id) < needed);
     if (this.#dueMs === undefined || nowMs < this.#dueMs) return;

@@ -1,10 +1,12 @@
 import type { Entry } from '@raftd/raft';
 import type { StateMachine } from '../ports.js';
 
-/** An entry with an empty payload only advances cluster time. */
+/**
+ * The payload of an entry that only advances cluster time (the replicated clock in log entries).
+ */
 export const TIME_ONLY: Uint8Array = new Uint8Array(0);
 
-/** Applies a log entry. No-op and configuration entries only advance cluster time. */
+/** Applies a log entry. No-op and configuration entries only advance the state machine's clock. */
 export function applyEntry(
   machine: StateMachine,
   { index, kind, clusterTimeMs, payload }: Entry,

@@ -6,13 +6,19 @@ import type { Entry } from '@raftd/raft';
  */
 const PER_TURN_MAX = 2_000;
 
-/** Payload bytes applied per loop iteration, because a large entry takes longer to apply. */
+/**
+ * The maximum payload bytes applied per loop iteration. Limiting only the number of entries is not
+ * enough, because a large entry takes longer to apply.
+ */
 const PER_TURN_BYTES_MAX = 256 * 1024;
 
 /** Committed entries that are waiting to be applied. */
 export class ApplyQueue {
   #batches: (readonly Entry[])[] = [];
-  /** The offset into the first batch, which avoids copying its remainder at each step. */
+  /**
+   * The number of entries already taken from the first batch. Counting them avoids copying the rest
+   * of the batch each time.
+   */
   #taken = 0;
   #left = PER_TURN_MAX;
   #bytesLeft = PER_TURN_BYTES_MAX;
@@ -36,7 +42,10 @@ export class ApplyQueue {
     if (committed.length > 0) this.#batches.push(committed);
   }
 
-  /** The next entries within this iteration's budget, if any. */
+  /**
+   * Removes and returns the next entries, if any, up to the entry and byte limits for one loop
+   * iteration.
+   */
   take(): readonly Entry[] | undefined {
     const [batch] = this.#batches;
     if (batch === undefined || this.#left === 0 || this.#bytesLeft <= 0) return undefined;

@@ -53,7 +53,10 @@ export class Applier {
     }
   }
 
-  /** Updates watches and leadership after the state jumped to a snapshot. */
+  /**
+   * Updates the watches and the leadership state after the state machine was restored from a
+   * snapshot.
+   */
   restored({ index, term }: Snapshot): void {
     this.#access.reviewWatches();
     this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);

@@ -12,15 +12,15 @@ export class ClusterClock {
   #timeMs = 0;
   #readAtMs = 0;
 
-  /**
-   * Sets the cluster time to `startMs`. Call this on becoming leader, before proposing anything.
-   */
+  /** Starts this clock at `startMs`. Call it on becoming leader, before proposing anything. */
   start(startMs: number, nowMs: number): void {
     this.#timeMs = startMs;
     this.#readAtMs = nowMs;
   }
 
-  /** Returns whole milliseconds. The fraction carries over to the next reading. */
+  /**
+   * Returns the current time in whole milliseconds. The fraction carries over to the next reading.
+   */
   read(nowMs: number): number {
     const elapsedMs = nowMs - this.#readAtMs;
     if (elapsedMs > 0) {

@@ -33,7 +33,10 @@ export function createRaft(options: ServerOptions, ports: Ports, identity: Clust
   return ports.createRaft?.(raftOptions, loaded, nowMs) ?? new Raft(raftOptions, loaded, nowMs);
 }
 
-/** How far a follower may lag without needing a snapshot: 16 MiB by default. */
+/**
+ * The bytes of log kept before the snapshot index, so that a follower that lags by less does not
+ * need a snapshot. It is 16 MiB by default.
+ */
 function tailBytes({ snapshotLogBytesMin }: ServerLimits): number {
   return Math.ceil(snapshotLogBytesMin / 4);
 }

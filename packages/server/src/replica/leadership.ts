@@ -9,7 +9,8 @@ import type { ClusterClock } from './cluster-clock.js';
 import type { Replica } from './replica.js';
 
 /**
- * While leases exist, the leader appends an entry at least this often, to record the cluster time.
+ * While leases exist, the leader appends an entry at least this often. The entry's timestamp
+ * advances the state machine's clock, by which leases expire.
  */
 const TIME_ENTRY_EVERY_MS = 250;
 
@@ -31,8 +32,9 @@ export interface LeadershipListener {
 }
 
 /**
- * Tracks leadership, runs the cluster clock and proposes system commands: initialization, expiries,
- * feature level changes and entries that only advance cluster time.
+ * Tracks this node's leadership. As leader, it runs the clock that timestamps log entries, and
+ * proposes the commands that no client sends: initialization, expiries, feature level changes and
+ * empty entries that only advance that clock.
  */
 export class Leadership {
   readonly #machine: StateMachine;
@@ -47,7 +49,10 @@ export class Leadership {
   #appliedTerm = 0;
   #appliedIndex = 0;
   #followedTerm = 0;
-  /** The index of the last system command proposed, or 0. */
+  /**
+   * The log index of the last entry that this leader proposed on its own, such as a lease expiry,
+   * or 0.
+   */
   #dueIndex = 0;
   #proposedAtMs = 0;
   readonly #stateCheckEveryMs: number;
@@ -81,8 +86,8 @@ export class Leadership {
   }
 
   /**
-   * Records that an entry was proposed. It carries the cluster time, so the next empty entry that
-   * only records the time can wait.
+   * Records that an entry was proposed. An idle leader proposes empty entries to record the current
+   * time in the log. Every entry carries a timestamp, so this entry postpones the next empty one.
    */
   onProposed(nowMs: number): void {
     this.#proposedAtMs = nowMs;
@@ -101,8 +106,9 @@ export class Leadership {
   }
 
   /**
-   * Proposes starting the disconnect grace periods of `leases`. Returns false if the caller must
-   * try again later.
+   * Proposes a command that reports the connections of `leases` as closed, so that each lease
+   * expires after its grace period unless it is renewed. Returns false if the caller must try again
+   * later.
    */
   proposeLost(replica: Replica, leases: readonly CarriedLease[], nowMs: number): boolean {
     if (!this.#serving || !replica.hearsQuorum(nowMs)) return false;
@@ -162,8 +168,8 @@ export class Leadership {
    * checked again when it is applied, so that a stale leader cannot expire a renewed lease.
    */
   #proposeDue(replica: Replica, nowMs: number): void {
-    // Read the cluster clock even if no command is due, because it treats long gaps between
-    // readings as stalls and skips them.
+    // Read the cluster clock even if no command is due. The clock treats a long gap between
+    // readings as a process stall and does not count all of it, so it would otherwise run slow.
     const clusterTimeMs = this.#clusterClock.read(nowMs);
     if (this.#dueIndex > this.#appliedIndex) return;
     if (!replica.hearsQuorum(nowMs)) return;
@@ -185,8 +191,9 @@ export class Leadership {
   }
 
   /**
-   * Runs the periodic state check (K-088). Skipped while members support different feature levels,
-   * because they might encode equal states differently and the minority would exit.
+   * Proposes the periodic comparison of the members' state checksums (K-088). It is skipped while
+   * members support different state machine versions (feature levels), because they might encode
+   * equal states differently, and the members in the minority would then exit.
    */
   #checkPeriodically(replica: Replica, nowMs: number): void {
     this.#checkedAtMs = nowMs;

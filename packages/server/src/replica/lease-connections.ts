@@ -1,7 +1,10 @@
 import type { Carried, CarriedLease, LeaseId } from '@raftd/protocol';
 import type { Connection } from '../requests/connections.js';
 
-/** Leases per `shorten-leases` entry, which bounds the time to apply it. */
+/**
+ * The most leases in one `shorten-leases` entry. The limit bounds the time that it takes to apply
+ * the entry.
+ */
 const BATCH_MAX = 1000;
 
 /**
@@ -15,7 +18,8 @@ export class LeaseConnections {
   readonly #lost = new Map<LeaseId, number>();
 
   /**
-   * Records the lease changes of an applied entry. `from` is the connection that sent it, if known.
+   * Records which connection created or renewed each lease in an applied entry, and forgets leases
+   * that ended. `from` is the connection that sent the entry's command, if known.
    */
   applied(carried: readonly Carried[], from: Connection | undefined): void {
     for (const { lease, renewals } of carried) {
@@ -52,7 +56,10 @@ export class LeaseConnections {
     return leases;
   }
 
-  /** Records that the entry that starts these leases' grace periods has been proposed. */
+  /**
+   * Removes these leases from the result of `lost`. Call it after proposing the log entry that
+   * starts their grace periods.
+   */
   markProposed(leases: readonly CarriedLease[]): void {
     for (const { lease } of leases) this.#lost.delete(lease);
   }

@@ -44,7 +44,10 @@ const EMPTY_READY: Ready = {
 
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
-  /** Called after all input is processed and before `Ready` is taken. Request read indexes here. */
+  /**
+   * Called after all input is processed and before `Raft.ready()` is called. The handler should
+   * request read indexes for waiting reads at this point.
+   */
   beforePump(): void;
   /** Throws if the node must stop. */
   apply(entries: readonly Entry[]): void;
@@ -126,12 +129,15 @@ export class Replica implements ReadSource {
     return this.#raft.isUpToDate(nowMs);
   }
 
-  /** Cluster time of the last entry of the log, committed or not. */
+  /** The timestamp of the last log entry, whether or not it is committed. */
   get lastClusterTimeMs(): number {
     return this.#raft.lastClusterTimeMs;
   }
 
-  /** Whether a quorum, including this node, responded within the last election timeout. */
+  /**
+   * Whether this node is the leader and a quorum responded within the last election timeout. This
+   * node counts towards the quorum.
+   */
   hearsQuorum(nowMs: number): boolean {
     return this.#raft.hearsQuorum(nowMs, { beside: false });
   }
@@ -195,7 +201,10 @@ export class Replica implements ReadSource {
     this.wake();
   }
 
-  /** Proposes an entry at the current cluster time. The cluster clock must have been started. */
+  /**
+   * Proposes an entry, stamped with the current time of the leader's `ClusterClock`. That clock
+   * must have been started.
+   */
   propose(
     payload: Uint8Array,
     kind: EntryKind,
@@ -258,7 +267,9 @@ export class Replica implements ReadSource {
     return this.#raft.leaseReadIndex(this.#ports.clock.monotonicMs());
   }
 
-  /** Schedules an iteration to run after pending input. */
+  /**
+   * Schedules an iteration of the replica's Raft loop, to run after pending input has been handled.
+   */
   wake(): void {
     if (this.#turnQueued || this.#stopped) return;
     this.#turnQueued = true;
@@ -293,8 +304,9 @@ export class Replica implements ReadSource {
   }
 
   /**
-   * Steps down if a write has taken an election timeout and the others have committed entries
-   * without this node. If all disks are stalled, a new leader would not help.
+   * Steps down if a log write has been in flight for an election timeout and the other nodes have
+   * committed entries without this node. The second condition is needed because a new leader would
+   * not help if all disks are stalled.
    */
   #yieldIfDiskStalls(nowMs: number): void {
     if (this.#writing === undefined) return;
@@ -429,7 +441,9 @@ export class Replica implements ReadSource {
     this.#turn();
   };
 
-  /** Runs the first iteration, which starts the timer. */
+  /**
+   * Runs the first iteration of the replica loop, which also sets the timer for the next iteration.
+   */
   start(): void {
     this.#turn();
   }

@@ -3,8 +3,9 @@ import { NodeFault } from '../faults.js';
 
 /**
  * Detects a data directory that was replaced by an older copy of itself. Every heartbeat carries
- * the highest index that this node acknowledged to that leader. An acknowledgement is sent only
- * after the term and the entries are durable, and only a later leader can remove those entries.
+ * the highest index that this node acknowledged to that leader. A node acknowledges entries only
+ * after they and the term are durable, and only a later leader can remove them. So if the node now
+ * lacks that term or index, it has lost data.
  */
 export function rollbackFault(state: Readonly<RaftState>, message: Message): NodeFault | undefined {
   if (message.type !== 'heartbeat' || message.matchIndex === 0) return undefined;

@@ -91,7 +91,10 @@ export class Transfers {
     }
   }
 
-  /** Reports pending transfers as failed, because this node will not see their result. */
+  /**
+   * Reports pending leadership transfers as failed, because this node is stopping and will not see
+   * their result.
+   */
   stop(): void {
     for (const waiting of this.#waiting) this.#settle(waiting, undefined);
   }

@@ -36,12 +36,15 @@ export interface AdministrationParts {
   readonly otherLeader: () => LeaderHint | undefined;
 }
 
-/** Election timeouts to wait for a transfer, allowing for a new election if the target fails. */
+/**
+ * How many election timeouts to wait for a leadership transfer. This leaves time for a new election
+ * if the target fails.
+ */
 const TRANSFER_ELECTIONS = 3;
 
 /**
- * The longest wait for a leadership transfer. Shutdown waits for one, and process managers often
- * kill a process after ten seconds.
+ * The longest wait for a leadership transfer. It is short because shutdown waits for a transfer,
+ * and process managers often kill a process after ten seconds.
  */
 const TRANSFER_MAX_MS = 5_000;
 
@@ -102,7 +105,10 @@ export class Administration {
     return this.#transfers.isPending;
   }
 
-  /** Transfers leadership, if this node has it, to avoid an election timeout. Calls `done` once. */
+  /**
+   * Transfers leadership before shutdown if this node is the leader, so that the cluster need not
+   * wait for an election timeout. Calls `done` once.
+   */
   handOver(done: () => void): void {
     this.#transfers.handOver(done);
   }
@@ -136,8 +142,9 @@ export class Administration {
   }
 
   /**
-   * Returns an error if this node cannot serve the request, and proposes a state check if one is
-   * requested. Only backups and checksum listings work on a node that is not the leader.
+   * Returns an error if this node cannot serve the request. Only the leader serves requests, except
+   * for backups and for listing state checksums. If the request asks for a new comparison of the
+   * members' state checksums, this also proposes it.
    */
   #refusal(request: OperatorRequest): ErrorBody | undefined {
     const { isServing, hasState, otherLeader, checks, proposeCheck } = this.#parts;
@@ -145,7 +152,8 @@ export class Administration {
     const isForAny = request.type === 'state-check' && !request.begin;
     if (isForAny) return undefined;
     if (!isServing()) return notLeader(otherLeader());
-    // Members skip a new check while they are still computing the previous one.
+    // Do not propose a check while this node is still computing the previous one, because members
+    // that are still computing would skip it.
     const isNewCheck = request.type === 'state-check' && !checks.isBusy;
     return isNewCheck ? proposeCheck() : undefined;
   }

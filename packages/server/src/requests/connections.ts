@@ -30,7 +30,10 @@ export class Connection implements WatchOwner {
   /** For a relayed connection, this is the address of the original client. */
   remote: Remote | undefined;
   principal: Principal | undefined;
-  /** The token that the handshake reply gives to a client that logged in with a password. */
+  /**
+   * If the client logged in with a password, the login token that is returned to it in the
+   * handshake reply.
+   */
   issuedToken: string | undefined;
   /** The number of requests that have no reply yet. */
   pending = 0;
@@ -56,7 +59,10 @@ export class Connection implements WatchOwner {
     return this.#open;
   }
 
-  /** Whether the send buffer has room. Uses the last measured size while replies are queued. */
+  /**
+   * Whether the client keeps up with its replies, so that the send buffer has room. While replies
+   * are queued, the buffer is not measured again and its last known size is used.
+   */
   get isReading(): boolean {
     const bytes = this.#replies.length === 0 ? this.bufferedBytes() : this.#unreadBytes;
     return this.#open && bytes <= this.#limits.answersBufferedBytesMax;
@@ -88,8 +94,8 @@ export class Connection implements WatchOwner {
   }
 
   /**
-   * Closes the connection if its unsent data, including deferred results, exceeds the limit. Called
-   * when the client has not read for a long time.
+   * Closes the connection if its send buffer and its queued command results together exceed the
+   * limit. Called when the client has not read for a long time.
    */
   closeIfOverLimit(): void {
     const bytes = this.undeliveredBytes;
@@ -261,7 +267,8 @@ export class Connections implements ConnectionListener {
     unread.sort((one, other) => other.bytes - one.bytes);
     this.#unreadBytes = 0;
     for (const { bytes } of unread) this.#unreadBytes += bytes;
-    // Go well below the limit, so that this scan does not run for every frame.
+    // Close connections until the total is well below the limit, so that this scan does not run for
+    // every frame.
     const bytesMax = this.#limits.bufferedBytesMax * TARGET_FRACTION;
     for (const { connection, bytes } of unread) {
       if (this.#unreadBytes <= bytesMax) return;

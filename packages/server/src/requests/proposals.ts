@@ -25,7 +25,7 @@ interface Pending {
   readonly index: LogIndex;
   readonly term: Term;
   readonly stamp: Stamp;
-  /** The connection of the first attempt. */
+  /** The connection that first sent the command. Retries may arrive on other connections. */
   readonly connection: Connection;
   readonly deadlineMs: number;
   waiters: Waiter | undefined;
@@ -48,7 +48,10 @@ const TIMED_OUT: ErrorBody = errorBody(
  * - as unknown on timeout or loss of leadership, so the client can retry elsewhere without delay.
  */
 export class Proposals {
-  /** Ordered by index and so by deadline, which lets `sweep` stop early. */
+  /**
+   * Pending proposals in log index order. That is also deadline order, so `sweep` can stop at the
+   * first one that has not timed out.
+   */
   readonly #byIndex = new TransientMap<Pending>();
   /** The log index of each pending command, by session and sequence. */
   readonly #bySession = new Map<string, Map<number, LogIndex>>();
@@ -102,8 +105,8 @@ export class Proposals {
   }
 
   /**
-   * Replies to the proposal at this index, if any. Returns the client's connection if the applied
-   * entry is that proposal.
+   * Replies to the proposal at this index, if any. Returns the client's connection, unless another
+   * leader's entry has replaced the proposal.
    */
   applied(index: LogIndex, term: Term, result: CommandResult): Connection | undefined {
     const pending = this.#byIndex.get(index);

@@ -26,9 +26,9 @@ const NOT_CONFIRMED: ErrorBody = errorBody(
 /**
  * Serves linearizable reads (§6.4). Reads that arrive in the same event loop iteration share one
  * round of heartbeats, sent after they arrived, and are answered once the read index is applied
- * (R-055 to R-060). In `lease` mode they are answered immediately if the leader lease is valid
- * before and after building the replies. A confirmed read may safely be answered later, because
- * newer states include all earlier writes.
+ * (R-055 to R-060). In `lease` mode they are answered immediately if the leader lease is valid both
+ * before and after the replies are built. Once leadership is confirmed for a read, its reply may
+ * safely be delayed, because any later state still includes all earlier writes.
  */
 export class Reads {
   readonly #answers: ReplyQueue;
@@ -82,7 +82,10 @@ export class Reads {
     for (const read of round.reads) this.#answer(read);
   }
 
-  /** Requeues reads that a leadership transfer aborted, in case the transfer fails. */
+  /**
+   * Requeues reads that a leadership transfer aborted, so that this node can still serve them if
+   * the transfer fails.
+   */
   retry(readId: number): void {
     const round = this.#rounds.get(readId);
     if (round === undefined) return;
@@ -106,7 +109,10 @@ export class Reads {
     for (const readId of [...this.#rounds.keys()]) this.aborted(readId, error);
   }
 
-  /** Serves deferred replies once per iteration. Returns true if more are ready. */
+  /**
+   * Sends deferred replies. Called once per event loop iteration. Returns true if more may be
+   * ready.
+   */
   flush(): boolean {
     return this.#answers.flush();
   }

@@ -17,16 +17,17 @@ export interface RelayOptions {
   readonly target: MemberAddress;
   readonly clusterId: string;
   readonly dial: DialClient;
-  /** The client's verified token, if it has one. */
+  /** The client's verified login token, if it has one. The relay uses it to log in to `target`. */
   readonly token: string | undefined;
   readonly timers: Timers;
 }
 
 /**
  * Forwards one client connection to another member over a dedicated connection. The client takes
- * any reply as proof that its connection to the leader was still open, and bases its lease's
- * disconnect grace period on that. A relay therefore never answers a valid request itself, never
- * reconnects, and closes each side when the other closes.
+ * any reply as proof that its connection to the leader was still open. It relies on that proof,
+ * because a lease with a grace period expires early once the leader sees that connection close. A
+ * relay therefore never answers a valid request itself, never reconnects, and closes each side when
+ * the other closes.
  */
 export class Relay {
   readonly #options: RelayOptions;
@@ -37,7 +38,7 @@ export class Relay {
     this.#options = options;
     const { target, clusterId, dial, token, connection } = options;
     const credentials = token === undefined ? undefined : { token };
-    // This handshake names no relay target, so relays cannot form a chain or a loop.
+    // The hello below does not ask for a further relay, so relays cannot form a chain or a loop.
     this.#upstream = dial(
       target,
       { type: 'client-hello', clusterId, credentials, forwarded: connection.remote },
@@ -74,8 +75,8 @@ export class Relay {
   }
 
   /**
-   * Closes the client's connection. The code is always UNAVAILABLE, because the client would
-   * attribute the target member's own error to this node.
+   * Closes the client's connection. The code is always UNAVAILABLE: if the target member's error
+   * code were passed on, the client would attribute it to this node.
    */
   #fail(reason: string): void {
     const { connection, target } = this.#options;

@@ -32,23 +32,27 @@ interface Result {
  */
 const LARGE_RESULT_BYTES = 1024;
 
-/** A client over its buffer limit is disconnected after this many ticks without reading. */
+/**
+ * A client over its buffer limit is disconnected once it has not read for this many ticks of the
+ * node's periodic timer.
+ */
 const SLOW_TICKS_MAX = 100;
 
 /**
  * Applies backpressure to query replies and large command results, because a tiny request can
- * produce a 1 MiB reply. Output is limited per loop iteration and by each client's read speed.
- * Connections take turns, and a deferred query reads the state when its reply is built.
+ * produce a 1 MiB reply. Output is limited per event-loop iteration and by each client's read
+ * speed, and the rest is deferred. Connections are served round-robin. A deferred query reads the
+ * state when its reply is built, not when it arrived.
  */
 export class ReplyQueue {
   readonly #source: Pick<AccessControl, 'query'>;
   readonly #limits: ServerLimits;
-  /** The size of all pending queries, including those waiting for a quorum. */
+  /** The total request size of all pending queries, including those that wait for a quorum. */
   #queryBytes = 0;
   /** How many more bytes of replies to new queries this loop iteration may build. */
   #bytesLeft: number;
   readonly #waiting = new Map<Connection, (PendingQuery | Result)[]>();
-  /** Connections with deferred work, in round-robin order. */
+  /** Connections with queries or command results that still await a reply, in round-robin order. */
   readonly #next = new Set<Connection>();
   /** Connections with a full send buffer, retried on the next tick. */
   readonly #slow = new Set<Connection>();
@@ -103,7 +107,10 @@ export class ReplyQueue {
     this.wait({ connection, requestId, body, bytes });
   }
 
-  /** Defers a reply. A query may then be answered from any later state. */
+  /**
+   * Queues a reply to be sent later. A queued query is evaluated only then, so it may see a newer
+   * state.
+   */
   wait(pending: PendingQuery | Result): void {
     const { connection } = pending;
     const waiting = this.#waiting.get(connection);
@@ -171,7 +178,8 @@ export class ReplyQueue {
     this.#waiting.delete(connection);
     this.#slowTicks.delete(connection);
     for (const pending of waiting) {
-      // An applied command must never be reported as rejected.
+      // Send the result of an applied command instead of `error`, because such a command must never
+      // be reported as rejected.
       if ('body' in pending) this.#release(pending);
       else this.settle(pending, { type: 'error', error });
     }

@@ -47,11 +47,14 @@ export interface RequestParts {
   /** A voter whose disk is nearly full, if any. */
   readonly shortOfSpace: () => string | undefined;
   readonly leaderHint: () => LeaderHint | undefined;
-  /** Whether this node has lagged for at least two election timeouts. */
+  /** Whether this node's applied state has been out of date for at least two election timeouts. */
   readonly isLeftBehind: () => boolean;
   /** Whether the applied state lags by no more than normal replication delay. */
   readonly isUpToDate: () => boolean;
-  /** Whether stale reads can be served. */
+  /**
+   * Whether the node has caught up since it started and is not restoring a snapshot. Only then can
+   * it serve stale reads.
+   */
   readonly hasState: () => boolean;
   readonly status: () => NodeStatus;
 }
@@ -71,7 +74,10 @@ const FULL = {
   logBytesMax: 'the log is full until a snapshot is written; try again later',
 } as const;
 
-/** Urgent commands may exceed the queue and pipelining limits by this factor. */
+/**
+ * Urgent commands, such as lease renewals, may exceed the queue and pipelining limits by this
+ * factor.
+ */
 const URGENT_HEADROOM = 1.25;
 
 function headroomOf(request: ClientRequest): number {
@@ -180,7 +186,8 @@ export class Requests {
     }
     const { stamp, command } = logged;
     // Give each lease renewal attempt its own log entry, because the client counts the TTL from
-    // when it sent that attempt. Other retries share the pending entry.
+    // when it sent that attempt. A retry of any other command waits for the entry that is already
+    // pending.
     if (command.type !== 'lease-renew' && proposals.join(stamp, connection, requestId)) return;
     const unavailable = this.#parts.machine.unavailable(command);
     if (unavailable !== undefined) {
@@ -227,7 +234,7 @@ export class Requests {
       this.#parts.watches.sendProgressTo(connection.watches.values());
     }
     if (request.consistency === 'stale') {
-      // A node that has just restarted would answer from an empty state.
+      // Refuse the read if the node has just restarted, because its state is still empty.
       if (!this.#parts.hasState()) connection.replyError(requestId, NO_STATE);
       else reads.addStale({ connection, requestId, query });
     } else if (!this.#leads()) connection.replyError(requestId, notLeader(leaderHint()));
@@ -239,14 +246,15 @@ export class Requests {
 
   #onWatch(connection: Connection, request: WatchRequest): void {
     const { requestId, fromRevision } = request;
-    // A watch that starts "now" needs a node that has caught up. One that is still replaying its
-    // log would deliver old events as new ones.
+    // A watch without a start revision needs a node that has caught up, because a node that is
+    // still replaying its log would deliver old events as new ones.
     const isFromNow = fromRevision === undefined;
     if (this.#parts.isLeftBehind() || (isFromNow && !this.#parts.isUpToDate())) {
       connection.replyError(requestId, CATCHING_UP);
       return;
     }
-    // Until it has replayed its log, a node knows only outdated permissions.
+    // If permissions are checked, reject the watch until this node has replayed its log, because
+    // the permissions that it knows until then may be outdated.
     if (this.#parts.machine.queryRefusal !== undefined && !this.#parts.hasState()) {
       connection.replyError(requestId, CATCHING_UP);
       return;

@@ -10,7 +10,10 @@ import type {
 } from '@raftd/protocol';
 import { etcdBytes } from '@raftd/protocol';
 
-/** An upper bound on a row's encoded size, excluding strings and byte arrays. */
+/**
+ * An upper bound on the encoded size of one record, event or query, excluding its strings and byte
+ * arrays.
+ */
 const ROW_BYTES = 96;
 
 // These functions estimate upper bounds, which are used only to split frames and limit buffers.
@@ -31,7 +34,10 @@ function unitBytes(unit: number): number {
   return unit < 0x800 ? 2 : 3;
 }
 
-/** An upper bound on a record's encoded size. A key's `length` equals its size in bytes. */
+/**
+ * An upper bound on a record's encoded size. Keys are strings with one character per byte, so
+ * `key.length` is a size in bytes.
+ */
 function recordBytes(record: KeyRecord | undefined): number {
   if (record === undefined) return ROW_BYTES;
   return (
@@ -64,7 +70,7 @@ function sum<T>(items: readonly T[], bytesOf: (item: T) => number): number {
   return bytes;
 }
 
-/** The size on the wire, including any previous record. */
+/** The event's size on the wire, including the key's previous record if the event carries it. */
 export function eventBytes(event: ChangeEvent): number {
   const isOfKey = event.type === 'put' || event.type === 'delete';
   const previous = isOfKey && event.previous !== undefined ? recordBytes(event.previous) : 0;
@@ -89,7 +95,10 @@ function changeBytes(event: ChangeEvent): number {
   }
 }
 
-/** The size in memory. Previous records are usually shared with earlier events and not counted. */
+/**
+ * Estimates the events' size in memory. A key's previous record is not counted, because it is
+ * usually shared with an earlier event.
+ */
 export function keptBytes(events: readonly ChangeEvent[]): number {
   let bytes = 0;
   for (const event of events) bytes += changeBytes(event);
@@ -124,7 +133,7 @@ function commandResultBytes(result: CommandResult): number {
   }
 }
 
-/** The size of a pending query. */
+/** The estimated size of a query, counted towards the limit on pending queries. */
 export function queryBytes(query: Query): number {
   switch (query.type) {
     case 'get':

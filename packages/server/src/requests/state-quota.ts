@@ -11,7 +11,7 @@ import type { PeerAnnouncements } from '../membership/peer-announcements.js';
 import type { Logger, Ports, StateMachine } from '../ports.js';
 import type { Connection } from './connections.js';
 
-/** Leases, campaigns and sessions may exceed the quota by this fraction (the reserve). */
+/** The fraction by which leases, campaigns and sessions may exceed the state quota. */
 const RESERVE_SHARE = 1 / 8;
 
 /**
@@ -119,9 +119,10 @@ export class StateQuota {
   }
 
   /**
-   * Whether a lease, campaign or session fits in the reserve above the quota. It is also accepted
-   * if its category (leadership or sessions) uses less than the size of the reserve, so that
-   * elections keep working even if keys alone exceed quota and reserve.
+   * Whether a new lease, campaign or session may use the reserve, which is extra space above the
+   * quota. It may if the whole state stays within quota plus reserve, or if its own category
+   * (leadership or sessions) stays within the size of the reserve. The second rule keeps elections
+   * working even if keys alone exceed quota plus reserve.
    */
   #fitsReserve(use: MemoryUse, { kind, bytes }: Growth, limit: number): boolean {
     const room = limit * RESERVE_SHARE - this.#pendingBytes - bytes;

@@ -22,7 +22,10 @@ interface Backup {
   askedAtMs: number;
 }
 
-/** Idle backups are dropped, because an open snapshot retains old versions of changed records. */
+/**
+ * A backup is dropped if its client requests nothing for this long, because the backup's snapshot
+ * keeps old versions of changed records in memory.
+ */
 const IDLE_MAX_MS = 60_000;
 
 /**
@@ -59,7 +62,7 @@ export class Backups {
     // Advance only for the next part. A client may request the same part again after a lost reply.
     if (part === backup.part + 1 && backup.next !== undefined) this.#advance(backup);
     if (part !== backup.part) {
-      const message = `part ${part} was requested after part ${backup.part}`;
+      const message = `part ${part} was requested out of order, after part ${backup.part}`;
       const details = { field: 'part', part: backup.part };
       connection.replyError(requestId, errorBody('INVALID_ARGUMENT', message, details));
       return;

@@ -8,7 +8,10 @@ interface Fetching {
   cancel: () => void;
 }
 
-/** A part that was received but not written yet. The sender's flow control limits their number. */
+/**
+ * A snapshot part that was received but not written yet. The sender's flow control limits the
+ * number of such parts.
+ */
 interface Arrived {
   readonly bytes: Uint8Array;
   readonly taken: () => void;

@@ -13,7 +13,7 @@ export interface CompactedLog {
   snapshotPoint(): Snapshot | undefined;
   compact(snapshot: Snapshot): void;
   limitLog(bytes: number): void;
-  /** Transfers to the most up-to-date voter. Does nothing on a follower. */
+  /** Transfers leadership to the most up-to-date voter. Does nothing on a follower. */
   transferLeadership(to: undefined): unknown;
 }
 
@@ -144,8 +144,8 @@ export class SnapshotMaker {
   }
 
   /**
-   * Schedules a retry. A leader near its log limit transfers leadership, because it would otherwise
-   * soon reject all writes.
+   * Schedules a retry of a failed snapshot. A leader whose log is near its size limit also
+   * transfers leadership, because it cannot compact the log and would soon reject all writes.
    */
   #onFailed(pending: PendingSnapshot, error: Error): void {
     if (this.#pending !== pending) return;

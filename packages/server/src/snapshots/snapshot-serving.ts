@@ -18,7 +18,8 @@ export function serveSnapshot(
       );
       return;
     }
-    // The peer may have disconnected while the file was being opened.
+    // The peer may have disconnected while the file was being opened. In that case, `onClosed` runs
+    // its callback immediately.
     let isOver = false;
     stream.onClosed(() => {
       isOver = true;

@@ -2,7 +2,10 @@ import type { Changes, KeyRecord } from '@raftd/protocol';
 import { keptBytes } from '../requests/sizes.js';
 import { electionOf } from './watch-index.js';
 
-/** Compact the array only after this many slots have been dropped. */
+/**
+ * Dropped changes leave empty slots at the start of `EventWindow`'s arrays. The slots are removed
+ * only once there are at least this many.
+ */
 const CUT_AFTER = 1_024;
 
 /**
@@ -79,7 +82,7 @@ export class EventWindow {
     while (this.#events > this.#eventsMax || this.#bytes > this.#bytesMax) this.#dropFirst();
   }
 
-  /** Whether the window has an event of this election at or above `revision`. */
+  /** Whether the buffer of recent events has an event of this election at or above `revision`. */
   hasEventsOf(election: string, revision: number): boolean {
     return (this.#elections.get(election) ?? -1) >= revision;
   }

@@ -1,4 +1,7 @@
-/** Up to this many prefixes of one length, a linear scan is used instead of a map lookup. */
+/**
+ * If there are at most this many prefixes of one length, they are compared one by one instead of
+ * looked up in a map.
+ */
 const COMPARED_MAX = 8;
 
 /** A multimap keyed by prefix. Lookup time depends on the number of distinct prefix lengths. */
@@ -21,7 +24,7 @@ export class PrefixMap<V> {
     if (prefixes.size === 0) this.#byLength.delete(prefix.length);
   }
 
-  /** Visits the values of every prefix of `name`. */
+  /** Visits the values stored under each prefix that `name` starts with. */
   forEach(name: string, visit: (value: V) => void): void {
     for (const [length, prefixes] of this.#byLength) {
       if (length > name.length) continue;

@@ -59,8 +59,8 @@ export interface Watch {
 const CATCH_UP_CHANGES = 1_000;
 
 /**
- * The number of revisions that all watches together may replay per loop iteration. Many watches
- * resume at once when another node fails.
+ * The number of revisions that all watches together may replay per loop iteration. The limit is
+ * needed because many watches resume here at once when another node fails.
  */
 const CATCH_UP_CHANGES_PER_TURN = 10_000;
 const CATCH_UP_FRAMES_PER_TURN = 2;
@@ -99,7 +99,10 @@ export class Watches {
   readonly #touched: Watch[] = [];
   #unsent: Watch[] = [];
   readonly #all = new Set<Watch>();
-  /** The number of watches per distinct range or prefix length, to enforce `watchedRangesMax`. */
+  /**
+   * The number of watches for each distinct range and for each distinct prefix length. Used to
+   * enforce `watchedRangesMax`.
+   */
   readonly #searches = new Map<string, number>();
   /** The last revision applied here. */
   #revision = 0;
@@ -196,7 +199,7 @@ export class Watches {
     this.#revision = revision;
   }
 
-  /** Sends queued events. Returns true if more replay work is ready. */
+  /** Sends queued events. Returns true if watches that are catching up have more events ready. */
   flush(): boolean {
     let bytesLeft = LIVE_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
     for (const watch of this.#takeUnsent()) {
@@ -250,7 +253,7 @@ export class Watches {
     this.sendProgressTo(watches.filter((watch) => this.#all.has(watch)));
   }
 
-  /** Sends the current revision to those of the watches that have been sent all their events. */
+  /** Sends the current revision to each of the given watches that has no events left to send. */
   sendProgressTo(watches: Iterable<Watch>): void {
     for (const watch of watches) {
       const hasAll = watch.position === undefined && watch.outbox.length === 0;
@@ -273,7 +276,10 @@ export class Watches {
     watch.events.push(shown);
   };
 
-  /** Replays events within this iteration's budget. Returns true if more are ready. */
+  /**
+   * Replays past events to the watches that are catching up, within the limits for one event-loop
+   * iteration. Returns true if more events are ready to replay.
+   */
   #catchUpInTurn(): boolean {
     const bytesMax = CATCH_UP_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
     this.#caughtUp = { changes: 0, bytes: 0 };
@@ -293,7 +299,9 @@ export class Watches {
     return more;
   }
 
-  /** Replays one batch for a watch. Returns true if more are ready. */
+  /**
+   * Replays one batch of past events to a watch. Returns true if more events are ready to replay.
+   */
   #catchUp(watch: Watch): boolean {
     const bytesMax = Math.min(this.#limits.frameBytesTarget, this.#readers.shareBytes);
     if (this.#readers.measure(watch.owner) > bytesMax) return false;

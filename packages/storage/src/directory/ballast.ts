@@ -18,12 +18,13 @@ export class Ballast {
   readonly #bytes: number;
   #isWhole: boolean;
   /**
-   * Reused for all writes. Discarded buffers would stay in memory, as an idle node rarely runs GC.
+   * One buffer is reused for all writes. A new buffer per write would stay in memory for a long
+   * time, because an idle node rarely runs garbage collection.
    */
   readonly #buffer = Buffer.allocUnsafeSlow(STEP_BYTES);
   #step: Promise<void> | undefined = undefined;
 
-  /** A size of 0 reserves no space. */
+  /** `bytes` is the disk space to reserve, and may be 0. */
   constructor(directory: string, bytes: number) {
     this.#path = join(directory, 'ballast');
     this.#bytes = bytes;
@@ -34,7 +35,9 @@ export class Ballast {
     return this.#bytes;
   }
 
-  /** Grows the file by one step in the background, so that log writes are not delayed. */
+  /**
+   * Grows the file in the background by at most `STEP_BYTES`, so that log writes are not delayed.
+   */
   grow(): void {
     if (this.#isWhole || this.#step !== undefined) return;
     const end = (): void => {
@@ -49,13 +52,15 @@ export class Ballast {
   }
 
   /**
-   * Whether the reserved space is needed, because the disk has less free space than the file takes.
+   * Whether this file should be deleted to free its reserved space: true if the disk has less free
+   * space than the size of the reservation.
    */
   isNeeded(): boolean {
     try {
       return freeBytesOf(statfsSync(dirname(this.#path))) < this.#bytes;
     } catch {
-      // The directory is missing or inaccessible. Opening it reports any real error.
+      // The directory is missing or inaccessible. Ignore that here, because opening the directory
+      // later reports any real error.
       return false;
     }
   }
@@ -83,7 +88,7 @@ export class Ballast {
       await appendFile(this.#path, await random(this.#buffer.subarray(0, left)));
     } catch {
       this.#isWhole = false;
-      // The disk is probably full, so free the space.
+      // The disk is probably full, so delete this reserve file to free its space.
       await rm(this.#path, { force: true });
     }
   }

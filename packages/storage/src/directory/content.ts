@@ -19,9 +19,9 @@ const SEEDING = 'seeding';
 const SEEDED = 'seeded';
 
 /**
- * Archives the data to `retired-N`, so that the node next starts empty. Returns the archive path,
- * or undefined if there was no data. Archives are never deleted. After an interruption the
- * directory does not open until this is called again.
+ * Moves the data to the archive `retired-N`, so that the node is empty at its next start. Returns
+ * the archive path, or undefined if there was no data. Archives are never deleted. If the move is
+ * interrupted, the directory cannot be opened until this function is called again.
  */
 export function retireDirectory(directory: string): Promise<string | undefined> {
   const retire = (): string | undefined => {
@@ -31,7 +31,10 @@ export function retireDirectory(directory: string): Promise<string | undefined> 
   return withDiskSpace(new Ballast(directory, 0), () => changed(directory, retire));
 }
 
-/** Creates an empty staging directory for replacement data. */
+/**
+ * Creates an empty staging directory for the files that will replace the contents of the data
+ * directory. Returns its path.
+ */
 export function beginContent(directory: string): Promise<string> {
   return changed(directory, () => {
     const path = join(directory, SEEDING);
@@ -41,7 +44,10 @@ export function beginContent(directory: string): Promise<string> {
   });
 }
 
-/** Archives the current data and moves the staged data in. Returns the archive path, if any. */
+/**
+ * Archives the current data and replaces it with the data in the staging directory that
+ * `beginContent` created. Returns the archive path, if any.
+ */
 export function commitContent(directory: string): Promise<string | undefined> {
   return changed(directory, () => {
     renameSync(join(directory, SEEDING), join(directory, SEEDED));
@@ -50,7 +56,10 @@ export function commitContent(directory: string): Promise<string | undefined> {
   });
 }
 
-/** Runs `change` after checking that the directory is unused and finishing any interrupted move. */
+/**
+ * Runs `change` after checking that no process is using the directory. If an earlier replacement of
+ * the directory's data was interrupted, finishes it first.
+ */
 async function changed<T>(directory: string, change: () => T): Promise<T> {
   try {
     assertOwn(directory);
@@ -71,7 +80,10 @@ function assertOwn(directory: string): void {
   throw new StorageError('DATA_UNWRITABLE', message);
 }
 
-/** Completes or rolls back an interrupted replacement before the directory is opened. */
+/**
+ * Completes or rolls back an interrupted replacement of the directory's data, such as a restore.
+ * Call it before opening the directory.
+ */
 export function settleContent(directory: string): void {
   assertOwn(directory);
   settleSeeded(directory);
@@ -87,7 +99,11 @@ export function settleContent(directory: string): void {
   rmSync(path, { recursive: true });
 }
 
-/** Moves each staged part into place after archiving the part that it replaces. */
+/**
+ * Moves each file or folder from the subdirectory `seeded`, which holds complete replacement data,
+ * into the data directory. Anything that it replaces is archived first. Returns the archive path,
+ * if any.
+ */
 function settleSeeded(directory: string): string | undefined {
   const seeded = join(directory, SEEDED);
   if (!existsSync(seeded)) return undefined;
@@ -113,7 +129,10 @@ function retireContent(directory: string): string | undefined {
   return path;
 }
 
-/** The path of the next archive (`retired-N`), or of the last one if it is incomplete. */
+/**
+ * The path of the next archive directory (`retired-N`), or of the last one if moving data into it
+ * was interrupted.
+ */
 function retiredPath(directory: string): string {
   let last = 0;
   for (const name of readdirSync(directory)) {
@@ -138,8 +157,8 @@ async function assertUnused(directory: string): Promise<void> {
     await whileLocked(directory, () => undefined);
   } catch (cause) {
     const error = diskError(cause, `locking data directory ${directory}`);
-    // Ignore other LevelDB errors, such as a full disk. They occur only after the lock is taken, so
-    // no other process is using the directory.
+    // Ignore LevelDB errors other than DATA_LOCKED, such as a full disk. They occur only after this
+    // process has taken the lock, which shows that no other process is using the directory.
     const hadLock = (cause as NodeJS.ErrnoException).syscall !== 'mkdtemp';
     if (error.code === 'DATA_LOCKED' || !hadLock) throw error;
   }

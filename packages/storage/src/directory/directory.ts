@@ -7,8 +7,8 @@ export function makeDirectory(path: string): void {
   const missing: string[] = [];
   for (let above = resolve(path); !existsSync(above); above = dirname(above)) missing.push(above);
   if (missing.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
-  // Create the directories one by one: a recursive mkdir loops forever if the system returns
-  // ENOENT.
+  // Create the directories one by one. A recursive mkdir loops forever if the system returns ENOENT
+  // although the parent exists, as it does under /proc.
   for (const name of missing.reverse()) {
     makeOne(name, name === resolve(path) ? 0o700 : 0o777);
     syncDirectory(dirname(name));
@@ -19,7 +19,8 @@ function makeOne(path: string, mode: number): void {
   try {
     mkdirSync(path, mode);
   } catch (cause) {
-    // Another process may have created the directory. A dangling symbolic link fails this check.
+    // Another process may have created the directory. For a dangling symbolic link, `existsSync`
+    // returns false, so the error is still thrown.
     if (existsSync(path)) return;
     // The parent directory exists, so this ENOENT means that the file system does not allow the new
     // directory. Report that, because a plain ENOENT would be classified as lost data.

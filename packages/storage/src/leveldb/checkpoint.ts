@@ -11,8 +11,8 @@ import { join } from 'node:path';
 import { syncDirectory } from '../directory/directory.js';
 
 /**
- * The files that a checkpoint covers. When LevelDB opens, it may replace them but never modifies
- * them in place, so a hard link keeps the old content.
+ * The LevelDB files that a `Checkpoint` preserves with hard links. On opening, LevelDB may replace
+ * these files but never modifies them in place, so a hard link keeps the old content.
  */
 const DATA_FILE = /^(CURRENT|MANIFEST-\d+|\d+\.(log|ldb))$/;
 const NO_LINKS: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'ENOSYS', 'EXDEV']);
@@ -42,7 +42,10 @@ export class Checkpoint {
     return readdirSync(this.#log).includes('checkpoint');
   }
 
-  /** Creates a checkpoint, after restoring any that an interrupted start left behind. */
+  /**
+   * Creates a checkpoint. If an interrupted start left a checkpoint behind, restores that one
+   * first.
+   */
   take(): void {
     this.restore();
     mkdirSync(this.#partial);
@@ -69,8 +72,8 @@ export class Checkpoint {
 
   /**
    * Throws if LevelDB could not read a write-ahead log, which it reports only in its `LOG` file.
-   * The usual check for lost writes, against the `MarkFile`, is not enough here, because that file
-   * can also be outdated after a power failure.
+   * Comparing the database with the `MarkFile` (a separate record of the last write) may miss this
+   * loss, because a power failure can leave that file outdated too.
    */
   assertRecovered(): void {
     if (this.#lastLogNumber === 0) return;
@@ -95,7 +98,9 @@ export class Checkpoint {
     this.discard();
   }
 
-  /** Deletes the checkpoint and keeps the current files. Must precede the first write. */
+  /**
+   * Deletes the checkpoint and keeps the current files. Call it before the first write to LevelDB.
+   */
   discard(): void {
     if (!this.#exists()) return;
     syncDirectory(this.#log);

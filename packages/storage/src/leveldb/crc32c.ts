@@ -1,4 +1,7 @@
-/** Bytes per step of the slicing-by-8 algorithm. LevelDB uses CRC-32C, which Node.js lacks. */
+/**
+ * Bytes per step of the slicing-by-8 algorithm for CRC-32C. This file implements that checksum
+ * because LevelDB uses it and Node.js lacks it.
+ */
 const STEP = 8;
 const TABLES: Int32Array = makeTables();
 

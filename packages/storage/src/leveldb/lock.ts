@@ -33,7 +33,8 @@ function assertNotOpen(log: string): void {
 
 /**
  * Removes the temporary databases (`probe-*`) that `whileLocked` left behind in crashed processes.
- * One without a `CURRENT` file is kept, because its process may be about to take the lock.
+ * A database without a `CURRENT` file is kept, because the process that is creating it may be about
+ * to take the lock.
  */
 function removeOldProbes(directory: string, own: string): void {
   for (const name of readdirSync(directory)) {

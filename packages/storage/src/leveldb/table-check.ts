@@ -45,9 +45,9 @@ function readManifest(path: string): Buffer | undefined {
 }
 
 /**
- * Whether LevelDB's manifest lists a table of this number and size, which it does only once the
- * table is synced. Other tables need no check: LevelDB ignores unlisted tables and rejects
- * truncated ones.
+ * Whether LevelDB's manifest lists a table file with this number and size. A table is listed only
+ * after it is synced. Other table files need no check, because LevelDB ignores unlisted files and
+ * rejects listed ones that are truncated.
  */
 function isListed(manifest: Buffer, number: number, size: number): boolean {
   const place = [...varint(number), ...varint(size)];

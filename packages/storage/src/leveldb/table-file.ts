@@ -12,8 +12,9 @@ export class TableFile {
   #endsAt = 0;
 
   /**
-   * Opens a table file, or returns false. If another process deleted the file, that process holds
-   * the lock, so opening the database fails later.
+   * Opens a table file, or returns false if that fails. It is safe to skip a file that another
+   * process has deleted: that process holds LevelDB's lock, so opening the database will fail
+   * anyway.
    */
   open(path: string): boolean {
     try {

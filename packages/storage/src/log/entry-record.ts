@@ -50,7 +50,10 @@ export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain
   return own;
 }
 
-/** Reads the record at `at`. Returns undefined if it is truncated or fails the chain checksum. */
+/**
+ * Reads the record at offset `at`. `chain` is the previous entry's checksum, which this record's
+ * checksum covers. Returns undefined if the record is truncated or its checksum is wrong.
+ */
 export function readEntryRecord(
   source: Buffer,
   at: number,
@@ -62,7 +65,7 @@ export function readEntryRecord(
   if (endsAt > source.length) return undefined;
   const stored = source.readUInt32BE(at);
   source.writeUInt32BE(chain, at);
-  // Avoid `subarray`, which is slower than checksumming a small entry.
+  // Avoid `subarray`, because that call takes longer than computing the checksum of a small entry.
   const own = crc32(new Uint8Array(source.buffer, source.byteOffset + at, endsAt - at));
   source.writeUInt32BE(stored, at);
   const kind = KINDS[source.readUInt8(at + KIND_AT)];

@@ -13,16 +13,19 @@ import { syncDirectory } from '../directory/directory.js';
 import type { Seal } from './seal.js';
 import { decodeSeal, encodeSeal } from './seal.js';
 
-/** The file has two slots in different pages, so one torn write cannot damage both. */
+/**
+ * The file `mark` has two slots, each for the summary of one log write. They are in different disk
+ * pages, so that one torn write cannot damage both.
+ */
 const SLOT_BYTES = 4096;
 const FILE_BYTES = 2 * SLOT_BYTES;
 
 export interface MarkContent {
-  /** The latest valid summary of the store. */
+  /** The newest valid summary in the file. Each summary describes the store after one write. */
   readonly seal: Seal;
   /** Which of the file's two slots holds `seal`. */
   readonly slot: 0 | 1;
-  /** Whether both slots are valid. */
+  /** Whether both of the file's two slots hold a valid summary. */
   readonly bothValid: boolean;
 }
 
@@ -51,7 +54,10 @@ export class MarkFile {
     syncDirectory(dirname(path));
   }
 
-  /** Returns undefined if neither slot is valid. */
+  /**
+   * Reads the newest valid summary in the file. Returns undefined if neither of its two summaries
+   * is valid.
+   */
   static read(path: string): MarkContent | undefined {
     const bytes = readFileSync(path);
     const first = decodeSeal(bytes.subarray(0, SLOT_BYTES));
@@ -68,7 +74,10 @@ export class MarkFile {
     return new MarkFile(openSync(path, 'r+'), content.slot);
   }
 
-  /** Overwrites the older summary. Until synced, it survives a crash but not a power failure. */
+  /**
+   * Writes a summary of the store (`Seal`) over the older of the two that the file holds. Until it
+   * is synced, the write survives a process crash but not a power failure.
+   */
   write(encodedSeal: Buffer): void {
     const slot = this.#slot === 0 ? 1 : 0;
     const at = slot * SLOT_BYTES;

@@ -2,18 +2,18 @@ import type { Database, Operation } from '../leveldb/database.js';
 import { LOG_RANGE, logKey } from './keys.js';
 
 /**
- * How many compacted LevelDB records each log write deletes. This exceeds what a write adds, so no
- * backlog builds under load.
+ * How many LevelDB records of compacted entries each log write deletes. This is more than a write
+ * adds, so undeleted records do not accumulate under load.
  */
 const RUNS_PER_WRITE = 8;
 /** Records deleted per background batch. Kept small, because a log write waits for the batch. */
 const RUNS_PER_BATCH = 64;
 
 /**
- * Deletes the LevelDB records of compacted log entries, a few at a time. Startup skips records that
- * are left over and resumes deleting them. The background deletions are not synced, and never run
- * at the same time as a log write. LevelDB continues after a failed batch, so a failed deletion
- * could otherwise make an acknowledged write unreadable.
+ * Deletes the LevelDB records of compacted log entries, a few at a time. Background deletions are
+ * not synced, so startup skips any leftover records and resumes deleting them. A background
+ * deletion never runs at the same time as a log write: LevelDB keeps accepting writes after a
+ * failed batch, and a write that follows a failed deletion could be acknowledged but unreadable.
  */
 export class Purge {
   readonly #database: Pick<Database, 'write' | 'compact'>;
@@ -35,7 +35,7 @@ export class Purge {
     this.#runs = [...runs.toReversed(), ...this.#runs];
   }
 
-  /** Adds a few deletions to a write batch. */
+  /** Adds the deletion of a few compacted log records to a write batch. */
   addToBatch(operations: Operation[]): void {
     this.#take(RUNS_PER_WRITE, operations);
   }
@@ -71,7 +71,8 @@ export class Purge {
     if (this.#removed === 0 || this.#runs.length > 0) return;
     const end = this.#removed + 1;
     this.#removed = 0;
-    // An error here also fails the next write, which reports it.
+    // Errors can be ignored here, because they also make the next write fail, and that write
+    // reports them.
     this.#database.compact(LOG_RANGE.gte, logKey(end)).catch(() => undefined);
   }
 

@@ -56,7 +56,10 @@ export function readSeal(database: LevelDatabase): Seal {
   return seal;
 }
 
-/** Reads the record of the current snapshot and log base. Undefined if there is no snapshot. */
+/**
+ * Reads the record that describes the current snapshot and where the compacted log begins. Returns
+ * undefined if there is no snapshot.
+ */
 export function readStart(database: LevelDatabase, seal: Seal): StartRecord | undefined {
   return readSealed(database, START_KEY, seal.start, decodeStart, 'record of the latest snapshot');
 }
@@ -91,8 +94,9 @@ function readSealed<T>(
  */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;
-  // If one of the file's two slots is invalid, a write to it was interrupted. That write came after
-  // a synced batch, so the log must be at least one batch ahead of the valid slot.
+  // The `MarkFile` has two slots, each for the summary of one batch. If a slot is invalid, writing
+  // it was interrupted. That write started only after its batch was synced, so the log must be at
+  // least one batch ahead of the valid slot.
   const leastSequence = content.bothValid ? mark.sequence : mark.sequence + 1;
   if (seal.sequence < leastSequence) {
     throw damaged(

@@ -9,7 +9,8 @@ import { recordsOf } from './run.js';
  * compaction.
  */
 export class RunIndex {
-  // Parallel number arrays save memory, as there can be one run per entry.
+  // The index uses parallel arrays of numbers, which need less memory than one object per LevelDB
+  // record. This matters because there can be as many records as log entries.
   readonly #firstIndexes: number[] = [];
   readonly #chainsBefore: number[] = [];
   readonly #termsBefore: number[] = [];
@@ -21,10 +22,10 @@ export class RunIndex {
   }
 
   /**
-   * Adds the operations that delete entries at and above `from`, rewriting a LevelDB record that
-   * spans it. They join the caller's batch, because a separate truncation could leave a gap
-   * (R-071). Returns the checksum and term of entry `from - 1`. Throws if the record that must be
-   * rewritten is damaged.
+   * Appends to `operations` the LevelDB operations that delete entries at and above `from`. A
+   * record that holds entries on both sides of `from` is rewritten. The operations go in the
+   * caller's batch, because a separate truncation could leave a gap (R-071). Returns the checksum
+   * and term of entry `from - 1`. Throws if the record that must be rewritten is damaged.
    */
   truncate(from: number, database: Database, operations: Operation[]): LogPoint {
     for (;;) {
@@ -45,9 +46,10 @@ export class RunIndex {
   }
 
   /**
-   * Forgets the records that end at or before `base`, the last compacted entry. `end` is the end of
-   * the log. A record that spans `base` is kept, to avoid reading it. Returns the position before
-   * the first remaining record, and the first indexes of the forgotten ones.
+   * Forgets the LevelDB records that end at or before `base`, the last compacted entry. `end` is
+   * the end of the log. A record that also holds later entries is kept whole, because splitting it
+   * would require reading it. Returns the position before the first remaining record, and the first
+   * entry index of each forgotten record.
    */
   begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly compacted: number[] } {
     const count = base < end.index ? this.#positionOf(base + 1) : this.#firstIndexes.length;
@@ -75,7 +77,10 @@ export class RunIndex {
   }
 }
 
-/** Truncates a record before entry `from` and returns its new end. */
+/**
+ * Truncates a stored batch of entries so that it ends at entry `from - 1`. Returns that entry's
+ * checksum and term.
+ */
 function cutRun(
   firstIndex: number,
   before: LogPoint,

@@ -8,7 +8,8 @@ const RUN_BYTES = 256 * 1024;
 const SCRATCH_BYTES = 1024 * 1024;
 
 /**
- * The running checksum and the term at an entry. An empty log has the initial checksum and term 0.
+ * An entry's term, and the running checksum of the log up to that entry (`chain`). An empty log has
+ * the initial checksum and term 0.
  */
 export interface LogPoint {
   readonly chain: number;
@@ -34,7 +35,8 @@ export interface EncodedEntries {
 }
 
 /**
- * Groups entries into LevelDB records. The result shares a buffer and is valid until the next call.
+ * Groups entries into LevelDB records. `encode` reuses one buffer, so its result is valid only
+ * until the next call.
  */
 export class RunEncoder {
   readonly #scratch: Buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES);

@@ -25,8 +25,9 @@ export interface Seal {
 }
 
 /**
- * The `origin` of a log that was never compacted. Its checksum (`chain`) is a placeholder, because
- * the real initial checksum is derived from the data directory's random id.
+ * The `Seal.origin` of a log that was never compacted: the position before entry 1. Its checksum
+ * (`chain`) is a placeholder, because the real initial checksum is derived from the data
+ * directory's random id.
  */
 export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
 
@@ -93,7 +94,10 @@ export function decodeSeal(bytes: Uint8Array): Seal | undefined {
   }
 }
 
-/** Verifies an encoded summary's checksum and returns its vote, or undefined on a mismatch. */
+/**
+ * Returns the `votedFor` node id from an encoded `Seal`, or undefined if the encoding is truncated
+ * or its checksum is wrong.
+ */
 function voteOf(source: Buffer, lengthAt: number): string | undefined {
   const end = lengthAt + 1 + (source[lengthAt] ?? 0);
   if (end > source.length) return undefined;
@@ -101,7 +105,10 @@ function voteOf(source: Buffer, lengthAt: number): string | undefined {
   return source.toString('utf8', lengthAt + 1, end);
 }
 
-/** Reads the fields that both layouts share, starting at offset `at`. */
+/**
+ * Reads the fields that the old and the current byte layout of a `Seal` share, starting at offset
+ * `at`.
+ */
 function readCommon(source: Buffer, at: number, vote: string): Omit<Seal, 'origin' | 'start'> {
   return {
     sequence: readWide(source, at),

@@ -32,8 +32,9 @@ export class StoredLog {
   }
 
   /**
-   * Returns the operations for `write`, which are valid until the next call. `record` describes
-   * `write.start`, if present. Throws a `StorageError` if a record to truncate is unreadable.
+   * Returns the database operations for `write`, which are valid until the next call. If `write`
+   * moves the start of the log, `record` holds `write.start` and the details of the snapshot file.
+   * Throws a `StorageError` if a log record that must be truncated is unreadable.
    */
   change(write: LogWrite, seal: Seal, record: StartRecord | undefined): LogChange {
     const { hardState, lastIndex } = seal;
@@ -75,8 +76,9 @@ export class StoredLog {
   }
 
   /**
-   * Compacts the log to the snapshot in `record`, if given. `kept` is the end of the log after
-   * truncation. New entries follow the returned `end`.
+   * Adds operations that compact the log up to the snapshot described by `record`, if given. `kept`
+   * is the log's last position after truncation. The returned `end` is the position after which new
+   * entries are appended.
    */
   #begin(
     record: StartRecord | undefined,

@@ -15,7 +15,10 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   const { truncateFrom, entries, lastIndex, lastTerm } = write;
   if (truncateFrom !== undefined) {
     const covered = before.start?.snapshot.index ?? 0;
-    assert(truncateFrom > covered, `truncating at ${truncateFrom}, but ${covered} is committed`);
+    assert(
+      truncateFrom > covered,
+      `cannot truncate at ${truncateFrom}: entries up to ${covered} are committed`,
+    );
     assert(truncateFrom <= before.lastIndex + 1, `truncateFrom ${truncateFrom} leaves a gap`);
   }
   if (write.start !== undefined) assertStartAdvances(before.start, write.start, lastIndex);
@@ -34,8 +37,8 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
 }
 
 /**
- * Asserts that the base and snapshot indexes do not decrease, and that base ≤ snapshot ≤
- * `lastIndex` (R-034).
+ * Asserts that neither the snapshot index nor the base (the last compacted entry) decreases, and
+ * that the snapshot index is between the base and `lastIndex`, inclusive (R-034).
  */
 function assertStartAdvances(
   before: LogStart | undefined,
@@ -46,7 +49,10 @@ function assertStartAdvances(
   const [baseBefore, snapshotBefore] = [before?.base.index ?? 0, before?.snapshot.index ?? 0];
   assert(base.index >= baseBefore, `log base decreased from ${baseBefore} to ${base.index}`);
   assert(snapshot.index >= snapshotBefore, `snapshot ${snapshot.index} after ${snapshotBefore}`);
-  assert(snapshot.index >= base.index, `snapshot ${snapshot.index} is before base ${base.index}`);
+  assert(
+    snapshot.index >= base.index,
+    `log was compacted to ${base.index}, beyond the snapshot at ${snapshot.index}`,
+  );
   assert(snapshot.index <= lastIndex, `snapshot ${snapshot.index} is past log end ${lastIndex}`);
 }
 

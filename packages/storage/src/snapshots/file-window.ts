@@ -10,9 +10,10 @@ interface Window {
 }
 
 /**
- * Reads a file sequentially in large blocks ("windows"), one block ahead. Small reads spend most of
- * their time on thread pool round trips. Each block is a new buffer, so callers can keep data
- * without copying it, and the page faults happen off the event loop.
+ * Reads a file sequentially in large blocks ("windows"), one block ahead, because small reads would
+ * spend most of their time on thread pool round trips. Each block is read into a new buffer, so
+ * that callers can keep data without copying it, and the page faults for that memory happen off the
+ * event loop.
  */
 export class FileWindow {
   readonly #handle: FileHandle;
@@ -35,7 +36,10 @@ export class FileWindow {
     return bytes.length === length ? bytes : this.#readAcross(bytes, length);
   }
 
-  /** Assembles a read that spans windows. */
+  /**
+   * Completes a read that extends past the buffered part of the file. `begun` holds the bytes read
+   * so far.
+   */
   async #readAcross(begun: Buffer, length: number): Promise<Buffer | undefined> {
     const whole = Buffer.allocUnsafeSlow(length);
     let filled = begun.copy(whole);

@@ -5,12 +5,10 @@ import type { FileWindow } from './file-window.js';
 import { PART_BYTES_MAX } from './snapshot-store.js';
 
 /**
- * The byte layout of a snapshot file:
- *
- * 'raftsnp' · format u8, then for each part: length u32 · checksum u32 · bytes
- *
- * `checksum` is the part's CRC-32, seeded with the previous part's. The log start record stores the
- * part count and file size, which detects truncation.
+ * A snapshot file starts with 'raftsnp' and the format version (u8). Each part follows as its
+ * length (u32), its checksum (u32) and its bytes. The checksum is the part's CRC-32, seeded with
+ * the previous part's checksum. The log's database stores the part count and file size, so that a
+ * truncated file is detected.
  */
 const MAGIC = 'raftsnp';
 export const SNAPSHOT_FORMAT = 1;

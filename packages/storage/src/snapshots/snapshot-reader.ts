@@ -23,7 +23,8 @@ export class SnapshotFileReader implements SnapshotReader {
   readonly #queue: SerialQueue = new SerialQueue();
   readonly #onClose: (reader: SnapshotFileReader) => void;
   /**
-   * The read position: the next part's number and file offset, and the previous part's checksum.
+   * The read position. `#part` and `#at` are the number and file offset of the next snapshot part
+   * in the file, and `#checksum` is the checksum of the part before it.
    */
   #part = 0;
   #at: number = PARTS_AT;
@@ -47,7 +48,10 @@ export class SnapshotFileReader implements SnapshotReader {
     this.#onClose = onClose;
   }
 
-  /** Checks the file's length and header. Parts are verified as they are read. */
+  /**
+   * Opens a snapshot file and checks its length and header. Each chunk of data is verified later,
+   * when it is read.
+   */
   static async open(
     path: string,
     file: SnapshotFile,
@@ -137,14 +141,15 @@ export class SnapshotFileReader implements SnapshotReader {
 
   #damagedPart(): StorageError {
     const problem = `part ${this.#part} of snapshot ${this.#path} is damaged`;
-    // Leave out the usual advice to use --rejoin, because a running node can write a new snapshot.
+    // Unlike other DATA_DAMAGED errors, this one does not advise --rejoin, because a running node
+    // can replace the damaged snapshot with a new one.
     return new StorageError('DATA_DAMAGED', problem);
   }
 }
 
 /**
- * Reports an unknown snapshot format as corruption. It cannot come from a newer release, because
- * that release's data directory format would already have been rejected.
+ * Reports an unknown snapshot format as corruption. A newer raftd release cannot have written the
+ * file, because this node would then have rejected the data directory's format version earlier.
  */
 function checkFormat(path: string, format: number | undefined): void {
   if (format !== SNAPSHOT_FORMAT) throw damaged(`${path} has an invalid snapshot header`);

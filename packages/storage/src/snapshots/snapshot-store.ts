@@ -43,7 +43,10 @@ export interface SnapshotWriter {
   abort(): void;
 }
 
-/** Allows one call at a time. `done` is called exactly once, asynchronously. */
+/**
+ * Reads a snapshot part by part. Only one call may be in progress at a time. Each call's `done`
+ * callback runs exactly once, asynchronously.
+ */
 export interface SnapshotReader {
   /** The total number of parts. */
   readonly parts: number;

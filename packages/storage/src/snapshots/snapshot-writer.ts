@@ -19,7 +19,7 @@ export interface WriterPlace {
   readonly publish: (file: SnapshotFile) => Promise<void>;
 }
 
-/** Implements `SnapshotWriter` on an unfinished file. */
+/** Implements `SnapshotWriter` with a file that gets its final name only when it is complete. */
 export class SnapshotFileWriter implements SnapshotWriter {
   readonly #place: WriterPlace;
   /** The file, while it is open. */

@@ -12,7 +12,10 @@ import {
   writePart,
 } from './snapshot-file.js';
 
-/** Sync in steps, because syncing a whole snapshot at once would delay log syncs. */
+/**
+ * The file is synced whenever this many bytes are unsynced, because syncing a whole snapshot at
+ * once would delay the syncs of the Raft log.
+ */
 const UNSYNCED_BYTES_MAX = 8 * 1024 * 1024;
 
 /** A snapshot file that is being written. */

@@ -40,7 +40,11 @@ export class Network {
     return this.#sides.get(from) === this.#sides.get(to) && !this.#cuts.has(`${from}>${to}`);
   }
 
-  /** Schedules a delivery, tagged with `to`. Reachability is checked on arrival. */
+  /**
+   * Schedules `onArrival` after the network latency, or `onLoss` if `from` cannot reach `to` at
+   * that time. The scheduler event has `to` as its tag, so that a test can select the events of one
+   * host.
+   */
   send(from: string, to: string, onArrival: () => void, onLoss?: () => void): void {
     const { nowMs } = this.#scheduler;
     const route = `${from}>${to}`;

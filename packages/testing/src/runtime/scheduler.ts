@@ -65,7 +65,8 @@ export class Scheduler implements Timers {
   /** Runs deferred callbacks until none are left, without advancing time. */
   settle(): void {
     for (let round = 0; this.runDeferred(); round += 1) {
-      if (round > DEFERRED_ROUNDS_MAX) throw new Error('deferred callbacks are looping');
+      if (round > DEFERRED_ROUNDS_MAX)
+        throw new Error('deferred callbacks keep deferring more callbacks');
     }
   }
 

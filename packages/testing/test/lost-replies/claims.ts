@@ -3,10 +3,15 @@ import type { Client, ElectionRecord, PastLeader } from '@raftd/client';
 /** The outcome of a command as its client saw it. */
 export type Outcome = 'acknowledged' | 'unknown' | 'rejected';
 
-/** A write with a unique receipt key, whose version shows how often it was applied. */
+/**
+ * A write to a unique key (`receipt`). That key's version shows how often the write was applied.
+ */
 export interface Write {
   readonly receipt: string;
-  /** Incremented in the same transaction. */
+  /**
+   * A key that the same transaction also writes. Each write increments the key's version, so the
+   * version serves as a counter.
+   */
   readonly counter: string | undefined;
   readonly outcome: Outcome;
 }
@@ -20,9 +25,9 @@ export interface Campaign {
 
 export interface Claims {
   readonly writes: readonly Write[];
-  /** Every grant that a client received. */
+  /** Every campaign that a client was told it had won. */
   readonly wins: readonly Campaign[];
-  /** The campaigns that are still active. */
+  /** The campaigns that, according to the clients, are still waiting or leading. */
   readonly standing: readonly Campaign[];
 }
 
@@ -30,7 +35,7 @@ export interface Claims {
 export interface Findings {
   readonly versions: ReadonlyMap<string, number>;
   readonly elections: readonly ElectionRecord[];
-  /** All grants, in any order. */
+  /** Every leadership in the elections' histories, in any order. */
   readonly grants: readonly PastLeader[];
 }
 
@@ -49,7 +54,10 @@ export async function findingsOf(client: Client, elections: readonly string[]): 
   return { versions, elections: records, grants };
 }
 
-/** Lists the discrepancies, such as commands applied twice and orphaned campaigns. */
+/**
+ * Lists the differences between what the clients were told (`claims`) and the cluster's state
+ * (`findings`), such as commands applied twice and orphaned campaigns.
+ */
 export function contradictions(claims: Claims, findings: Findings): readonly string[] {
   return [
     ...claims.writes.flatMap((write) => wrongReceipt(write, findings)),
@@ -65,7 +73,10 @@ function wrongReceipt({ receipt, outcome }: Write, { versions }: Findings): read
   return fits[outcome] ? [] : [`${receipt} is ${outcome} and was applied ${version} times`];
 }
 
-/** A counter must equal the acknowledged writes plus the unknown ones that left a receipt. */
+/**
+ * A counter must equal the number of its writes that were applied: the acknowledged ones, plus
+ * those with an unknown outcome whose receipt key exists.
+ */
 function wrongCounters({ writes }: Claims, { versions }: Findings): readonly string[] {
   const expected = new Map<string, number>();
   for (const { counter, receipt } of writes) {
@@ -89,7 +100,10 @@ function wrongElections({ standing }: Claims, { elections }: Findings): readonly
   ];
 }
 
-/** Tokens are consecutive, so a campaign that was applied twice uses an extra one. */
+/**
+ * Checks that no campaign was granted twice. Tokens are issued consecutively, so a campaign that
+ * was applied twice would use an extra token.
+ */
 function wrongGrants({ wins }: Claims, { grants }: Findings): readonly string[] {
   const tokens = grants.map(({ token }) => token as bigint);
   const count = new Set(tokens).size;

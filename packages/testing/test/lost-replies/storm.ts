@@ -12,7 +12,7 @@ export interface StormOptions {
 
 export interface StormResult {
   readonly lost: number;
-  /** Discrepancies between the clients and the cluster. */
+  /** Discrepancies between the outcomes that the clients saw and the cluster's state. */
   readonly faults: readonly string[];
   readonly claims: Claims;
 }
@@ -22,7 +22,10 @@ const LIMIT_MS = 24 * 3_600_000;
 /** Longer than any TTL, so that abandoned campaigns expire. */
 const SETTLING_MS = 8_000;
 
-/** Runs clients under node faults and lost replies, then compares them with the cluster. */
+/**
+ * Runs clients under node faults and lost replies, then compares the outcomes that the clients saw
+ * with the cluster's state.
+ */
 export function storm({ seed, losses, resendsAsNew }: StormOptions): Promise<StormResult> {
   return withTestCluster({ nodes: 3, seed, limitMs: LIMIT_MS }, async (cluster) => {
     const workers: Worker[] = [];
@@ -70,7 +73,7 @@ async function injectFaults(
       await cluster.advance(below(1_000));
       cluster.start(leader);
     } else if (kind === 1) {
-      // Its replies arrive after the clients have retried.
+      // Freeze the leader, so that its replies arrive after the clients have retried.
       cluster.freeze(leader);
       await cluster.advance(below(2_000));
       cluster.thaw(leader);

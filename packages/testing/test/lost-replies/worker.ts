@@ -18,7 +18,7 @@ const PATIENCE_MS = 2_000;
 
 export interface WorkerOptions {
   readonly name: string;
-  /** In [0, 1). */
+  /** Returns a random number in [0, 1). */
   readonly draw: () => number;
   /** A deliberate bug: resends a timed-out command as a new request. */
   readonly resendsAsNew?: boolean | undefined;
@@ -100,7 +100,10 @@ export class Worker implements Claims {
     return again ? this.#outcomeOf(send) : outcome;
   }
 
-  /** Some calls time out or are aborted, which leaves their outcome unknown. */
+  /**
+   * Runs `send` and returns its outcome. Some calls get a short timeout or are aborted on purpose,
+   * so that their outcome is unknown.
+   */
   async #outcomeOf(send: (call: CallOptions) => Promise<boolean>): Promise<Outcome> {
     const timeoutMs = this.#pick([5, 50, 10_000, 10_000]);
     const mind = new AbortController();
@@ -114,7 +117,7 @@ export class Worker implements Claims {
     }
   }
 
-  /** Campaigns or locks, sometimes with a wait limit or an abort. */
+  /** Campaigns in an election or acquires a lock, sometimes with a wait limit or an abort. */
   async #lead(): Promise<void> {
     const election = this.#pick(ELECTIONS);
     const candidate = this.#name();
@@ -131,19 +134,24 @@ export class Worker implements Claims {
       await this.#write({ election, token: won.token });
       await this.#cluster.advance(this.#below(50));
       await won.resign();
-      // After a loss, resigning does not confirm a withdrawal.
+      // Skip the check if the leadership was already lost, because `resign()` then does not confirm
+      // that the campaign is gone.
       if (won.state === 'resigned') await this.#expectGone(election, candidate, 'resigned');
     } catch (error) {
       if (mind.signal.aborted) return;
       if (!(error instanceof RaftdError)) throw error;
-      // Only this error guarantees a committed withdrawal.
+      // Check only after a TIMEOUT of class `rejected`, because no other error guarantees that the
+      // campaign's withdrawal was committed.
       if (error.code === 'TIMEOUT' && error.class === 'rejected') {
         await this.#expectGone(election, candidate, 'withdrawn');
       }
     }
   }
 
-  /** Closes the client during a campaign, which must leave nothing behind. */
+  /**
+   * Closes the client during a campaign and connects a new one. The closed client must leave no
+   * campaign behind in the cluster.
+   */
   async #restart(): Promise<void> {
     const election = this.#pick(ELECTIONS);
     const campaigning = this.#client

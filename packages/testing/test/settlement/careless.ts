@@ -1,10 +1,13 @@
 import type { Client, TxnOperation } from '@raftd/client';
 
-/** Deliberate bugs that the check must detect. */
+/** Deliberate bugs in the settlement job, which the exactly-once check must detect. */
 export type Carelessness =
-  /** The work is guarded, but the checkpoint is a separate write. */
+  /**
+   * The work and the checkpoint are both written with the fencing token, but in separate
+   * transactions.
+   */
   | 'checkpoint-apart'
-  /** The work and the checkpoint are one write, but it has no guard. */
+  /** The work and the checkpoint are one write, but it carries no fencing token. */
   | 'without-guard';
 
 /** The settlement job with one deliberate bug. */

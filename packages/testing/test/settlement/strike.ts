@@ -17,9 +17,15 @@ const MERCHANTS = ['ada', 'bob', 'cem', 'dora', 'eve', 'finn', '\uff5e', '\u{1f6
 const CENTS = 500;
 const WORKERS = 3;
 const STRIKES = 6;
-/** A commit takes a few ms, so the fault hits during a leader's first payments. */
+/**
+ * The maximum delay from a new leader's election to the fault. A commit takes a few ms, so the
+ * fault occurs during that leader's first payments.
+ */
 const STRIKE_WITHIN_MS = 40;
-/** Longer than the TTL, so that some workers return to find a successor. */
+/**
+ * The longest duration of a fault. It exceeds the lease TTL, so that some workers have lost their
+ * leadership by the time their fault ends.
+ */
 const AWAY_MS = 12_000;
 
 /** Runs the job while its leaders are killed, frozen or partitioned at random times. */

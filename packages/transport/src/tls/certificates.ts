@@ -61,11 +61,12 @@ export function loadCertificates(pems: Pems): LoadedCertificates {
 }
 
 function readPem(field: Field, source: PemSource): string {
-  // The decoder drops a byte order mark.
+  // Use `TextDecoder`, because it drops a leading byte order mark.
   if (source instanceof Uint8Array) return new TextDecoder().decode(source);
   if (typeof source !== 'string') throw new CertificateError(field, 'must be PEM data or a path');
   if (source.includes('-----BEGIN ')) return source;
-  // A `key` value without a dot may be the private key itself, so keep it out of the error.
+  // If `key` has no dot, it may be the private key itself and not a file name, so keep it out of
+  // the error.
   const from = field === 'key' && !source.includes('.') ? '' : ` from ${source}`;
   return readPem(
     field,

@@ -47,7 +47,9 @@ export class TlsDialer {
   }
 
   /**
-   * Watches a new connection to find out whether this address uses TLS, for the next connection.
+   * If TLS is optional, watches a new connection to decide how to dial this address next. If the
+   * address answers TLS in plain text, the next connection uses plain text. When a plain-text
+   * connection closes, TLS is tried again.
    */
   observe(address: string, socket: EventEmitter): void {
     if (!this.isOptional) return;
@@ -57,8 +59,8 @@ export class TlsDialer {
 }
 
 /**
- * Checks a server's host name. Node.js alone would also accept a user's certificate whose common
- * name equals the host.
+ * Checks a server's host name. Unlike the default check of Node.js, it requires a server
+ * certificate. Otherwise, a user's certificate would pass if its common name equals the host.
  */
 function checkHost(host: string, certificate: PeerCertificate): Error | undefined {
   if (isServerCertificate(certificate)) return checkServerIdentity(host, certificate);
@@ -68,7 +70,7 @@ function checkHost(host: string, certificate: PeerCertificate): Error | undefine
 function checkNode(id: string, certificate: PeerCertificate): Error | undefined {
   const name = commonName(certificate);
   if (name === id && isServerCertificate(certificate)) return undefined;
-  return wrongName(`Expected node ${id}, found CN=${name}`);
+  return wrongName(`Expected a server certificate for node ${id}, found CN=${name}`);
 }
 
 function wrongName(message: string): Error {

@@ -10,9 +10,10 @@ import { isSameContent } from './same-content.js';
 import { at, describeCommand } from './sentence.js';
 
 /**
- * I15: a key command's effects and result follow from the log before it. Replicas with the same bug
- * agree with each other, so every entry is recomputed from independent tables. C3 checks guards;
- * L6, L7 and L11 check lease ends.
+ * I15: the effects and result of a command on keys must be those that the preceding log entries
+ * imply. The checker recomputes every entry from its own tables, because comparing replicas would
+ * miss a bug that they all share. Other checkers cover fencing tokens on writes (C3) and the end of
+ * leases (L6, L7, L11).
  */
 export function appliedRight({ log, broken }: HistoryContext): StormChecker & EntryReader {
   /**

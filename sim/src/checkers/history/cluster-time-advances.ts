@@ -5,7 +5,10 @@ import { nothingLeft } from './checker.js';
 import { leaderAppends } from './leader-appends.js';
 import { at } from './sentence.js';
 
-/** Allows for whole-millisecond timestamps and floating-point error. */
+/**
+ * The tolerance when comparing elapsed times. It covers the rounding of timestamps to whole
+ * milliseconds, and floating-point error.
+ */
 const ROUNDING_MS = 1.001;
 
 /**

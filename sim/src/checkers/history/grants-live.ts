@@ -4,7 +4,7 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import type { GrantState } from './election-table.js';
 
-/** C1: every grant has a live lease. */
+/** Checks invariant C1: the lease of every current holder of a leadership or lock still exists. */
 export function grantsLive({ log, broken }: HistoryContext): StormChecker & EntryReader {
   const check = (index: number, { election, campaignId, token, lease }: GrantState): void => {
     if (log.leases.get(lease) !== undefined) return;

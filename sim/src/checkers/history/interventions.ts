@@ -6,7 +6,10 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** C26: an operator's request ends the grant that it names if and only if that grant is current. */
+/**
+ * C26: an operator's evict or transfer request that names a fencing token ends that token's
+ * leadership or lock if and only if the token is current.
+ */
 export function interventionsExact({ log, broken }: HistoryContext): StormChecker & EntryReader {
   return {
     ids: ['C26'],

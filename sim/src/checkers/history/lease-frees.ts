@@ -11,7 +11,10 @@ interface Since {
   readonly trueMs: number;
 }
 
-/** A due expiry must be applied within this many election timeouts of cluster time. */
+/**
+ * A lease must be removed within this many election timeouts after its deadline, measured in
+ * cluster time (the leader's time, stored in each log entry).
+ */
 const SLACK_TIMEOUTS = 20;
 
 const NO_EVENTS = [] as const;

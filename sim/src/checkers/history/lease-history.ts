@@ -3,7 +3,7 @@ import type { SeenLease } from '../../harnesses/storm/events.js';
 import type { CanonicalEntry } from './canonical-entry.js';
 import type { LeaseState, LeaseTable } from './lease-table.js';
 
-/** A lease's state from one entry until its next change. */
+/** A lease's state from the log entry at `index` until the lease next changes. */
 interface Past {
   readonly index: number;
   readonly attempt: number;

@@ -7,11 +7,11 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L6: an expiry has no effect if the lease was renewed after it was decided.
- * L7: only a closed connection shortens a lease, and a new renewal extends it.
- * L8: a renewal never revives a lease, and an old renewal extends nothing.
- * A renewal must list exactly the live grants of its lease: a missing one stops its holder (L7),
- * and an extra one lets a former holder continue (L8).
+ * L6: an expiry has no effect if the lease was renewed after the leader proposed the expiry. L7:
+ * only a closed connection shortens a lease, and a new renewal extends it. L8: a renewal never
+ * revives a lease, and an old renewal extends nothing. A renewal reply must list exactly the
+ * leaderships and locks that the lease holds: a missing one would stop a valid holder (L7), and an
+ * extra one would let a former holder continue (L8).
  */
 export function leasesKept(context: HistoryContext): StormChecker & EntryReader {
   const { log } = context;

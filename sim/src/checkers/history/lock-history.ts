@@ -17,7 +17,7 @@ interface Won {
   readonly wonAtMs: number;
 }
 
-/** An election query or a guarded write. */
+/** An election query, or a write that carries a fencing token. */
 interface Asked {
   readonly client: string;
   readonly callMs: number;

@@ -7,7 +7,7 @@ import { nothingLeft } from './checker.js';
 import { leaderOf } from './election-table.js';
 import { at } from './sentence.js';
 
-/** The leader after a revision that changed the election. */
+/** An election's leader as of one revision that changed the election. */
 interface Standing {
   readonly revision: number;
   /** Undefined if the election is vacant. */

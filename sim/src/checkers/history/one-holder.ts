@@ -6,7 +6,7 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** Maps each token to whether its grant is shared. */
+/** Maps each holder's fencing token to whether it holds the election in shared mode. */
 type Holders = Map<bigint, boolean>;
 
 type Granted = Extract<ChangeEvent, { readonly type: 'granted' }>;

@@ -14,7 +14,7 @@ import { at } from './sentence.js';
 
 const PREFIX = 'checkpoint/';
 
-/** The value before the first checkpoint. */
+/** The step number that stands for "no checkpoint yet". */
 const BEGINNING = 0;
 
 interface Asked {

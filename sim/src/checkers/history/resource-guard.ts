@@ -4,7 +4,10 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** L3: a resource never accepts a token below its highest, and never rejects the newest. */
+/**
+ * L3: a fenced resource never accepts a token below the highest that it has seen, and never rejects
+ * any other token.
+ */
 export function resourceGuard({ probe, broken }: HistoryContext): StormChecker {
   /** The write with the highest token, accepted or not, by election. */
   const highest = new Map<string, { readonly write: ResourceWrite; readonly atMs: number }>();

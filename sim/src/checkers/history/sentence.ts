@@ -1,6 +1,6 @@
 import type { LoggedCommand } from '@raftd/protocol';
 
-/** Formats a true time for messages. */
+/** Formats a time on the simulator's own clock, which has no skew, for messages. */
 export function at(trueMs: number): string {
   return `t=${(trueMs / 1000).toFixed(3)} s`;
 }

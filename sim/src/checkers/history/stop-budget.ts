@@ -9,7 +9,10 @@ import { nothingLeft } from './checker.js';
 import { ClientIncarnations } from './client-incarnations.js';
 import { at } from './sentence.js';
 
-/** The documented time between the abort signal and the earliest expiry of the lease. */
+/**
+ * The documented time that a holder has to stop its work: from the abort of its signal to the
+ * earliest expiry of its lease.
+ */
 function stopBudgetMs(ttlOrGraceMs: number): number {
   return Math.max(20, 0.1 * ttlOrGraceMs);
 }

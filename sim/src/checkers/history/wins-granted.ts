@@ -4,7 +4,10 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** L10: a grant is in the log before its client starts to lead (K-044). */
+/**
+ * Checks invariant L10: a client starts to lead only after an applied log entry has made it the
+ * holder (K-044).
+ */
 export function winsGranted({ log, probe, broken }: HistoryContext): StormChecker {
   const onWon = ({ client, election, token, holder, lease }: LeadershipWon): void => {
     const grant = log.elections.grantOf(token);

@@ -5,7 +5,10 @@ import type { HistoryContext } from './context.js';
 import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
-/** C6: a withdrawn campaign stays withdrawn, even if its request arrives late. */
+/**
+ * C6: a withdrawn campaign is never queued or elected, even if the campaign request arrives after
+ * the withdrawal.
+ */
 export function withdrawnGone({ broken }: HistoryContext): StormChecker & EntryReader {
   /** By lease and campaign. */
   const withdrawn = new Set<string>();

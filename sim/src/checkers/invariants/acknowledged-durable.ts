@@ -5,8 +5,8 @@ import type { CreateInvariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
- * S7: acknowledged entries are durable and match the leader's, or are covered by a snapshot (R-069,
- * R-074, R-029).
+ * S7: the entries that a follower acknowledges are durable and match the leader's log, or are
+ * covered by a snapshot (R-069, R-074, R-029).
  */
 export const acknowledgedDurable: CreateInvariant = (history) => {
   /** Each term's leader log. Leaders only append (S8), so a longer log replaces a shorter one. */

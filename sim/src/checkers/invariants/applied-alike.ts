@@ -8,7 +8,10 @@ import { InvariantBroken } from './invariant.js';
 /** S13: all nodes apply the same sequence, across restarts (State Machine Safety, §3.6.3). */
 export function appliedAlike(): Invariant {
   const sequence: ChainHash[] = [];
-  /** Keeps the entry objects, because a node that replays its log applies the same ones. */
+  /**
+   * The first entry applied at each index. A replay applies the same objects, which need no
+   * hashing.
+   */
   const first: Entry[] = [];
   const positions = new Map<string, number>();
   return {

@@ -7,9 +7,10 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S20: the active configuration is the last one in the log, committed or not, or else the
- * snapshot's. A leader proposes one change at a time, only after committing in its term, and
- * follows a joint configuration only with its final one (§4.1, §4.3).
+ * S20: a node's active configuration is the last one in its log, committed or not, or the
+ * snapshot's if the log has none. A leader proposes one change at a time, and only after it has
+ * committed an entry in its own term. The only configuration that may follow a joint one
+ * (C_old,new) is its C_new (§4.1, §4.3).
  */
 export function configurationFollowsLog(): Invariant {
   return {

@@ -3,8 +3,8 @@ import type { DiskProbe } from '../../kernel/cluster-probe.js';
 import type { History } from './invariant.js';
 
 /**
- * Returns the term on disk at an index, or undefined. An index covered by the snapshot has its
- * committed term.
+ * Returns the term of the entry on disk at `index`, or undefined if there is none. If the entry was
+ * compacted into the snapshot, returns the term of the committed entry at that index.
  */
 export function durableTermAt(
   disk: DiskProbe,

@@ -8,7 +8,10 @@ import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 import { RoundsSent } from './rounds-sent.js';
 
-/** The tolerance for rounding errors in converting between true time and a node's clock. */
+/**
+ * The tolerance for rounding errors in converting between the simulator's exact time and a node's
+ * drifting clock.
+ */
 const ROUNDING_MS = 0.01;
 
 /** Inputs that do not update the Raft node's time. */

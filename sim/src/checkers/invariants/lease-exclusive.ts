@@ -4,8 +4,9 @@ import type { CreateInvariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
- * S24: once a node leads a later term, no other node considers its lease valid. This includes
- * frozen nodes, which may serve a read as soon as they resume.
+ * Checks invariant S24: once a node leads a later term, no leader of an earlier term considers its
+ * own leader lease valid. This includes frozen nodes, which may serve a read as soon as they
+ * resume.
  */
 export const leaseExclusive: CreateInvariant = ({ leaders }) => {
   let latestTerm = 0;

@@ -6,7 +6,7 @@ import { durableTermAt } from './durable-entry.js';
 import type { CreateInvariant, History } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
-/** A leader's last observed follower progress. */
+/** The replication progress of a leader's followers, as this checker last saw it. */
 interface Known {
   /** The index of the leader's configuration at that time. */
   configurationIndex: number;

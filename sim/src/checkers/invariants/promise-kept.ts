@@ -5,7 +5,10 @@ import { InvariantBroken } from './invariant.js';
 
 type Round = Pick<Heartbeat, 'term' | 'round'>;
 
-/** The tolerance for rounding errors in converting between true time and a node's clock. */
+/**
+ * The tolerance for rounding errors in converting between the simulator's global time and a node's
+ * clock.
+ */
 const ROUNDING_MS = 0.01;
 
 interface Promised {

@@ -4,8 +4,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S21: the quorums of any two electable nodes' configurations intersect (§4.1). A node that lacks a
- * committed entry is not electable.
+ * S21: for any two nodes that could be elected, every quorum of one's configuration intersects
+ * every quorum of the other's (§4.1). A node that lacks a committed entry cannot be elected.
  */
 export function quorumsIntersect(): Invariant {
   return {

@@ -7,7 +7,10 @@ import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 import { RoundsSent } from './rounds-sent.js';
 
-/** The reads of one leadership term. Time is the total number of Raft steps. */
+/**
+ * The reads of one leadership term. Times are measured in Raft steps, counted over the whole
+ * cluster.
+ */
 interface Reads {
   lastReadId: number;
   /** The step at which each read was registered, by read id. */

@@ -3,9 +3,10 @@ import type { CreateInvariant, History, Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S23: a linearizable read covers everything committed before it began, and its leader has
- * committed in its own term (§6.4). Waiting for the read index is checked in `kernel/`, and for the
- * real server by I12.
+ * S23: a linearizable read reflects everything committed before it began, and the leader that
+ * confirms it has committed an entry in its own term (§6.4). This does not check that the read
+ * waits until its read index is applied. The simulated nodes in `kernel/` implement that wait
+ * themselves, and invariant I12 checks it for the real server.
  */
 export const readFresh: CreateInvariant = (history) => freshness(history, 'quorum');
 

@@ -3,7 +3,10 @@ import { isVoterOf } from '../../kernel/quorums.js';
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** The allowed role changes. Only a candidate becomes leader, and a leader only a follower. */
+/**
+ * The allowed role changes. Only a candidate can become leader, and a leader can only become a
+ * follower.
+ */
 const SUCCESSORS: Readonly<Record<Role, readonly Role[]>> = {
   follower: ['follower', 'pre-candidate', 'candidate'],
   'pre-candidate': ['pre-candidate', 'follower', 'candidate'],

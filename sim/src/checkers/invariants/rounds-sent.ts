@@ -1,6 +1,9 @@
 import type { Heartbeat, HeartbeatResponse, NodeId, Term } from '@raftd/raft';
 
-/** Rounds kept per term. This exceeds what Raft itself keeps. */
+/**
+ * The number of heartbeat send times kept per leader and term. It exceeds the number that the Raft
+ * implementation keeps.
+ */
 const ROUNDS_MAX = 4096;
 
 interface Leadership {

@@ -8,8 +8,9 @@ interface Handover {
 }
 
 /**
- * S36: during a transfer, a leader accepts no commands, which would make the target lose, and no
- * reads, because the target may already lead (§3.10, R-051).
+ * S36: during a leadership transfer, a leader accepts no commands, because new entries would leave
+ * the target's log behind and make it lose the election. It also accepts no reads, because the
+ * target may already lead (§3.10, R-051).
  */
 export function transferQuiet(): Invariant {
   const handovers = new Map<NodeId, Handover>();

@@ -5,7 +5,10 @@ import { Search } from './search.js';
 import type { CheckLimits, NotLinearizable, Verdict } from './verdict.js';
 import { DEFAULT_CHECK_LIMITS } from './verdict.js';
 
-/** The total step limit, as a multiple of the limit per partition. */
+/**
+ * The limit on search steps for a whole history, as a multiple of the limit for one partition (a
+ * part of the history that is checked on its own).
+ */
 const PARTITIONS_SPENT_MAX = 20;
 
 /**

@@ -1,6 +1,9 @@
 import { mix } from './hash.js';
 
-/** The current search position. The search keeps modifying these arrays. */
+/**
+ * The state of the linearizability search: which operations are ordered so far, and the resulting
+ * model state. The search modifies the arrays in place.
+ */
 export interface Configuration<State> {
   /** The XOR of `bitKey` over the placed operations with known outcomes. */
   readonly placedHash: number;

@@ -8,11 +8,13 @@ import type { Hint, Model, Partition } from './model.js';
 export type FencedLockModel = Model<LockState, LockInput, LockOutput, Expire>;
 
 /**
- * Jepsen's FencedMutex with expiry (L10). An acquire needs a free lock and a new highest token. The
- * owner's release ends the grant; another client's release leaves the holder time to stop. A
- * guarded write succeeds exactly while its grant is current and not ending.
- * Expiry is an optional spontaneous operation, allowed from `heldUntilMs` on (from the call, for an
- * acquire with an unknown outcome). A late holder keeps the lock until it happens.
+ * Jepsen's FencedMutex model, extended with expiry (L10). An acquire needs a free lock and a token
+ * above all earlier ones. A release by the holder frees the lock. A release by another client only
+ * marks the hold as ending, so that the holder has time to stop. A write with a fencing token
+ * succeeds exactly when that token belongs to the current hold and the hold is not ending. The
+ * checker may insert an expiry at any time from `heldUntilMs` on or, if the acquire's outcome is
+ * unknown, from the time of the acquire call. Until the checker inserts one, the holder keeps the
+ * lock, even after `heldUntilMs`.
  */
 export const fencedLockModel: FencedLockModel = {
   name: 'fenced-lock',

@@ -13,7 +13,10 @@ import type {
 import type { Operation } from './operation.js';
 import type { RegisterInput, RegisterOutput } from './register.js';
 
-/** Throws a `HistoryFileError` that names line, field and limit. */
+/**
+ * Parses a history file. If it is invalid, throws a `HistoryFileError` that names the line, the
+ * field and the problem.
+ */
 export function readHistory(
   text: string,
   limits: HistoryFileLimits = DEFAULT_HISTORY_FILE_LIMITS,

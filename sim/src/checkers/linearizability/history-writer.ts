@@ -4,7 +4,7 @@ import type { KvAction, KvActionOutput, KvInput, KvOutput } from './kv-operation
 import type { Operation } from './operation.js';
 import type { RegisterOperation } from './register.js';
 
-/** The inverse of `readHistory`; ids are not kept. */
+/** Serializes a history in the format that `readHistory` parses. Operation ids are not written. */
 export function writeHistory(file: HistoryFile): string {
   const head = { format: HISTORY_FORMAT, version: HISTORY_VERSION, model: file.model };
   const lines: object[] =

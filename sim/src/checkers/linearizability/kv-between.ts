@@ -7,9 +7,10 @@ import { shownResults } from './kv-operations.js';
 import type { Conflict } from './model.js';
 
 /**
- * Finds revision conflicts between separately checked keys: two changes that share a revision
- * without sharing a transaction, or a result older than a revision reached before its call. Sound
- * but incomplete: concurrent operations on different keys are not ordered.
+ * Finds conflicts between groups of keys that were checked separately: two changes that share a
+ * revision but not a transaction, or a result whose revision is lower than one that the store had
+ * reached before the call. Every conflict found is real, but some are missed, because concurrent
+ * operations on different keys are not ordered.
  */
 export function conflictBetween(
   history: readonly KvOperation[],

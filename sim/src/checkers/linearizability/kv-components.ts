@@ -6,8 +6,9 @@ export interface Component {
 }
 
 /**
- * Groups the keys that transactions connect (union-find), in order of first appearance.
- * Transactions without keys come last.
+ * Splits a history into independent groups of keys, in order of first appearance. Keys that occur
+ * in the same transaction are in the same group (union-find). Transactions without keys form the
+ * last group.
  */
 export function componentsOf(history: readonly KvOperation[]): readonly Component[] {
   const parents = new Map<string, string>();

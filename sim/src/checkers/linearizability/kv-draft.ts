@@ -4,7 +4,10 @@ import type { RevisionRange } from './kv-revisions.js';
 import { boundedBy, exactly, rangeOf } from './kv-revisions.js';
 import type { KvState } from './kv-state.js';
 
-/** Collects the changes and revision bounds of one model step. */
+/**
+ * Collects the key changes that one operation makes in the key-value model, and the range of
+ * revisions that they may have.
+ */
 export class KvDraft {
   readonly #from: KvState;
   #records: KvRecord[] | undefined;

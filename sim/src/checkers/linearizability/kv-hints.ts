@@ -3,8 +3,8 @@ import type { KvInput, KvOperation, KvOutput } from './kv-operations.js';
 import { possibleActions } from './kv-operations.js';
 
 /**
- * Derives an operation's order from its revision. A read comes between the change of its revision
- * and the next change.
+ * Derives an operation's order from the revision in its reply. A read at revision N comes after the
+ * write that created N and before the next write.
  */
 export function hintOf(operation: KvOperation): Hint | undefined {
   const { input, output } = operation;

@@ -1,4 +1,7 @@
-/** The possible revisions of one change. Usually there is exactly one. */
+/**
+ * The revisions that the checker still considers possible for one change. Usually there is exactly
+ * one.
+ */
 export interface RevisionRange {
   /** The one-based position of the change in the order, or 0 if it is not tracked. */
   readonly change: number;

@@ -13,7 +13,10 @@ import { exactly } from './kv-revisions.js';
 import type { KvState } from './kv-state.js';
 import type { Spontaneous } from './model.js';
 
-/** For a transaction with an unknown outcome, the choice that runs `then`. Others run `else`. */
+/**
+ * The value of `choice` that makes a transaction with an unknown outcome take its `then` branch.
+ * All other values take the `else` branch.
+ */
 const THEN = 0;
 
 export function stepKv(

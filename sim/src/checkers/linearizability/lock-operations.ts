@@ -1,6 +1,9 @@
 import type { Operation } from './operation.js';
 
-/** Tokens are whole numbers above 0 and below 2^53. */
+/**
+ * A request to acquire a lock. The fencing token that it returns is a whole number above 0 and
+ * below 2^53.
+ */
 export interface Acquire {
   readonly type: 'acquire';
   readonly lock: string;

@@ -1,7 +1,9 @@
 import { hashNumber, mix } from './hash.js';
 import type { Acquire } from './lock-operations.js';
 
-/** The current grant. */
+/**
+ * The lock's current holder: the acquire operation that obtained the lock, and its fencing token.
+ */
 export interface LockGrant {
   readonly acquire: Acquire;
   /** Undefined after an acquire with an unknown outcome. It is then at least `lastToken`. */

@@ -1,8 +1,8 @@
 import type { History, Operation } from './operation.js';
 
 /**
- * A sequential specification with immutable states. Histories contain `Input` and `Output`; `Added`
- * is the type of spontaneous operations.
+ * A sequential specification with immutable states. Histories contain `Input` and `Output`. `Added`
+ * is the type of operations that no client requests, such as a lease expiry.
  */
 export interface Model<State extends object | string | number, Input, Output, Added = never> {
   readonly name: string;

@@ -3,7 +3,10 @@ import type { History, Operation } from './operation.js';
 
 const UNRANKED = -1;
 
-/** Groups completed operations with a known order by rank. */
+/**
+ * Groups operations by `Hint.rank`, so that the search can linearize operations of lower rank
+ * first. Operations without a rank belong to no group.
+ */
 export class Ranks {
   /** Operation → group. */
   readonly #groupOf: Int32Array;

@@ -10,7 +10,11 @@ import type { CheckLimits } from './verdict.js';
 
 export type SearchEnd = 'found' | 'none' | 'spent';
 
-/** The progress of a failed search path. Compared field by field, `entry` first. */
+/**
+ * How far a failed search path got. Paths are ranked by the highest `entry`, then by the most
+ * operations with known outcomes put in order (`placed`), then by the fewest other operations used
+ * (`taken`).
+ */
 export interface Reach {
   /** The return in the timeline at which the path failed. */
   readonly entry: number;

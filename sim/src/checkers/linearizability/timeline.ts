@@ -1,6 +1,6 @@
 import type { History, Operation } from './operation.js';
 
-/** Marks the head of the list and "none". */
+/** The index of the list's head. As a link, it means that there is no further entry. */
 export const HEAD = 0;
 
 /**

@@ -1,8 +1,8 @@
 import { hashNumber, hashText } from './hash.js';
 
 /**
- * A register or key value, compared by identity. Equal arrays and objects must be interned, as
- * `readHistory` does.
+ * The value of a register or key. Values are compared with `===`, so equal arrays and objects must
+ * be the same instance. `readHistory` ensures this.
  */
 export type Value = string | number | boolean | null | object;
 

@@ -3,7 +3,10 @@ import { CALM_PROFILE } from '../../kernel/profile.js';
 
 export type DirectedSchedule = 'late-acknowledgement' | 'equal-timing' | 'needless-snapshot';
 
-/** Scenarios for Raft cores alone that random schedules almost never reach. */
+/**
+ * Scripted scenarios that random schedules almost never reach. They run only the Raft core, without
+ * servers or clients.
+ */
 export const DIRECTED_SCHEDULES: Readonly<Record<DirectedSchedule, (seed: number) => Schedule>> = {
   'late-acknowledgement': lateAcknowledgement,
   'equal-timing': equalTiming,

@@ -12,7 +12,10 @@ export type DirectedStorm =
   | 'grant-between-renewals'
   | 'stop-during-write';
 
-/** Scenarios for servers and clients that random storms almost never reach. */
+/**
+ * Scripted server and client scenarios that simulations with random faults (storms) almost never
+ * reach.
+ */
 export const DIRECTED_STORMS: Readonly<Record<DirectedStorm, (seed: number) => StormPlan>> = {
   'resent-lease-grant': resentLeaseGrant,
   'short-event-window': shortEventWindow,

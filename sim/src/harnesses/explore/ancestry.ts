@@ -1,6 +1,9 @@
 const STATES_AT_FIRST = 1 << 12;
 
-/** The limit on successors per state, whose ordinals are stored in 16 bits. */
+/**
+ * The limit on successors per state, because a successor's position among them is stored in 16
+ * bits.
+ */
 const SUCCESSORS_MAX = 1 << 16;
 
 /** The parent of each state. The search is breadth-first, so parents form a shortest path. */

@@ -1,7 +1,9 @@
 import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 
-/** How much of a scope is searched: `ci` on each change, `large` on request, `small` in tests. */
+/**
+ * The size of the state space to search: `ci` on each change, `large` on request, `small` in tests.
+ */
 export type ScopeSize = 'small' | 'ci' | 'large';
 
 const CRASHES: ClusterBounds = {

@@ -1,7 +1,10 @@
 import type { Exploration } from './scope.js';
 import type { ScopeName } from './scopes.js';
 
-/** The expected counts of a scope. They change only with the code's behavior or the bounds. */
+/**
+ * The expected counts for the search of one bounded state space (scope). They change only if the
+ * code's behavior or the bounds change.
+ */
 export interface Golden {
   readonly states: number;
   readonly transitions: number;

@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Any voter may be removed and added again, under three leaders (§4.1). */
+/** Any voter may be removed and added again, within at most three terms (§4.1). */
 const SINGLE: ClusterBounds = {
   name: 'voters are removed and added again, one at a time',
   nodeCount: 3,

@@ -1,6 +1,9 @@
 import type { Scope } from './scope.js';
 
-/** A state of one of several scopes. The initial state has not chosen one yet. */
+/**
+ * A state in a search over several scopes (bounded state spaces). `world` is the index of the
+ * chosen scope. It is undefined in the initial state, before the choice.
+ */
 export type Chosen<State> =
   | { readonly world: number; readonly state: State }
   | { readonly world: undefined; readonly state: undefined };

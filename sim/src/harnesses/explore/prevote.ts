@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** This link drops all messages in one direction. */
+/** The link that drops all messages from `from` to `to`. The opposite direction works. */
 const DEAF = { from: 'n1', to: 'n3' };
 
 const BOUNDS: ClusterBounds = {

@@ -4,7 +4,9 @@ import type { ClusterState } from './cluster/cluster-state.js';
 import { type Chosen, oneOf } from './one-of.js';
 import type { Scope } from './scope.js';
 
-/** Builds one scope from several sets of cluster bounds. */
+/**
+ * Builds one state space to search, whose first step chooses one of the cluster bounds in `worlds`.
+ */
 export function raftScope(
   name: string,
   worlds: readonly ClusterBounds[],

@@ -2,7 +2,10 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Three elections and three values: covers Figure 3.7 and entries left by earlier leaders. */
+/**
+ * Limits the search to three elections and three proposed values. That is enough to reach Figure
+ * 3.7 of the Raft dissertation, and logs with entries left by earlier leaders.
+ */
 const LEADERS: ClusterBounds = {
   name: 'three elections, three values, a crash',
   nodeCount: 3,

@@ -9,7 +9,10 @@ import { replicationBounds } from './replication.js';
 import type { Exploration, ExploreLimits } from './scope.js';
 import { snapshotBounds } from './snapshot.js';
 
-/** Ordered so that two cores finish at about the same time. */
+/**
+ * The names of the bounded state spaces (scopes) that can be searched. They are ordered so that,
+ * when two CPU cores share the searches, both finish at about the same time.
+ */
 export const SCOPE_NAMES = [
   'elections',
   'prevote',

@@ -2,7 +2,10 @@ import type { CommandCodec, LoggedCommand } from '@raftd/coordinator';
 
 const NUMBER_BYTES = 4;
 
-/** Stores commands by number, so that the log can hold commands that the codec would reject. */
+/**
+ * A codec that keeps commands in memory and encodes each as its index, so that the log can hold
+ * commands that the real codec would reject.
+ */
 export class CommandRegistry implements CommandCodec {
   readonly #commands: LoggedCommand[] = [];
 

@@ -15,7 +15,7 @@ import type { Rng } from '../storm/planner/rng.js';
 const KEYS = ['a', 'aa', 'ab', 'b', 'c', 'd', 'e'] as ByteString[];
 export const FUZZED_LEASES = [etcdLeaseId(1n), etcdLeaseId(-2n), 'native', 'http:1'] as LeaseId[];
 
-/** Generates the gateway's commands, mixed with native ones on the same keys and leases. */
+/** Generates etcd API commands, mixed with raftd's own commands on the same keys and leases. */
 export class FuzzEtcd {
   readonly #rng: Rng;
   readonly #revision: number;

@@ -7,7 +7,7 @@ import type {
 } from '@raftd/coordinator';
 import type { Rng } from '../storm/planner/rng.js';
 
-/** Names to use in commands: current, former and nonexistent ones. */
+/** The identifiers to use in a generated command. Each may be current, outdated or nonexistent. */
 export interface Named {
   readonly election: string;
   readonly token: FencingToken;

@@ -8,7 +8,7 @@ import {
 } from '@raftd/coordinator';
 import type { Rng } from '../storm/planner/rng.js';
 
-/** An earlier leader's view of the state. */
+/** The state machine values from which `fuzzSystemCommand` builds commands that may be outdated. */
 export interface Knowledge {
   readonly clusterTimeMs: number;
   readonly lastSession: SessionId | undefined;

@@ -1,7 +1,10 @@
 import type { Applied, Coordinator, LoggedCommand } from '@raftd/coordinator';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 
-/** The unpredicted growth that is tolerated. It is less than the size of any new record. */
+/**
+ * How much the state may grow beyond the growth that the quota check estimated. This is less than
+ * the size of any new record, so a record that the estimate missed is still detected.
+ */
 const SLACK_BYTES = 256;
 
 /** Applies one entry, and checks that it adds no data that the state quota would have missed. */

@@ -13,7 +13,10 @@ import { PermissionModel } from './permission-model.js';
 
 export const PERMISSION_RULES: readonly string[] = ['A1', 'A2', 'A3', 'A4'];
 
-/** Compares what each request changed or revealed with its sender's roles at that log position. */
+/**
+ * Checks that each request changed or revealed only what its sender's roles allowed at that point
+ * in the log.
+ */
 export class PermissionRules {
   readonly #model = new PermissionModel();
   /** The users of sessions, leases and grants, by id or token. */

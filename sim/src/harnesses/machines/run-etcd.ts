@@ -26,7 +26,10 @@ const SETTINGS = {
   txnReplyBytesMax: 400,
 };
 
-/** The last feature level without the gateway's commands. */
+/**
+ * The last feature level (version of the state machine's behavior) that lacks the commands of the
+ * etcd API.
+ */
 const LEVEL_BEFORE = 5;
 
 /** The number of past revisions that a node can read. */

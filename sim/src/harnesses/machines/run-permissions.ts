@@ -15,7 +15,10 @@ import { injectFault, recover } from './run-machines.js';
 
 const STEPS = 500;
 
-/** Changes permissions among random commands, faults and snapshots. Throws at a violation. */
+/**
+ * Runs a random mix of permission changes, commands, faults and snapshots. Throws if an invariant
+ * is violated.
+ */
 export function runPermissions(seed: number): MachineCluster {
   const rng = new Rng(seed, 'permissions');
   const settings = { ...DEFAULT_SETTINGS, leaseTtlMinMs: 5 };

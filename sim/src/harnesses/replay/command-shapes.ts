@@ -3,7 +3,10 @@ import type { ClientOperation } from '../workload/operation.js';
 import type { Fields, Shape } from './shapes.js';
 import { either, listOf, number, optional, tagged, truth, whole, word } from './shapes.js';
 
-/** Positions are taken modulo the count, so any value is valid. */
+/**
+ * The largest node or client position in a plan. Positions are taken modulo the number of nodes or
+ * clients, so they may exceed that number.
+ */
 export const POSITION_MAX = 1_000_000;
 const KEYS_MAX = 128;
 const DELAY_MAX_MS = 86_400_000;

@@ -2,8 +2,9 @@ import type { CutMode } from '../../kernel/network.js';
 import type { ReadKind } from '../../kernel/events.js';
 
 /**
- * A command's target: a position or a current role. `leader` has the highest term. `old-leader` was
- * deposed and has not noticed.
+ * The node that a command acts on, given by its position in the node list or by its current role.
+ * `leader` is the leader with the highest term. `old-leader` is a deposed leader that still
+ * believes it leads.
  */
 export type Target = number | 'leader' | 'old-leader' | 'follower';
 

@@ -2,7 +2,10 @@ import type { RaftNode } from '../../kernel/node.js';
 import { isJoint } from '../../kernel/quorums.js';
 import type { World } from '../../kernel/world.js';
 
-/** The permanent fault of a node outside the repaired quorum. */
+/**
+ * A fault that stays on one node while the other nodes are repaired. All messages from a `mute`
+ * node and all messages to a `deaf` node are dropped.
+ */
 export type Breakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
 export interface Convergence {

@@ -1,7 +1,10 @@
 import { Rng } from '../storm/planner/rng.js';
 import type { Command, Target, WantedMember } from './command.js';
 
-/** Groups of commands. Each run enables a subset, so that they do not mask each other. */
+/**
+ * Groups of commands. Each run enables only some groups, so that the effects of one group do not
+ * always hide those of another.
+ */
 export const THEMES = [
   'crashes',
   'freezes',

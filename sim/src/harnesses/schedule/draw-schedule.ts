@@ -4,7 +4,10 @@ import type { Command } from './command.js';
 import { CommandGenerator, type Theme, THEMES } from './draw-commands.js';
 import type { Schedule } from './schedule.js';
 
-/** Commands per schedule. A final scenario may add a few more. */
+/**
+ * The number of commands per schedule. There may be a few more, because some commands are generated
+ * in groups.
+ */
 const COMMANDS = 220;
 
 /** The percentage of runs that enable each theme. */

@@ -1,7 +1,10 @@
 import type { NodeId } from '@raftd/raft';
 import type { CoreView } from '../../kernel/core-view.js';
 
-/** The Raft state of a node in the repaired quorum. */
+/**
+ * The Raft state of one node of the quorum that the simulator repairs after injecting faults, in
+ * order to check that the cluster makes progress again.
+ */
 export interface CoreMember {
   readonly id: NodeId;
   /** Undefined while the node is down. */

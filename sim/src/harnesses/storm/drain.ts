@@ -1,6 +1,6 @@
 /**
- * How often to yield to the real event loop, which reports unhandled rejections and signals. Each
- * yield costs as much as several simulated events.
+ * One drain call in this many yields to the real event loop, so that Node.js can report unhandled
+ * rejections and signals. Yields are rare because each costs as much as several simulated events.
  */
 const LOOP_EVERY = 512;
 

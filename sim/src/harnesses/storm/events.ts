@@ -4,7 +4,10 @@ import type { WorldEvent } from '../../kernel/events.js';
 import type { StormCommand } from './command.js';
 import type { FaultKind } from './fault-kind.js';
 
-/** A node's state machine applied an entry. An empty `payload` only advances cluster time. */
+/**
+ * A node's state machine applied an entry. An entry with an empty `payload` only advances the state
+ * machine's clock to `clusterTimeMs`.
+ */
 export interface MachineApplied {
   readonly type: 'machine-applied';
   readonly node: NodeId;

@@ -1,4 +1,7 @@
-/** The fault kinds. Each seed enables a subset (swarm testing), and ablation disables one. */
+/**
+ * The fault kinds. Each seed enables a subset (swarm testing). An ablation run disables one kind,
+ * to check that some deliberate bug goes undetected without it.
+ */
 export const FAULT_KINDS = [
   'drop',
   'duplicate',

@@ -2,10 +2,10 @@ import type { NodeId } from '@raftd/raft';
 import type { ClientConnection, ClientHandlers } from '@raftd/server';
 import type { SimProcess } from '../../kernel/process.js';
 
-/** One run of a node's process, as seen by client connections. */
+/** A simulated node that accepts client connections. */
 export interface NodeListener {
   readonly node: NodeId;
-  /** Whatever reaches the node goes through `process.deliver`: a frozen one answers later. */
+  /** All input goes through `process.deliver`, so a frozen node answers only after it resumes. */
   readonly process: SimProcess;
   /** Accepts a new connection. This method and the returned handlers run inside the process. */
   accept(connection: ClientConnection): ClientHandlers;

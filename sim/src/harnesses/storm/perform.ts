@@ -9,7 +9,10 @@ import { type NetworkCommand, performOnNetwork } from './perform-network.js';
 
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;
 
-/** Executes one command. A fault without a target is ignored and not counted. */
+/**
+ * Executes one command. If the target of a fault does not exist, the fault is skipped and not
+ * counted.
+ */
 export function perform(
   cluster: StormCluster,
   clientPool: ClientPool,

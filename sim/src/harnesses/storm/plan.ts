@@ -1,7 +1,10 @@
 import type { TimedCommand } from './command.js';
 import type { StormProfile } from './profile.js';
 
-/** The permanent fault of a node outside the repaired quorum. */
+/**
+ * The permanent fault of a node that the liveness phase does not repair. A `mute` node cannot send
+ * to its peers, and a `deaf` node cannot receive from them.
+ */
 export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
 /** The liveness phase repairs the nodes in `core` and leaves the others faulty. */

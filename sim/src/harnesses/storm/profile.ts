@@ -4,8 +4,9 @@ import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
 import type { FaultKind } from './fault-kind.js';
 
 /**
- * A storm's settings, chosen per seed so that faults do not mask each other (swarm testing). Times
- * are true milliseconds, and probabilities are percentages.
+ * The settings of one randomized fault simulation (a storm). Each seed gets different settings
+ * (swarm testing), because some faults would hide the effects of others if all were always enabled.
+ * Times are milliseconds of simulated time without clock drift, and probabilities are percentages.
  */
 export interface StormProfile {
   /** The number of initial members, from 1 to 7, including even numbers. */

@@ -5,7 +5,7 @@ import type { StormFailure } from './failure.js';
 export interface StormResult {
   readonly seed: number;
   readonly failure: StormFailure | undefined;
-  /** The simulated true time of the fault phase and the liveness phase together. */
+  /** The simulated duration of the fault phase and the liveness phase together. */
   readonly simulatedMs: number;
   /** The number of events run. */
   readonly events: number;

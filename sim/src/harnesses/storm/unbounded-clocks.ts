@@ -1,6 +1,9 @@
 import type { StormProfile } from './profile.js';
 
-/** Whether a clock exceeds the drift bound, so that only fencing tokens give safety. */
+/**
+ * Whether any clock drifts by more than the bound that leases assume. If so, only fencing tokens
+ * guarantee safety.
+ */
 export function hasUnboundedClocks({ nodeSkews, clientSkews }: StormProfile): boolean {
   return [...nodeSkews, ...clientSkews].some((skew) => Math.abs(skew) > 1);
 }

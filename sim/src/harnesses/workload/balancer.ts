@@ -2,7 +2,10 @@ import type { RandomStream } from '../../kernel/random.js';
 
 export const BALANCER_ADDRESS = 'balancer:80';
 
-/** A TCP load balancer. Until the storm is over it also picks nodes that are down or cut off. */
+/**
+ * A TCP load balancer. While faults are being injected, it also picks nodes that are down or cut
+ * off.
+ */
 export class Balancer {
   #backends: readonly string[];
   readonly #random: RandomStream;

@@ -11,7 +11,10 @@ import { ClientHost } from './client-host.js';
 import { Numbering } from './call-log.js';
 import { Resources } from './resource.js';
 
-/** In the liveness phase, paused elections are resumed after these delays while clients wait. */
+/**
+ * In the final phase, after the faults are repaired, paused elections are resumed after each of
+ * these delays if clients are still waiting.
+ */
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 
 export interface PoolOptions {

@@ -1,7 +1,10 @@
 import type { ClientPorts, Dial, Logger } from '@raftd/client';
 import { RandomStream } from '../../kernel/random.js';
 
-/** One run of a client process, as its dependencies see it. */
+/**
+ * The clocks, timers and network of one simulated client process, from its start until it is
+ * killed.
+ */
 export interface Inside {
   readonly monotonicMs: () => number;
   readonly wallMs: () => number;

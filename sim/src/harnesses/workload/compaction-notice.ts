@@ -1,7 +1,11 @@
 import type { DialHandlers } from '@raftd/client';
 import type { ErrorBody, Reply } from '@raftd/protocol';
 
-/** Wraps handlers to record compaction notices. Only after one may an observer skip changes. */
+/**
+ * Wraps `handlers` to call `onCompacted` for each COMPACTED error. The checkers need to know of
+ * these errors, because a client that observes an election may skip changes only after it has
+ * received one.
+ */
 export function withCompactionNotice(
   handlers: DialHandlers,
   onCompacted: () => void,

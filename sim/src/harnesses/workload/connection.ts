@@ -8,7 +8,7 @@ import { OneWay, type Parcel, type Way } from './one-way.js';
 import { ServerEnd } from './server-end.js';
 import type { Reader } from './socket-buffer.js';
 
-/** One-way trips for the TCP handshake and HTTP upgrade. */
+/** The number of one-way network trips that the TCP handshake and HTTP upgrade take. */
 const WAYS_BEFORE_HELLO = 4;
 
 /** The percentage of crashes that clients notice only by a reset after the restart. */

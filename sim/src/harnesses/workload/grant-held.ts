@@ -2,7 +2,9 @@ import { type Leadership, RaftdError } from '@raftd/client';
 import type { HostServices } from './host-services.js';
 import type { Holding } from './worker.js';
 
-/** The process run that won the grant. `isOver` is true once it has been killed. */
+/**
+ * The simulated client process that won the leadership. `isOver` is true once it has been killed.
+ */
 interface Life {
   readonly isOver: boolean;
 }

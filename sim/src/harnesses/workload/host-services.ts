@@ -5,7 +5,7 @@ import type { SimProcess } from '../../kernel/process.js';
 import type { Numbering } from './call-log.js';
 import type { Resources } from './resource.js';
 
-/** The host services that a client process uses. */
+/** What a simulated machine provides to a client process that runs on it. */
 export interface HostServices {
   readonly name: string;
   readonly plan: StormPlan;

@@ -1,7 +1,10 @@
 import type { StormProfile } from '../storm/profile.js';
 import { RandomStream } from '../../kernel/random.js';
 
-/** Generates one link's latencies from its name and a counter. */
+/**
+ * Generates the latencies of one link. Each depends only on the profile, the seed, the link's name
+ * and the number of earlier messages.
+ */
 export class Latency {
   readonly #profile: StormProfile;
   readonly #stream: RandomStream;

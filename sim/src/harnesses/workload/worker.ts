@@ -3,7 +3,7 @@ import type { RandomStream } from '../../kernel/random.js';
 import type { CallLog } from './call-log.js';
 import type { SubscriptionType } from './operation.js';
 
-/** A leadership that a client has won, as the worker uses it. */
+/** A leadership that a simulated client has won, with a way to write to the external resource. */
 export interface Holding {
   readonly leadership: Leadership;
   /** Whether the external resource has refused the token, which stops even a careless worker. */

@@ -4,7 +4,7 @@ const COMPARES = 'packages/coordinator/src/keys/compares.ts';
 const KV = 'packages/coordinator/src/keys/kv.ts';
 const TXN = 'packages/coordinator/src/keys/txn.ts';
 
-/** Wrong results of key commands on which all replicas agree. */
+/** Bugs that make a key command return the same wrong result on every replica. */
 export const ANSWER_BUGS: readonly Mutant[] = [
   {
     id: 'P100',

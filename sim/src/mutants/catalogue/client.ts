@@ -13,7 +13,7 @@ const SESSION = 'packages/client/src/calls/session.ts';
 const STATE_STREAM = 'packages/client/src/watches/state-stream.ts';
 const WATCH_STREAM = 'packages/client/src/watches/watch-stream.ts';
 
-/** The library: deadlines, retries, sessions, watches. */
+/** Bugs in the client library: deadlines, retries, sessions and watches. */
 export const CLIENT_BUGS: readonly Mutant[] = [
   {
     id: 'N04',

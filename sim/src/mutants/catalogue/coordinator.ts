@@ -7,7 +7,10 @@ const LEASES = 'packages/coordinator/src/leases/leases.ts';
 const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
 const STATE_MACHINE = 'packages/coordinator/src/state-machine.ts';
 
-/** The replicated state machine: leases, elections, tokens, guards, exactly-once, keys. */
+/**
+ * Bugs in the replicated state machine: leases, elections, fencing tokens and their checks,
+ * deduplication of retried commands, and keys.
+ */
 export const COORDINATOR_BUGS: readonly Mutant[] = [
   {
     id: 'M39',

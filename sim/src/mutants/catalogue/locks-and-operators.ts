@@ -7,7 +7,10 @@ const PROGRESS = 'packages/client/src/elections/progress.ts';
 const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
 const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
 
-/** Bugs in shared locks, operator commands, checkpoints and reclaims. */
+/**
+ * Bugs in shared locks, operator commands, job checkpoints and a former holder's regaining of its
+ * leadership (`reclaim`).
+ */
 export const LOCK_BUGS: readonly Mutant[] = [
   {
     id: 'P140',

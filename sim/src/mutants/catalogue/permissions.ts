@@ -10,7 +10,7 @@ function mutant(
   return { id, title, class: 'a', edits, caughtBy, by: ['permissions'] };
 }
 
-/** Users, roles and ownership. */
+/** Deliberate bugs in the handling of users, roles and ownership. */
 export const PERMISSION_BUGS: readonly Mutant[] = [
   mutant(
     'P300',

@@ -5,7 +5,7 @@ const LEASE = 'packages/raft/src/lease.ts';
 const READ_INDEX = 'packages/raft/src/read-index.ts';
 const TIMERS = 'packages/raft/src/timers.ts';
 
-/** Linearizable reads: rounds of heartbeats, and the leader's lease. */
+/** Bugs in linearizable reads: heartbeat rounds and the leader's lease. */
 export const READ_BUGS: readonly Mutant[] = [
   {
     id: 'M14',

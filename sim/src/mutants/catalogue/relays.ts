@@ -1,6 +1,6 @@
 import type { Mutant } from '../bug.js';
 
-/** Nodes that relay a client to the leader. */
+/** Bugs in nodes that relay a client's connection to the leader. */
 export const RELAY_BUGS: readonly Mutant[] = [
   {
     id: 'P200',

@@ -8,7 +8,7 @@ const REPLICA = 'packages/server/src/replica/replica.ts';
 const REQUESTS = 'packages/server/src/requests/requests.ts';
 const WATCHES = 'packages/server/src/watches/watches.ts';
 
-/** The replica loop, replies, cluster time and watches. */
+/** Deliberate bugs in the server's replica loop, replies, entry timestamps and watches. */
 export const SERVER_BUGS: readonly Mutant[] = [
   {
     id: 'P40',

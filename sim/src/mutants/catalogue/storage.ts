@@ -4,7 +4,7 @@ const DISK = 'sim/src/kernel/disk.ts';
 const RECOVER = 'sim/src/harnesses/storm/disk/recover.ts';
 const REPLICA = 'packages/server/src/replica/replica.ts';
 
-/** What `recover` gives back at its end. */
+/** The source text of the last statement in `recover`. Several mutants replace it. */
 const OPENED = `return { type: 'opened', content: { incarnation, cluster, hardState, entries } };`;
 
 /** Bugs in fsync, checksums and recovery. */

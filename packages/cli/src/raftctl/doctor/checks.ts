@@ -43,7 +43,7 @@ const REMEDIES = {
   http: 'The node refused the request for /status. Correct the cause shown, and run doctor again.',
   fsync: 'Move --data-dir to a faster disk, or to one that other programs do not use.',
   'event loop': 'Give the node more CPU, or raise --election-timeout.',
-  clock: 'Run NTP on the node and on this machine. Schedules and certificates use the clock.',
+  clock: 'Run NTP on the node and on this machine. Schedules and certificates need correct time.',
   version: 'Finish the upgrade. New features stay off until all nodes support them.',
   quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
   disk: 'Free disk space. Writes stop when any voter has no room for a snapshot.',
@@ -137,7 +137,7 @@ function certificateChecks(
       [
         'certificate',
         'failed',
-        `the node could not restart with its certificate files: ${certificateProblem}`,
+        `a restart would fail with the current certificate files: ${certificateProblem}`,
       ],
     ];
   return certificateExpiryMs === null ? [] : [expiry('certificate', certificateExpiryMs, nowMs)];

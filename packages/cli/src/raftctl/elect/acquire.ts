@@ -20,8 +20,8 @@ export interface AcquireOptions {
 }
 
 /**
- * Waits for the leadership or lock. `stop` cancels only the wait. After the wait, the lease is
- * renewed even if `stop` aborts, so that the command can shut down safely.
+ * Waits for the leadership or lock. `stop` cancels only the wait. Once the wait has succeeded, the
+ * lease is renewed even if `stop` aborts, so that the user's command can shut down safely.
  */
 export async function acquire(
   client: Client,
@@ -44,7 +44,8 @@ export async function acquire(
 }
 
 /**
- * Calls `acquire` before a restart of CMD. Retries during a cluster outage until `--wait` expires.
+ * Acquires the leadership or lock again before the user's command is restarted. Retries during a
+ * cluster outage until `--wait` expires.
  */
 export async function acquireAgain(
   client: Client,

@@ -1,6 +1,9 @@
 import type { CommandEnd } from './run-while-held.js';
 
-/** When to restart CMD. Each policy also restarts in every case in which an earlier policy does. */
+/**
+ * When to restart the user's command. Each policy includes the cases of the policies listed before
+ * it.
+ */
 export const RESTART_POLICIES = ['never', 'on-lost', 'on-failure', 'always'] as const;
 
 export type RestartPolicy = (typeof RESTART_POLICIES)[number];

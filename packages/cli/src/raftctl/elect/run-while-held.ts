@@ -6,17 +6,24 @@ import { EXIT } from '../../exit-codes.js';
 import { codeOfSignal, onSignals, USER_SIGNALS } from '../../signals.js';
 import { ExitError } from '../exit.js';
 
-/** The time from a stop signal until the command gets SIGKILL, unless the lease expires first. */
+/**
+ * The time from a stop signal until the user's command gets SIGKILL, unless the lease expires
+ * first.
+ */
 const STOP_GRACE_MS = 10_000;
 /** If the watchdog process is this late in killing CMD, raftctl kills CMD itself. */
 const WATCHDOG_SLACK_MS = 50;
 /**
  * How many times per `--grace` period raftctl sends the current lease deadline to the watchdog
- * process. This needs a timer, because the client can extend the lease without emitting an event.
+ * process, which stops the user's command at that deadline. The updates use a timer, because the
+ * client can extend the lease without emitting an event.
  */
 const UPDATES_PER_GRACE = 8;
 
-/** How to stop CMD when the leadership is lost: SIGTERM first (`term`), or SIGKILL (`kill`). */
+/**
+ * How to stop the user's command when the leadership is lost: SIGTERM and later SIGKILL (`term`),
+ * or SIGKILL at once (`kill`).
+ */
 export type LostPolicy = 'term' | 'kill';
 
 export interface RunOptions {
@@ -53,7 +60,8 @@ export async function runWhileHeld(
   };
   const killAfterMs = policy === 'kill' ? 0 : leadership.stopBudgetMs / 2;
   const deadline = (): ChildDeadline => deadlineOf(leadership, killAfterMs);
-  // Restart the watchdog process if it was killed while raftctl waited for the leadership.
+  // Restart the watchdog (the process that runs the command) if it was killed while raftctl waited
+  // for the leadership.
   await watchdog.start();
   const stopForwarding = forwardSignals(watchdog);
   const ended = watchdog.run({ command, args, environment }, deadline());
@@ -92,8 +100,9 @@ export async function runWhileHeld(
 }
 
 /**
- * Forwards SIGUSR1, SIGUSR2 and SIGWINCH to CMD. Ignores Ctrl-Z, because a suspended raftctl would
- * stop renewing the lease and the watchdog would then kill CMD.
+ * Forwards SIGUSR1, SIGUSR2 and SIGWINCH to the user's command. Ignores Ctrl-Z, because a suspended
+ * raftctl would stop renewing the lease, and the watchdog process that enforces the lease deadline
+ * would then kill the command.
  */
 function forwardSignals(watchdog: Watchdog): () => void {
   return onSignals([...USER_SIGNALS, 'SIGWINCH', 'SIGTSTP'], (signal) => {
@@ -106,8 +115,9 @@ function forwardSignals(watchdog: Watchdog): () => void {
 }
 
 /**
- * Computes when the watchdog must stop CMD. Reads the clocks first and the lease's remaining time
- * second, so that a process pause in between can only make the deadline earlier.
+ * Computes when the watchdog process must stop the user's command. Reads the clocks first and the
+ * lease's remaining time second, so that a process pause in between can only make the deadline
+ * earlier.
  */
 function deadlineOf(leadership: Leadership, killAfterMs: number): ChildDeadline {
   const monotonicNowMs = monotonicMs();

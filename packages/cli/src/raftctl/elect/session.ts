@@ -1,8 +1,9 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 
-// Signals all processes in a command's Unix session, including those in other process groups, which
-// programs such as `timeout` create. This needs /proc, so on macOS only the command's own process
-// group is signalled. The kernel does not reuse a session id or group id that is still in use.
+// These functions signal all processes in a command's Unix session, including those in other
+// process groups, which programs such as `timeout` create. This needs /proc, so on macOS only the
+// command's own process group is signalled. Signalling by id is safe, because the kernel does not
+// reuse a session id or group id that is still in use.
 
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
@@ -36,7 +37,8 @@ export function killSession(session: number): readonly number[] {
 /** Whether any process of the Unix session is still running. */
 export function isSessionAlive(session: number): boolean {
   const members = membersOf(session);
-  // /proc may hide other users' processes, so probe the group with signal 0.
+  // /proc may hide other users' processes. If it shows none, send signal 0 to the session leader's
+  // process group to check whether that group exists.
   if (members.length === 0) return groupExists(session);
   return members.some(({ isRunning }) => isRunning);
 }

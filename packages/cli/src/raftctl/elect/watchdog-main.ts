@@ -15,7 +15,7 @@ onSignals([...STOP_SIGNALS, ...USER_SIGNALS, 'SIGTSTP'], () => undefined);
 let child: WatchedCommand | undefined;
 
 function report(message: FromWatchdog): void {
-  // The callback suppresses the error if raftctl has just exited.
+  // Pass an empty callback, so that `send` does not emit an error if raftctl has just exited.
   if (process.connected) process.send?.(message, undefined, undefined, () => undefined);
 }
 
@@ -66,7 +66,8 @@ process.on('message', (message: ToWatchdog) => {
   }
 });
 
-// raftctl has exited, so the lease is no longer renewed.
+// The IPC channel closes when raftctl exits. Nothing renews the lease after that, so stop the
+// command.
 process.on('disconnect', () => {
   if (child === undefined) process.exit();
   child.endEarly();

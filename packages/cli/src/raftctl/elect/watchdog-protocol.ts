@@ -26,7 +26,7 @@ export type ToWatchdog =
   | { readonly type: 'end'; readonly graceMs: number };
 
 export type FromWatchdog =
-  /** The watchdog is ready to run commands. */
+  /** The watchdog process, which runs the user's command and stops it at the deadline, is ready. */
   | { readonly type: 'ready' }
   /** Reports the command's Unix session, so that raftctl can kill it if the watchdog dies. */
   | { readonly type: 'started'; readonly session: number }

@@ -25,14 +25,18 @@ interface Run {
 /** How often to check whether killed processes have exited. */
 const POLL_MS = 10;
 
-/** Controls the watchdog process, which runs one command at a time. */
+/**
+ * Controls the watchdog: a separate process that runs one command at a time and stops it at a
+ * deadline, even if raftctl freezes or dies.
+ */
 export class Watchdog {
   #process: ChildProcess | undefined;
   #run: Run | undefined;
 
   /**
-   * Starts the watchdog if it is not running. Call this before waiting for the leadership or lock,
-   * because an upgrade may replace the Node.js or raftctl files during the wait.
+   * Starts the watchdog, the process that supervises the user's command, if it is not running. Call
+   * this before waiting for the leadership or lock, because an upgrade during the wait could
+   * replace the Node.js or raftctl files that the watchdog needs to start.
    */
   async start(): Promise<void> {
     if (this.#process !== undefined) return;
@@ -40,8 +44,8 @@ export class Watchdog {
       await this.#start();
     } catch (error) {
       this.#process = undefined;
-      const fact = `cannot start the watchdog of CMD: ${(error as Error).message}`;
-      throw new ExitError(EXIT.internal, `${fact}; if raftctl was upgraded, restart it`);
+      const fact = `cannot start the command's supervisor process: ${(error as Error).message}`;
+      throw new ExitError(EXIT.internal, `${fact}; restart raftctl if it was upgraded`);
     }
   }
 
@@ -56,8 +60,8 @@ export class Watchdog {
     await new Promise<void>((resolve, reject) => {
       started.once('message', () => resolve());
       started.on('error', reject);
-      // Use `close`, not `exit`: if the watchdog dies while it spawns a command, `close` is emitted
-      // only after that command has started.
+      // Use `close`, not `exit`. If the watchdog dies while it spawns a command, `close` is emitted
+      // only after that command has started, so `#ended` can find and kill it.
       started.once('close', (code, signal) => {
         reject(
           new Error(`the watchdog exited with ${signal ? `signal ${signal}` : `code ${code}`}`),
@@ -83,12 +87,18 @@ export class Watchdog {
     this.#send({ type: 'signal', signal });
   }
 
-  /** Sends the command SIGTERM now, and SIGKILL after `graceMs` or at the deadline. */
+  /**
+   * Sends the command SIGTERM now and SIGKILL after `graceMs`. SIGKILL is sent earlier if the
+   * deadline for stopping the command (`ChildDeadline`) comes first.
+   */
   end(graceMs: number): void {
     this.#send({ type: 'end', graceMs });
   }
 
-  /** Kills the command's processes and the watchdog process, if the watchdog does not respond. */
+  /**
+   * Kills the command's processes and the watchdog process. Call it if the watchdog has failed to
+   * stop the command in time.
+   */
   takeOver(): void {
     if (this.#run?.session !== undefined) killSession(this.#run.session);
     this.#process?.kill('SIGKILL');
@@ -126,7 +136,10 @@ export class Watchdog {
     }
   }
 
-  /** After the watchdog has died, kills the command's processes and waits for them to exit. */
+  /**
+   * Called when the watchdog process, which supervises the user's command, has died. Kills the
+   * command's processes and waits for them to exit.
+   */
   async #ended(): Promise<void> {
     this.#process = undefined;
     const run = this.#run;

@@ -35,7 +35,7 @@ export class WatchedCommand {
   constructor(command: ChildCommand, deadline: ChildDeadline, listener: CommandListener) {
     this.#deadline = deadline;
     this.#listener = listener;
-    // No shell is used, because shells drop variables whose names they cannot parse.
+    // Do not use a shell, because shells drop environment variables whose names they cannot parse.
     this.#child = spawn(command.command, command.args, {
       stdio: 'inherit',
       env: { ...process.env, ...command.environment },
@@ -72,12 +72,18 @@ export class WatchedCommand {
     else this.#child.kill(signal);
   }
 
-  /** Stops the command as if the deadline had just passed. */
+  /**
+   * Stops the command now, as it would be stopped at its deadline: SIGTERM, then SIGKILL after
+   * `killAfterMs`.
+   */
   endEarly(): void {
     this.end(this.#deadline.killAfterMs);
   }
 
-  /** Sends SIGTERM once, and SIGKILL after `graceMs` or at the deadline. 0 skips SIGTERM. */
+  /**
+   * Sends SIGTERM once, and SIGKILL after `graceMs` or at the deadline, whichever comes first. If
+   * `graceMs` is 0, sends only SIGKILL.
+   */
   end(graceMs: number): void {
     this.#killAtMs = Math.min(this.#killAtMs, monotonicMs() + graceMs);
     const { session } = this;

@@ -21,7 +21,9 @@ export function addAuthCommands(program: Command, globals: () => GlobalOptions):
     );
   auth
     .command('enable')
-    .description('require a login; creates an admin user for your certificate if it has no user')
+    .description(
+      'require a login; if your certificate names an unknown user, create that user as an admin',
+    )
     .action(() =>
       changeAuth(globals(), (it) => it.enable(), { enabled: true }, 'authentication is on'),
     );

@@ -25,7 +25,8 @@ const CA_DAYS = 3_650;
 export async function createAuthority(): Promise<KeyPair> {
   const keys = await newKeys();
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    // During a rotation two CAs are trusted, and their names must differ.
+    // The name has a random suffix, because two CAs are trusted during a rotation and their names
+    // must differ.
     name: [{ CN: [`raftd CA ${randomBytes(4).toString('hex')}`] }],
     ...validity(CA_DAYS),
     keys,

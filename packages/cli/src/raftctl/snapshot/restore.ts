@@ -121,7 +121,8 @@ async function prepareToJoin(
   { self, first, directory }: Target,
   output: Output,
 ): Promise<void> {
-  // This node does not load the backup, but verifies it before moving the old data aside.
+  // This node gets its data by joining the restored node, so it does not load the backup. It still
+  // verifies the backup before moving its old data aside.
   await checkParts(reader);
   const retired = await retireDirectory(directory);
   if (retired !== undefined) reportArchived(directory, retired);
@@ -175,7 +176,7 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
   const [first] = settings.peers;
   const self = settings.peers.find((member) => member.id === settings.id);
   if (self === undefined || first === undefined || settings.join !== undefined) {
-    const message = 'restore needs --peers; a node that uses --join needs no restore';
+    const message = 'restore needs --peers; a --join node gets its data from the cluster';
     throw new UsageError('INVALID_VALUE', message);
   }
   const directory = settings.dataDirectory;

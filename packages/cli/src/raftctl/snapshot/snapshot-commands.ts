@@ -18,7 +18,7 @@ export function addSnapshotCommands(program: Command, globals: () => GlobalOptio
     .description('create the data directory for one node of a new cluster (offline)')
     .option('--id <ID>', 'id of this node; required with --peers (default: n1 for a single node)')
     .option('--config <FILE>', "read id, peers and data-dir from raftd's config file")
-    .option('--peers <LIST>', 'every node, n1=HOST:PORT,n2=…; the backup is restored on the first')
+    .option('--peers <LIST>', 'all nodes, n1=HOST:PORT,n2=…; the first node listed gets the backup')
     .option('--data-dir <DIR>', 'data directory; old data is moved aside (default: ./ID.raftd)')
     .option('--fence-above <TOKEN>', 'start new tokens above TOKEN, even if the clock is behind')
     .action(async (file: string, options: RestoreOptions) => {

@@ -5,8 +5,9 @@ import { renamedCode } from './facts.js';
 import type { NodeSpace } from './node-space.js';
 
 /**
- * Encodes a cluster state independently of node names. Among the renamings that sort the nodes by
- * shape, it picks the smallest encoding.
+ * Encodes a cluster state independently of node names. It tries each renaming that sorts the nodes
+ * by `shape` (a summary of a node's state that does not depend on names), and picks the smallest
+ * encoding.
  */
 export class CanonicalForm {
   readonly #space: NodeSpace;

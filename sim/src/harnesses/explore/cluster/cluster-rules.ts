@@ -12,7 +12,10 @@ import {
 } from './facts.js';
 import type { Acknowledged, Vote } from './node-space.js';
 
-/** The history after one input, and the first cluster invariant that it violated. */
+/**
+ * The leaders, committed entries and votes recorded so far in a run, including the effects of the
+ * latest input to a node. `broken` is the first cluster invariant that this input violated.
+ */
 export interface Judged {
   readonly leaders: readonly number[];
   readonly committed: readonly CommittedEntry[];

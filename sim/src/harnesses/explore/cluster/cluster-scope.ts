@@ -11,7 +11,10 @@ import { type KnownNode, NodeSpace, type Turn } from './node-space.js';
 
 import { winningSets } from './winning-sets.js';
 
-/** After these inputs, any write in flight is a new one. */
+/**
+ * The inputs that complete or discard a node's pending disk write. If the node has a pending write
+ * after one of these inputs, that write is a new one.
+ */
 const ENDS_WRITES: ReadonlySet<Input['type']> = new Set(['land', 'crash', 'elect']);
 
 /** The counters that an input increases toward their bounds. */

@@ -1,6 +1,9 @@
 import type { Violation } from '../scope.js';
 
-/** An immutable cluster state, made of interned ids. */
+/**
+ * An immutable state of the whole cluster. Node states and messages are interned, and stored here
+ * as numeric ids.
+ */
 export interface ClusterState {
   /** The id of each node's state, by position. */
   readonly nodes: readonly number[];

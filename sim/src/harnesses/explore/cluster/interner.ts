@@ -1,8 +1,9 @@
 import type { Renaming } from './renaming.js';
 
 /**
- * Assigns ids to values by a string key, and maps ids under node renamings. A renaming may allocate
- * an id before its value is seen.
+ * Assigns an id to each distinct value, identified by a string key. It can also return the id of
+ * the value that results from permuting the nodes, and assigns a new id if that value has not been
+ * seen yet.
  */
 export class Interner<Thing> {
   readonly #renamings: readonly Renaming[];

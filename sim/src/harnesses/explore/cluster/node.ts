@@ -12,7 +12,10 @@ import { checkInvariants, configurationOf, DEFAULT_OPTIONS, Raft } from '@raftd/
 import type { ClusterBounds } from './bounds.js';
 import { type DurableDisk, found, landed, type PendingWrite } from './disk.js';
 
-/** An immutable node state between two inputs: a real core, its disk and the write in flight. */
+/**
+ * A node's immutable state between two inputs: a real `Raft` instance, its disk and the write in
+ * flight.
+ */
 export interface ExploredNode {
   readonly position: number;
   readonly core: Raft;

@@ -1,4 +1,4 @@
-/** Position i holds the new position of node i. */
+/** A permutation of the nodes: element i is the new index of node i. */
 export type Renaming = readonly number[];
 
 /** Returns all permutations of the first `alikeCount` nodes, starting with the identity. */

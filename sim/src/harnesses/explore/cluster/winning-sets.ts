@@ -1,6 +1,9 @@
 import { isQuorumOf, type NodeSet, type VoterSets } from './facts.js';
 
-/** Caches results by configuration and candidate. There are few combinations. */
+/**
+ * Caches the results of `winningSets`. It needs no size limit, because there are few combinations
+ * of configuration and candidate.
+ */
 const KNOWN = new Map<string, readonly NodeSet[]>();
 
 /**

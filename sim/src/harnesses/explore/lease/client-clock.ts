@@ -2,7 +2,10 @@ import type { ClientPorts, Clock } from '@raftd/client';
 import { type CorePorts, type Instant, Timekeeper } from '@raftd/client/internal';
 import { clientStepMs, type LeaseConfig } from './lease-config.js';
 
-/** The current time, and how much of it the client spent suspended. */
+/**
+ * The current time (`step`) and how much of it the client spent suspended (`slept`), both in time
+ * steps.
+ */
 export interface Moment {
   readonly step: number;
   readonly slept: number;

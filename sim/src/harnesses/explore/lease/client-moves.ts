@@ -7,7 +7,7 @@ import type { LeaseState } from './lease-state.js';
 import { graphOf, type LeaseParts } from './parts.js';
 import { describe, withClient } from './request-moves.js';
 
-/** A client's own transitions. A suspended client can only resume. */
+/** Visits the transitions that a client can make by itself. A suspended client can only resume. */
 export function clientMoves(
   parts: LeaseParts,
   state: LeaseState,

@@ -5,7 +5,10 @@ import { append, appendDecided, stampStep } from './log-entries.js';
 import type { MachineNode } from './machine-node.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/** Transitions for time, leader changes, leader decisions and non-owner commands. */
+/**
+ * Visits the transitions in which time passes, the leader changes, the leader proposes a command
+ * that is due, or a client ends another client's lease or campaign.
+ */
 export function clusterMoves(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   time(parts, state, visit);
   leadership(parts, state, visit);

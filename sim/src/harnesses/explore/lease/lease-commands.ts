@@ -14,7 +14,10 @@ export const ELECTION = 'billing';
 const RESOURCE = 'ledger';
 const KEY = 'cursor' as ByteString;
 const STRANGER = 'stranger' as SessionId;
-/** Larger than every sequence number in this scope. */
+/**
+ * A sequence number above all those that the explored commands use. A command that has it as its
+ * `mark` (the lowest unanswered sequence number) acknowledges all earlier replies.
+ */
 const ANSWERED = 32;
 const NOTHING = new Uint8Array();
 

@@ -27,8 +27,9 @@ export interface LeaseScope extends Scope<LeaseState> {
 }
 
 /**
- * Leases and fencing under pauses and leader changes, with the real coordinator and the real
- * `HeldLease`. Time advances in steps, and messages have arbitrary delays.
+ * The state space for an exhaustive search of leases and fencing under pauses and leader changes.
+ * It uses the real coordinator and the real `HeldLease`. Time advances in steps, and messages have
+ * arbitrary delays.
  */
 export function leaseScope(variants: readonly Partial<LeaseConfig>[] = LEASE_VARIANTS): LeaseScope {
   return new BoundedLeaseScope(variants.map((bounds) => ({ ...LEASE_CONFIG, ...bounds })));

@@ -3,7 +3,10 @@ import type { StateWriter } from '../state-writer.js';
 import type { ClientNode } from './client-node.js';
 import type { MachineNode } from './machine-node.js';
 
-/** The current Raft leader. Each leader advances cluster time by its own clock. */
+/**
+ * The current Raft leader. Each leader uses its own clock to advance cluster time, the time in log
+ * entries by which leases expire.
+ */
 export type Leader =
   | { readonly type: 'first' }
   /** There is no leader: nothing is logged, and cluster time does not advance. */

@@ -7,7 +7,10 @@ import type { Applied, MachineNode } from './machine-node.js';
 import { broken } from './machine-rules.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/** The leader's cluster time in steps, or undefined without a leader. */
+/**
+ * The timestamp that the leader would give a new entry, in time steps of `STEP_MS`. Undefined if
+ * there is no leader.
+ */
 export function stampStep({ leader, step }: LeaseState): number | undefined {
   switch (leader.type) {
     case 'first':

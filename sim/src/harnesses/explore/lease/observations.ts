@@ -1,4 +1,7 @@
-/** Situations that a search must reach to be meaningful. */
+/**
+ * Situations that the search of the lease state space must reach. If one is never reached, the
+ * search has not tested it.
+ */
 const SIGHTINGS = [
   'leader-changed',
   'client-suspended',

@@ -23,8 +23,8 @@ import { broken, judge } from './machine-rules.js';
 const TIME_ONLY = new Uint8Array();
 
 /**
- * Logs are filled up to this index before they are compared, so that entries without effect leave
- * no trace in the digest.
+ * Before a state is hashed, its log is padded with empty entries up to this index, so that states
+ * that differ only in log length get the same hash.
  */
 const COMPARED_AT = 128;
 

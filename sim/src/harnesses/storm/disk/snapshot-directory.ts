@@ -1,7 +1,7 @@
 import type { LogPosition } from '@raftd/raft';
 import { checksum } from '../checksum.js';
 
-/** The parts of a snapshot on a disk, in order. */
+/** A snapshot on a simulated disk, stored as an ordered list of chunks (`parts`). */
 export interface SnapshotFile extends LogPosition {
   readonly parts: readonly Uint8Array[];
   /** The chained checksum of all parts. */

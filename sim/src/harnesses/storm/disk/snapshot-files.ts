@@ -10,7 +10,7 @@ import {
 
 type Done = (error: Error | undefined) => void;
 
-/** Runs one process's file operations. */
+/** Runs the file operations of one simulated node process. */
 export interface FileWork {
   /**
    * Calls `land` on success, and `done` later unless the process has exited. With `synced`, the

@@ -7,7 +7,7 @@ import { PeerConnection } from './peer-connection.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
 
-/** The redial backoff of the real transport: full jitter, with a bound that doubles up to a cap. */
+/** The real transport's reconnect backoff: a random delay whose upper bound doubles up to a cap. */
 const REDIAL_FLOOR_MS = 50;
 const REDIAL_CAP_MS = 1_000;
 

@@ -1,4 +1,4 @@
-/** Which directed links between nodes are cut, by position. */
+/** Records which directed links between nodes are cut. Nodes are identified by their index. */
 export class Links {
   onChange: (() => void) | undefined;
   readonly #count: number;

@@ -5,7 +5,10 @@ import { helloAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
 
-/** The dial timeout, about when the kernel would first retry. */
+/**
+ * The timeout for opening a connection. It is about the delay after which TCP would first
+ * retransmit a lost connection request.
+ */
 const HANDSHAKE_MS = 1_000;
 
 export interface PeerConnectionOptions {

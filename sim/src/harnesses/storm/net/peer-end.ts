@@ -3,7 +3,7 @@ import type { PeerHandlers } from '@raftd/server';
 import type { SimProcess } from '../../../kernel/process.js';
 import type { InboundHandlers } from './inbound-handlers.js';
 
-/** One run of a node's process, as seen by its peers. */
+/** A node's process from one start to its exit, as seen by its peers. */
 export interface PeerSide {
   readonly handlers: PeerHandlers;
   readonly accepted: InboundHandlers;

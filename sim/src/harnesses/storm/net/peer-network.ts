@@ -8,7 +8,7 @@ import { RelayNetwork } from './relay-network.js';
 import { Wire } from './wire.js';
 import type { PeerNetworkOptions, PeerDials } from './peer-ports.js';
 
-/** The network between nodes, with one wire per direction. */
+/** The simulated network between nodes. Each pair of nodes has one `Wire` for each direction. */
 export class PeerNetwork {
   readonly links: Links;
   readonly relays: RelayNetwork;

@@ -8,7 +8,10 @@ import type { StormPlan } from '../plan.js';
 import type { Links } from './links.js';
 import type { PeerEnd } from './peer-end.js';
 
-/** The chance that a cut closes connections at the target while the relay notices nothing. */
+/**
+ * The chance that cutting a link closes its relayed connections only at the target node, so that
+ * the relaying node does not notice.
+ */
 const HALF_OPEN_PERCENT = 60;
 
 export interface RelayNetworkOptions {

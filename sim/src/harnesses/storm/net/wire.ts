@@ -11,7 +11,7 @@ import type { Links } from './links.js';
 import { messagesAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
 
-/** The dependencies that all wires of a storm share. */
+/** The dependencies shared by all `Wire`s (one-way paths between two nodes) of a simulation run. */
 export interface WireDependencies {
   readonly eventQueue: EventQueue;
   readonly links: Links;

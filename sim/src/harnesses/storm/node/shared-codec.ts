@@ -4,8 +4,9 @@ import type { CommandCodec } from '@raftd/protocol';
 type Logged = ReturnType<CommandCodec['decode']>;
 
 /**
- * A log codec that caches by buffer identity, since nodes share entries and replay them on restart.
- * The state machine never modifies decoded commands.
+ * A log codec that caches decoded commands by buffer identity, because nodes share entries and
+ * replay them on restart. Sharing a decoded command is safe, because the state machine never
+ * modifies it.
  */
 export function createSharedCodec(): CommandCodec {
   const known = new Map<Uint8Array, Logged>();

@@ -4,7 +4,10 @@ import { Rng } from './rng.js';
 const GRACE_PERCENT = 35;
 const GRACE_MIN_MS = 200;
 
-/** Gives some campaigns a grace period, between the minimum and the TTL. */
+/**
+ * Gives some campaigns a disconnect grace period (`graceMs`), from `GRACE_MIN_MS` to just below the
+ * TTL.
+ */
 export function drawGraces(
   seed: number,
   operations: readonly TimedCommand[],

@@ -2,14 +2,14 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** Reads per leased key. */
+/** The range for the number of reads generated for each key that is written with a lease. */
 const READS: readonly [least: number, most: number] = [1, 3];
 
 /** The percentage of leased keys that are detached from their lease. */
 const UNBOUND_PERCENT = 60;
 const UNBIND_BY = ['put', 'put', 'put', 'delete', 'delete-range', 'transact', 'transact'] as const;
 
-/** Detaches keys from their leases, usually before expiry, and reads them again. */
+/** Generates operations that detach keys from their leases, usually before those expire. */
 export function drawUnbinds(
   seed: number,
   { clientCount, stormMs }: StormProfile,

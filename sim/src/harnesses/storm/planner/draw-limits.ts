@@ -3,7 +3,10 @@ import type { RaftLimits } from '@raftd/raft';
 import type { SnapshotProfile, TightLimits } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** The percentage of seeds with tight state machine limits, and with tight Raft limits. */
+/**
+ * The percentage of seeds with tight state machine limits (`SMALL_CLUSTER_PERCENT`) and with tight
+ * Raft limits (`SMALL_CORES_PERCENT`).
+ */
 const SMALL_CLUSTER_PERCENT = 10;
 const SMALL_CORES_PERCENT = 10;
 

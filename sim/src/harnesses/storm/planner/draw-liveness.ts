@@ -5,8 +5,9 @@ import { Rng } from './rng.js';
 const BREAKAGES: readonly LastingBreakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 
 /**
- * Chooses a majority to repair, excluding permanently damaged nodes. The rest stay faulty, to test
- * that they cannot disrupt it. `healthy-core.ts` adjusts for membership changes.
+ * Chooses a majority of the nodes to repair, excluding permanently damaged ones. The other nodes
+ * stay faulty, to test that they cannot disrupt that majority. `healthy-core.ts` adjusts the choice
+ * for membership changes.
  */
 export function drawLiveness(
   seed: number,

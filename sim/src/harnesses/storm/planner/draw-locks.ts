@@ -3,7 +3,10 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** Numbered after the exclusive elections. */
+/**
+ * The simulator identifies elections by number. The exclusive elections use 0 to 2, and the shared
+ * lock and the semaphore use the next two.
+ */
 export const SHARED_LOCK = 3;
 export const SEMAPHORE = 4;
 

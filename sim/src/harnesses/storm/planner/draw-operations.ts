@@ -3,7 +3,10 @@ import type { ClientTarget, TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng, type Weighted } from './rng.js';
 
-/** The percentage of fence advances that pick a random resource instead of the election's own. */
+/**
+ * The percentage of `fenceAdvance` calls that pick the resource at random, so that it may belong to
+ * another election.
+ */
 const STRANGERS_PERCENT = 25;
 
 /** Few keys and elections, to cause contention. */

@@ -4,7 +4,10 @@ import type { StormPlan } from '../plan.js';
 import { Rng } from './rng.js';
 import { drawProfile } from './draw-profile.js';
 
-/** Calls are rare, to check stability both with and without traffic. */
+/**
+ * The mean time between client calls. It is long, so that the run also has idle periods, in which
+ * the leader must not change either.
+ */
 const QUIET_GAP_MS = 20_000;
 
 /** Plans a run with three nodes, two clients and no faults. The leader must never change. */

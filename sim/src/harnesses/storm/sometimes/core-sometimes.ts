@@ -6,7 +6,10 @@ import { halvesOf } from '../../../kernel/quorums.js';
 import type { StormEvent, StormObserver } from '../events.js';
 import type { SometimesTally } from './sometimes.js';
 
-/** Counts Raft-level situations: elections, replication, crashes and reads. */
+/**
+ * Counts, for the coverage report, the Raft situations that a run reaches in elections,
+ * replication, crashes and reads.
+ */
 export class CoreSometimes implements StormObserver {
   readonly wants = [
     'stepped',

@@ -2,7 +2,10 @@ import { commandCodec } from '@raftd/protocol';
 import type { Answer, Call, MachineApplied, StormEvent, StormObserver } from '../events.js';
 import type { Sometimes, SometimesTally } from './sometimes.js';
 
-/** The situation to count when a command of this type leads to a grant. */
+/**
+ * For each command type, the situation to count in the coverage report when a command of that type
+ * gives a leadership or lock to a candidate.
+ */
 const GRANTING: Readonly<Partial<Record<string, Sometimes>>> = {
   'election-resume': 'grant follows a pause',
   'end-lock-delays': 'grant follows a lock delay',

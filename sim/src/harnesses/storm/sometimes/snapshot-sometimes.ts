@@ -3,7 +3,10 @@ import type { Stepped } from '../../../kernel/events.js';
 import type { MachineApplied, SnapshotFetched, StormEvent, StormObserver } from '../events.js';
 import type { SometimesTally } from './sometimes.js';
 
-/** Counts snapshot situations, and grants that follow a restore. */
+/**
+ * Counts how often a run reaches each snapshot scenario, such as a resumed download or a fencing
+ * token issued by a node that has restored a snapshot.
+ */
 export class SnapshotSometimes implements StormObserver {
   readonly wants = [
     'write-done',

@@ -5,7 +5,10 @@ import { queryElection } from './query.js';
 
 type EndGrant = Extract<ClientOperation, { readonly type: 'end-grant' }>;
 
-/** Ends the current grant as a non-owner. */
+/**
+ * Ends the current holder's leadership or lock as an outside party would, by revoking its lease or
+ * withdrawing its campaign.
+ */
 export async function endGrant(worker: Worker, operation: EndGrant): Promise<void> {
   const { client, callLog } = worker;
   const election = client.election(electionName(operation.election));

@@ -6,7 +6,10 @@ import { queryElection } from './query.js';
 
 type FenceAdvance = Extract<ClientOperation, { readonly type: 'fence-advance' }>;
 
-/** Advances a resource's fence to this client's own token, or else to the current leader's. */
+/**
+ * Raises the highest token recorded for a resource to this client's fencing token, or to the
+ * current leader's token if this client does not hold the election.
+ */
 export async function fenceAdvance(worker: Worker, operation: FenceAdvance): Promise<void> {
   const { client, callLog } = worker;
   const name = electionName(operation.election);

@@ -7,7 +7,7 @@ import { queryElection } from './query.js';
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
 type Resume = Extract<ClientOperation, { readonly type: 'resume-election' }>;
 
-/** The delay between an operator's query and command. */
+/** How long the simulated operator waits between querying an election and sending a command. */
 const THINKING_MS: readonly [low: number, high: number] = [0, 2_000];
 
 /** Runs an operator command on an election. */

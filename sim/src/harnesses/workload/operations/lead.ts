@@ -7,7 +7,10 @@ import { work } from './work.js';
 
 type Lead = Extract<ClientOperation, { readonly type: 'lead' }>;
 
-/** The `onSuspect` policies, weighted out of ten. */
+/**
+ * The values of the `onSuspect` option (what to do while renewals are not acknowledged). Each is
+ * repeated according to how often it should be chosen.
+ */
 const POLICIES: readonly SuspectPolicy[] = [
   ...Array<SuspectPolicy>(6).fill('pause'),
   ...Array<SuspectPolicy>(3).fill('continue-fenced'),

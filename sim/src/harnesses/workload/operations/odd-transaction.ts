@@ -9,8 +9,9 @@ import { sawRevision, seenRecord } from './seen.js';
 const GUARDED_PERCENT = 30;
 
 /**
- * Runs an arbitrary transaction. It writes only keys that other operations do not use, which keeps
- * their histories simple. I14 and I15 check its result.
+ * Runs a random transaction. It writes only keys that other operations do not use, so that it does
+ * not complicate the histories of those operations' keys. The checkers for invariants I14 and I15
+ * verify its result.
  */
 export async function oddTransaction(worker: Worker): Promise<void> {
   const { rng, client, callLog } = worker;

@@ -7,7 +7,7 @@ import { work } from './work.js';
 
 type Run = Extract<ClientOperation, { readonly type: 'run' }>;
 
-/** A worker that has not finished by this time gives up. */
+/** How long `election.run` may take beyond the planned `holdMs` before it is aborted. */
 const PATIENCE_MS = 15_000;
 
 /** Values for `stuckAfterMs`. With the short one, a slow callback's grant is left to expire. */

@@ -6,7 +6,7 @@ import { visit } from './visit.js';
 
 type ShowElection = Extract<ClientOperation, { readonly type: 'show-election' }>;
 
-/** The percentage of stale queries. */
+/** The percentage of queries that are sent as stale (not linearizable) reads. */
 const STALE_PERCENT = 15;
 
 /** Queries one election, or sometimes other election or lease state. */

@@ -19,7 +19,10 @@ interface Asked {
 
 const ODD_PERCENT = 30;
 
-/** Runs a transaction, sometimes an arbitrary one. */
+/**
+ * Runs a transaction with the given reads and writes, or sometimes a randomly generated one
+ * instead.
+ */
 export async function transact(worker: Worker, { reads, writes }: Transact): Promise<void> {
   if (worker.rng.percent(ODD_PERCENT)) {
     await oddTransaction(worker);
