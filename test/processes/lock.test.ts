@@ -108,7 +108,7 @@ test('lock --permits 2 runs no third job, and --shared none beside an exclusive 
 
 test('a command without -- is refused, because raftctl would take its options', async () => {
   const { code, stderr } = await shared.raftctl(['lock', 'apart', 'echo', '--timeout', '5s']);
-  expect([code, stderr]).toEqual([2, expect.stringMatching(/put -- before the command/)]);
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/add -- before the command/)]);
 });
 
 test('lock exits with code 122 if the cluster cannot be reached', async () => {

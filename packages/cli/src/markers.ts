@@ -5,10 +5,10 @@ import type { FaultCode } from '@raftd/server';
 import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
- * Marker files are small files in the data directory that record the state of a disaster recovery.
- * Each `NAME.json` has one line of JSON and one with its CRC-32. `unfit.json` stores the id of the
- * data that it describes (`incarnation`) and `begun.json` stores cluster ids, so both files are
- * ignored once that data has been replaced.
+ * Marker files in the data directory record the state of a disaster recovery. Each `NAME.json` has
+ * one line of JSON and one with its CRC-32. `unfit.json` and `begun.json` identify the data that
+ * they describe, by `incarnation` and by cluster id respectively, so that the node can ignore them
+ * once that data has been replaced.
  */
 export interface Markers {
   /** The node's data has diverged or was rolled back, and must not be served. */

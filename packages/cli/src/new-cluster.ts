@@ -30,16 +30,20 @@ export function resetForNewCluster(
   const refusal = machine.beginNewCluster({ tokenBase: tokenBase as typeof byClock });
   if (refusal === undefined) return tokenBase;
   const reason = refusal.code === 'INVALID_ARGUMENT' ? `${refusal.field} ${refusal.reason}` : '';
+  if (!machine.initialized) throw new UsageError('TOKEN_TOO_LOW', reason);
+  const fenceAbove =
+    tokenBase > machine.state.token
+      ? 'a lower value for --fence-above'
+      : '--fence-above with a token above all issued ones';
   const message =
-    `${reason}. By this machine's clock (${new Date().toISOString()}), tokens start above ` +
-    `${byClock}: correct the clock, or pass --fence-above with a token above all issued ones`;
+    `${reason}. This machine's clock (${new Date().toISOString()}) gives a tokenBase of ` +
+    `${byClock}: correct the clock, or pass ${fenceAbove}`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
 /**
- * Returns an upper bound for the fencing tokens issued since a recovery. The bound is the
- * recovery's starting token plus the amount by which the clock-derived value `tokenBaseAt` has
- * grown since then. This assumes that a cluster issues tokens more slowly than that value grows.
+ * Returns an upper bound for the fencing tokens issued since a recovery. It assumes that the tokens
+ * grew from the recovery's `tokenBase` more slowly than `tokenBaseAt` grows with time.
  */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();

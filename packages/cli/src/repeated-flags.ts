@@ -8,8 +8,8 @@ import { UsageError } from './usage-error.js';
 const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
 
 /**
- * Commander keeps the last value of a repeated flag. Calls `onRepeated` when that drops a value.
- * For the flags in `CONDITIONS`, parsing throws a `UsageError` instead.
+ * Calls `onRepeated` when a flag is repeated with a different value, because Commander keeps only
+ * the last one. If the flag is in `CONDITIONS`, the repetition throws a `UsageError` instead.
  */
 export function watchRepeatedFlags(command: Command, onRepeated: (name: string) => void): void {
   for (const option of command.options) {

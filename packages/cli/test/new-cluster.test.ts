@@ -46,8 +46,13 @@ describe('the tokens of a recovered cluster', () => {
   it('are refused if they start so high that the cluster could run out', () => {
     const machine = machineBegunAt(Date.now() - YEAR_MS);
     expect(() => resetForNewCluster(machine, EMPTY, (1n << 53n) - 1n)).toThrow(
-      /below 9\d+, to leave room/,
+      /below 9\d+, to leave room.*a lower value for --fence-above/,
     );
+  });
+
+  it('are refused without advice about the clock if the cluster was never initialized', () => {
+    const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
+    expect(() => resetForNewCluster(machine, EMPTY, undefined)).toThrow(/no state to recover$/);
   });
 
   it('start above the base and grants of an earlier recovery in this directory', () => {

@@ -47,8 +47,9 @@ export interface ClientMetrics {
   readonly acquired: number;
   readonly acquireMs: number | undefined;
   /**
-   * How often a leadership or lock became `suspect` because its renewals were not acknowledged.
-   * `suspectMs` is the total time in that state, without periods that are still in progress.
+   * The number of times that a leadership or lock became `suspect` because its renewals were not
+   * acknowledged. `suspectMs` is the total time in that state, without periods that are still in
+   * progress.
    */
   readonly suspects: number;
   readonly suspectMs: number;
@@ -56,7 +57,7 @@ export interface ClientMetrics {
   readonly ended: Readonly<Partial<Record<LossReason, number>>>;
   /** Writes that the cluster refused because of an outdated fencing token. */
   readonly fencedWrites: number;
-  /** How often `schedule()` started a job again for the same scheduled time. */
+  /** How many times `schedule()` started a job again for the same scheduled time. */
   readonly duplicateJobAttempts: number;
   /** The longest event-loop stall while a lease was held. */
   readonly loopLagMaxMs: number;

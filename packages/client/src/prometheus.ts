@@ -79,7 +79,7 @@ function checkSources({ client, guards, prefix: _prefix, ...others }: MetricSour
     typeof guards?.['counts'] === 'function' ||
     all.some((it) => typeof it?.counts !== 'function')
   ) {
-    throw new TypeError('registerMetrics: guards must be { NAME: createFence(…) }');
+    throw new TypeError('registerMetrics: guards must map names to results of createFence()');
   }
 }
 

@@ -25,7 +25,8 @@ it.each(Object.entries(ASKED))(
   '%s requested before close() is not held after it',
   async (_, ask) => {
     const ends = new Set<string>();
-    // Each request takes 2 ms, so these delays close the client during and between all requests.
+    // Each request takes 2 ms, so these delays call `close()` during each request and between
+    // requests.
     for (let afterMs = 0; afterMs <= 12; afterMs += 0.5) {
       const world = new World();
       const cluster = new FakeCluster(world);

@@ -320,7 +320,7 @@ const refusedFor = (what: string): ReplyBody => ({
 });
 const NO_ROOM = refusedFor('sessionsMax');
 
-/** The session open time of the last command of this type. */
+/** Returns `openedAtMs` of the session that sent the last command of this type. */
 function openedAt(type: string): number | undefined {
   const commands = cluster.received.flatMap(({ request }) =>
     request.type === 'command' && request.logged.command.type === type ? [request] : [],

@@ -184,8 +184,8 @@ describe('expiry', () => {
     const log = new TestLog();
     log.grantLease('l', 10_000);
     for (let change = 1; change <= 3; change += 1) {
-      // Log the time, then a time 500 ms earlier, as a new leader might. The earlier time must have
-      // no effect.
+      // Apply an empty entry, then one with a timestamp 500 ms earlier, as a new leader might
+      // append. The earlier timestamp must have no effect.
       log.pass(2000).time();
       log.nowMs -= 500;
       log.time();

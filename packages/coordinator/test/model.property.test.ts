@@ -7,7 +7,9 @@ import { TOKEN_BASE } from './support.js';
 
 const RUNS = 1000;
 const STEPS_MAX = 200;
-/** Takes about ten seconds on an idle core. The margin is for busy machines. */
+/**
+ * The test takes about ten seconds on an idle core. The timeout leaves a margin for busy machines.
+ */
 const TIMEOUT_MS = 300_000;
 
 /** Situations that the runs must cover. The test fails if one never occurs. */

@@ -25,7 +25,7 @@ function filled(): TestLog {
   return log;
 }
 
-/** Switches to one replica without per-entry checks, for speed. */
+/** Makes `log` skip its second replica and its checks after each entry, for speed. */
 function unchecked(log: TestLog): TestLog {
   log.apply = (payload) =>
     log.coordinator.apply(log.coordinator.appliedIndex + 1, log.nowMs, payload).result;

@@ -59,7 +59,7 @@ export type ResultOf<K extends CommandResult['type']> = Sub<CommandResult, K>;
 
 export interface TestOptions {
   readonly settings?: Partial<Settings>;
-  /** If false, the log starts empty. */
+  /** If false, the log does not start with an `initialize` command. */
   readonly initialize?: boolean;
   readonly featureLevelMax?: number;
   /** The initial feature level (state machine version). Default: 1, as in a new cluster. */

@@ -10,7 +10,9 @@ export interface Page<Row> {
 export interface NodeRow {
   readonly id: string;
   readonly address: string;
-  /** A Raft role, `learner` or `unreachable`. */
+  /**
+   * The node's Raft role, or `learner` if it is not a voter, or `unreachable` if it did not answer.
+   */
   readonly role: string;
   readonly term?: number;
   readonly lag?: number;

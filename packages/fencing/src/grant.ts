@@ -32,7 +32,7 @@ const DECIMAL = /^(?:0|[1-9][0-9]{0,15})$/;
  */
 export function parseGrant(presented: PresentedGrant): Grant | undefined {
   const { lock, token, holder } = presented;
-  if (!isName(lock)) throw invalidGrant(`the lock must be ${NAME_RULE}`);
+  if (!isName(lock)) throw invalidGrant(`the lock name must be ${NAME_RULE}`);
   if (token === undefined) return undefined;
   const value = parseToken(token);
   if (value === undefined) {

@@ -20,7 +20,8 @@ export interface ExpressFence {
   /** The middleware to register before the handler. */
   readonly precheck: (request: Request, response: unknown, next: Next) => void;
   /**
-   * The error middleware to register after the handler. It passes on errors other than refusals.
+   * The error middleware to register after the handler. It responds to a refused fencing token, and
+   * passes any other error to `next`.
    */
   readonly onError: (
     error: unknown,

@@ -21,9 +21,9 @@ export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };
   const details = { ...grant, current: maximum.token, currentHolder: maximum.holder };
-  const presented = `${grant.token} of ${grant.holder}`;
+  const presented = `${grant.token} (holder ${grant.holder})`;
   if (grant.token < maximum.token) {
-    const current = `${maximum.token} of ${maximum.holder}`;
+    const current = `${maximum.token} (holder ${maximum.holder})`;
     const message = `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
     throw new FenceError('FENCED', message, details);
   }

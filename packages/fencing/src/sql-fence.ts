@@ -4,8 +4,8 @@ import type { GrantSource } from './grant-source.js';
 
 export interface SqlFenceOptions extends FenceOptions {
   /**
-   * The server closes a connection that is idle for this long inside `write`, so that a paused
-   * leader cannot block its successor. Default: 10,000. Use 0 for the server's own setting.
+   * The database server closes a connection that is idle for this long inside `write`, so that a
+   * paused leader cannot block its successor. Default: 10,000. Use 0 for the server's own setting.
    */
   readonly idleTimeoutMs?: number;
 }

@@ -11,8 +11,8 @@ export interface BrokenGuard {
   /** Part of the name of the test that must fail because of this flaw. */
   readonly breaks: string;
   /**
-   * Returns the faulty steps and settings of the fencing guard. Called once per guard, so that they
-   * can keep state without sharing it between guards.
+   * Returns the faulty steps and settings of the fencing guard. It is called once per guard, so
+   * that guards do not share any state that the steps keep.
    */
   readonly parts: () => Partial<Parts>;
 }

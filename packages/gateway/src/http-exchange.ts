@@ -10,7 +10,7 @@ export type HttpHandler = (
   path: string,
 ) => Promise<void>;
 
-/** The limit on a request body. It fits the largest valid request in base64. */
+/** The maximum size of a request body. The largest valid request fits, even in base64. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
 /** The TCP keep-alive delay, to detect a dead client on an idle stream. */

@@ -114,7 +114,7 @@ function handlersOf(sources: Sources): Readonly<Record<string, Handler>> {
     '/metrics': async (response, caller, query) => {
       const prefixes = query.has('election') ? query.getAll('election') : [''];
       if (prefixes.length > PREFIXES_MAX) {
-        throw new HttpError(400, `at most ${PREFIXES_MAX} election parameters are allowed`);
+        throw new HttpError(400, `the URL may have at most ${PREFIXES_MAX} 'election' parameters`);
       }
       send(response, 200, await scrape(sources, caller, prefixes), 'text/plain; version=0.0.4');
     },

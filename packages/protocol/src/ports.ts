@@ -23,7 +23,9 @@ export interface Timers {
   defer(callback: () => void): void;
 }
 
-/** A pino-compatible logger. `details` starts with a stable snake_case `event` name. */
+/**
+ * A pino-compatible logger. The first property of `details` is `event`, a stable snake_case name.
+ */
 export interface Logger {
   debug(details: object, message: string): void;
   info(details: object, message: string): void;

@@ -94,7 +94,7 @@ test('FENCED has the token as a decimal string, or none for a vacant election', 
   const current = (2n ** 53n + 1n) as FencingToken;
   expect(refusalBody({ code: 'FENCED', election: 'e', current })).toEqual({
     code: 'FENCED',
-    message: 'the current token of e is 9007199254740993',
+    message: 'the token was refused: the current token of e is 9007199254740993',
     details: { election: 'e', current: '9007199254740993' },
   });
   expect(refusalBody({ code: 'FENCED', election: 'e', current: undefined })).toEqual({

@@ -176,13 +176,13 @@ test('an invalid request is refused by its id, and the others in its frame are a
 });
 
 test('a request of an unknown kind gets UNKNOWN_REQUEST, and the connection stays open', () => {
-  // [2, [[99, 7]]]: a request with tag 99 and id 7.
+  // MessagePack for a `requests` frame. Its only request has the unknown tag 99 and the id 7.
   const frame = Uint8Array.of(0x92, 2, 0x91, 0x92, 99, 7);
   expect(decodeClientFrame(frame, DEFAULT_WIRE_LIMITS)).toMatchObject({
     ok: true,
     value: { refused: [{ requestId: 7, error: { code: 'UNKNOWN_REQUEST' } }] },
   });
-  // [2, [[1, 7, bin [40]]]]: request 7 is a command whose encoded payload has the unknown tag 40.
+  // In this frame, request 7 is a command whose encoded payload has the unknown tag 40.
   const payload = [0x91, 40];
   const command = Uint8Array.of(0x92, 2, 0x91, 0x93, 1, 7, 0xc4, payload.length, ...payload);
   expect(decodeClientFrame(command, DEFAULT_WIRE_LIMITS)).toMatchObject({

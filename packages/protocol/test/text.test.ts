@@ -37,7 +37,10 @@ const scalar = fc.oneof(
   fc.uint8Array(),
 );
 
-/** UTF-8 as ECMAScript defines it, without Node's encoders. */
+/**
+ * Encodes text as UTF-8 with `encodeURIComponent`, so that the result does not depend on Node's
+ * encoders.
+ */
 function utf8(value: string): number[] {
   const parts = encodeURIComponent(value).match(/%..|./g) ?? [];
   return parts.map((it) => (it.length > 1 ? Number.parseInt(it.slice(1), 16) : it.charCodeAt(0)));

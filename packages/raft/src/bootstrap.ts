@@ -114,8 +114,8 @@ function join(self: Member, cluster: ClusterIdentity): BootstrapOutcome {
   if (known.incarnation !== self.incarnation) {
     const reason =
       `cluster ${cluster.clusterId} knows ${self.id} with a different data directory. The ` +
-      'directory was emptied or replaced, so the node may have forgotten a vote. Restore it, ' +
-      'or start the node with --rejoin to add it as a new member';
+      'directory was emptied or replaced, so the node may have forgotten a vote. Restore ' +
+      'the original directory, or start the node with --rejoin to add it as a new member';
     return { type: 'refused', reason };
   }
   return { type: 'adopted', identity: cluster };

@@ -9,7 +9,10 @@ export function describeEntry(entry: Entry): string {
   return `${entry.index}/${entry.term} ${what}`;
 }
 
-/** Formats a message, such as `n1→n2 t3 append prev 4/2 entries 5/3..7/3 commit 4`. */
+/**
+ * Formats a message, such as `n1→n2 t3 append prev 4/2 entries 5/3..7/3 commit 4`. Here `t3` is
+ * term 3, and `4/2` is index 4 in term 2.
+ */
 export function describeMessage(message: Message): string {
   return `${message.from}→${message.to} t${message.term} ${describeBody(message)}`;
 }

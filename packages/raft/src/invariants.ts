@@ -18,7 +18,10 @@ export function checkInvariants(state: Readonly<RaftState>): void {
   checkRole(state);
 }
 
-/** Checks appliedIndex ≤ last index returned for applying ≤ commitIndex ≤ last log index. */
+/**
+ * Checks that appliedIndex ≤ handedIndex ≤ commitIndex ≤ last log index. `handedIndex` is the last
+ * index that `ready()` has returned for applying.
+ */
 function checkOrder(state: Readonly<RaftState>): void {
   const { log, appliedIndex, handedIndex, commitIndex } = state;
   assert(appliedIndex >= 0, 'applied index is negative');

@@ -43,9 +43,9 @@ export function makePromise(state: RaftState, leader: NodeId, promiseMs: number)
 }
 
 /**
- * After a restart, assumes that this node promised a leader not to vote for others just before the
- * crash (R-062). This applies even if it is the only voter, because a leader that was just removed
- * from the cluster may still hold a lease based on that promise.
+ * After a restart, assumes that just before the crash this node promised a leader not to vote for
+ * others (R-062). This applies even if the node is the only voter, because a leader that was just
+ * removed from the cluster may still hold a lease based on that promise.
  */
 export function restorePromise(state: RaftState): void {
   const { promiseMs } = state.hardState;
@@ -88,7 +88,7 @@ export function extendLease(
   if (endMs > (role.leaseEndMs ?? Number.NEGATIVE_INFINITY)) role.leaseEndMs = endMs;
 }
 
-/** Whether no other node can have become leader by `nowMs`. */
+/** Whether the leader lease guarantees that no other node has become leader by `nowMs`. */
 export function isLeaseValid(state: RaftState, role: LeaderState, nowMs: number): boolean {
   if (!state.options.leaseReads || mayTransferTargetWin(state, role)) return false;
   if (isSingleVoter(state)) return true;

@@ -95,7 +95,7 @@ function bytesThrough(log: RaftLog, index: LogIndex): number {
 
 export function appendEntry(log: RaftLog, entry: Entry): void {
   assert(entry.index === lastIndex(log) + 1, 'appended entry is not contiguous');
-  assert(entry.term >= lastTerm(log), 'appended entry has a lower term');
+  assert(entry.term >= lastTerm(log), 'appended entry has a lower term than the last entry');
   const before = log.bytesThrough.at(-1) ?? log.bytesBefore;
   log.bytesThrough.push(before + entryBytes(entry.payload));
   log.entries.push(entry);
@@ -143,7 +143,10 @@ export function sliceEntries(log: RaftLog, after: LogIndex, through: LogIndex): 
   return log.entries.slice(after - index, through - index);
 }
 
-/** The lowest index in [base, end] such that (index, end] fits in `bytesMax`. */
+/**
+ * The lowest index, from the log's base to `end`, such that the entries after it, up to `end`,
+ * total at most `bytesMax` bytes.
+ */
 export function tailStart(log: RaftLog, end: LogIndex, bytesMax: number): LogIndex {
   const isTooMuch = (index: LogIndex): boolean => bytesBetween(log, index, end) > bytesMax;
   if (!isTooMuch(log.base.index)) return log.base.index;

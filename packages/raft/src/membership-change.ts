@@ -64,8 +64,9 @@ function votersOf({ members }: Configuration): readonly NodeId[] {
 }
 
 /**
- * After a configuration commits, the leader leaves joint consensus, even if an earlier leader
- * entered it (R-038), or steps down if it is no longer a voter (§4.2.2, R-037).
+ * Acts once the latest configuration is committed. If it is joint, the leader leaves joint
+ * consensus, even if an earlier leader began the change (R-038). Otherwise, a leader that is no
+ * longer a voter steps down (§4.2.2, R-037).
  */
 export function settleMembership(state: RaftState, role: LeaderState): void {
   const { membership, commitIndex, options } = state;

@@ -36,8 +36,8 @@ export interface RaftState {
   hardState: HardState;
   readonly log: RaftLog;
   /**
-   * The latest snapshot and the log base, or undefined if there is no snapshot. Persistence
-   * compares it by identity, so never modify it in place.
+   * The latest snapshot and the last compacted entry, or undefined if there is no snapshot. Never
+   * modify this object, because the persistence code detects a change by comparing object identity.
    */
   start: LogStart | undefined;
   /** A pending snapshot restore. No entries are applied while it is set. */
@@ -89,8 +89,8 @@ export interface FollowedLeader {
   /** When the last heartbeat or append arrived. */
   contactMs: number;
   /**
-   * A recent commit index of the leader. `isUpToDate` counts this node as up to date if it has
-   * applied this index, or if it is within two election timeouts of `goalMs`.
+   * A recent commit index of the leader, which this node must apply to count as up to date
+   * (`isUpToDate`). `goalMs` sets how long that may take.
    */
   goalIndex: LogIndex | undefined;
   /**
@@ -152,7 +152,7 @@ export interface LeaderState {
 export interface VoterPromise {
   untilMs: number;
   /**
-   * The leader to which this node promised not to vote for any other node before `untilMs`.
+   * The leader that received the promise. This node votes for no other node before `untilMs`.
    * Undefined after a restart.
    */
   to: NodeId | undefined;

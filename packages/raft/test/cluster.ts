@@ -95,7 +95,7 @@ export class Cluster {
     this.settle();
   }
 
-  /** Delivers and persists until idle, without advancing time. */
+  /** Delivers messages and completes disk writes until idle, without advancing time. */
   settle(): void {
     for (let moved = true; moved; ) {
       moved = false;

@@ -87,7 +87,7 @@ export class TestNode {
     return this.raft.state.commitIndex;
   }
 
-  /** `1/1 2/1 3/2`: index/term of each entry in memory. */
+  /** The entries in memory as index/term pairs, such as `1/1 2/1 3/2`. */
   get log(): string {
     return describeLog(this.raft.state.log.entries);
   }

@@ -300,7 +300,7 @@ test('a leader that is cut off from a removed voter still keeps its quorum', () 
   const cluster = new Cluster(['a', 'b']);
   cluster.elect('a');
   cluster.stop('b');
-  // The new configuration has only a, so the change commits without b.
+  // Node `a` is the only member of the new configuration, so the change commits without `b`.
   cluster.change('a', 'a');
   expect(cluster.node('a').commitIndex).toBe(2);
   cluster.advance(1000);

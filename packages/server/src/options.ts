@@ -10,8 +10,8 @@ export interface ServerOptions {
   /** The address for clients. Peers use the one in `members`. */
   readonly address: string;
   /**
-   * The nodes in `--peers`, including this one, or the members of the cluster that it joined. A
-   * configuration in the log takes precedence.
+   * The nodes in `--peers`, including this one. If this node joined a cluster, that cluster's
+   * members. A configuration in the log takes precedence.
    */
   readonly members: readonly MemberAddress[];
   /** Random id of this data directory, stored durably before the node answers anyone. */
@@ -76,9 +76,9 @@ export interface ServerLimits {
   /** The maximum number of watches on this node. More fail with TOO_MANY_WATCHES. */
   readonly watchesMax: number;
   /**
-   * The maximum number of distinct watched key ranges, which is limited because every change is
-   * checked against each range. Prefix watches need one lookup per prefix length, so all prefixes
-   * of the same length count as one range. More fail with TOO_MANY_WATCHES.
+   * The maximum number of distinct watched key ranges. More fail with TOO_MANY_WATCHES. The limit
+   * exists because every change is checked against each range. All prefixes of the same length
+   * count as one range, because one lookup covers them all.
    */
   readonly watchedRangesMax: number;
   /** Events kept for resuming watches. Older revisions fail with COMPACTED. */
@@ -87,11 +87,12 @@ export interface ServerLimits {
   readonly windowBytesMax: number;
   /** The limit on backups in progress on this node. Further requests fail with OVERLOADED. */
   readonly backupsMax: number;
-  /** Unsent bytes of a connection above which its watches end with SLOW_CONSUMER. */
+  /** If a connection has more unsent bytes than this, its watches end with SLOW_CONSUMER. */
   readonly watchBufferedBytesMax: number;
   /**
-   * Unsent bytes of a connection above which its queries and large results are deferred, without an
-   * error. Keep it well below `watchBufferedBytesMax`, so that replies do not end watches.
+   * While a connection has more unsent bytes than this, its queries and large results are deferred
+   * without an error. Keep it well below `watchBufferedBytesMax`, so that unsent replies alone
+   * cannot reach that limit.
    */
   readonly answersBufferedBytesMax: number;
   /** Unsent bytes of a connection above which it is closed with SLOW_CONSUMER. */

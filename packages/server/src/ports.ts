@@ -148,8 +148,8 @@ export interface StateMachine {
   /** The changes of the current revision, if the state machine retains them for the etcd API. */
   readonly lastChanges?: Changes | undefined;
   /**
-   * Commands that the leader should propose now. Every call returns the same command until it is
-   * applied. An empty payload only advances the state machine's clock.
+   * Returns the commands that the leader should propose now. A command is returned by every call
+   * until it is applied. An empty payload only advances the state machine's clock.
    */
   due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
   /** The state quota is enforced only if both `memoryUse` and `growthOf` are implemented. */

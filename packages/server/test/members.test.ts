@@ -56,7 +56,7 @@ function list(at: TestNode = leader): Members {
   return client.replyTo(request ?? 0) as Members;
 }
 
-/** `n1 n2 n4?`: two voters and a learner. */
+/** Lists the member ids, with `?` after each learner, as in `n1 n2 n4?`. */
 function members(at: TestNode = leader): string {
   const { configuration } = list(at);
   return configuration.members

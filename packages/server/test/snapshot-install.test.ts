@@ -228,8 +228,8 @@ describe('while its state is restored', () => {
   const MISSED = 25;
 
   /**
-   * Makes the node fall far enough behind to need a snapshot, so quickly that its watches are still
-   * open when it restores that snapshot.
+   * Makes the node fall far enough behind to need a snapshot. This takes little time, so the node's
+   * watches are still open when it restores that snapshot.
    */
   function missSome(): number {
     cluster.heal();

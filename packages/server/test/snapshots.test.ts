@@ -149,7 +149,7 @@ describe('a log at its size limit', () => {
     expect(leader.faults).toEqual([]);
   });
 
-  /** Returns undefined if the command was accepted. */
+  /** Sends the command and returns its error code, or undefined if there was no error. */
   function refusalOf(command: ClientCommand): string | undefined {
     const request = send(command);
     time.advance(10);

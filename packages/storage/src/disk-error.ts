@@ -26,14 +26,14 @@ export function diskError(cause: unknown, doing: string): StorageError {
   if (code === 'LEVEL_LOCKED') {
     return new StorageError(
       'DATA_LOCKED',
-      `${doing}: it is locked. Another process uses this data directory: stop that process, ` +
+      `${doing}: another process has locked this data directory. Stop that process, ` +
         'or choose another directory',
       { cause },
     );
   }
   if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text)) return damaged(problem, cause);
   if (code === 'ENOSPC' || code === 'EDQUOT' || FULL_TEXT.test(text)) {
-    return new StorageError('DISK_FULL', `${problem}. Free some disk space, then start again`, {
+    return new StorageError('DISK_FULL', `${problem}. Free disk space, then restart raftd`, {
       cause,
     });
   }
@@ -49,10 +49,10 @@ export function diskError(cause: unknown, doing: string): StorageError {
 
 function remedyFor(text: string): string {
   if (/too many open files in system|file table overflow/i.test(text)) {
-    return "Raise the system's limit of open files (sysctl fs.file-max), then start again";
+    return "Raise the system's limit of open files (sysctl fs.file-max), then restart raftd";
   }
   if (/too many open files|no file descriptors available/i.test(text)) {
-    return 'Raise the limit of open files (LimitNOFILE in systemd, or ulimit -n), then start again';
+    return 'Raise the limit of open files (LimitNOFILE in systemd, or ulimit -n) and restart raftd';
   }
   return 'Check the disk before starting again';
 }

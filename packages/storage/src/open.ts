@@ -111,7 +111,7 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
     await whileLocked(directory, () => checkpoint.take());
   } catch (error) {
     // `whileLocked` needs symbolic links. If the file system lacks them, continue without a
-    // checkpoint (the hard links from which LevelDB's files are restored after a failed start).
+    // checkpoint. LevelDB's files then cannot be restored after a failed start.
     if ((error as NodeJS.ErrnoException).syscall !== 'symlink' || !lacksLinks(error)) throw error;
     checkpoint.assertReadable();
   }

@@ -32,7 +32,7 @@ export interface LoadedStore {
   /** The cluster that this node belongs to. Undefined until `saveIdentity` has stored it. */
   readonly cluster: ClusterIdentity | undefined;
   readonly hardState: HardState;
-  /** Undefined if there is no snapshot. */
+  /** The latest snapshot and the last compacted entry. Undefined if there is no snapshot. */
   readonly start: LogStart | undefined;
   /**
    * The entries after the last compacted one (`start.base`), or from index 1, without gaps. Terms

@@ -26,7 +26,10 @@ afterEach(() => {
   vi.mocked(symlinkSync).mockReset();
 });
 
-/** Entries 1 to 3 are in a table, 4 and 5 only in the write-ahead log. */
+/**
+ * Creates a store with entries 1 to 3 in a LevelDB table file, and entries 4 and 5 only in
+ * LevelDB's write-ahead log.
+ */
 async function written() {
   const directory = temporaryDirectory();
   const [log, mark] = [join(directory, 'log'), join(directory, 'mark')];

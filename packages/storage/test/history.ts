@@ -29,7 +29,7 @@ export const IDENTITY: ClusterIdentity = {
 };
 
 export interface History {
-  /** The closed store after all writes. */
+  /** The directory of the store, which is closed after the last write. */
   readonly directory: string;
   /** The store's state after each batch. The first is that of the new directory. */
   readonly states: readonly string[];

@@ -240,7 +240,7 @@ describe('invalid use throws', () => {
     [
       'terms that go back within a write',
       { ...addition(4, 5, 2), entries: [entry(4, 2), entry(5, 1)], lastTerm: 1 as Term },
-      /entry 5 has term 1/,
+      /entry 5 lowers the term/,
     ],
   ];
 

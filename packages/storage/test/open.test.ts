@@ -56,7 +56,7 @@ describe('a directory', () => {
     const error = await errorOf(open(directory));
     expect(error).toBeInstanceOf(StorageError);
     expect(error.code).toBe('DATA_LOCKED');
-    expect(error.message).toMatch(/Another process uses this data directory/);
+    expect(error.message).toMatch(/another process has locked this data directory/);
     await append(store, suffix(1, 1, 1));
     await close(store);
     expect((await load(directory)).entries.length).toBe(1);
@@ -109,7 +109,7 @@ describe('a directory', () => {
     });
     const error = await errorOf(open(directory));
     expect(error.code).toBe('DATA_FORMAT_UNKNOWN');
-    expect(error.message).toMatch(/format 3, this version reads 1 and 2/);
+    expect(error.message).toMatch(/format 3, but this raftd reads formats 1 and 2/);
   });
 
   it('is unlocked after a failed open', async () => {
@@ -209,7 +209,7 @@ describe('the log, compared with the mark file,', () => {
       hardState: { ...mark.seal.hardState, votedFor: 'n3' as NodeId },
     });
     await expect(load(directory)).rejects.toThrow(
-      /voted for n2 in term 5, but the file "mark", .* has a vote for n3/,
+      /vote for n2 in term 5, but the file "mark", .* has a vote for n3/,
     );
   });
 

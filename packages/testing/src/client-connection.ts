@@ -32,7 +32,7 @@ export interface VirtualConnectionOptions {
   readonly shouldDrop: (frame: ServerToClientFrame) => boolean;
 }
 
-/** Replaces a client's WebSocket. Frames pass through the real codec and arrive in order. */
+/** A simulated WebSocket for a client. Frames pass through the real codec and arrive in order. */
 export class VirtualConnection implements Wire {
   readonly #options: VirtualConnectionOptions;
   #listener: Listener | undefined;
@@ -92,7 +92,8 @@ export class VirtualConnection implements Wire {
         this.#toClient(() => this.#closeAtClient(this.#unavailable('is down')));
       else listener.process.run(() => this.#readAtNode(listener, bytes));
     };
-    // A test may call a frozen client, which must send nothing until it is thawed.
+    // A test can call a client's methods while its process is frozen. Sending through the process
+    // delays the frame until the process resumes.
     this.#options.process.run(() => this.#toNode(arrive));
   }
 

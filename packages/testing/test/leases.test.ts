@@ -142,6 +142,7 @@ test("K-088: by default, a leader change does not reset a dead holder's TTL", ()
       changes += 1;
     }
     expect(changes).toBeGreaterThan(2);
-    // Each leader change delays the expiry by the time without a leader, plus at most 250 ms.
+    // Each leader change delays the expiry by the time without a leader, plus at most 250 ms. The
+    // test allows 1,250 ms per change for both together.
     expect(cluster.nowMs - stoppedAtMs).toBeLessThan(ttlMs + changes * 1_250 + 2_000);
   }));

@@ -20,7 +20,7 @@ export function browserRefusal(
   const { host = 'localhost', origin, 'sec-fetch-site': site = 'none' } = headers;
   const name = hostOf(host);
   if (!('encrypted' in socket) && name !== 'localhost' && isIP(name) === 0 && !isKnownHost(name)) {
-    return `the host name ${name} is not allowed; use an IP address, or add it to --http-hosts`;
+    return `the host name ${name} is not allowed; add it to --http-hosts, or use an IP address`;
   }
   // Pages cannot forge Sec-Fetch-Site, and it stays valid behind a proxy that changes Host.
   if (site === 'same-origin') return undefined;

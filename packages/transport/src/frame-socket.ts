@@ -138,5 +138,5 @@ export function endError(end: SocketEnd, address: string): ErrorBody {
     );
   }
   const details = { address, closeCode: end.code, reason: end.reason };
-  return errorBody('UNAVAILABLE', `${address} closed the connection (${end.code})`, details);
+  return errorBody('UNAVAILABLE', `${address} closed the connection (code ${end.code})`, details);
 }

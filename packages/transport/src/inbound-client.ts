@@ -83,8 +83,8 @@ export class InboundClient implements ClientConnection {
     const bytes = encodeServerFrame(frame, this.#socket.version);
     const { frameBytesMax } = this.#options.limits;
     if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);
-    // Batch watch frames, because each watch gets a separate frame, so one connection may be sent
-    // thousands at once.
+    // Batch watch frames. Each watch gets its own frame, so one connection may get thousands at
+    // once.
     else if ('watchId' in frame) this.#socket.sendBatched(bytes);
     else this.#socket.send(bytes);
   }

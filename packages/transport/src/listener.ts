@@ -41,7 +41,7 @@ import { NamedCloseSocket, socketLimits } from './web-socket.js';
 export interface ListenerOptions {
   /** The name or address to bind, or undefined for all interfaces. */
   readonly host: string | undefined;
-  /** Use 0 for any free port, and read it from `address()`. */
+  /** With 0, any free port is used. `address()` returns the chosen port. */
   readonly port: number;
   readonly limits: WireLimits;
   readonly settings: TransportSettings;

@@ -4,7 +4,7 @@ import { closeReason } from './close-reason.js';
 import { lookup } from './resolver.js';
 import type { TlsDialer } from './tls/tls-dialer.js';
 
-/** `ws` options for both sides. Some are missing from its published types. */
+/** Options for the `ws` library's client and server. Its published types lack some of them. */
 export interface SocketLimits {
   readonly perMessageDeflate: false;
   readonly maxPayload: number;

@@ -298,7 +298,7 @@ export interface RawEnd {
   readonly reason: string;
 }
 
-/** A raw WebSocket that records its messages and its close. */
+/** Opens a raw WebSocket that records the messages it receives and its close code and reason. */
 export async function rawSocket(
   address: string,
   path: string,

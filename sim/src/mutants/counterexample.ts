@@ -3,9 +3,10 @@ import { preVoteBounds } from '../harnesses/explore/prevote.js';
 import { replicationBounds } from '../harnesses/explore/replication.js';
 
 /**
- * Matches the steps of a counterexample that are not injected events: message deliveries, write
- * completions, request handling and the passing of time. A storm (a randomized simulation run)
- * derives such steps from its seed and not from the commands of its plan.
+ * Matches the steps of a counterexample that happen without being injected: message deliveries,
+ * write completions, request handling and the passing of time. They do not count as `decisions`,
+ * because a randomized simulation run derives them from its seed and does not list them in its
+ * plan.
  */
 const COURSE: readonly RegExp[] = [
   /^\S+ receives /,

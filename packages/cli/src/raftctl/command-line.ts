@@ -13,7 +13,7 @@ export function assertUtf8Arguments(args: readonly string[]): void {
   for (const [index, text] of args.entries()) {
     if (!text.includes('\ufffd')) continue;
     if (rawArguments().at(index - args.length) === Buffer.from(text).toString('latin1')) continue;
-    const advice = 'use "put KEY -" for a binary value, or base64 in a txn for a binary key';
+    const advice = 'pipe a binary value to "put KEY -", or give a binary key as base64 in a txn';
     throw new ExitError(EXIT.usage, `argument ${index + 1} is not valid UTF-8; ${advice}`);
   }
 }
@@ -26,7 +26,10 @@ function rawArguments(): readonly string[] {
   }
 }
 
-/** Rewrites two forms that commander cannot parse: a leading `--version`, and `--prefix -VALUE`. */
+/**
+ * Rewrites two forms that commander cannot parse: a leading `--version`, and a `--prefix` value
+ * that starts with a dash.
+ */
 export function normalizeArguments(
   args: readonly string[],
   commands: readonly Command[],

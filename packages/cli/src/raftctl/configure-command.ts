@@ -86,6 +86,6 @@ async function show(election: Election, output: Output): Promise<void> {
   const { permits, lockDelayMs, prefixes } = settings;
   const many = permits === 0 ? 'any number' : permits;
   const bound = prefixes.map((prefix) => formatBytes(bytesOf(prefix))).join(' ') || 'none';
-  const words = `permits: ${many}; lock delay: ${lockDelayMs} ms; bound prefixes: ${bound}`;
+  const words = `permits: ${many}; lock delay: ${lockDelayMs} ms; fenced key prefixes: ${bound}`;
   await output.value({ election: election.name, ...jsonSettings(settings) }, words);
 }

@@ -9,7 +9,8 @@ export interface ConnectionOptions {
   /** The time limit for connecting and for each request, but not for watches or lock waits. */
   readonly timeoutMs: number;
   /**
-   * Whether to print the reason for a slow connection attempt. Default: if stderr is a terminal.
+   * Whether to print why connecting is slow. By default, it is printed only if stderr is a
+   * terminal.
    */
   readonly explainsWait?: boolean;
 }

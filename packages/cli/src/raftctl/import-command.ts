@@ -34,7 +34,7 @@ export function addImportCommand(program: Command, globals: () => GlobalOptions)
     .option('--from-cert <FILE>', 'client certificate for etcd')
     .option('--from-key <FILE>', 'private key for --from-cert')
     .option('--from-user <NAME>', 'etcd user')
-    .option('--from-password-file <FILE>', 'file with the password for --from-user; - reads stdin')
+    .option('--from-password-file <FILE>', "password file for --from-user, or '-' for stdin")
     .action((flags: ImportFlags) => importEtcd(globals(), flags));
 }
 

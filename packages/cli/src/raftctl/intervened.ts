@@ -32,8 +32,8 @@ export function describePause(
   current: ElectionHistory['pause'],
   { waitMs, reason = '' }: Intervened & { readonly reason?: string | undefined },
 ): string {
-  const when = waitMs > 0 ? `the holder stops within ${waitMs} ms; no leader` : 'no leader';
-  const rest = `${when} until the election is resumed`;
+  const when = waitMs > 0 ? `the holder stops within ${waitMs} ms; ` : '';
+  const rest = `${when}no leader is elected until the election is resumed`;
   if (current === undefined || current.reason === reason) return `paused; ${rest}`;
   const why = current.reason === '' ? 'without a reason' : `with the reason '${current.reason}'`;
   const since = new Date(current.sinceWallMs).toISOString();

@@ -43,7 +43,7 @@ Exits with code 4 if a comparison or a guard fails.`;
 function addWrites(program: Command, globals: () => GlobalOptions): void {
   program
     .command('put <KEY> <VALUE>')
-    .description('set KEY to VALUE (- reads standard input)')
+    .description('set KEY to VALUE; pass "-" as VALUE to read it from standard input')
     .option('--lease <ID>', 'delete the key when this lease ends')
     .addOption(guardOption())
     .action((key: string, value: string, options: WriteOptions) => {
@@ -52,8 +52,8 @@ function addWrites(program: Command, globals: () => GlobalOptions): void {
   program
     .command('delete [KEY]')
     .alias('del')
-    .description('delete KEY, or every key with --prefix; exit code 3 if none exists')
-    .option('--prefix [PREFIX]', 'delete all keys that begin with PREFIX (default: KEY)')
+    .description('delete KEY, or all keys that begin with PREFIX; exit code 3 if none exists')
+    .option('--prefix [PREFIX]', 'delete all keys that begin with PREFIX; a bare --prefix uses KEY')
     .addOption(guardOption())
     .action((key: string | undefined, options: WriteOptions & { prefix?: PrefixFlag }) => {
       const target = keyOrPrefix(key, options.prefix);

@@ -59,7 +59,7 @@ function renew(id: string, globals: GlobalOptions): Promise<void> {
 function revoke(id: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { outcome, waitMs } = await client.revokeLease(id);
-    const wait = `the lease's tokens are no longer valid; its locks pass on within ${waitMs} ms`;
+    const wait = `the lease's tokens are no longer valid; its locks are freed within ${waitMs} ms`;
     await output.value({ lease: id, outcome, waitMs }, outcome === 'ending' ? wait : 'revoked');
   });
 }

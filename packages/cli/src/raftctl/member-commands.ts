@@ -90,7 +90,10 @@ function nodeId(id: string): string {
 function reachable(text: string): string {
   const address = parseAddress(text);
   if (address === undefined) {
-    throw new ExitError(EXIT.usage, `'${text}' is not a node address: ${ADDRESS_RULE} and no path`);
+    throw new ExitError(
+      EXIT.usage,
+      `'${text}' is not a node address: ${ADDRESS_RULE} and no URL path`,
+    );
   }
   if (!isWildcard(address)) return address;
   const advice = 'give the HOST:PORT at which others reach the node';

@@ -24,7 +24,7 @@ export function addRangeCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('range [START]')
     .description('list keys in byte order, from START to --end or by --prefix')
-    .option('--prefix [PREFIX]', 'list the keys that begin with PREFIX (default: START)')
+    .option('--prefix [PREFIX]', 'list the keys that begin with PREFIX; a bare --prefix uses START')
     .option('--end <KEY>', 'stop before KEY')
     .option('--limit <N>', 'list at most N keys', wholeNumber)
     .addOption(staleOption())

@@ -55,7 +55,10 @@ export class StandardOutput implements Sink {
   }
 }
 
-/** Uses a separate stream for files, because `process.stdout` ignores short writes. */
+/**
+ * Uses a separate stream if the output is a file, because `process.stdout` does not detect that a
+ * write to a file was only partly completed.
+ */
 function openStdout(): Writable {
   const { stdout } = process;
   const isFile = !(stdout instanceof Socket);

@@ -93,7 +93,7 @@ export async function readTxn(file: string): Promise<TxnDocument> {
 
 function describeIssue({ message, path }: z.core.$ZodIssue): string {
   if (path.length > 0) return `${message} (at ${z.core.toDotPath(path)})`;
-  return `${message} (a transaction has the keys compare, then, else and guards)`;
+  return `${message} (a transaction has the keys "compare", "then", "else" and "guards")`;
 }
 
 function parseText(text: string): ParsedDocument {

@@ -10,7 +10,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/unknown option '--consistency/, 'reads are linearizable unless you add --stale'],
   [
     /^(elect|lock|cron) .*(unknown option|missing required)/,
-    'see --help for options, and put -- before the command: NAME -- CMD…',
+    'see --help for options, and add -- before the command: NAME -- CMD…',
   ],
   [/unknown option '(-V|--version)/, 'use raftctl version'],
   [/^watch .*unknown option '--rev/, 'use --from REVISION'],

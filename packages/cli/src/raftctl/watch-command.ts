@@ -21,8 +21,8 @@ interface WatchOptions {
 export function addWatchCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('watch [KEY]')
-    .description('print every change of KEY, or of all keys with --prefix, until interrupted')
-    .option('--prefix [PREFIX]', 'watch all keys that begin with PREFIX (default: KEY)')
+    .description('print every change of KEY, or of the keys under a prefix, until interrupted')
+    .option('--prefix [PREFIX]', 'watch all keys that begin with PREFIX; a bare --prefix uses KEY')
     .option('--from <REVISION>', 'start at this revision (default: the next)', wholeNumber)
     .addOption(choiceOption('--only <CHANGE>', 'print only this type of change', ['put', 'delete']))
     .option('--previous', 'include the previous value in JSON output', false)
@@ -61,7 +61,7 @@ function jsonEvent(event: WatchEvent | WatchProgress): object {
 }
 
 function describeEvent(event: WatchEvent | WatchProgress): string {
-  if (event.type === 'progress') return `${event.revision} progress: no further changes`;
+  if (event.type === 'progress') return `${event.revision} progress: up to date`;
   if (event.type === 'put') {
     const { key, value } = event.record;
     return `${event.revision} put ${formatBytes(key)} = ${formatBytes(value)}`;

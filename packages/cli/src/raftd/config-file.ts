@@ -30,7 +30,7 @@ export function readConfigFile(path: string, source: string): ConfigFile {
     }
     const text = textOf(key, value);
     if (text === undefined) {
-      const message = `${name} in ${path}: the value must be a string, as for --${key}`;
+      const message = `${name} in ${path}: the value must be a string in the format of --${key}`;
       throw new UsageError('INVALID_VALUE', message);
     }
     values[key] = text;

@@ -71,7 +71,7 @@ export function makeCommand(version: string): Command {
       '--snapshot-log <size>',
       'log size that triggers a snapshot (default: 64MiB, or 8MiB for a small state)',
     )
-    .option('--state-quota <size>', 'state size limit (default: from heap and cgroup limits)')
+    .option('--state-quota <size>', 'state size limit (default: based on heap and cgroup limits)')
     .option('--etcd-api', 'serve the etcd v3 API (default)')
     .option('--no-etcd-api', 'do not serve the etcd API (in a config file, etcd-api: false)')
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')

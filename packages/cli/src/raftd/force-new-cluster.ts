@@ -20,7 +20,7 @@ import { closeStorage, openStorage } from './storage.js';
 export async function forceNewCluster(settings: RaftdSettings, log: Logger): Promise<void> {
   const { id, dataDirectory, repair } = settings;
   if (!existsSync(join(dataDirectory, 'log'))) {
-    const message = `--force-new-cluster: ${dataDirectory} holds no data; correct --data-dir`;
+    const message = `--force-new-cluster: ${dataDirectory} holds no data; check --data-dir`;
     throw new UsageError('NO_DATA', message);
   }
   const storage = await openStorage(settings);
@@ -64,7 +64,10 @@ function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log:
   return true;
 }
 
-/** Throws if the old cluster, or one that another surviving node recovered, has a leader. */
+/**
+ * Throws if a former peer belongs to a cluster that has a leader. That can be the old cluster, or a
+ * new one that another surviving node started.
+ */
 async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise<void> {
   const { cluster } = loaded;
   const endpoints = [otherNodes(settings), ...loggedAddresses(settings, loaded)].filter(Boolean);

@@ -61,9 +61,9 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Returns how much the heap may grow before the next full garbage collection, in percent. `room` is
- * the same amount in bytes. It increases with the node's data, because V8 runs its marking phase
- * almost constantly if `room` is smaller than the young generation.
+ * Returns the percentage by which the heap may grow before the next full garbage collection. A node
+ * with more data is allowed more growth, because V8 runs its marking phase almost constantly if the
+ * allowed growth in bytes (`room`) is smaller than the young generation.
  */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

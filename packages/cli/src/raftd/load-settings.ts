@@ -73,8 +73,8 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // Ignoring a repeated value may change the peer list in three cases: the name is `peers`,
-    // `config`, or a node id within `peers`. The last two are the names that are not in `KEYS`.
+    // Ignoring a repeated `peers`, `config` or node id within `peers` may change the peer list. A
+    // name that is not in `KEYS` is either `config` or a node id.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

@@ -91,7 +91,7 @@ const SNAPSHOT_LOG_MIN = 1024 * 1024;
 const hostPort = z
   .string()
   .transform(parseAddress)
-  .pipe(z.string({ error: `is not a node address; ${ADDRESS_RULE} and no path` }));
+  .pipe(z.string({ error: `is not a node address; ${ADDRESS_RULE} and no URL path` }));
 
 const keyword = z.string().trim().toLowerCase();
 
@@ -239,7 +239,7 @@ function checkReachable(address: string | undefined): void {
 
 function checkId(id: string | undefined, isRequired: boolean): NodeId {
   if (id === undefined && isRequired) {
-    throw new UsageError('ID_MISSING', '--id is missing: it is required with --peers and --join');
+    throw new UsageError('ID_MISSING', '--id is missing: it is required with --peers or --join');
   }
   return (id ?? DEFAULT_ID) as NodeId;
 }
@@ -248,7 +248,7 @@ function checkTimes({ heartbeatMs, electionTimeoutMs }: RaftdSettings): void {
   if (electionTimeoutMs >= 2 * heartbeatMs) return;
   const message =
     `--election-timeout: ${electionTimeoutMs}ms is below twice --heartbeat ${heartbeatMs}ms; ` +
-    'one late heartbeat would trigger an election, so use at least 5 × --heartbeat';
+    'one late heartbeat would trigger an election (recommended: at least 5 × --heartbeat)';
   throw new UsageError('INVALID_VALUE', message);
 }
 

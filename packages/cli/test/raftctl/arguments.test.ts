@@ -42,6 +42,6 @@ test.each([
 });
 
 test('a backup cannot be streamed', () => {
-  expect(() => assertNamed('-')).toThrow(/file name instead of -/);
+  expect(() => assertNamed('-')).toThrow(/file name, not '-'/);
   expect(() => assertNamed('./-')).not.toThrow();
 });

@@ -147,7 +147,7 @@ test.each([
   ['endpoint health', 'raftctl status'],
   ['lease grant 60', '--ttl 60s'],
   ['lease keep-alive x', 'lease renew'],
-  ['lock x node --version', 'put -- before the command'],
+  ['lock x node --version', 'add -- before the command'],
   ['delete --prefix', '--prefix needs a value'],
   ['delete  --prefix', 'would delete every key'],
   ['election evict e --expect-token 1 --expect-token 2', 'two different values'],

@@ -31,10 +31,12 @@ test('ending a grant of a paused election promises no successor', () => {
 });
 
 test('pausing a paused election reports the original time and reason', () => {
-  expect(describePause(undefined, atOnce)).toBe('paused; no leader until the election is resumed');
+  expect(describePause(undefined, atOnce)).toBe(
+    'paused; no leader is elected until the election is resumed',
+  );
   const before = { reason: 'one', sinceMs: 0, sinceWallMs: 0 };
   expect(describePause(before, atOnce)).toBe(
     "the election was already paused at 1970-01-01T00:00:00.000Z with the reason 'one'; " +
-      'no leader until the election is resumed',
+      'no leader is elected until the election is resumed',
   );
 });

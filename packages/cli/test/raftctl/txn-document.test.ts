@@ -44,7 +44,7 @@ test.each([
     '{"guards":[{"election":"e","token":"1","token":"2"}]}',
     /"token" appears twice/,
   ],
-  ['"guard"', '{"guard":{}}', /"guard".*compare, then, else and guards/],
+  ['"guard"', '{"guard":{}}', /"guard".*"compare", "then", "else" and "guards"/],
   ['"if"', '{"if":[]}', /"if".*compare/],
   ['null as guards', '{"guards":null}', /at guards/],
   [

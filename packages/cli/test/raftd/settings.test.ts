@@ -191,7 +191,7 @@ describe('refused, with the name of the field', () => {
     { args: ['--election-timeout', '596h'], code: 'INVALID_VALUE', says: /1ms to 1h/ },
     { args: ['--heartbeat', '2h'], code: 'INVALID_VALUE', says: /--heartbeat.*1ms to 1h/ },
     { args: ['--state-quota', '64M'], code: 'INVALID_VALUE', says: /--state-quota.*MiB.*MB/ },
-    { args: ['--advertise', 'ws://a:1/path'], code: 'INVALID_VALUE', says: /no path/ },
+    { args: ['--advertise', 'ws://a:1/path'], code: 'INVALID_VALUE', says: /no URL path/ },
     {
       args: ['--force-new-cluster', '--fence-above', '9', '--fence-above', '1'],
       code: 'INVALID_VALUE',

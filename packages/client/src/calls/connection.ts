@@ -69,8 +69,8 @@ export class Connection {
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
   /**
-   * True while the inactivity timer is timing out an awaited reply. False while the timer only
-   * schedules the next ping.
+   * True if the inactivity timer is set to detect a missing reply. False if it is not running, or
+   * only schedules the next ping.
    */
   #awaitsReply = false;
 
@@ -145,8 +145,8 @@ export class Connection {
   }
 
   /**
-   * Records a reply that proves that the connection was still open at `sentAt`. The request must
-   * have been sent at or after that time.
+   * Records that the node answered a request that was sent at or after `sentAt`. This proves that
+   * the connection was still open at `sentAt`.
    */
   answered(sentAt: Instant): void {
     const { monotonicMs } = this.#answeredAt ?? { monotonicMs: Number.NEGATIVE_INFINITY };

@@ -38,7 +38,7 @@ function parseAddress(text: string): string {
   const address =
     scheme === undefined || /:\d*$/.test(authority) ? authority : `${authority}:${port}`;
   if (isAddress(address)) return address + path.replace(/\/+$/, '');
-  throw invalidArgument('endpoints', `must be HOST:PORT or ws://HOST[:PORT][/PATH]: '${text}'`);
+  throw invalidArgument('endpoints', `must be HOST:PORT or ws://HOST[:PORT][/PATH], not '${text}'`);
 }
 
 /** HOST:PORT, with an IPv6 address in brackets. */
@@ -107,7 +107,7 @@ export class Endpoints {
     this.#lastFailed = undefined;
     for (;;) {
       const address = addresses[this.#position % addresses.length];
-      if (address === undefined) throw new Error('assertion failed: there is always an address');
+      if (address === undefined) throw new Error('assertion failed: the address list is empty');
       this.#position = (this.#position + 1) % addresses.length;
       if (address !== skipped) return address;
     }
@@ -180,7 +180,7 @@ export class Endpoints {
     if (known !== undefined && hint.term < known.term) return false;
     if (known !== undefined && hint.term === known.term) {
       // If the known leader was unreachable or stepped down, ignore other nodes' hints for the same
-      // term. Follow such hints again once that node itself reports that it is the leader.
+      // term until the leader itself reports that it still leads.
       if (hint.id === source) this.#leaderFailed = false;
       return !this.#leaderFailed;
     }

@@ -4,13 +4,13 @@
  */
 const MAJORITY_FOREIGN_MS = 5_000;
 /**
- * The cluster also counts as replaced once one former member has reported another cluster id for
- * this long, and no node of the client's cluster has answered meanwhile.
+ * The cluster also counts as replaced if an address where one of its nodes used to run reports
+ * another cluster id for this long, and none of its nodes has answered meanwhile.
  */
 const MEMBER_FOREIGN_MS = 600_000;
 /**
- * If an address does not reply for this long, the time for which it has reported a different
- * cluster id is counted again from 0 (see `MAJORITY_FOREIGN_MS` and `MEMBER_FOREIGN_MS`).
+ * An address that does not reply for this long must report the different cluster id for the full
+ * `MAJORITY_FOREIGN_MS` or `MEMBER_FOREIGN_MS` again.
  */
 const GAP_MAX_MS = 60_000;
 

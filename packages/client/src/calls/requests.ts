@@ -313,9 +313,8 @@ export class Requests implements CallOwner, Caller {
     // Read the clock before sending, so that a lease deadline computed from it is never too late.
     const now = this.#ports.time.now();
     const session = this.#sessions.acquire(body.lane, now);
-    // Check `leader.ready` again, because `acquire` may have replaced the connection, for this call
-    // or an earlier one. It reconnects when it needs the cluster's current time, which a node
-    // reports in its handshake.
+    // `acquire` may reconnect to get the cluster's current time from a new handshake. This call or
+    // an earlier one may have triggered that, so check `leader.ready` again.
     if (session === undefined || !session.hasRoom(windowShare) || !leader.ready) return false;
     const stamp = session.stamp(windowShare);
     call.firstSentAt = now;

@@ -10,8 +10,8 @@ export interface WaitLimit {
   /** The reason with which `signal` aborts at the timeout. */
   readonly late: RaftdError;
   /**
-   * Call this when the campaign has to wait in the queue. If the timeout is 0, which means "do not
-   * wait", the call aborts `signal`.
+   * Call this when the campaign has to wait in the queue. It aborts `signal` if the timeout is 0,
+   * which means "do not wait".
    */
   onQueued(): void;
   unlink(): void;

@@ -24,7 +24,7 @@ export interface CampaignOptions extends HealthOptions {
   /** A display name, which need not be unique. Default: the client's `label`. */
   readonly candidate?: string | undefined;
   /**
-   * Campaigns on this lease instead of a new one, so that many leaderships share its renewals. The
+   * An existing lease to use instead of a new one, so that many leaderships share its renewals. The
    * leadership then lasts until it is resigned or the lease ends. One lease allows at most 10,000
    * campaigns over its lifetime.
    */
@@ -55,18 +55,18 @@ export interface CampaignOptions extends HealthOptions {
    */
   readonly onSuspect?: SuspectPolicy | undefined;
   /**
-   * Prevents an unstable connection from repeatedly pausing and resuming work. A leadership is in
-   * the `suspect` state while its renewals are not acknowledged. If that happens three times within
-   * twice this period, it stays `suspect` until renewals have been stable for this long. 0 disables
-   * this. Default: the TTL.
+   * Prevents an unstable connection from repeatedly pausing and resuming work. A leadership is
+   * `suspect` while its renewals are not acknowledged. If it becomes `suspect` three times within
+   * `2 * calmMs`, it stays so until renewals have been stable for `calmMs`. With 0, it recovers at
+   * once. Default: the TTL.
    */
   readonly calmMs?: number | undefined;
   /** Withdraws the campaign. If it has already won, the leadership's signal aborts. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * The maximum wait; 0 tries once. Default: none. On timeout, the campaign is withdrawn, which can
-   * take `releaseTimeoutMs` longer. The call then fails with TIMEOUT, or UNAVAILABLE if the cluster
-   * did not answer. The error is `indeterminate` if the withdrawal was not confirmed.
+   * The maximum wait; 0 tries once. Default: no limit. On timeout, the campaign is withdrawn, which
+   * can take up to `releaseTimeoutMs` longer. The call then fails with TIMEOUT, or UNAVAILABLE if
+   * the cluster did not answer. The error is `indeterminate` if the withdrawal was not confirmed.
    */
   readonly timeoutMs?: number | undefined;
 }

@@ -127,8 +127,8 @@ export class Candidacy {
       if (mayHaveHappened(error)) throw error;
       return undefined;
     } finally {
-      // Whether or not the cluster gave the leadership back, release the old one, so that the next
-      // leader need not wait for the old lease to expire.
+      // Release the lost leadership whether or not the reclaim succeeded, so that the next leader
+      // need not wait for the old lease to expire.
       reclaims.releaseInBackground();
     }
   }

@@ -16,8 +16,8 @@ export interface KillSwitchOptions {
    */
   readonly onStuck?: StuckPolicy | undefined;
   /**
-   * With `onStuck: 'exit'`, how long the process may keep running after the lease may have expired.
-   * Default: 0.
+   * With `onStuck: 'exit'`, delays the exit by this long past the earliest time at which the lease
+   * can expire. Default: 0.
    */
   readonly exitAfterMs?: number | undefined;
 }

@@ -198,9 +198,9 @@ export class Leadership {
   /**
    * Gives up leadership, and resolves once the cluster confirms. Call it after work has stopped. It
    * is safe to call again. `timeoutMs` (default `releaseTimeoutMs`) and `signal` limit only the
-   * wait. Resolves immediately if the leadership is already lost. Inside a `run()` callback with
-   * `onStuck: 'exit'`, it also resolves immediately, and the release happens when the callback
-   * finishes.
+   * wait for confirmation. Resolves immediately if the leadership is already lost. Inside a `run()`
+   * callback with `onStuck: 'exit'`, it also resolves immediately, and the release happens when the
+   * callback finishes.
    */
   async resign(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);

@@ -13,7 +13,7 @@ export interface ObserveManyOptions extends ObserveOptions {
   readonly prefix?: string | undefined;
 }
 
-/** Yields the leaders of all elections with a name prefix, and then every change. */
+/** Yields the leader of each election whose name starts with `prefix`, and then every change. */
 export function observeMany(
   core: WatchContext,
   options: ObserveManyOptions,

@@ -26,8 +26,9 @@ export class SuspectState {
   }
 
   /**
-   * Whether, as of the last update, lease renewals were unacknowledged or had not yet been stable
-   * for `calmMs` after repeated interruptions.
+   * Whether the leadership or lock was suspect at the last `refresh`. It is suspect while renewals
+   * are unacknowledged. After repeated interruptions, it stays suspect until renewals have been
+   * stable for `calmMs`.
    */
   get active(): boolean {
     return this.#hasCause || this.#isDamped;

@@ -6,8 +6,8 @@ import { afterReading } from '../ports.js';
 import { whenAborted } from '../when-aborted.js';
 
 /**
- * Resolves once work need not pause for unacknowledged lease renewals (`grant.isPaused` is false).
- * Rejects if the leadership or lock ends.
+ * Resolves once work may continue (`grant.isPaused` is false). Work pauses while lease renewals are
+ * not acknowledged. Rejects if the leadership or lock ends.
  */
 export function untilHeld(
   core: CallContext,
@@ -29,7 +29,7 @@ export function untilHeld(
     const onAbort = (): void => finish(() => reject(signal?.reason));
     const onTimeout = (): void => {
       const message =
-        `lease renewals for election ${grant.facts.election} are still unreliable ` +
+        `lease renewals for election ${grant.facts.election} are still not reliably confirmed ` +
         `after ${timeoutMs} ms`;
       finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
     };

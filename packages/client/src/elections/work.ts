@@ -142,8 +142,8 @@ function settled<T>(
   body: () => Promise<T> | T,
 ): Promise<Settled<T> | 'stuck'> {
   const { stuckAfterMs = STUCK_AFTER_MS } = options;
-  // `onStuck: 'exit'` can end the process for as long as the callback runs, even after this
-  // function has resolved with `stuck`.
+  // With `onStuck: 'exit'`, the kill switch stays armed until the callback finishes, even if this
+  // function has already resolved with `stuck`.
   const disarm = armKillSwitch(core, grant, options);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;

@@ -78,8 +78,8 @@ export class Group {
 
   /**
    * Runs `body` as a member, and joins again whenever the membership is lost. Leaves and resolves
-   * when `options.signal` aborts or the body returns. Rejects if the body throws before its signal
-   * has aborted.
+   * when `options.signal` aborts or `body` returns. Rejects if `body` throws before the signal
+   * passed to it has aborted.
    */
   async run(options: JoinOptions, body: MemberBody): Promise<void> {
     const core = this.#core;

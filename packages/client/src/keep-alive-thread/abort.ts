@@ -3,8 +3,8 @@ import { setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
 
 /**
- * Returns a function that ends the whole process from a worker thread, also as PID 1, or undefined
- * if the runtime has no way to do so.
+ * Returns a function that ends the whole process from a worker thread, even if its PID is 1.
+ * Returns undefined if the runtime has no way to do so.
  *
  * Linux ignores a SIGKILL that PID 1 sends to itself, and in a worker `process.exit()` and
  * `process.abort()` do not end the process. A breakpoint instruction does end it, even if the main

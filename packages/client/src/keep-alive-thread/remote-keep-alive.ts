@@ -11,7 +11,9 @@ import type { Cancel, KeeperThread, StartKeeper } from '../ports.js';
 import { Heartbeat } from './heartbeat.js';
 import type { CorePorts } from '../timekeeper.js';
 
-/** How often per `blockedMaxMs` the main thread tells the keep-alive thread that it is running. */
+/**
+ * How many times per `blockedMaxMs` the main thread tells the keep-alive thread that it is running.
+ */
 const BEATS = 4;
 
 export interface RemoteOptions {

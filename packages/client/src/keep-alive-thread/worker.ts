@@ -130,8 +130,8 @@ class KeptLease extends HeldLease {
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
   /**
-   * Maps each renewal attempt number to how long the machine had been suspended in total when the
-   * attempt was sent, according to the main thread's last report (see `Instant`).
+   * For each renewal attempt, the machine's total suspended time (`Instant.asleepMs`) when the
+   * attempt was sent. The value comes from the main thread's last report.
    */
   readonly #asleepMs = new Map<number, number>();
 

@@ -22,8 +22,8 @@ export interface GuardInput {
 
 export interface Guarded {
   /**
-   * Fencing tokens that must all be current, or the call fails with FENCED. If several arguments of
-   * one call give tokens, all of those tokens are checked.
+   * Fencing tokens that must all be current, or the call fails with FENCED. If a call has guards in
+   * several places, such as its options and a transaction's operations, all of them are checked.
    */
   readonly guard?: GuardInput | readonly GuardInput[] | undefined;
   /** The same as `guard`. */

@@ -18,8 +18,8 @@ import { checkOptions } from '../options/check-options.js';
 import * as shapes from '../options/shapes.js';
 
 /**
- * A condition on one key. A missing key has version and revisions 0. Comparing its value is false
- * with `=` and true with `!=`.
+ * A condition on one key. For a missing key, the version and both revisions are 0, and a `value`
+ * comparison is false with `=` and true with `!=`.
  */
 export type TxnCompare =
   | {
@@ -118,7 +118,7 @@ function toCompare(core: CallContext, compare: TxnCompare): Compare {
     return { target: 'value', key, operator, operand: toValue(compare.operand) };
   }
   if (!Number.isSafeInteger(compare.operand) || compare.operand < 0) {
-    throw invalidArgument('compare', `${compare.target} must be a number of at least 0`);
+    throw invalidArgument('compare', `${compare.target} must be an integer of at least 0`);
   }
   return { target: compare.target, key, operator, operand: compare.operand };
 }

@@ -31,7 +31,7 @@ export function workMs(ttlMs: number): number {
 export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
   if (Number.isSafeInteger(spanMs) && workMs(spanMs) > 0) return;
   if (typeof spanMs !== 'number')
-    throw invalidArgument(field, `must be a number, not a ${typeof spanMs}`);
+    throw invalidArgument(field, `must be a number, but its type is ${typeof spanMs}`);
   const minimum = `the cluster's minimum (${field === 'ttlMs' ? 500 : 200} by default)`;
   throw invalidArgument(field, `must be a whole number of ms, at least ${minimum}; got ${spanMs}`);
 }
@@ -72,13 +72,14 @@ export class Deadline {
   }
 
   /**
-   * Time until work under the lease must stop, early enough to finish before the lease may expire.
+   * Time until work under the lease must be told to stop. This is earlier than the lease can
+   * expire, so that the work has time to end.
    */
   untilStopMs(now: Instant): number {
     return this.remainingMs(now) - stopBudgetMs(this.#ttlMs);
   }
 
-  /** Time since the last acknowledged attempt was sent. */
+  /** Time since the last acknowledged request to create or renew the lease was sent. */
   sinceAcknowledgedMs(now: Instant): number {
     return elapsedMs(this.#sent, now);
   }

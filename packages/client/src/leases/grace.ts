@@ -30,9 +30,10 @@ export function checkGrace(
 
 /**
  * Computes the local deadline that `graceMs` adds to a lease. The cluster ends such a lease
- * `graceMs` after the connection that last renewed it closes. That may be the connection of the
- * last acknowledged renewal or of any later one, because the client cannot tell which of those were
- * applied. So the deadline counts from the last time when all of them were known to be open.
+ * `graceMs` after the connection that last renewed it closes. That connection may have carried the
+ * last acknowledged renewal or any later one, because the client cannot tell which renewals were
+ * applied. So the deadline counts from the last time when all of these connections were known to be
+ * open.
  */
 export class Grace {
   readonly ms: number;

@@ -59,7 +59,7 @@ export async function untilHealthy(
       { event: 'waiting_for_health', err: failure },
       'health check failed; waiting for it to pass before requesting a lease',
     );
-    // Report that the call has to wait. If the caller's timeout is 0, this aborts the call.
+    // A timeout of 0 means "do not wait". In that case, `onQueued` aborts the call.
     stop.onQueued();
     await pause(core.ports.timers, timerDelayMs(ttlMs / 4), [ended]);
     ended.throwIfAborted();

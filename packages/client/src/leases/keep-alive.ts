@@ -19,7 +19,7 @@ import { GracePings } from './grace-pings.js';
 
 export interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
-  /** Tries another node if the current one has not answered for this long. */
+  /** Tries another node if the current one has not answered for `silenceMs`. */
   suspect(silenceMs: number): void;
   readonly metrics: Pick<Metrics, 'renewed' | 'missed'>;
 }

@@ -43,14 +43,14 @@ export async function renew(
 ): Promise<RenewedLease> {
   const lease = checkLeaseId('id', id);
   // A renewal needs a higher attempt number than the lease's last one, so read the last number
-  // first. If another client renews with the same new number in between, the lease is renewed
-  // anyway.
+  // first. If another client uses the same new number in between, this renewal is ignored. That is
+  // harmless, because the other client has renewed the lease.
   const asked = { type: 'lease-show', lease } as const;
   const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
   const attempt = (shown?.attempt ?? 0) + 1;
-  // Renew through the client's `data` session, because its `control` session creates leases. A
-  // renewal from a lease's creating session ties the lease to this connection, so closing the
-  // connection would shorten the lease to its grace period (`graceMs`).
+  // Renew through the client's `data` session, not the `control` session that creates leases. A
+  // renewal from the creating session would tie the lease to this connection, and closing the
+  // connection would then shorten the lease to its grace period (`graceMs`).
   const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
   const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
   const [result] = renewals;

@@ -71,7 +71,10 @@ export class Auth {
     this.#core = core;
   }
 
-  /** Lists users and roles. Administrators see all of them, and other users only their own. */
+  /**
+   * Lists users and roles. Administrators see all of them. Other users see only themselves and
+   * their own roles.
+   */
   async status(options: CallOptions = {}): Promise<AuthStatus> {
     checkOptions(this.#core, shapes.CALL, options);
     const { user, auth } = await query(
@@ -218,7 +221,7 @@ export class Auth {
     if (hashes !== undefined) return hashes;
     throw invalidArgument(
       'client',
-      'must be created with connect() to set passwords or create API tokens',
+      'can set passwords or create API tokens only if it was created with connect()',
     );
   }
 }
@@ -241,7 +244,8 @@ function stored(permissions: Permissions): readonly Permission[] {
     }
     // Require an explicit prefix, so that omitting it by mistake does not grant access to
     // everything.
-    if (typeof prefix !== 'string') throw invalidArgument('prefix', `is required with ${access}`);
+    if (typeof prefix !== 'string')
+      throw invalidArgument('prefix', `is required with access '${access}'`);
     checkText('prefix', prefix);
     return { access, prefix: isKeyAccess(access) ? utf8ByteString(prefix) : prefix };
   });

@@ -136,8 +136,9 @@ function matchesRequest({ members }: MemberList, change: MemberChange): boolean 
   const member = members.find(({ id }) => id === change.id);
   switch (change.type) {
     case 'add': {
-      // A replacement matches whether it is in progress or finished. Both cases need a check,
-      // because the new member's `replaces` field is cleared once the old member has been removed.
+      // If the request replaces a member, the replacement may be in progress or finished. Check
+      // both, because the new member's `replaces` field is cleared once the old member has been
+      // removed.
       const isReplacing = member?.replaces === change.replaces;
       const hasReplaced = !members.some(({ id }) => id === change.replaces);
       return member?.address === change.address && (isReplacing || hasReplaced);
@@ -155,7 +156,7 @@ function toMember(member: NewMember): { readonly id: NodeId; readonly address: s
   checkObject('member', member);
   const { id, address } = member;
   if (typeof address !== 'string' || !isAddress(address)) {
-    throw invalidArgument('address', `must be HOST:PORT: '${String(address)}'`);
+    throw invalidArgument('address', `must be HOST:PORT, not '${String(address)}'`);
   }
   return { id: checkName('id', id) as NodeId, address };
 }

@@ -105,7 +105,7 @@ async function beginOnce(core: OperatorContext, options: AskOptions): Promise<Fi
   const query = { type: 'lease-list', limit: 1 } as const;
   const read = { type: 'query', consistency: 'linearizable', query } as const;
   const { from } = await core.requests.submitTraced(read, options);
-  if (from === undefined) throw new Error("assertion failed: the reply's connection is unknown");
+  if (from === undefined) throw new Error('assertion failed: cannot tell which node replied');
   const first = await askPart(core, from, undefined, 0, options);
   const reported = await ask(core, from, { type: 'status' }, options);
   if (reported.type !== 'status') throw mismatch('status', reported.type);

@@ -9,7 +9,7 @@ const CONDITION = /^(if(?!ace|name|rame)|onlyif|unless|expect|compar|(pre)?cond(
 const NO_CONDITIONS: readonly Advice[] = [
   GUARD,
   [TOKEN, 'this call does not check a token'],
-  [CONDITION, 'this call takes no such condition'],
+  [CONDITION, 'this call does not check this condition'],
 ];
 
 const COMPARE = 'did you mean compare, in txn({ compare, then })?';
@@ -114,7 +114,7 @@ export const RANGE: Shape<Read | Guards | 'limit'> = shape(
 export const WRITE: Shape<Call | Guards> = shape({ ...call, ...guards }, WRITE_CONDITIONS);
 export const DELETE_RANGE: typeof WRITE = {
   ...WRITE,
-  refused: [LIMIT, [/^(start|end)$/, 'pass it in the range'], ...WRITE_CONDITIONS],
+  refused: [LIMIT, [/^(start|end)$/, 'pass it in the range argument'], ...WRITE_CONDITIONS],
 };
 export const PUT: Shape<Call | Guards | 'lease' | 'ttlMs' | 'ifAbsent'> = shape(
   { ...call, ...guards, lease: 1, ttlMs: 1, ifAbsent: 1 },

@@ -14,7 +14,7 @@ export class Calendar {
     try {
       new Intl.DateTimeFormat('en', { timeZone: timezone });
     } catch {
-      throw invalidArgument('timezone', `must be an IANA name, such as Europe/Berlin: ${timezone}`);
+      throw invalidArgument('timezone', `must be an IANA name like Europe/Berlin, not ${timezone}`);
     }
     try {
       this.#cron = new Cron(cron.trim(), { timezone, fixedTimeRule: 'no-wildcard' });

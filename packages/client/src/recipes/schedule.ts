@@ -15,7 +15,10 @@ import { ScheduleRecord, type ScheduleState } from './schedule-record.js';
 export type MissedPolicy = 'skip' | 'latest' | 'all';
 
 export interface ScheduleOptions extends RunOptions {
-  /** Five fields, six with seconds first, or a name such as `@daily`. */
+  /**
+   * A cron expression with five fields, or with six if the first is seconds. Names such as `@daily`
+   * also work.
+   */
   readonly cron: string;
   /** An IANA time zone. Default: UTC, whatever the worker's own zone is. */
   readonly timezone?: string | undefined;
@@ -86,7 +89,8 @@ export async function schedule(
     ...run
   } = options;
   const calendar = new Calendar(cron, timezone);
-  if (!POLICIES.includes(missed)) throw invalidArgument('missed', 'must be skip, latest or all');
+  if (!POLICIES.includes(missed))
+    throw invalidArgument('missed', "must be 'skip', 'latest' or 'all'");
   if (typeof retries !== 'number' || !(retries >= 0)) {
     throw invalidArgument('retries', 'must be a number of at least 0');
   }

@@ -106,8 +106,7 @@ export class StateStream<T> implements Source {
         this.#hasFollowed = true;
       },
       onFailed: (error) => {
-        // After TOO_MANY_WATCHES, retry instead of failing if this stream has opened a watch
-        // before.
+        // TOO_MANY_WATCHES fails the stream only if it has never opened a watch. Otherwise, retry.
         const isCrowded = error.code === 'TOO_MANY_WATCHES' && this.#hasFollowed;
         if (error.code === 'COMPACTED' || isCrowded) this.#list();
         else this.#observed.onFailed(error);

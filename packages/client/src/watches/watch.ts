@@ -28,7 +28,10 @@ import { type WatchHandlers, WatchStream } from './watch-stream.js';
 export type WatchScope = { readonly key: Bytes } | { readonly range: KeyRange } | KeyRange;
 
 export interface WatchOptions {
-  /** The first revision to deliver; fails with COMPACTED if too old. Default: the next one. */
+  /**
+   * The first revision to deliver. The watch fails with COMPACTED if it is too old. Default: the
+   * revision after the current one.
+   */
   readonly fromRevision?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Reports only puts or only deletes. Default: both. */
@@ -50,7 +53,7 @@ export type WatchEvent =
       readonly type: 'put';
       readonly revision: Revision;
       readonly record: KeyValue;
-      /** Set with the `previous` option, if the key existed. */
+      /** The replaced record. Present only if the `previous` option is on and the key existed. */
       readonly previous: KeyValue | undefined;
       /** True for the last event of a revision. A new watch can then resume from `revision + 1`. */
       readonly last: boolean;

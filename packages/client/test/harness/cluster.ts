@@ -141,8 +141,8 @@ export class FakeNode {
   }
 
   /**
-   * Simulates a message from the client: runs `work` once it has arrived and the node is not
-   * frozen.
+   * Simulates a message from the client. Runs `work` once the message has arrived and the node is
+   * not frozen.
    */
   receive(work: () => void): void {
     this.cluster.world.network.send(CLIENT_HOST, this.id, () => this.#process.run(work));
@@ -376,7 +376,7 @@ export class FakeConnection implements Wire {
     if (changes.length > 0) this.sendEvents(watch.watchId, changes);
   }
 
-  /** Drops the frame if the connection closes before it arrives. */
+  /** Runs `work` on the client's side, unless the connection closes first. */
   #deliver(work: () => void, delayMs = 0): void {
     if (delayMs > 0) this.node.cluster.world.after(delayMs, () => this.#deliver(work));
     else this.node.sendToClient(() => this.#open && work());

@@ -21,7 +21,7 @@ export interface Secret {
   /** A random id. For a password, it is also the salt. */
   readonly id: string;
   readonly kind: 'password' | 'token';
-  /** The hash. It is left empty in query results. */
+  /** The hash of the password or token. It is empty in query results. */
   readonly digest: string;
 }
 

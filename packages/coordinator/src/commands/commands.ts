@@ -68,7 +68,8 @@ export type Operation = PutOperation | DeleteOperation | DeleteRangeOperation | 
 export type CompareOperator = '=' | '!=' | '<' | '>';
 
 /**
- * A missing key has version and revisions 0. Of the value comparisons, only `!=` is true for it.
+ * For a missing key, the version and both revisions are 0, and a value comparison is true only with
+ * `!=`.
  */
 export type Compare =
   | {
@@ -125,9 +126,9 @@ export type ClientCommand =
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
   /**
-   * Revokes the lease of an HTTP API candidate with immediate effect. A separate command is needed
-   * because `lease-revoke` is immediate only for the session that created the lease, and HTTP
-   * candidates have no session of their own.
+   * Ends the lease of an HTTP API candidate immediately. These candidates have no session of their
+   * own, and `lease-revoke` makes successors wait for the lease to expire unless the session that
+   * created the lease sends it.
    */
   | { readonly type: 'lease-release'; readonly lease: LeaseId }
   | EtcdCommand

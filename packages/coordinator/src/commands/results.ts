@@ -49,7 +49,7 @@ export type Refusal =
       readonly code: 'PERMISSION_DENIED';
       readonly user: string;
       readonly lacking: Lacking;
-      /** The key, election or lease that the refusal concerns, if any. */
+      /** The key, election or lease that the refusal concerns, or an empty string. */
       readonly name: string;
     }
   | { readonly code: 'SESSION_EXPIRED' }

@@ -9,9 +9,9 @@ import { electionNamed } from './elections.js';
 import { touchElection } from './grants.js';
 
 /**
- * Changes an election's settings. Raising `permits`, the limit on shared holders, promotes
- * candidates in the same entry (K-022). Lowering it evicts no holder: candidates wait until enough
- * holders have left.
+ * Changes an election's settings. If `permits` (the limit on shared holders) is raised, waiting
+ * candidates become holders in the same log entry (K-022). If it is lowered, no holder is evicted,
+ * and candidates wait until enough holders have left.
  */
 export function onConfigure(
   state: State,

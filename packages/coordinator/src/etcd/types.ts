@@ -71,8 +71,8 @@ export interface EtcdOutput {
   /** The number of keys in the range, regardless of filters and limits. */
   readonly count: number;
   /**
-   * Why records were left out: the request's `limit`, or the reply `size` limit. After `size`, the
-   * caller should read the remaining records at the same revision.
+   * Why records were left out: `limit` for the request's limit, or `size` for the reply size limit.
+   * If it is `size`, the caller should read the remaining records at the same revision.
    */
   readonly truncated: 'limit' | 'size' | undefined;
 }
@@ -104,7 +104,7 @@ export type EtcdCommand =
   | { readonly type: 'etcd-advance'; readonly revision: number };
 
 export type EtcdQuery =
-  /** A transaction without writes. Its ranges may read past revisions. */
+  /** A transaction without writes. It may read ranges as of earlier revisions. */
   | { readonly type: 'etcd-read'; readonly txn: EtcdTxn }
   /**
    * Returns the status. If `progress` is true, the node also sends its current revision to each

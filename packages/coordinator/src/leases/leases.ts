@@ -195,7 +195,7 @@ export function onLeaseRelease(
   const unavailable = levelRefusal(state, command);
   if (unavailable !== undefined) return refused(unavailable);
   if (!command.lease.startsWith(HTTP_LEASE_PREFIX)) {
-    return refused(invalidArgument('lease', 'must belong to an HTTP candidate'));
+    return refused(invalidArgument('lease', 'must have been created through the HTTP API'));
   }
   const held = state.leases.get(command.lease);
   if (held !== undefined) endLease(state, entry, held, { released: true, reason: 'user' });
@@ -302,7 +302,7 @@ function campaignsOf(state: State, lease: Lease): Campaign[] {
   const campaigns: Campaign[] = [];
   for (const [campaignId, name] of lease.campaigns) {
     const election = state.elections.get(name);
-    assert(election !== undefined, 'campaign has no election');
+    assert(election !== undefined, 'lease lists a campaign in an unknown election');
     campaigns.push({ campaignId, election, grant: election.grants.get(campaignId) });
   }
   return campaigns;

@@ -50,7 +50,7 @@ const NO_NAMES: Names = new Set<string>();
 export class StateBuilder {
   readonly #state: State = createState();
   /**
-   * For each kind of record, how many the snapshot header announced that have not been read yet.
+   * The number of unread records of each kind, counted down from the totals in the snapshot header.
    */
   readonly #missing: Record<Kind, number>;
   #kind: Kind = 'session';

@@ -41,7 +41,7 @@ export class Deadlines<T extends Timed> {
   clear(timed: T): void {
     if (timed.heapPosition === -1) return;
     const last = this.#heap.pop();
-    assert(last !== undefined, 'item has a position but the heap is empty');
+    assert(last !== undefined, 'the deadline heap is empty, but an item is marked as being in it');
     if (last !== timed) {
       this.#place(last, timed.heapPosition);
       this.#rise(last);

@@ -33,10 +33,10 @@ export interface Entry {
 }
 
 /**
- * Reports that a lease was created, renewed or ended, if that lease has a grace period (it then
- * expires early when its connection closes). `renewals` is the lease's renewal count, which is 0
- * for a new lease. `renewals` is undefined if the lease ended or was renewed by a session other
- * than its creator; a disconnect then does not start the grace period.
+ * Reports that a lease with a grace period was created, renewed or ended. Such a lease expires
+ * early if its connection closes. `renewals` is its renewal count, starting at 0. It is undefined
+ * if the lease ended or a session other than its creator renewed it. In those cases, a disconnect
+ * does not start the grace period.
  */
 export interface Carried {
   readonly lease: LeaseId;

@@ -79,7 +79,7 @@ function checkHistory(state: State): void {
   for (const { name, handOvers } of state.elections.values()) {
     for (const { id, handOver } of handOvers) {
       assert(handOver.election === name, `${name} lists another election's history`);
-      assert(state.handOvers.has(id), `history of ${name} is missing from the global list`);
+      assert(state.handOvers.has(id), `a history record of ${name} is not in state.handOvers`);
     }
     listed += handOvers.size;
   }
@@ -110,7 +110,7 @@ function checkTokens(state: State): void {
     }
     held += grants.size;
   }
-  assert(held === state.grants.size, 'token index does not match the holders');
+  assert(held === state.grants.size, 'state.grants does not match the holders of the elections');
 }
 
 function checkLeases(state: State): void {
@@ -124,10 +124,10 @@ function checkLeases(state: State): void {
       const election = state.elections.get(name);
       const isQueued = election?.queue.has(campaignId) === true;
       const isHolder = election?.grants.has(campaignId) === true;
-      assert(isQueued !== isHolder, 'a campaign must either wait or hold its election');
-      assert(lease.campaignIds.has(campaignId), 'a campaign id is missing from its lease');
+      assert(isQueued !== isHolder, 'a campaign must be either queued or a holder');
+      assert(lease.campaignIds.has(campaignId), 'lease.campaignIds lacks an active campaign');
     }
-    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease outlived its campaigns');
+    assert(!lease.ending || lease.campaigns.size > 0, 'revoked lease with no campaigns remains');
   }
   for (const record of state.keys.values()) attached -= record.lease === undefined ? 0 : 1;
   assert(attached === 0, "a key is missing from its lease's key set");

@@ -195,7 +195,7 @@ export class TableView<R extends TableRecord> {
     this.release();
   }
 
-  /** Stops copying records for this view. */
+  /** Closes the view, so that the table no longer saves old versions of records for it. */
   release(): void {
     this.saved.clear();
     this.#state.onRelease();

@@ -61,9 +61,8 @@ export function dueCommands(
   if (delayed.length > 0) {
     commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
   }
-  // The deadline heap holds each vacant election with a deadline of `ELECTION_VACANT_MS` after it
-  // became vacant. When there are many elections, the shorter delay `removedAfterMs` applies, so
-  // query the heap for a time that is later by the difference between the two delays.
+  // A vacant election's deadline in the heap always assumes the delay `ELECTION_VACANT_MS`. When
+  // there are many elections, `removedAfterMs` is shorter, so look ahead by the difference.
   const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
   const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
   const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);

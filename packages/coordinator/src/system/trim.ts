@@ -21,8 +21,8 @@ type Trim = Extract<SystemCommand, { type: 'trim' }>;
  */
 const TRIM_FROM_SHARE = 3 / 4;
 /**
- * When memory is low, the leader deletes election history until it uses at most this fraction of
- * the state quota.
+ * Once the state reaches `TRIM_FROM_SHARE`, the leader deletes election history until the history
+ * uses at most this fraction of the state quota.
  */
 const HISTORY_SHARE = 1 / 8;
 /**

@@ -378,7 +378,7 @@ export class NaiveModel {
     this.happened.push('election removed');
   }
 
-  /** If the election is in use, records the current time as the earliest start of its vacancy. */
+  /** Resets the election's `vacantSinceMs` to now if it is in use, so that it is not removed. */
   #noteVacancy(name: string): void {
     const { permits, lockDelayMs } = this.settingsOf(name);
     const isKept = this.paused.has(name) || permits > 0 || lockDelayMs > 0;

@@ -38,10 +38,9 @@ export async function withConnection<T>(
 }
 
 /**
- * Runs `work` in a transaction. In MySQL, a deadlock or DDL statement ends a transaction early,
- * which releases the row lock on the fencing token. To keep later statements from committing
- * unchecked, autocommit is turned off, and a savepoint detects the early end so that they are
- * rolled back.
+ * Runs `work` in a transaction. In MySQL, a deadlock or DDL statement ends a transaction early and
+ * releases the row lock on the fencing token, so later statements must not commit. This function
+ * therefore turns autocommit off, detects an early end with a savepoint, and then rolls back.
  */
 export async function transact<T>(
   connection: Connection,

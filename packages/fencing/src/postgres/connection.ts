@@ -45,9 +45,9 @@ export async function withConnection<T>(
 
 export async function commit(client: ClientBase, grant: Grant | undefined): Promise<void> {
   const { command } = await client.query('COMMIT').catch((error: DatabaseError) => {
-    // Tell a definite rejection of the commit, such as a deferred constraint violation, from an
-    // unknown outcome. Check common error codes as well as `severity`, because the server may
-    // report `severity` in another language.
+    // Distinguish a rejected commit, such as a deferred constraint violation, from an unknown
+    // outcome. Check common error codes as well as `severity`, because the server may report
+    // `severity` in another language.
     const refused = error.severity === 'ERROR' || /^(23...|40001|25P03)$/.test(error.code ?? '');
     throw refused ? error : outcomeUnknown(grant, error);
   });

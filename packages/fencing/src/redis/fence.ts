@@ -37,7 +37,7 @@ export class Fence extends BaseFence {
    */
   async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
     if (!Array.isArray(commands)) {
-      throw new FenceError('INVALID_OPERATION', "commands must be an array: [['SET', key, value]]");
+      throw new FenceError('INVALID_OPERATION', "commands must be an array, like [['SET', k, v]]");
     }
     const parsed = this.parse(source);
     const { grant, lock = '' } = parsed;

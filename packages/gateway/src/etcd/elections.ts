@@ -85,9 +85,9 @@ export async function campaign(
 }
 
 /**
- * Deletes a candidate's key (`own`), but only if no later call has rewritten it and, when `ahead`
- * is given, that earlier candidate's key still exists. Errors are ignored, because `own` is also
- * deleted when its lease ends.
+ * Deletes a candidate's key (`own`), unless a later call has rewritten it. If `ahead` (an earlier
+ * candidate's key) is given, `own` is deleted only if `ahead` still exists. Errors are ignored,
+ * because `own` is also deleted when its lease ends.
  */
 async function withdraw(backend: Backend, own: KeyRecord, ahead?: KeyRecord): Promise<void> {
   const compares = [

@@ -22,7 +22,8 @@ export function parseMessages(type: protobuf.Type, body: string, max: number): r
     tokens += 1;
     if (tokens > TOKENS_MAX) throw etcdError('tooLarge');
     if (token === '{' || token === '}') depth += token === '{' ? 1 : -1;
-    if (depth > DEPTH_MAX) throw invalid('the body', `must not be nested deeper than ${DEPTH_MAX}`);
+    if (depth > DEPTH_MAX)
+      throw invalid('the body', `must not be nested deeper than ${DEPTH_MAX} levels`);
     if (token === '}' && depth === 0) return '},';
     // Quote long integers such as lease ids, because JSON.parse would round them.
     return /^-?\d{16,}$/.test(token) ? `"${token}"` : token;
@@ -80,7 +81,7 @@ function readValue({ name, type, resolvedType }: protobuf.Field, value: unknown)
   throw invalid(name, `must be a ${expected}`);
 }
 
-/** Whether the text is padded base64. Line breaks, which `base64` inserts, are allowed. */
+/** Whether the text is padded base64. Allows line breaks, which the `base64` command inserts. */
 function isBase64(text: string): boolean {
   const joined = text.replace(/[\r\n]/g, '');
   return joined.length % 4 === 0 && BASE64.test(joined);

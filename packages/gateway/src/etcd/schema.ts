@@ -177,7 +177,10 @@ export function encode(type: protobuf.Type, message: object): Buffer {
   return type.encode(message).finish() as Buffer;
 }
 
-/** Decodes a message into its type in `messages.ts`. Throws if the bytes are malformed. */
+/**
+ * Decodes a protobuf message. `messages.ts` declares the result types. Throws if the bytes are
+ * malformed.
+ */
 export function decode(type: protobuf.Type, bytes: Uint8Array): object {
   checkWireTypes(type, protobuf.Reader.create(bytes), bytes.length, { fields: FIELDS_MAX });
   return type.toObject(type.decode(bytes), { longs: String, defaults: true });

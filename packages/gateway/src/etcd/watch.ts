@@ -158,7 +158,8 @@ class WatchSet {
       throw new EtcdError('Unknown', 'mvcc: duplicate watch ID provided on the WatchStream');
     }
     if (this.#watches.size >= WATCHES_PER_STREAM_MAX) throw etcdError('tooManyRequests');
-    // Check read permission now, because etcd clients expect that error in the first response.
+    // Check read permission now, because etcd clients expect a permission error in the first
+    // response.
     if (backend.caller.user !== undefined)
       await read(backend, txnOf(rangeOf(keys, { returns: 'count' })), true);
     return keys;

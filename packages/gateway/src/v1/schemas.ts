@@ -111,7 +111,7 @@ export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests
     response: observation,
   },
   observe: {
-    summary: 'Stream the leader as JSON lines: now, after changes, and every 10 seconds.',
+    summary: 'Stream JSON lines that name the leader: at once, on each change, and every 10 s.',
     request: z.strictObject({ election: name }),
     response: observation,
   },

@@ -17,8 +17,8 @@ const END_REASONS = ['user', 'lease-expired', 'lease-revoked'];
 const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 300];
 
 /**
- * A coordinator that also records metrics and refused writes. The recording does not affect its
- * results or state.
+ * A coordinator that also records metrics and keeps a list of refused writes. The recording does
+ * not affect its results or state.
  */
 export class ObservedCoordinator extends Coordinator {
   /** Writes rejected for a stale fencing token, grouped by token and election, oldest first. */

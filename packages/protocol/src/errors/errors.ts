@@ -215,7 +215,7 @@ function fenced(election: string, current: bigint | undefined): ErrorBody {
   const message =
     current === undefined
       ? `the token is not current: ${election} has no leader`
-      : `the current token of ${election} is ${current}`;
+      : `the token was refused: the current token of ${election} is ${current}`;
   const details = current === undefined ? { election } : { election, current: current.toString() };
   return errorBody('FENCED', message, details);
 }

@@ -10,7 +10,7 @@ export function oversizeReply({ requestId, body }: Reply, actual: number, limit:
 }
 
 function oversize(type: Reply['body']['type'], actual: number, limit: number): ErrorBody {
-  const reason = `reply (about ${actual} bytes) exceeds the limit of ${limit}`;
+  const reason = `reply (about ${actual} bytes) exceeds the limit of ${limit} bytes`;
   if (type === 'command') {
     const message = `the command was applied, but its ${reason}`;
     return errorBody('REPLY_DROPPED', message, { limit, actual });

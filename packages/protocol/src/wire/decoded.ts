@@ -47,7 +47,7 @@ export function exceeded(field: string, limit: number, actual: number, unit?: st
 /** The error for a type of request, command or query that this version does not know. */
 export function unknownKind(field: string, tag: unknown): DecodeFault {
   const shown = typeof tag === 'number' ? tag : typeof tag;
-  return new DecodeFault('UNKNOWN_REQUEST', field, `has the unknown tag ${shown}`, {
+  return new DecodeFault('UNKNOWN_REQUEST', field, `has an unknown type tag (${shown})`, {
     tag: shown,
   });
 }

@@ -152,5 +152,5 @@ export function list<T>(
 }
 
 export function unknownTag(field: string, tag: unknown): DecodeFault {
-  return invalid(field, `has the unknown tag ${typeof tag === 'number' ? tag : typeof tag}`);
+  return invalid(field, `has an unknown type tag (${typeof tag === 'number' ? tag : typeof tag})`);
 }

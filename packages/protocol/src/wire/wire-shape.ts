@@ -1,7 +1,7 @@
 /**
- * Validates untrusted bytes in one pass before msgpackr sees them. The input must be exactly one
- * complete value of bounded depth and size, using only nil, booleans, integers, float64, strings,
- * bytes and arrays.
+ * The limits for `shapeFault`, which validates untrusted bytes in one pass before msgpackr sees
+ * them. The input must be exactly one complete value of bounded depth and size, using only nil,
+ * booleans, integers, float64, strings, bytes and arrays.
  *
  * Strings must be valid UTF-8. msgpackr has three string decoders that can disagree on invalid
  * input, which could make replicas diverge.
@@ -53,7 +53,7 @@ export function shapeFault(
     if (items > bytes.length - position) return TRUNCATED;
     values += items;
     if (values > bounds.valuesMax) return `has more than ${bounds.valuesMax} values`;
-    if (open.length >= bounds.depthMax) return `is nested deeper than ${bounds.depthMax}`;
+    if (open.length >= bounds.depthMax) return `is nested deeper than ${bounds.depthMax} levels`;
     open.push(expected);
     expected = items;
   }

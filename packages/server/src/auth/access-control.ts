@@ -65,8 +65,9 @@ export class AccessControl {
   }
 
   /**
-   * Writes an applied entry to the audit log if necessary, and rechecks watch permissions. Call it
-   * before applying the next entry. `from` is the connection that sent the command.
+   * Writes an applied command to the audit log if it is administrative or was denied, and rechecks
+   * watch permissions. Call it before applying the next entry. `from` is the connection that sent
+   * the command.
    */
   applied(
     index: number,

@@ -7,8 +7,8 @@ const admin: Rule<unknown> = (rights) => rights.check('admin');
 
 /** The permission check that each request type must pass on arrival, after authentication. */
 const RULES: { readonly [R in ClientRequest as R['type']]: Rule<R> } = {
-  // Commands and queries pass here, because the state machine checks permissions when it applies a
-  // command or answers a query.
+  // Any user may send commands and queries, because the state machine checks permissions later,
+  // when it applies the command or answers the query.
   command: anyUser,
   query: anyUser,
   watch: (rights, { target }) => checkWatch(rights, target),

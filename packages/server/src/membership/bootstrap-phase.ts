@@ -63,7 +63,9 @@ export class BootstrapPhase {
     });
   }
 
-  /** Starts an existing member immediately, or begins the bootstrap. */
+  /**
+   * Calls `onMember` immediately if this node is already a member. Otherwise begins the bootstrap.
+   */
   start(): void {
     if (this.#identity !== undefined) {
       this.#handlers.onMember(this.#identity);
@@ -203,7 +205,7 @@ export class BootstrapPhase {
       const own = this.#identity?.clusterId;
       this.#refuse(
         `${others} are not in this data directory's cluster (${own}): start ` +
-          'this node with its data directory for their cluster, or correct --peers',
+          'this node with the data directory that it used in their cluster, or correct --peers',
       );
     }
     return refusal;

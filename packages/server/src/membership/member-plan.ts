@@ -98,7 +98,7 @@ function planJoin(
   const isReplaced = known !== undefined && ![incarnation, ''].includes(known.incarnation);
   if (!isReplaced) return planned(configured);
   if (!rejoin) {
-    const message = `${id} is a member with another data directory; to replace it, use --rejoin`;
+    const message = `${id} joined with a different data directory; to replace it, use --rejoin`;
     return refuse('MEMBER_EXISTS', message);
   }
   const liveness = health.livenessOf(id);

@@ -12,9 +12,7 @@ const REPORT_COUNTS_MS = 5 * REPORT_EVERY_MS;
 /** Free space that every voter needs in addition to one snapshot and a full log. */
 const SPARE_BYTES = 256 * 1024 * 1024;
 
-/**
- * The value used if free disk space is unknown. It is unlimited, so that writes are not blocked.
- */
+/** Unknown free disk space counts as unlimited, so that it does not block writes. */
 const UNLIMITED_BYTES = Number.MAX_SAFE_INTEGER;
 
 interface Heard {

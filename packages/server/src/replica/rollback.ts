@@ -2,10 +2,10 @@ import { lastIndex, type Message, type RaftState } from '@raftd/raft';
 import { NodeFault } from '../faults.js';
 
 /**
- * Detects a data directory that was replaced by an older copy of itself. Every heartbeat carries
- * the highest index that this node acknowledged to that leader. A node acknowledges entries only
- * after they and the term are durable, and only a later leader can remove them. So if the node now
- * lacks that term or index, it has lost data.
+ * Detects a data directory that was replaced by an older copy of itself. Each heartbeat carries the
+ * leader's term and the highest index that this node acknowledged to that leader. A node stores the
+ * term and the entries before it acknowledges them, and only a later leader can remove the entries.
+ * So if the node now lacks that term or index, it has lost data.
  */
 export function rollbackFault(state: Readonly<RaftState>, message: Message): NodeFault | undefined {
   if (message.type !== 'heartbeat' || message.matchIndex === 0) return undefined;

@@ -122,7 +122,7 @@ export class Administration {
     if (this.#parts.isServing() && !this.#parts.replica.isTransferring) this.#members.observe();
   }
 
-  /** Releases idle backups. Called on every tick. */
+  /** Drops the backups that clients have stopped downloading. Called on every tick. */
   sweep(nowMs: number): void {
     this.#backups.sweep(nowMs);
   }

@@ -183,7 +183,7 @@ export class Connection implements WatchOwner {
  */
 const TARGET_FRACTION = 0.75;
 
-/** All client connections of the node, and those with replies to send. */
+/** Tracks the node's client connections, and which of them have replies to send. */
 export class Connections implements ConnectionListener {
   readonly #all = new Set<Connection>();
   readonly #countByUser = new Map<string, number>();

@@ -61,7 +61,9 @@ export class Reads {
     if (this.#answers.take(pending)) this.#answer(pending);
   }
 
-  /** Requests one read index for all waiting reads. Called once per iteration. */
+  /**
+   * Requests one read index for all waiting reads. Called once per iteration of the replica loop.
+   */
   register(source: ReadSource): void {
     if (this.#waiting.length === 0) return;
     if (this.#lease && this.#serveByLease(source)) return;

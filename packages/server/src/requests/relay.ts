@@ -23,11 +23,10 @@ export interface RelayOptions {
 }
 
 /**
- * Forwards one client connection to another member over a dedicated connection. The client takes
- * any reply as proof that its connection to the leader was still open. It relies on that proof,
- * because a lease with a grace period expires early once the leader sees that connection close. A
- * relay therefore never answers a valid request itself, never reconnects, and closes each side when
- * the other closes.
+ * Forwards one client connection to another member over a dedicated connection. A lease with a
+ * grace period expires early once the leader sees the client's connection close, and the client
+ * takes any reply as proof that the connection was still open. A relay therefore never answers a
+ * valid request itself, never reconnects, and closes each side when the other closes.
  */
 export class Relay {
   readonly #options: RelayOptions;

@@ -194,7 +194,7 @@ export class ReplyQueue {
     const result = this.#source.query(connection, query);
     if (result.type === 'refused') return { type: 'error', error: refusalBody(result.refusal) };
     if (result.type !== 'cursor-expired') return { type: 'query', result };
-    const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; restart the range');
+    const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; read the range again');
     return { type: 'error', error };
   }
 }

@@ -131,7 +131,7 @@ export class EventWindow {
 
   #dropFirst(): void {
     const first = this.#inSlot(this.#head);
-    if (first === undefined) throw new Error('event window counters are inconsistent');
+    if (first === undefined) throw new Error('cannot drop an event from an empty buffer');
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;

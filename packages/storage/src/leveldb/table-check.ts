@@ -46,8 +46,8 @@ function readManifest(path: string): Buffer | undefined {
 
 /**
  * Whether LevelDB's manifest lists a table file with this number and size. A table is listed only
- * after it is synced. Other table files need no check, because LevelDB ignores unlisted files and
- * rejects listed ones that are truncated.
+ * after it is synced. A file that does not match needs no check, because LevelDB ignores unlisted
+ * files and rejects listed ones that are truncated.
  */
 function isListed(manifest: Buffer, number: number, size: number): boolean {
   const place = [...varint(number), ...varint(size)];

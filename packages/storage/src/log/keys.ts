@@ -3,9 +3,9 @@ import { readWide, writeWide } from './wide-integer.js';
 const LOG_PREFIX = 1;
 
 /**
- * The metadata keys must sort after the log entries. Every batch rewrites one of them, so every
- * LevelDB table file contains it. If it sorted first, each new file's key range would overlap all
- * older files, and every LevelDB compaction would rewrite the whole log.
+ * The metadata keys must sort after the log entries. Every batch rewrites `SEAL_KEY`, so every
+ * LevelDB table file contains that key. If the key sorted first, each new file's key range would
+ * overlap all older files, and every LevelDB compaction would rewrite the whole log.
  */
 export const META_KEY: Uint8Array = Uint8Array.of(2);
 export const IDENTITY_KEY: Uint8Array = Uint8Array.of(3);

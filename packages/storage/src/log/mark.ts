@@ -75,8 +75,8 @@ export class MarkFile {
   }
 
   /**
-   * Writes a summary of the store (`Seal`) over the older of the two that the file holds. Until it
-   * is synced, the write survives a process crash but not a power failure.
+   * Writes a summary of the store (`Seal`) to the file, replacing the older of its two summaries.
+   * Until it is synced, the write survives a process crash but not a power failure.
    */
   write(encodedSeal: Buffer): void {
     const slot = this.#slot === 0 ? 1 : 0;

@@ -17,8 +17,7 @@ import { decodeSeal, describeSeal, encodeSeal } from './seal.js';
 import type { StartRecord } from './start-record.js';
 import { decodeStart } from './start-record.js';
 
-// Reads the data directory's metadata record, and checks its format version and node id.
-
+/** Reads the data directory's metadata record, and checks its format version and node id. */
 export function readMeta(database: LevelDatabase, directory: string, nodeId: NodeId): Meta {
   const bytes = database.readNow(META_KEY);
   if (bytes === undefined) throw damaged("the record of the directory's node id is missing");
@@ -27,7 +26,7 @@ export function readMeta(database: LevelDatabase, directory: string, nodeId: Nod
   if (meta.format !== FORMAT_VERSION && meta.format !== FORMER_FORMAT_VERSION) {
     throw new StorageError(
       'DATA_FORMAT_UNKNOWN',
-      `data directory ${directory} has format ${meta.format}, this version reads ` +
+      `data directory ${directory} has format ${meta.format}, but this raftd reads formats ` +
         `${FORMER_FORMAT_VERSION} and ${FORMAT_VERSION}: run the version that wrote it`,
     );
   }
@@ -102,7 +101,7 @@ export function assertNothingLost(seal: Seal, content: MarkContent): void {
     throw damaged(
       `the end of the log is missing: it is at ${describeSeal(seal)}, but the file "mark", ` +
         "which records the log's last write, has " +
-        (content.bothValid ? describeSeal(mark) : `more than ${describeSeal(mark)}`),
+        (content.bothValid ? describeSeal(mark) : `a write after ${describeSeal(mark)}`),
     );
   }
   const isSame = encodeSeal(seal).equals(encodeSeal(mark));
@@ -121,8 +120,8 @@ export function assertNothingLost(seal: Seal, content: MarkContent): void {
     );
   if (term === markTerm && markVote !== undefined && votedFor !== markVote) {
     throw damaged(
-      `the log voted for ${votedFor ?? 'nobody'} in term ${term}, but the file "mark", which ` +
-        `records the log's last write, has a vote for ${markVote}`,
+      `the log has a vote for ${votedFor ?? 'nobody'} in term ${term}, but the file "mark", ` +
+        `which records the log's last write, has a vote for ${markVote}`,
     );
   }
 }

@@ -32,7 +32,7 @@ export interface Seal {
 export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
 
 /**
- * The byte layout of an encoded `Seal`:
+ * The fields of an encoded `Seal`, in order, each with its type (u32 is 32-bit unsigned):
  *
  * crc u32 (of the rest) · layout u8 · sequence u64 · term u64 · promise f64 · last index u64 · last
  * term u64 · chain u32 · identity u32 · origin: index u64, term u64, chain u32 · start u32 · vote

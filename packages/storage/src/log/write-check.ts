@@ -27,7 +27,10 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   let term = 0;
   for (const entry of entries) {
     assert(entry.index === previous + 1, `entry ${entry.index} follows ${previous}`);
-    assert(entry.term >= term, `entry ${entry.index} has term ${entry.term}, below ${term}`);
+    assert(
+      entry.term >= term,
+      `entry ${entry.index} lowers the term from ${term} to ${entry.term}`,
+    );
     previous = entry.index;
     term = entry.term;
   }

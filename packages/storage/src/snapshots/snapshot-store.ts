@@ -12,8 +12,8 @@ export interface SnapshotStore {
   /** Starts a snapshot of the local state, discarding any unfinished one. */
   create(snapshot: Snapshot): SnapshotWriter;
   /**
-   * Starts or resumes a download, keeping parts received earlier, even before a restart. Discards a
-   * partial download of any other snapshot. The previous writer must no longer be used.
+   * Starts or resumes a download. Parts that were already received are kept, even across a restart.
+   * Discards a partial download of any other snapshot. The previous writer must no longer be used.
    */
   resume(
     snapshot: Snapshot,

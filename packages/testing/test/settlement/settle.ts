@@ -4,7 +4,7 @@ import type { Client } from '@raftd/client';
 export async function settle(client: Client, candidate: string, day: string): Promise<void> {
   await client.election('settlement').run({ candidate, ttlMs: 5_000 }, async (leadership) => {
     const { signal } = leadership;
-    const progress = await leadership.resume<Record<string, string>>(); // day: last payment settled
+    const progress = await leadership.resume<Record<string, string>>(); // last payment of each day
     const settled = Buffer.from(progress.last?.[day] ?? '');
     const { records } = await client.rangeAll({ prefix: `payments/${day}/` }, { signal });
     for (const { key, keyText: payment, valueText: cents } of records) {

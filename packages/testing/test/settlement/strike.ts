@@ -73,7 +73,7 @@ class WorkerPool {
     this.#started += 1;
     const name = `worker-${this.#started}`;
     this.#working.set(name, client);
-    // Every second worker settles the days in reverse order.
+    // Half of the workers process the days in reverse order.
     void this.#work(name, client, this.#started % 2 === 0 ? DAYS : DAYS.toReversed());
   }
 

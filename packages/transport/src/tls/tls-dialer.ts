@@ -48,8 +48,8 @@ export class TlsDialer {
 
   /**
    * If TLS is optional, watches a new connection to decide how to dial this address next. If the
-   * address answers TLS in plain text, the next connection uses plain text. When a plain-text
-   * connection closes, TLS is tried again.
+   * server replies to the TLS handshake in plain text, the next connection uses plain text. When a
+   * plain-text connection closes, TLS is tried again.
    */
   observe(address: string, socket: EventEmitter): void {
     if (!this.isOptional) return;
@@ -59,8 +59,9 @@ export class TlsDialer {
 }
 
 /**
- * Checks a server's host name. Unlike the default check of Node.js, it requires a server
- * certificate. Otherwise, a user's certificate would pass if its common name equals the host.
+ * Checks a server's host name. Unlike the default check of Node.js, it also requires a certificate
+ * that is issued for server use. Otherwise, a user's certificate would pass if its common name
+ * equals the host.
  */
 function checkHost(host: string, certificate: PeerCertificate): Error | undefined {
   if (isServerCertificate(certificate)) return checkServerIdentity(host, certificate);

@@ -7,11 +7,12 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L6: an expiry has no effect if the lease was renewed after the leader proposed the expiry. L7:
- * only a closed connection shortens a lease, and a new renewal extends it. L8: a renewal never
- * revives a lease, and an old renewal extends nothing. A renewal reply must list exactly the
- * leaderships and locks that the lease holds: a missing one would stop a valid holder (L7), and an
- * extra one would let a former holder continue (L8).
+ * Checks three lease invariants:
+ * - L6: an expiry has no effect if the lease was renewed after the leader proposed the expiry.
+ * - L7: only a closed connection shortens a lease. A renewal with the highest attempt number so far
+ *   extends it, and the reply lists every leadership and lock that the lease holds.
+ * - L8: a renewal never revives an ended lease, and a duplicate or out-of-order renewal extends
+ *   nothing. The reply lists no leadership or lock that has ended.
  */
 export function leasesKept(context: HistoryContext): StormChecker & EntryReader {
   const { log } = context;

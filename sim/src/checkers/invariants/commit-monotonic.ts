@@ -2,8 +2,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S4: the commit index never decreases in a running node, restarts at or above the snapshot, and
- * never exceeds the last index.
+ * S4: the commit index never decreases in a running node, and never exceeds the last log index.
+ * After a restart, it is at least the snapshot's index.
  */
 export function commitMonotonic(): Invariant {
   return {

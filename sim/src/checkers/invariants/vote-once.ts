@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S2: a node votes for one candidate per term, across restarts. Votes are counted from sent
- * messages, with a campaign as a self-vote.
+ * S2: a node votes for at most one candidate per term, even across restarts. The check reads votes
+ * from sent messages. A vote request counts as the sender's vote for itself.
  */
 export function voteOnce(): Invariant {
   /** The candidate that each voter voted for in each term. */

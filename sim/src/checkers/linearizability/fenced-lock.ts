@@ -10,11 +10,10 @@ export type FencedLockModel = Model<LockState, LockInput, LockOutput, Expire>;
 /**
  * Jepsen's FencedMutex model, extended with expiry (L10). An acquire needs a free lock and a token
  * above all earlier ones. A release by the holder frees the lock. A release by another client only
- * marks the hold as ending, so that the holder has time to stop. A write with a fencing token
- * succeeds exactly when that token belongs to the current hold and the hold is not ending. The
- * checker may insert an expiry at any time from `heldUntilMs` on or, if the acquire's outcome is
- * unknown, from the time of the acquire call. Until the checker inserts one, the holder keeps the
- * lock, even after `heldUntilMs`.
+ * marks the lock as ending, so that the holder has time to stop. A write succeeds exactly when it
+ * has the holder's fencing token and the lock is not ending. The lock expires only when the checker
+ * inserts an expiry. The checker may do so from `heldUntilMs` on or, if the acquire's outcome is
+ * unknown, from the time of the acquire call.
  */
 export const fencedLockModel: FencedLockModel = {
   name: 'fenced-lock',

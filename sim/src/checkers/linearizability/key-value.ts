@@ -14,11 +14,11 @@ import type { Model, Partition } from './model.js';
 export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvVanish>;
 
 /**
- * The model of the key-value store, which starts empty. Keys are checked separately unless a
- * transaction joins them; `kv-between.ts` has the checks across keys.
- * Revisions increase with each change. Replies may omit versions and revisions. An unknown revision
- * is kept as a range that later replies narrow (`kv-draft.ts`). Histories omit rejected operations,
- * and express range operations as transactions over the workload's keys.
+ * The model of the key-value store. The store starts empty, and each change increases its revision.
+ * Keys are checked separately unless a transaction joins them; `kv-between.ts` has the checks
+ * across keys. A reply may omit versions and revisions, so the model keeps an unknown revision as a
+ * range that later replies narrow (`kv-draft.ts`). A history must omit rejected operations, and
+ * must express range operations as transactions over the workload's keys.
  */
 export const keyValueModel: KeyValueModel = {
   name: 'key-value',

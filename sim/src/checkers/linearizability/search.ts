@@ -11,9 +11,9 @@ import type { CheckLimits } from './verdict.js';
 export type SearchEnd = 'found' | 'none' | 'spent';
 
 /**
- * How far a failed search path got. Paths are ranked by the highest `entry`, then by the most
- * operations with known outcomes put in order (`placed`), then by the fewest other operations used
- * (`taken`).
+ * How far a failed search path got. `placed` counts the path's operations with known outcomes, and
+ * `taken` counts its other operations. Paths are ranked by the highest `entry`, then the highest
+ * `placed`, then the lowest `taken`.
  */
 export interface Reach {
   /** The return in the timeline at which the path failed. */

@@ -5,7 +5,8 @@ import { type Chosen, oneOf } from './one-of.js';
 import type { Scope } from './scope.js';
 
 /**
- * Builds one state space to search, whose first step chooses one of the cluster bounds in `worlds`.
+ * Combines several cluster setups (`worlds`) into one state space. The first step of the search
+ * chooses the setup.
  */
 export function raftScope(
   name: string,

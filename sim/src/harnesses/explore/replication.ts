@@ -3,8 +3,8 @@ import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
 /**
- * Limits the search to three elections and three proposed values. That is enough to reach Figure
- * 3.7 of the Raft dissertation, and logs with entries left by earlier leaders.
+ * Limits the search to three elections and three proposed values. That is enough to reach states in
+ * which logs hold entries of earlier leaders, including Figure 3.7 of the Raft dissertation.
  */
 const LEADERS: ClusterBounds = {
   name: 'three elections, three values, a crash',

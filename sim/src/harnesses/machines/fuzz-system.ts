@@ -8,7 +8,7 @@ import {
 } from '@raftd/coordinator';
 import type { Rng } from '../storm/planner/rng.js';
 
-/** The state machine values from which `fuzzSystemCommand` builds commands that may be outdated. */
+/** The state machine values that `fuzzSystemCommand` uses to build commands. */
 export interface Knowledge {
   readonly clusterTimeMs: number;
   readonly lastSession: SessionId | undefined;

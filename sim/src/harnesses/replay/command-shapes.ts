@@ -4,8 +4,8 @@ import type { Fields, Shape } from './shapes.js';
 import { either, listOf, number, optional, tagged, truth, whole, word } from './shapes.js';
 
 /**
- * The largest node or client position in a plan. Positions are taken modulo the number of nodes or
- * clients, so they may exceed that number.
+ * The largest index that a plan may use for a node or client. An index may exceed the number of
+ * nodes or clients, because it is taken modulo that number.
  */
 export const POSITION_MAX = 1_000_000;
 const KEYS_MAX = 128;

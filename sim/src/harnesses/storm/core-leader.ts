@@ -2,8 +2,8 @@ import type { NodeId } from '@raftd/raft';
 import type { CoreView } from '../../kernel/core-view.js';
 
 /**
- * The Raft state of one node of the quorum that the simulator repairs after injecting faults, in
- * order to check that the cluster makes progress again.
+ * After injecting faults, the simulator repairs a quorum and checks that the cluster makes progress
+ * again. This is the Raft state of one node in that quorum.
  */
 export interface CoreMember {
   readonly id: NodeId;

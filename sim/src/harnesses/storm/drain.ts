@@ -1,6 +1,7 @@
 /**
- * One drain call in this many yields to the real event loop, so that Node.js can report unhandled
- * rejections and signals. Yields are rare because each costs as much as several simulated events.
+ * The drain function yields to the real event loop once per this many calls, so that Node.js can
+ * report unhandled rejections and signals. It yields rarely because a yield costs as much as
+ * several simulated events.
  */
 const LOOP_EVERY = 512;
 

@@ -8,8 +8,8 @@ const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
 const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
 
 /**
- * Bugs in shared locks, operator commands, job checkpoints and a former holder's regaining of its
- * leadership (`reclaim`).
+ * Bugs in shared locks, operator commands, job checkpoints and `reclaim`, which lets a former
+ * holder regain its leadership.
  */
 export const LOCK_BUGS: readonly Mutant[] = [
   {

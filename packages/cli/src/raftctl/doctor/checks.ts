@@ -46,7 +46,7 @@ const REMEDIES = {
   clock: 'Run NTP on the node and on this machine. Schedules and certificates need correct time.',
   version: 'Finish the upgrade. New features stay off until all nodes support them.',
   quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
-  disk: 'Free disk space. Writes stop when any voter has no room for a snapshot.',
+  disk: 'Free up disk space. Writes stop when any voter has no room for a snapshot.',
   certificate: 'Issue a new certificate with raftctl cert and replace the files.',
   'client certificate': 'Issue a new certificate with raftctl cert and pass it as --tls-cert.',
   tls: 'Anyone who reaches the port has full access. See docs/security.md.',

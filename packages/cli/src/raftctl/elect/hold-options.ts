@@ -42,13 +42,13 @@ With --restart, "on-lost" restarts CMD after the leadership or lock is lost,
 Each run gets a new fencing token.
 
 CMD gets RAFTD_TOKEN, RAFTD_ELECTION and RAFTD_HOLDER in its environment.
-SIGTERM, SIGINT, SIGHUP and SIGQUIT stop CMD and release NAME. SIGUSR1,
-SIGUSR2 and SIGWINCH are forwarded to CMD.
+SIGTERM, SIGINT, SIGHUP and SIGQUIT stop CMD and release the leadership or lock.
+SIGUSR1, SIGUSR2 and SIGWINCH are forwarded to CMD.
 
-CMD runs in its own session, so that all of its processes can be stopped. It can
-use stdin, stdout and stderr but cannot open /dev/tty, so password prompts from
-sudo or ssh fail. Processes that leave the session (setsid, docker run) are not
-stopped and must check their token.
+CMD runs in its own Unix session, so that all its processes can be stopped. It
+can use stdin, stdout and stderr but cannot open /dev/tty, so password prompts
+from sudo or ssh fail. Processes that leave the session (setsid, docker run) are
+not stopped and must check their token.
 
 The exit code is that of CMD, or: 120 leadership or lock lost, 121 --wait expired,
 122 cluster unreachable, 128+N stopped by signal N while waiting.`;

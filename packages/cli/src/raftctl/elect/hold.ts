@@ -66,7 +66,7 @@ export async function supervise(
 function assertSeparated(command: readonly string[]): void {
   const at = process.argv.indexOf('--');
   if (at !== -1 && process.argv.length - at - 1 === command.length) return;
-  throw new ExitError(EXIT.usage, 'put -- before the command: NAME [OPTIONS] -- CMD…');
+  throw new ExitError(EXIT.usage, 'add -- before the command: NAME [OPTIONS] -- CMD…');
 }
 
 /** Errors that mean the cluster was unreachable while waiting for the leadership or lock. */
@@ -110,7 +110,7 @@ async function runWithRestarts(
     }
     const delayMs = delay.after(end, ranMs);
     const when = delayMs === 0 ? '' : ` in ${delayMs / 1_000} s`;
-    report(`${outcome}; restarting it${when}`);
+    report(`${outcome}; restarting CMD${when}`);
     await sleep(delayMs, undefined, { signal: stop });
     await watchdog.start();
     leadership = await acquireAgain(client, name, asked, stop);

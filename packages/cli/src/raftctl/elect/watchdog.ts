@@ -45,7 +45,7 @@ export class Watchdog {
     } catch (error) {
       this.#process = undefined;
       const fact = `cannot start the command's supervisor process: ${(error as Error).message}`;
-      throw new ExitError(EXIT.internal, `${fact}; restart raftctl if it was upgraded`);
+      throw new ExitError(EXIT.internal, `${fact}; an upgrade can cause this: run raftctl again`);
     }
   }
 
@@ -53,7 +53,7 @@ export class Watchdog {
     const script = fileURLToPath(new URL('./watchdog-main.js', import.meta.url));
     // Check first, because Node.js would print a stack trace for a missing script.
     accessSync(script);
-    // A separate session keeps Ctrl-C and Ctrl-Z from reaching the watchdog.
+    // `detached` starts a new Unix session, so that Ctrl-C and Ctrl-Z do not reach the watchdog.
     const started = fork(script, [], { detached: true, stdio: 'inherit' });
     this.#process = started;
     started.on('message', (message: FromWatchdog) => this.#onMessage(message));

@@ -16,7 +16,7 @@ export function addCertCommands(program: Command, globals: () => GlobalOptions):
     await outputTo(stdout, output).text({ files }, files.map((file) => `wrote ${file}`).join('\n'));
   };
   withOutput(cert.command('init'))
-    .description('create a CA, a certificate for each node, and one for the user admin')
+    .description('create a CA, a certificate for each node, and one for the user "admin"')
     .requiredOption('--peers <LIST>', 'all nodes, as for raftd: n1=HOST:PORT,n2=…')
     .option('--host <HOST>', HOST_HELP, appendList)
     .action((options: CertFiles.InitOptions) => write((files) => files.init(options)));

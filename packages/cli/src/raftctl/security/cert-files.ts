@@ -61,7 +61,8 @@ function hostsOf(path: string): string[] {
 export function issueClient(name: string, options: IssueOptions): Promise<string[]> {
   if (!/^\w[\w.@+-]{0,63}$/.test(name)) {
     throw usage(
-      `'${name}' is not a user name: use 1 to 64 letters, digits or _.@+-; do not start with .@+-`,
+      `'${name}' is not a user name: use 1 to 64 letters, digits or the symbols "_.@+-", ` +
+        'starting with a letter, digit or underscore',
     );
   }
   if (/^ca$/i.test(name)) throw usage(`the file name ${name}.crt is reserved for the CA`);

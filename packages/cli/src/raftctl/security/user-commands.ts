@@ -6,7 +6,7 @@ import { type GlobalOptions, withSession } from '../session.js';
 import { changeAuth } from './auth-commands.js';
 
 const PASSWORD_FLAG = '--new-password-file';
-const PASSWORD_HELP = "file with the user's password; - reads stdin";
+const PASSWORD_HELP = "file with the user's password, or '-' for stdin";
 
 export function addUserCommands(program: Command, globals: () => GlobalOptions): void {
   const users = program.command('user').description('manage users, passwords and API tokens');
@@ -64,7 +64,7 @@ function addSecretCommands(users: Command, globals: () => GlobalOptions): void {
     .requiredOption(`${PASSWORD_FLAG} <FILE>`, PASSWORD_HELP)
     .action((user: string, options: { newPasswordFile: string }) => {
       const password = readSecretFile(PASSWORD_FLAG, options.newPasswordFile);
-      const line = `set the password of ${user}`;
+      const line = `updated the password of ${user}`;
       return changeAuth(globals(), (auth) => auth.setPassword(user, password), { user }, line);
     });
   users

@@ -18,7 +18,7 @@ export interface SnapshotHeader {
   readonly index: number;
   readonly term: number;
   readonly members: readonly { readonly id: string; readonly address: string }[];
-  /** A time in ISO 8601 format. */
+  /** When the backup was taken, in ISO 8601 format. */
   readonly takenAt: string;
 }
 

@@ -20,7 +20,7 @@ export function addSnapshotCommands(program: Command, globals: () => GlobalOptio
     .option('--config <FILE>', "read id, peers and data-dir from raftd's config file")
     .option('--peers <LIST>', 'all nodes, n1=HOST:PORT,n2=…; the first node listed gets the backup')
     .option('--data-dir <DIR>', 'data directory; old data is moved aside (default: ./ID.raftd)')
-    .option('--fence-above <TOKEN>', 'start new tokens above TOKEN, even if the clock is behind')
+    .option('--fence-above <TOKEN>', 'start fencing tokens above TOKEN (default: from the clock)')
     .action(async (file: string, options: RestoreOptions) => {
       const { restore } = await import('./restore.js');
       const { stdout, output } = globals();

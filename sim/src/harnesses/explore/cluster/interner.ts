@@ -1,9 +1,9 @@
 import type { Renaming } from './renaming.js';
 
 /**
- * Assigns an id to each distinct value, identified by a string key. It can also return the id of
- * the value that results from permuting the nodes, and assigns a new id if that value has not been
- * seen yet.
+ * Assigns an id to each distinct value, such as a node state or a message. Values are compared by a
+ * string key. `renamed` returns the id that a value has after the node ids in it are permuted, and
+ * assigns a new id if needed.
  */
 export class Interner<Thing> {
   readonly #renamings: readonly Renaming[];

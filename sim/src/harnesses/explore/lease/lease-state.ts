@@ -4,8 +4,8 @@ import type { ClientNode } from './client-node.js';
 import type { MachineNode } from './machine-node.js';
 
 /**
- * The current Raft leader. Each leader uses its own clock to advance cluster time, the time in log
- * entries by which leases expire.
+ * The current Raft leader. Each leader advances cluster time by its own clock. Cluster time is
+ * stored in log entries and determines when leases expire.
  */
 export type Leader =
   | { readonly type: 'first' }

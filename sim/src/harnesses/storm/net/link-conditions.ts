@@ -2,7 +2,7 @@ import type { RandomStream } from '../../../kernel/random.js';
 import type { FaultKind } from '../fault-kind.js';
 import type { StormProfile } from '../profile.js';
 
-/** The outcome for one frame. Delays are measured from the time of sending. */
+/** What happens to one frame. `delayMs` is measured from the time of sending. */
 export interface FrameFate {
   isLost: boolean;
   delayMs: number;

@@ -3,8 +3,8 @@ import type { Answer, Call, MachineApplied, StormEvent, StormObserver } from '..
 import type { Sometimes, SometimesTally } from './sometimes.js';
 
 /**
- * For each command type, the situation to count in the coverage report when a command of that type
- * gives a leadership or lock to a candidate.
+ * Maps a command type to the coverage counter that is incremented when such a command grants a
+ * leadership or lock.
  */
 const GRANTING: Readonly<Partial<Record<string, Sometimes>>> = {
   'election-resume': 'grant follows a pause',
