@@ -6,12 +6,12 @@ import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
  * Marker files in the data directory record the state of a disaster recovery. Each `NAME.json` has
- * one line of JSON and one with its CRC-32. `unfit.json` and `begun.json` identify the data that
- * they describe, by `incarnation` and by cluster id respectively, so that the node can ignore them
- * once that data has been replaced.
+ * a line of JSON and a line with its CRC-32. The node ignores a marker about data that has since
+ * been replaced. To detect that, it checks the `incarnation` in `unfit.json` and the cluster ids in
+ * `begun.json`.
  */
 export interface Markers {
-  /** The node's data has diverged or was rolled back, and must not be served. */
+  /** The node's data has diverged from the cluster's or was rolled back, and must not be served. */
   readonly unfit: {
     readonly incarnation: string;
     readonly code: FaultCode;
@@ -40,7 +40,10 @@ export interface Recovery {
  */
 const RECOVERIES_KEPT = 8;
 
-/** The recovery that created this cluster on this node, if any. */
+/**
+ * Returns this node's record of the restore or `--force-new-cluster` run that created `cluster`, if
+ * any.
+ */
 export function recoveryOf(directory: string, cluster: string | undefined): Recovery | undefined {
   const beginnings = readMarker(directory, 'begun')?.beginnings ?? [];
   return beginnings.find((recovery) => recovery.cluster === cluster);

@@ -36,14 +36,14 @@ export function resetForNewCluster(
       ? 'a lower value for --fence-above'
       : '--fence-above with a token above all issued ones';
   const message =
-    `${reason}. This machine's clock (${new Date().toISOString()}) gives a tokenBase of ` +
-    `${byClock}: correct the clock, or pass ${fenceAbove}`;
+    `${reason}. New fencing tokens start above tokenBase. This machine's clock ` +
+    `(${new Date().toISOString()}) gives ${byClock}: correct the clock, or pass ${fenceAbove}`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
 /**
- * Returns an upper bound for the fencing tokens issued since a recovery. It assumes that the tokens
- * grew from the recovery's `tokenBase` more slowly than `tokenBaseAt` grows with time.
+ * Returns an upper bound for the fencing tokens issued since a recovery. It assumes that the
+ * cluster issued tokens more slowly than the clock-based starting value (`tokenBaseAt`) increased.
  */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();

@@ -16,7 +16,7 @@ export function watchRepeatedFlags(command: Command, onRepeated: (name: string) 
     const name = option.name();
     const values = new Set<string | null | undefined>();
     command.on(`option:${name}`, (value?: string | null) => {
-      // Reject a safety flag that was parsed as another flag's value. This happens in
+      // Reject a flag from `CONDITIONS` that was parsed as another flag's value. This happens in
       // `--reason $EMPTY --expect-token=7` if `$EMPTY` expands to nothing.
       if (CONDITIONS.some((condition) => value?.split('=')[0] === `--${condition}`)) {
         throw new UsageError('INVALID_VALUE', `--${name} needs a value before ${value}`);

@@ -19,7 +19,10 @@ export const systemTimers: Timers = {
 
 const DRAWS = 2 ** 47;
 
-/** A cryptographically random number in [0, 1), so nodes never share a sequence. */
+/**
+ * A cryptographically random number in [0, 1), so that no two nodes draw the same series of numbers
+ * (R-011).
+ */
 export function systemRandom(): number {
   return randomInt(DRAWS) / DRAWS;
 }

@@ -30,8 +30,8 @@ export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 
 /**
- * The id prefix of leases that belong to candidates who use the HTTP API. The `lease-release`
- * command accepts only leases with this prefix.
+ * When a client campaigns in an election through the HTTP API, the id of its lease starts with this
+ * prefix. The `lease-release` command accepts only such leases.
  */
 export const HTTP_LEASE_PREFIX = 'http:';
 
@@ -77,8 +77,8 @@ export const DEFAULT_HISTORY: HistoryLimits = {
 export const DEFAULT_ELECTION: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 /**
- * The most key prefixes that can be bound to one election. All replicas must enforce the same
- * limit, so changing it requires raising `FEATURE_LEVEL`.
+ * The maximum number of key prefixes that one election can protect with its fencing token. All
+ * replicas must enforce the same limit, so changing it requires raising `FEATURE_LEVEL`.
  */
 export const PREFIXES_PER_ELECTION_MAX = 100;
 
@@ -92,9 +92,9 @@ export const PRIORITY_MAX = 1_000_000;
 export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
 
 /**
- * Vacant elections are removed after this shorter time once the number of elections exceeds half of
- * `electionsMax`, so that many short-lived locks do not exhaust the limit. Removing an election
- * deletes its history, but its fencing tokens are still never reused.
+ * Replaces `ELECTION_VACANT_MS` once the number of elections exceeds half of `electionsMax`, so
+ * that many short-lived locks do not exhaust the limit. Removing an election deletes its history,
+ * but its fencing tokens are never reused.
  */
 export const ELECTION_VACANT_CROWDED_MS = 10_000;
 

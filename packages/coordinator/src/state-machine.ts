@@ -101,9 +101,9 @@ export interface Applied {
   /** If true, the replica must compute its state checksum at this index. */
   readonly checksState?: boolean;
   /**
-   * The leases with a disconnect grace period that this entry created, renewed or ended, in order.
-   * The leader uses this list to track which connection last renewed each lease, so that it can
-   * start the grace period when that connection closes.
+   * The leases that this entry created, renewed or ended, in order, if they have a grace period.
+   * The leader uses the list to track which connection last renewed each lease. When that
+   * connection closes, the leader starts the grace period.
    */
   readonly carried?: readonly Carried[] | undefined;
   /** The audit log record, if the command is administrative. */
@@ -196,10 +196,10 @@ export class Coordinator {
   }
 
   /**
-   * Returns the encoded commands that the leader should propose now, such as lease expiries. A
-   * command is returned by every call until it has been applied. The leader must propose nothing
-   * else until `initialized` is true. In an idle cluster, an empty payload that advances cluster
-   * time is returned about once a minute.
+   * Returns the encoded commands that the leader should propose now, such as lease expiries, and
+   * keeps returning each until it is applied. Until `initialized` is true, the leader must propose
+   * only these commands. If the cluster is idle, it returns an empty payload about once a minute to
+   * advance cluster time.
    */
   due(
     clusterTimeMs: number,
@@ -246,8 +246,9 @@ export class Coordinator {
   }
 
   /**
-   * Returns the command that starts the grace periods of these leases. Propose it only after the
-   * connections that last renewed them have closed.
+   * Returns the command that shortens these leases to their grace period, the time that a lease
+   * survives a disconnect. Propose it only after the connections that last renewed them have
+   * closed.
    */
   connectionsLost(leases: readonly CarriedLease[]): Uint8Array {
     return this.#codec.encode({ stamp: undefined, command: { type: 'shorten-leases', leases } });

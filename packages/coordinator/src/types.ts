@@ -125,8 +125,8 @@ export interface Settings {
    */
   readonly txnReplyBytesMax: number;
   /**
-   * Limits on the election history. Optional, because members whose state machine version (feature
-   * level) is below 3 cannot read this field. Default: `DEFAULT_HISTORY`.
+   * Limits on the election history. Default: `DEFAULT_HISTORY`. If unset, the field is not encoded,
+   * so that older members (below feature level 3) can still decode the settings.
    */
   readonly history?: HistoryLimits | undefined;
 }
@@ -143,7 +143,7 @@ export interface HistoryLimits {
 
 /** Why an election's holder changed. */
 export type HandOverCause =
-  /** A candidate won a free slot, without a previous holder leaving. */
+  /** A candidate became a holder without replacing another one. */
   | 'campaigned'
   | 'resigned'
   /** Another session withdrew the holder's campaign. */

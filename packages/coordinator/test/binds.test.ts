@@ -98,7 +98,7 @@ describe('keys bound to an election', () => {
   });
 });
 
-/** Short strings from a small alphabet, so that prefixes and neighbors are common. */
+/** Short strings from a small alphabet, so that they often share a prefix or sort side by side. */
 const text = fc.string({ unit: fc.constantFrom('x', 'y', '\u00ff'), minLength: 1, maxLength: 4 });
 const election = fc.constantFrom(...ELECTIONS);
 const guard = fc.constantFrom(undefined, ...ELECTIONS);

@@ -10,7 +10,10 @@ function grant(log: TestLog, id = 'l', graceMs: number = GRACE_MS): CommandResul
   return log.run({ type: 'lease-grant', lease: lease(id), ttlMs: TTL_MS, graceMs });
 }
 
-/** Applies the command that the leader proposes when the renewal's connection closes. */
+/**
+ * Applies the command that the leader proposes when a client disconnects. `renewals` is the lease's
+ * renewal count after that client's last renewal.
+ */
 function closed(log: TestLog, renewals: number, id = 'l'): void {
   const leases = [{ lease: lease(id), renewals }];
   log.apply(log.coordinator.connectionsLost(leases));
@@ -114,7 +117,7 @@ test('a restored replica keeps the grace period', () => {
   for (let part = snapshot.next(); part !== undefined; part = snapshot.next()) restore.add(part);
   restore.finish();
   snapshot.release();
-  // The original and the restored replica both apply the command for a closed connection, and
+  // Both the original and the restored replica apply the command that starts the grace period.
   // `TestLog` checks that their states are equal.
   closed(log, 0);
   expect(log.showLease('l')?.remainingMs).toBe(GRACE_MS);

@@ -5,8 +5,8 @@ import { partsOf, restoreParts, textOf } from './model/snapshots.js';
 import { bytes, key, lease, TestLog } from './support.js';
 
 /**
- * A state with an election holder, queued candidates, a holder that is being removed, a fenced
- * resource and cached replies.
+ * Returns a state with an election holder, queued candidates, a holder that is being removed, a
+ * fencing token stored for a resource, and cached replies.
  */
 function filled(): TestLog {
   const log = new TestLog();
@@ -271,7 +271,7 @@ describe('invalid snapshots are rejected:', () => {
           ? [{ ...record, leader: { ...record.leader, token: 9_000n as never } }]
           : [record],
       ),
-      /is too high/,
+      /holder of billing is higher/,
     ],
     [
       'a leader without a lease',
@@ -294,7 +294,7 @@ describe('invalid snapshots are rejected:', () => {
       only('election', (record) =>
         record.type === 'election' ? [{ ...record, ending: undefined }] : [],
       ),
-      /revocation record of audit disagree/,
+      /audit must have a removal time/,
     ],
     [
       'a campaign that is missing from its election',

@@ -137,7 +137,10 @@ export class TestLog {
     return { session: session(by), openedAtMs, sequence, mark: sequence };
   }
 
-  /** Applies all due commands, as a leader's tick would, and collects their events. */
+  /**
+   * Applies the commands that a leader would propose now, such as lease expiries, and collects
+   * their events.
+   */
   tick(): readonly SystemCommand[] {
     const due = this.due();
     const events: ChangeEvent[] = [];
@@ -221,7 +224,7 @@ export class TestLog {
     return this.run({ type: 'fence-advance', resource, election, token: token(value) }, by);
   }
 
-  // Operator commands use a separate session.
+  // The operator commands below run in their own client session, `operator`.
 
   evict(
     election: string,

@@ -2,8 +2,9 @@ import type { StormTotals } from './storm-totals.js';
 import { CALIBRATION_MS } from './calibration.js';
 
 /**
- * A threshold that a run must meet, so that a simulator that does too little cannot pass.
- * .ci/run must run enough seeds for every gate to apply; test/cli/summary.test.ts checks that.
+ * A minimum or maximum for one statistic of a run. It fails a run in which the simulator did too
+ * little. .ci/run must run enough seeds for every gate to apply; test/cli/summary.test.ts checks
+ * that.
  */
 export interface Gate {
   readonly name: string;

@@ -1,6 +1,6 @@
 import type { PlanOptions } from '../harnesses/replay/engine.js';
 
-/** Returns the `storm` flags that generate the same plan from the same seed. */
+/** Converts plan options to `storm` flags, so that a seed's plan can be generated again. */
 export function planFlags(plan: PlanOptions): readonly string[] {
   const { faults, without, stormMs, nodeCount, clientCount } = plan;
   return [

@@ -4,7 +4,7 @@ import type { CoreSnapshot, CoreView } from './core-view.js';
 import type { LogChange } from './log-mirror.js';
 import type { PacketCopy } from './network.js';
 
-/** The input that caused a step. */
+/** The input that a Raft node has just handled. */
 export type Cause =
   | { readonly type: 'boot' }
   | { readonly type: 'message'; readonly message: Message }

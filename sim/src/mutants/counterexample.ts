@@ -3,10 +3,9 @@ import { preVoteBounds } from '../harnesses/explore/prevote.js';
 import { replicationBounds } from '../harnesses/explore/replication.js';
 
 /**
- * Matches the steps of a counterexample that happen without being injected: message deliveries,
- * write completions, request handling and the passing of time. They do not count as `decisions`,
- * because a randomized simulation run derives them from its seed and does not list them in its
- * plan.
+ * Matches the routine steps of a counterexample: message deliveries, write completions, request
+ * handling and the passing of time. `CounterexampleLength.decisions` excludes them, because a
+ * randomized simulation derives such steps from its seed instead of listing them in its plan.
  */
 const COURSE: readonly RegExp[] = [
   /^\S+ receives /,

@@ -4,8 +4,8 @@ import { checkersOf, cpuSecondsOf, medianSeeds } from './outcome.js';
 const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
 
 /**
- * The output of `planted --table`. The `seeds` column shows how many seeds were tried until the bug
- * was detected. It is the median of the searches that detected the bug.
+ * The output of `planted --table`. The `seeds` column shows how many seeds a search tried until it
+ * detected the bug. If several searches detected it, the column shows their median.
  */
 export function markdownTable(outcomes: readonly BugOutcome[]): string {
   const rows = outcomes.map((outcome) => [

@@ -40,7 +40,7 @@ function assertEqualStates({ agree, nodes }: ClusterCheck): void {
     const fact = "the nodes' states differ, so reads depend on which node is the leader";
     throw new ExitError(
       EXIT.damaged,
-      `${fact}; use --rejoin to restart each node that differs from the majority`,
+      `${fact}; restart each node that differs from the majority with raftd --rejoin`,
     );
   }
   const silent = nodes.filter(({ checksum }) => checksum === undefined);

@@ -13,7 +13,8 @@ export function assertUtf8Arguments(args: readonly string[]): void {
   for (const [index, text] of args.entries()) {
     if (!text.includes('\ufffd')) continue;
     if (rawArguments().at(index - args.length) === Buffer.from(text).toString('latin1')) continue;
-    const advice = 'pipe a binary value to "put KEY -", or give a binary key as base64 in a txn';
+    const advice =
+      'pass "-" to read a binary value from stdin; for a binary key, use base64 in raftctl txn';
     throw new ExitError(EXIT.usage, `argument ${index + 1} is not valid UTF-8; ${advice}`);
   }
 }

@@ -62,15 +62,15 @@ function bind(name: string, prefix: string, globals: GlobalOptions): Promise<voi
 }
 
 /**
- * Stops requiring the election's fencing token under `prefix`. Fails if it was not required there,
- * so that a mistyped prefix is noticed.
+ * Stops requiring the election's fencing token for writes under `prefix`. Fails if the election has
+ * no such prefix, so that a typo is noticed.
  */
 function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const election = client.election(name);
     const found = await election.show();
     if (found?.settings.prefixes.includes(utf8ByteString(prefix)) !== true) {
-      const fact = `nothing was unbound: '${prefix}' is not bound to election '${name}'`;
+      const fact = `cannot unbind: '${prefix}' is not bound to election '${name}'`;
       throw new ExitError(EXIT.notFound, `${fact}; \`election ls -o json\` lists the prefixes`);
     }
     await election.unbind(prefix);
@@ -78,7 +78,7 @@ function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<v
   });
 }
 
-/** Default settings, printed if the election was deleted right after its settings were changed. */
+/** The default settings. `show` prints them if the election no longer exists. */
 const UNSET: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 async function show(election: Election, output: Output): Promise<void> {
@@ -86,6 +86,7 @@ async function show(election: Election, output: Output): Promise<void> {
   const { permits, lockDelayMs, prefixes } = settings;
   const many = permits === 0 ? 'any number' : permits;
   const bound = prefixes.map((prefix) => formatBytes(bytesOf(prefix))).join(' ') || 'none';
-  const words = `permits: ${many}; lock delay: ${lockDelayMs} ms; fenced key prefixes: ${bound}`;
+  const fenced = `key prefixes that require a fencing token: ${bound}`;
+  const words = `permits: ${many}; lock delay: ${lockDelayMs} ms; ${fenced}`;
   await output.value({ election: election.name, ...jsonSettings(settings) }, words);
 }

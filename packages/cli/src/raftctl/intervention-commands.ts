@@ -37,7 +37,7 @@ export function addInterventionCommands(election: Command, globals: () => Global
   election
     .command('transfer <NAME>')
     .description('transfer leadership to a candidate; exit code 3 if the candidate is not queued')
-    .requiredOption('--to <CANDIDATE>', 'candidate name, or holder id if the name is not unique')
+    .requiredOption('--to <CANDIDATE>', 'candidate name, or its HOLDER id from `election show`')
     .option(
       '--expect-token <TOKEN>',
       'transfer only if the leader has this fencing token',

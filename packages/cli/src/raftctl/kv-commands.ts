@@ -38,7 +38,7 @@ Document format:
   "guards": [{ "election": "billing", "token": "123" }] }
 targets: value, version, create-revision, mod-revision; operators: = != < >
 operations: put, get, delete, delete-range (start, end).
-Exits with code 4 if a comparison or a guard fails.`;
+Exits with code 4 if a comparison fails or a fencing token in "guards" is not current.`;
 
 function addWrites(program: Command, globals: () => GlobalOptions): void {
   program
@@ -53,7 +53,10 @@ function addWrites(program: Command, globals: () => GlobalOptions): void {
     .command('delete [KEY]')
     .alias('del')
     .description('delete KEY, or all keys that begin with PREFIX; exit code 3 if none exists')
-    .option('--prefix [PREFIX]', 'delete all keys that begin with PREFIX; a bare --prefix uses KEY')
+    .option(
+      '--prefix [PREFIX]',
+      'delete keys that begin with PREFIX (or with KEY, if PREFIX is omitted)',
+    )
     .addOption(guardOption())
     .action((key: string | undefined, options: WriteOptions & { prefix?: PrefixFlag }) => {
       const target = keyOrPrefix(key, options.prefix);

@@ -1,10 +1,10 @@
 import { codeOfSignal, onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 import { readVersion } from '../version.js';
 
-// Install signal handlers before loading the commands, so that early signals are handled too.
-// SIGUSR1 and SIGUSR2 are ignored, and SIGQUIT exits without a core dump. As PID 1, the process
-// gets no default signal actions, so the handler exits on any stop signal. If a command listens for
-// a signal itself, that command decides when to exit.
+// Install the handlers before loading the commands, so that they also handle early signals. The
+// first handler ignores SIGUSR1 and SIGUSR2. The second exits on SIGQUIT without a core dump,
+// unless a command listens for the signal itself. If raftctl is PID 1, which has no default signal
+// actions, the second handler covers every stop signal.
 onSignals(USER_SIGNALS, () => undefined);
 onSignals(process.pid === 1 ? STOP_SIGNALS : ['SIGQUIT'], (signal) => {
   if (process.listenerCount(signal) === 1) process.exit(codeOfSignal(signal));

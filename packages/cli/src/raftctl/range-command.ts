@@ -23,8 +23,11 @@ interface RangeOptions extends ReadOptions {
 export function addRangeCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('range [START]')
-    .description('list keys in byte order, from START to --end or by --prefix')
-    .option('--prefix [PREFIX]', 'list the keys that begin with PREFIX; a bare --prefix uses START')
+    .description('list keys in byte order: those from START to --end, or those with a prefix')
+    .option(
+      '--prefix [PREFIX]',
+      'list keys that begin with PREFIX (or with START, if PREFIX is omitted)',
+    )
     .option('--end <KEY>', 'stop before KEY')
     .option('--limit <N>', 'list at most N keys', wholeNumber)
     .addOption(staleOption())

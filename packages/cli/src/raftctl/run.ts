@@ -28,7 +28,7 @@ async function run(stdout: StandardOutput, version: () => string): Promise<void>
   assertUtf8Arguments(args);
   const program = makeProgram(stdout, version);
   const commands = allCommands(program);
-  // Help goes through `stdout` too, so that a failed write is reported.
+  // Collect the help text and write it with `stdout.write`, which reports a failed write.
   const help: string[] = [];
   for (const command of commands) {
     command.configureOutput({

@@ -22,7 +22,10 @@ export function addWatchCommand(program: Command, globals: () => GlobalOptions):
   program
     .command('watch [KEY]')
     .description('print every change of KEY, or of the keys under a prefix, until interrupted')
-    .option('--prefix [PREFIX]', 'watch all keys that begin with PREFIX; a bare --prefix uses KEY')
+    .option(
+      '--prefix [PREFIX]',
+      'watch keys that begin with PREFIX (or with KEY, if PREFIX is omitted)',
+    )
     .option('--from <REVISION>', 'start at this revision (default: the next)', wholeNumber)
     .addOption(choiceOption('--only <CHANGE>', 'print only this type of change', ['put', 'delete']))
     .option('--previous', 'include the previous value in JSON output', false)

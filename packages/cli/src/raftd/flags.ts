@@ -50,8 +50,11 @@ export function makeCommand(version: string): Command {
     .version(version)
     .option('--id <id>', 'id of this node, as listed in --peers')
     .option('--peers <list>', 'all initial nodes, n1=HOST:PORT,n2=… (default: a single node)')
-    .option('--listen <host:port>', 'address to bind (default: own entry in --peers)')
-    .option('--advertise <host:port>', 'address for clients (default: own entry in --peers)')
+    .option('--listen <host:port>', 'address to bind (default: that of this node in --peers)')
+    .option(
+      '--advertise <host:port>',
+      'address for clients (default: that of this node in --peers)',
+    )
     .option('--data-dir <dir>', 'data directory (default: ./ID.raftd)')
     .option('--cluster <name>', 'cluster name; must match on all nodes (default: raftd)')
     .option('--join <list>', 'join the running cluster at these endpoints, instead of --peers')
@@ -73,7 +76,10 @@ export function makeCommand(version: string): Command {
     )
     .option('--state-quota <size>', 'state size limit (default: based on heap and cgroup limits)')
     .option('--etcd-api', 'serve the etcd v3 API (default)')
-    .option('--no-etcd-api', 'do not serve the etcd API (in a config file, etcd-api: false)')
+    .option(
+      '--no-etcd-api',
+      'do not serve the etcd API (same as "etcd-api: false" in a config file)',
+    )
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')
     .option('--tls-key <file>', 'private key for --tls-cert')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')

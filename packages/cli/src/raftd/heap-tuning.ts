@@ -61,9 +61,9 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Returns the percentage by which the heap may grow before the next full garbage collection. A node
- * with more data is allowed more growth, because V8 runs its marking phase almost constantly if the
- * allowed growth in bytes (`room`) is smaller than the young generation.
+ * Returns the percentage by which the heap may grow before the next full garbage collection. If the
+ * allowed growth in bytes (`room`) is smaller than the young generation, V8 runs its marking phase
+ * almost constantly. To avoid that, a node with more data is allowed more growth.
  */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

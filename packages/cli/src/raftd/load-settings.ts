@@ -73,8 +73,8 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // Ignoring a repeated `peers`, `config` or node id within `peers` may change the peer list. A
-    // name that is not in `KEYS` is either `config` or a node id.
+    // The peer list may be wrong if the repeated name is `peers`, `config` or a node id inside
+    // `peers`. The last two are the only names here that are not in `KEYS`.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

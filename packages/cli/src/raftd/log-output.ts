@@ -110,9 +110,10 @@ function keepAuditLines(log: Logger): void {
 }
 
 /**
- * Returns a non-blocking descriptor for stderr. Pipes and terminals are reopened, because another
- * process can make a shared descriptor blocking. If reopening fails, as for a systemd socket, this
- * function accesses `process.stderr`, so that Node.js makes the shared descriptor non-blocking.
+ * Returns a non-blocking descriptor for stderr. It reopens a pipe or terminal, because another
+ * process could make the shared descriptor blocking. Reopening can fail, as it does for a systemd
+ * socket. The fallback is to access `process.stderr`, which makes Node.js set the shared descriptor
+ * to non-blocking.
  */
 export function openStderr(): number {
   const kind = fstatSync(STDERR);

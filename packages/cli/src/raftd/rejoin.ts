@@ -69,7 +69,8 @@ async function whyUnusable(
     return undefined;
   }
   if (list.cluster !== cluster.clusterId) {
-    return `the data belongs to cluster ${cluster.clusterId}, not ${list.cluster} at ${endpoints}`;
+    const found = `the nodes at ${endpoints} are in cluster ${list.cluster}`;
+    return `the data belongs to cluster ${cluster.clusterId}, but ${found}`;
   }
   const self = list.members.find((member) => member.id === settings.id);
   if (self?.incarnation !== incarnation) {
@@ -78,7 +79,7 @@ async function whyUnusable(
     if (list.settled) return `${settings.id} was removed or replaced`;
     log.warn(
       { event: 'rejoin_deferred' },
-      '--rejoin: a membership change is in progress; using the existing data',
+      '--rejoin was skipped because a membership change is in progress; using the existing data',
     );
     return undefined;
   }

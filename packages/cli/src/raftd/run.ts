@@ -70,7 +70,10 @@ function readyLine({ id, listen, advertise, dataDirectory }: RaftdSettings): str
   return `raftd ${id} ready on ${address}, data in ${directory}\n`;
 }
 
-/** Returns a handler that stops the node. A second signal or a timeout exits with code 1. */
+/**
+ * Returns a signal handler that stops the node. The process exits with code 1 if a second signal
+ * arrives or if stopping takes too long.
+ */
 function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] {
   let stopping = false;
   return (signal) => {

@@ -51,7 +51,7 @@ export interface RaftdSettings {
   readonly tls?: TlsSettings | undefined;
   /** Whether to serve /metrics, /status and the dashboard. Default: true. */
   readonly monitoring?: boolean | undefined;
-  /** Further host names that unencrypted HTTP requests may use. */
+  /** Extra host names to accept in the Host header of HTTP requests without TLS. */
   readonly httpHosts?: readonly string[] | undefined;
   readonly logLevel: LogLevel;
 }

@@ -8,8 +8,8 @@ const evicted = { from: { token: TOKEN }, cause: 'evicted', reason: 'deploy 17' 
 const earlier = { from: { token: 6n }, cause: 'resigned', reason: '' };
 
 /**
- * Returns the loss message for `reason`, using a fake client. Each history query returns the next
- * item of `looks`, and fails if none is left.
+ * Returns the message for a leadership that was lost for `reason`. `looks` holds a fake client's
+ * answers to successive history queries. Any further query fails.
  */
 function told(reason: LossReason, ...looks: readonly object[][]): Promise<string> {
   const left = [...looks];

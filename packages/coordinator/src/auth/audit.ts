@@ -6,7 +6,7 @@ export type Audited = Readonly<Record<string, unknown>> & { readonly action: str
 
 const OPERATOR_COMMAND = /^(election-|etcd-(compact|advance))/;
 
-/** Describes a command for the audit log, before it runs. Undefined for ordinary commands. */
+/** Describes a command for the audit log, before it runs. Undefined if it is not audited. */
 export function audited(state: State, stamp: Stamp, command: ClientCommand): Audited | undefined {
   if (command.type === 'auth-change') {
     const { action, name, roles, permissions, secret } = command;

@@ -29,8 +29,8 @@ export class AuthTable {
   }
 
   /**
-   * The permissions of the user who sent a request. Undefined if the sender is anonymous, or if its
-   * user, password or API token has been removed.
+   * The permissions of the user who sent a request. Undefined if the request is anonymous, if the
+   * user was deleted, or if the password or API token that it presented was removed.
    */
   rightsOf(principal: Principal | undefined): Rights | undefined {
     const user = principal && this.users.get(principal.user);

@@ -85,7 +85,10 @@ export type Compare =
       readonly operand: number;
     };
 
-/** A renewal is ignored unless `attempt` is higher than the lease's last applied attempt. */
+/**
+ * A request to extend a lease. `attempt` numbers the renewals of that lease. A renewal is ignored
+ * unless its number is higher than that of the last one applied.
+ */
 export interface Renewal {
   readonly lease: LeaseId;
   readonly attempt: number;
@@ -126,9 +129,9 @@ export type ClientCommand =
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
   /**
-   * Ends the lease of an HTTP API candidate immediately. These candidates have no session of their
-   * own, and `lease-revoke` makes successors wait for the lease to expire unless the session that
-   * created the lease sends it.
+   * Ends a lease at once when a client resigns through the HTTP API. Such a client has no session
+   * of its own, so it cannot use `lease-revoke`: that command makes successors wait for the lease
+   * to expire unless it comes from the session that created the lease.
    */
   | { readonly type: 'lease-release'; readonly lease: LeaseId }
   | EtcdCommand
@@ -183,7 +186,10 @@ export type ClientCommand =
       readonly election: string;
       /** A campaign id, or a candidate name that occurs once in the queue. */
       readonly to: string;
-      /** If undefined, any current holder is evicted. */
+      /**
+       * The fencing token of the holder to evict. If undefined, the command evicts all holders, or
+       * only the oldest one if the candidate wants shared access.
+       */
       readonly expectToken: FencingToken | undefined;
       readonly now: boolean;
       readonly reason: string;
@@ -258,8 +264,8 @@ export type SystemCommand =
   | { readonly type: 'end-lock-delays'; readonly elections: readonly string[] }
   | { readonly type: 'remove-elections'; readonly elections: readonly string[] }
   /**
-   * Frees memory. Deletes those of `elections` that are still vacant, and as many of the oldest
-   * election history records as `handOvers` says.
+   * Frees memory by deleting the listed elections that are still unused, and the oldest election
+   * history records. `handOvers` is the number of records to delete.
    */
   | { readonly type: 'trim'; readonly elections: readonly string[]; readonly handOvers: number }
   | { readonly type: 'set-wall-offset'; readonly wallOffsetMs: number }
@@ -296,8 +302,8 @@ export type Query =
     }
   | {
       /**
-       * Reads the next page at the same revision, on the node that issued the cursor. A cursor is
-       * opaque and no longer than two keys plus 64 characters.
+       * Reads the next page at the same revision, on the node that issued the cursor. The cursor is
+       * an opaque string that holds at most two keys and 64 other characters.
        */
       readonly type: 'range-next';
       readonly cursor: string;

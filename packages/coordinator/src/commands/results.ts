@@ -94,7 +94,8 @@ export type RenewalResult =
       readonly attempt: number;
       /**
        * Whether this attempt extended the lease. Only then may the client extend its own deadline.
-       * False if the attempt is outdated or the lease is ending.
+       * False if the lease was revoked, or if the same or a higher attempt number was already
+       * applied.
        */
       readonly applied: boolean;
       /**
@@ -179,7 +180,7 @@ export interface LeaseRecord {
    * removed, but a renewal can still succeed.
    */
   readonly remainingMs: number;
-  /** The number of the last renewal attempt applied, or 0. */
+  /** The `attempt` number in the last renewal that was applied, or 0 if there was none. */
   readonly attempt: number;
   readonly ending: boolean;
   readonly keys: number;

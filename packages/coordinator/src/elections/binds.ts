@@ -58,8 +58,8 @@ function overlapRefusal(state: State, election: string, prefix: ByteString): Ref
 }
 
 /**
- * Rejects a write under a prefix that is bound to an election, unless the write includes a fencing
- * token for that election.
+ * Rejects a write that lacks a required fencing token. An election can require its token for all
+ * writes under a key prefix (see `onBind`).
  */
 export function guardMissing(
   state: State,
@@ -82,8 +82,9 @@ export function guardMissing(
 }
 
 /**
- * Finds the prefix of `key` under which writes require a fencing token, if any. Such prefixes do
- * not overlap, so only the last one that sorts at or before the key can match.
+ * Finds the prefix in `state.boundPrefixes` that `key` starts with, if any. Writes under these
+ * prefixes require a fencing token. They never overlap, so only the last one that sorts at or
+ * before `key` can match.
  */
 function boundAround(state: State, key: ByteString): ByteString | undefined {
   const before = state.boundPrefixes.getPairOrNextLower(key)?.[0];

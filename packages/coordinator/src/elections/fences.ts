@@ -18,11 +18,10 @@ export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | 
 }
 
 /**
- * Stores the highest fencing token for an external resource that cannot store one itself. The token
- * must be current, so that a former holder cannot take over the resource (K-085). It must come from
- * the election that first used the resource, because tokens of different elections are not
- * comparable. It must belong to an exclusive holder, because a newer shared holder would lock out
- * older ones.
+ * Stores the highest fencing token for an external resource that cannot store one itself. Three
+ * kinds of token are refused. An outdated token would let a former holder take over the resource
+ * (K-085). A token of another election cannot be compared with the stored one. A shared holder's
+ * token would lock out older shared holders.
  */
 export function onFenceAdvance(
   state: State,

@@ -90,8 +90,8 @@ export function endGrant(
 
 /**
  * Starts removing a holder: from now on, writes with its token fail. The successor waits until the
- * holder resigns, or until the time at which the holder's lease is now due to expire, even if the
- * lease is renewed later. By that time, even a disconnected holder has stopped working.
+ * holder resigns, or at most until the current expiry time of the holder's lease, when even a
+ * disconnected holder has stopped working. Later renewals do not extend this wait.
  */
 export function markEnding(
   state: State,
@@ -235,7 +235,10 @@ export function isInUse({ grants, queue, pause, settings }: Election): boolean {
   return grants.size > 0 || queue.size > 0 || pause !== undefined || isConfigured;
 }
 
-/** Schedules the end of the lock delay, or the removal of a vacant election. */
+/**
+ * Sets the election's deadline: the end of its lock delay (the wait after a holder fails), or its
+ * removal if it is unused.
+ */
 export function setDeadline(state: State, election: Election): void {
   const { delayedSinceMs, vacantSinceMs, settings } = election;
   const { elections } = state.deadlines;

@@ -14,10 +14,9 @@ export function noteEnd(entry: Entry, election: Election, ended: EndedGrant): vo
 }
 
 /**
- * Adds this log entry's holder changes to the election history. Each record pairs a departing
- * holder with a new one, starting with the oldest departing holder. Does nothing until the
- * cluster's feature level supports history, because older members could not read a snapshot that
- * contains it.
+ * Adds this log entry's holder changes to the election history, pairing departing holders (oldest
+ * first) with new ones. Does nothing until all members support history, because an older member
+ * could not read a snapshot that contains it.
  */
 export function recordHolderChanges(
   state: State,

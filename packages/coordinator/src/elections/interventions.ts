@@ -15,7 +15,10 @@ import { endGrant, hasRoomFor, markEnding, settleElections, touchElection } from
 
 type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
 
-/** Higher than any priority that a candidate can request, so a transfer target stays first. */
+/**
+ * The priority of the candidate to which an operator transfers the leadership. No candidate can
+ * request one this high, so that candidate stays first in the queue.
+ */
 const TRANSFERRED = PRIORITY_MAX + 1;
 
 /** Operator commands, which apply regardless of who holds the election. */
@@ -104,7 +107,7 @@ function candidatesNamed(election: Election, to: string): readonly Candidate[] {
 
 /**
  * Evicts all holders and stops promoting candidates. If the election is already paused, only
- * reports how long its holders still have to stop.
+ * reports how much longer the evicted holders may keep working.
  */
 function onPause(
   state: State,
@@ -146,9 +149,9 @@ function onResume(
 }
 
 /**
- * Evicts holders for an operator command. A holder may keep working until its lease's current
- * expiry time, so the successor waits until then or until the holder resigns. With `now`, the
- * holders are removed immediately, and the old and new holders may run at the same time.
+ * Evicts holders for an operator command. The successor waits until the evicted holder resigns or
+ * reaches its lease's current expiry time, because it may work until then. If `now` is true, the
+ * holders are removed at once and may still be working when their successors start.
  */
 function endByOperator(
   state: State,

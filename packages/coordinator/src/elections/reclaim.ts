@@ -10,10 +10,10 @@ import { fencedBy } from './fences.js';
 import { endGrant, activeGrant, settleElections } from './grants.js';
 
 /**
- * Lets a former holder regain its leadership or lock after it stopped working because its renewals
- * went unanswered. It goes ahead of the queue, with a new campaign id, lease and token. Only the
- * session that created the old lease may do this, because only that client knows that the work has
- * stopped.
+ * Replaces a holder's leadership or lock with a new one, ahead of the queue and with a new campaign
+ * id, lease and token. A client asks for this after unanswered renewals made it stop its work. Only
+ * the session that created the holder's lease may ask, because only that client knows that the work
+ * has stopped.
  */
 export function onReclaim(
   state: State,

@@ -24,9 +24,9 @@ export const LAST_BOOTSTRAP_MS: number =
   TOKEN_EPOCH_MS + Number((TOKEN_BASE_LIMIT - 1n) / TOKENS_PER_MS);
 
 /**
- * Returns the number above which fencing tokens start in a cluster created at this wall time. A
- * wall time before 2025 gives 0. Tokens that start too low are still safe, because a resource that
- * has seen a higher token rejects them.
+ * Returns the number above which fencing tokens start in a cluster created at this wall time, or 0
+ * before 2025. A clock that is behind is still safe: a resource that has seen a higher token
+ * rejects the new cluster's tokens.
  */
 export function tokenBaseAt(wallTimeMs: number): FencingToken {
   const sinceEpochMs = Math.max(0, Math.floor(wallTimeMs) - TOKEN_EPOCH_MS);

@@ -3,9 +3,9 @@ import { leaderBytes, recordBytes } from '../state/sizes.js';
 import type { EtcdState } from './types.js';
 
 /**
- * The size limit for the last revision's changes in a snapshot, so that they fit in one network
- * frame. Changing this limit requires raising `FEATURE_LEVEL`, because all replicas must use the
- * same limit.
+ * A snapshot includes the events of the latest revision only up to this size, so that they fit in
+ * one network frame. All replicas must use the same limit, so changing it requires raising
+ * `FEATURE_LEVEL`.
  */
 const LAST_CHANGES_BYTES_MAX = 1024 * 1024;
 

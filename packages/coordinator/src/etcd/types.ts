@@ -8,8 +8,8 @@ export interface KeyRange {
 }
 
 /**
- * A comparison that succeeds if it is true for every key in the range. A range without keys is
- * compared as one missing key.
+ * A comparison that succeeds if it is true for every key in the range. If the range has no keys,
+ * the result is the same as for a key that does not exist.
  */
 export type EtcdCompare = KeyRange & { readonly operator: '=' | '!=' | '<' | '>' } & (
     | { readonly target: 'value'; readonly operand: Uint8Array }
@@ -18,8 +18,8 @@ export type EtcdCompare = KeyRange & { readonly operator: '=' | '!=' | '<' | '>'
   );
 
 /**
- * A range read. Keys are filtered, sorted, skipped and limited, in that order. A numeric field that
- * is 0 is ignored.
+ * A range read. It filters and sorts the keys, drops the first `skip` of them, and then applies
+ * `limit`. A numeric field that is 0 is ignored.
  */
 export interface EtcdRange extends KeyRange {
   readonly type: 'range';
@@ -43,7 +43,7 @@ export interface EtcdPut {
   readonly lease: LeaseId | undefined;
   /** If true, the key must exist and keeps its current lease. */
   readonly keepLease: boolean;
-  /** Returns the replaced record. */
+  /** Whether to return the replaced record. */
   readonly previous: boolean;
 }
 

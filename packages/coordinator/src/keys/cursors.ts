@@ -27,10 +27,10 @@ interface Pin {
 }
 
 /**
- * Retains ("pins") old revisions of the keys for paginated range reads. This state is local, not
- * replicated. A cursor contains the revision and the remaining range, so a request for a page can
- * be retried. A restart loses the retained revisions. After that, an earlier cursor either returns
- * the same keys as it would have before, or fails as expired.
+ * Keeps ("pins") old revisions of the keys for paginated range reads. A cursor contains the
+ * revision and the remaining range, so a request for a page can be retried. The kept revisions are
+ * not replicated, and a restart loses them. A cursor from before the restart then works only if its
+ * revision is available, and otherwise fails as expired.
  */
 export class Cursors {
   /**

@@ -63,7 +63,7 @@ export function nextRecord(
   revision: Revision,
 ): KeyRecord {
   return storedRecord({
-    // Reuse the map's string, so that the key is stored only once.
+    // Reuse the previous record's key string, so that the key is stored only once.
     key: previous === undefined ? key : previous.key,
     value,
     createRevision: previous === undefined ? revision : previous.createRevision,

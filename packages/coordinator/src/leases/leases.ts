@@ -128,7 +128,7 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
 
 /**
  * Looks up a lease to renew. Returns undefined if it does not exist or the sender may not renew it.
- * The client is told "not found" in both cases, so that it stops the lease's work at once.
+ * The client gets "not found" in both cases, so that it stops relying on the lease at once.
  */
 function renewable(state: State, { rights }: Entry, id: LeaseId): Lease | undefined {
   const lease = state.leases.get(id);
@@ -158,10 +158,9 @@ function renewalResult(
 }
 
 /**
- * Revokes a lease. If the session that created the lease sends the command, the lease ends
- * immediately, because that session revokes it only after its work has stopped. If another session
- * does, the lease's fencing tokens become invalid, and successors wait until the lease would have
- * expired.
+ * Revokes a lease. If the sender is the session that created it, the lease ends immediately,
+ * because that client has already stopped its work. Otherwise, the client may still be working, so
+ * its fencing tokens become invalid now, but successors wait until the lease would have expired.
  */
 export function onLeaseRevoke(
   state: State,
@@ -183,9 +182,9 @@ export function onLeaseRevoke(
 }
 
 /**
- * Immediately ends the lease of a candidate that uses the HTTP API and so has no session of its
- * own. For any other lease the command is refused, because only the session that created the lease
- * knows that its holder has stopped working.
+ * Immediately ends a lease that was created through the HTTP API, whose clients have no session.
+ * Refuses any other lease, because only the session that created it knows whether its holder has
+ * stopped working.
  */
 export function onLeaseRelease(
   state: State,

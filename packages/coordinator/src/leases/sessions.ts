@@ -65,9 +65,9 @@ export function keepReply(
 }
 
 /**
- * Extends the sender's session, if it still exists, on a lease renewal. The renewal itself needs no
- * session, because it is deduplicated by its attempt number. A session's expiry therefore cannot
- * make a client lose its lease.
+ * Called when a client renews a lease. Extends the client's session, if it is still open. The
+ * renewal works without a session, because it carries its own number (`attempt`) for detecting
+ * duplicates. A client therefore does not lose its lease when its session expires.
  */
 export function touchByRenewal(state: State, entry: Entry, settings: Settings, stamp: Stamp): void {
   const session = state.sessions.get(stamp.session);
@@ -132,9 +132,9 @@ export function endsAtMs(session: Session, settings: Settings): number {
 }
 
 /**
- * Checks whether a session id that is not in the state may open a new session. Its `openedAtMs`
- * must be less than one session TTL ago, because an older session may already have existed and
- * expired (K-025).
+ * Returns a refusal if an unknown session id may not open a session. Its `openedAtMs` must be less
+ * than one session TTL ago. Otherwise the id could belong to a session that has already expired
+ * (K-025).
  */
 function openingRefusal(
   state: State,

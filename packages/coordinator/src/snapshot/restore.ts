@@ -9,7 +9,7 @@ export class StateRestore {
   readonly #featureLevelMax: number;
   readonly #replace: (state: State) => void;
   #builder: StateBuilder | undefined;
-  /** The snapshot's last applied log index. Every chunk of the snapshot must carry this index. */
+  /** The snapshot's last applied log index. Every part after the header must carry this index. */
   #index = 0;
   #partsTaken = 0;
 

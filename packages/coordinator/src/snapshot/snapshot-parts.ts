@@ -19,9 +19,10 @@ import type {
 } from '../types.js';
 
 /**
- * The snapshot format version. Increment it if a release always writes a new format, so that older
- * releases reject its snapshots. Increment `FEATURE_LEVEL` with it: members compare snapshot
- * checksums only if they support the same level, and different formats give different checksums.
+ * The snapshot format version. Increment it when a release writes a new format as soon as it is
+ * installed, so that older releases reject its snapshots. That release must also increment
+ * `FEATURE_LEVEL`. A new format changes the snapshot checksum, and the different levels stop old
+ * and new members from comparing their checksums.
  */
 export const SNAPSHOT_FORMAT = 1;
 
@@ -54,9 +55,9 @@ export interface SnapshotRecords {
 export type SnapshotPart = SnapshotHead | SnapshotRecords;
 
 /**
- * Records appear in this order: sessions, leases, elections, fences (the fencing token stored for
- * each resource), history, keys. The items of a long list, such as a session's replies, follow
- * their parent record as separate records, and the parent holds their count.
+ * Records appear in this order: sessions, leases, elections, fencing tokens of resources, history,
+ * keys. A record with a long list, such as a session with its replies, holds only the number of
+ * items. Each item follows as a separate record.
  */
 export type SnapshotRecord =
   /** Users and roles. This record comes first, and is omitted if there are none. */

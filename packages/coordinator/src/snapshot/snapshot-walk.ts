@@ -92,10 +92,10 @@ function headOf(view: StateView): SnapshotHead {
 }
 
 /**
- * Yields all records of the state. Kinds that change often come first, because a record that
- * changes before it has been yielded must be copied to preserve its old version. Log entries may be
- * applied between yields, so a record's children (such as a session's replies) are copied before
- * the record is yielded.
+ * Yields all records of the state. Log entries may be applied between yields, and the old version
+ * of a changed record must be kept until it is yielded. To keep fewer old versions, kinds that
+ * change often come first. A record's children, such as a session's replies, are copied before the
+ * record is yielded, so that later entries cannot change them.
  */
 function* recordsOf(view: StateView): Generator<SnapshotRecord, void> {
   if (view.auth.bytes > 0) yield { type: 'auth', auth: view.auth.record };
@@ -177,10 +177,7 @@ function sizeOf(record: SnapshotRecord): number {
   }
 }
 
-/**
- * The size of an election's pause reason and of the key prefixes under which writes require its
- * fencing token.
- */
+/** The total size of an election's pause reason and of the key prefixes in its settings. */
 function settingBytes({ pause, settings }: Extract<SnapshotRecord, { type: 'election' }>): number {
   return reasonBytes(pause) + prefixBytes(settings);
 }

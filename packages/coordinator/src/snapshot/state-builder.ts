@@ -54,9 +54,7 @@ export class StateBuilder {
    */
   readonly #missing: Record<Kind, number>;
   #kind: Kind = 'session';
-  /**
-   * The number of records still expected that belong to the session, lease or election being read.
-   */
+  /** How many more records belong to the current session, lease or election. */
   #following = 0;
   #session: Session | undefined;
   #lease: Lease | undefined;
@@ -205,14 +203,14 @@ export class StateBuilder {
     setDeadline(this.#state, election);
     expectValid(
       leader !== undefined || ending === undefined,
-      `${name} has no exclusive holder, but is marked as removing one`,
+      `${name} has no exclusive holder, but has a pending removal of that holder`,
     );
     expectValid(leader?.shared !== true, `the exclusive holder of ${name} is marked as shared`);
     if (leader !== undefined) this.#addGrant(election, leader, ending);
     const isVacant = sharing + queue === 0 && !isInUse(election);
     expectValid(
       isVacant === (vacantSinceMs !== undefined),
-      `${name} must have a vacancy time (vacantSinceMs) if and only if it is unused`,
+      `${name} must have a vacancy time if and only if it has no holder, queue, pause or settings`,
     );
   }
 
@@ -229,12 +227,12 @@ export class StateBuilder {
     const { name, pause } = election;
     expectValid(
       leader.ending === (ending !== undefined),
-      `the revocation flag and revocation record of ${name} disagree`,
+      `a holder of ${name} must have a removal time if and only if it is marked for removal`,
     );
     expectValid(pause === undefined || leader.ending, `${name} is paused but has an active holder`);
     expectValid(
       leader.token <= this.#state.token,
-      `the token of ${name} is too high: it exceeds the token counter`,
+      `the fencing token of a holder of ${name} is higher than the last token issued`,
     );
     expectValid(!this.#state.grants.has(leader.token), `duplicate token ${leader.token}`);
     expectValid(!election.grants.has(leader.holder), `duplicate holder ${leader.holder}`);
@@ -255,10 +253,7 @@ export class StateBuilder {
     addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
-  /**
-   * Checks that an election's campaign is also listed by its lease, and decrements the number of
-   * campaigns that are listed by a lease but not yet seen in an election.
-   */
+  /** Checks that the lease `id` lists this campaign, and counts the campaign as seen. */
   #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
     const lease = this.#state.leases.get(id);
     const isKnown = lease?.campaigns.get(campaignId) === election;

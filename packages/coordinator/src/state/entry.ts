@@ -23,7 +23,10 @@ export interface Entry {
    * if any.
    */
   intervention: Intervention | undefined;
-  /** The leases with a disconnect grace period that this entry created, renewed or ended. */
+  /**
+   * The leases that this entry created, renewed or ended, if they have a grace period (a time limit
+   * that starts when their client disconnects).
+   */
   carried: Carried[] | undefined;
   /** The user who sent the command, if known. */
   user: string | undefined;
@@ -33,10 +36,10 @@ export interface Entry {
 }
 
 /**
- * Reports that a lease with a grace period was created, renewed or ended. Such a lease expires
- * early if its connection closes. `renewals` is its renewal count, starting at 0. It is undefined
- * if the lease ended or a session other than its creator renewed it. In those cases, a disconnect
- * does not start the grace period.
+ * Reports that a lease with a grace period was created, renewed or ended. The grace period is how
+ * long the lease survives after its connection closes. `renewals` counts the lease's renewals from
+ * 0. If the lease ended, or a session other than its creator renewed it, `renewals` is undefined
+ * and a disconnect does not start the grace period.
  */
 export interface Carried {
   readonly lease: LeaseId;

@@ -41,7 +41,7 @@ function checkElection(state: State, election: Election): void {
   const isVacant = election.vacantSinceMs !== undefined;
   assert(
     isVacant !== isInUse(election),
-    `${name} must have a vacancy time (vacantSinceMs) if and only if it is unused`,
+    `${name} must have a vacancy time if and only if it has no holder, queue, pause or settings`,
   );
   checkPromotion(state, election);
 }
@@ -86,7 +86,10 @@ function checkHistory(state: State): void {
   assert(listed === state.handOvers.size, 'a history record is not listed in any election');
 }
 
-/** Checks that the key prefixes bound to elections are all indexed and do not overlap. */
+/**
+ * Checks that `boundPrefixes` indexes every key prefix under which writes need an election's
+ * fencing token, and that these prefixes do not overlap.
+ */
 function checkBinds({ boundPrefixes, elections }: State): void {
   let bound = 0;
   for (const { settings } of elections.values()) bound += settings.prefixes.length;
@@ -97,7 +100,7 @@ function checkBinds({ boundPrefixes, elections }: State): void {
   let before: string | undefined;
   for (const prefix of boundPrefixes.keys()) {
     const isApart = before === undefined || !prefix.startsWith(before);
-    assert(isApart, 'bound prefixes overlap');
+    assert(isApart, 'two key prefixes that require a fencing token overlap');
     before = prefix;
   }
 }
@@ -127,7 +130,7 @@ function checkLeases(state: State): void {
       assert(isQueued !== isHolder, 'a campaign must be either queued or a holder');
       assert(lease.campaignIds.has(campaignId), 'lease.campaignIds lacks an active campaign');
     }
-    assert(!lease.ending || lease.campaigns.size > 0, 'revoked lease with no campaigns remains');
+    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease outlived its campaigns');
   }
   for (const record of state.keys.values()) attached -= record.lease === undefined ? 0 : 1;
   assert(attached === 0, "a key is missing from its lease's key set");

@@ -32,9 +32,9 @@ export interface LeaseFields {
   /** The user who created the lease, unless the client was anonymous. */
   readonly user?: string | undefined;
   /**
-   * When the lease expires, in cluster time (the replicated clock in log entries). This is one TTL
-   * after its creation or last renewal, or earlier if its client disconnected and the lease was
-   * shortened to its grace period.
+   * When the lease expires, in cluster time (the replicated clock in log entries). This is normally
+   * one TTL after its creation or last renewal. If the lease has `graceMs`, it can expire earlier
+   * when its client disconnects.
    */
   readonly expiresAtMs: number;
   /**
@@ -99,7 +99,7 @@ export interface GrantEnd {
   readonly intervention?: Intervention | undefined;
 }
 
-/** A record in the global history of holder changes. */
+/** One change of holder, as stored in the history table that all elections share. */
 export interface PastHandOver extends TableRecord {
   /** A local id, which is not replicated. */
   readonly id: string;

@@ -3,9 +3,8 @@ export interface TableRecord {
   /** The approximate size of the record's variable-length data. */
   bytes: number;
   /**
-   * How many point-in-time views (`TableView`) had been opened when this record was inserted or
-   * last copied. A view opened after that must be given a copy of the record before the record is
-   * next edited.
+   * The number of views (`TableView`) that had been opened when this record was inserted or last
+   * copied. Before the record is edited, each view that was opened later must get a copy of it.
    */
   savedAt: number;
   /**
@@ -95,8 +94,8 @@ export class Table<K extends string, R extends TableRecord> {
   }
 
   /**
-   * Returns the record as writable, after saving a copy for any open view that needs one. Write to
-   * it only while the current log entry is being applied.
+   * Returns the record as writable. If an open snapshot (`TableView`) needs the old version, it
+   * gets a copy first. Write to the record only while the current log entry is being applied.
    */
   edit(record: R): Draft<R> {
     if (record.savedAt !== this.#viewsTaken) this.#save(record);

@@ -61,8 +61,8 @@ export function dueCommands(
   if (delayed.length > 0) {
     commands.push({ type: 'end-lock-delays', elections: delayed.map(({ name }) => name) });
   }
-  // A vacant election's deadline in the heap always assumes the delay `ELECTION_VACANT_MS`. When
-  // there are many elections, `removedAfterMs` is shorter, so look ahead by the difference.
+  // The stored deadline for removing an unused election always assumes `ELECTION_VACANT_MS`. With
+  // many elections the actual delay is shorter, so look ahead by the difference.
   const aheadMs = ELECTION_VACANT_MS - removedAfterMs(state);
   const removed = aheadMs === 0 ? ready : elections.due(clusterTimeMs + aheadMs, SYSTEM_BATCH_MAX);
   const vacant = removed.filter(({ delayedSinceMs }) => delayedSinceMs === undefined);

@@ -11,7 +11,8 @@ import type { Entry } from '../state/entry.js';
 import { ELECTION_BYTES, memoryUse } from '../state/memory.js';
 import type { State } from '../state/state.js';
 
-// Users cannot delete vacant elections or history, so the leader deletes them when memory is low.
+// Users cannot delete unused elections or election history, so the leader deletes them when the
+// state nears its memory quota.
 
 type Trim = Extract<SystemCommand, { type: 'trim' }>;
 
@@ -26,9 +27,9 @@ const TRIM_FROM_SHARE = 3 / 4;
  */
 const HISTORY_SHARE = 1 / 8;
 /**
- * Vacant elections are not deleted early while all elections together use less than this fraction
- * of the quota. A restarted client can then still campaign in its existing election, even if there
- * is no room to create one.
+ * The leader deletes unused elections to free memory only if all elections together use more than
+ * this fraction of the quota. Below that, it keeps them, so that a restarted client can campaign in
+ * its election even if there is no room to create one.
  */
 const ELECTIONS_SHARE = 1 / 8;
 

@@ -8,7 +8,10 @@ import type { NaiveCampaign, NaiveLease, NaiveSettings } from './naive-state.js'
 
 type Command<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
 
-/** The model's result for one entry: the reply as text, and the situations that occurred. */
+/**
+ * The model's result for one entry: the reply as text, and labels for the cases that the entry
+ * exercised, such as 'session expired'.
+ */
 export interface NaiveOutcome {
   readonly reply: string;
   readonly happened: readonly string[];
@@ -447,7 +450,7 @@ export class NaiveModel {
     return isDelayed ? 'a lock delay' : undefined;
   }
 
-  /** The first candidate with a valid lease, if there is a slot for it. */
+  /** The first candidate with an unexpired lease, if the election can accept it as a holder. */
   #next(election: string): NaiveCampaign | undefined {
     const queue = this.queue(election);
     const first = queue.find((c) => (this.lease(c.lease)?.expiresAtMs ?? 0) > this.nowMs);

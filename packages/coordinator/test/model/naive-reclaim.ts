@@ -2,8 +2,8 @@ import type { ClientCommand, Stamp } from '../../src/index.js';
 import type { NaiveState } from './naive-state.js';
 
 /**
- * Models `reclaim`, with which a holder regains its election under a new campaign, lease and token,
- * ahead of the queue. Only the session that created the old lease may do so.
+ * Models `reclaim`: the current holder of an election switches to a new campaign, lease and token
+ * without waiting in the queue. Only the session that created the old lease may do so.
  */
 export function reclaim(
   model: NaiveState,

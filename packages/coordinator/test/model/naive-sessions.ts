@@ -24,7 +24,7 @@ export class NaiveSessions {
     this.#window = window;
   }
 
-  /** Returns undefined if the command should run. */
+  /** Returns undefined if the command should run, or else the reply to send instead. */
   admit(stamp: Stamp, nowMs: number): { reply: string; why: string } | undefined {
     const session = this.#findOrOpen(stamp, nowMs);
     if (session === undefined || session.closed) {

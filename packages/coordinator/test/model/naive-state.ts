@@ -22,8 +22,8 @@ export interface NaiveCampaign {
   /** The operator action, if any, that is removing this campaign as a holder. */
   word: string | undefined;
   /**
-   * The sequence number of the last `transfer` that named this campaign, or 0. The queued campaign
-   * with the highest number wins first.
+   * Transfers are numbered from 1. This is the number of the last transfer to this campaign, or 0.
+   * The queued campaign with the highest number wins first.
    */
   preferred: number;
   readonly shared: boolean;

@@ -21,8 +21,9 @@ interface Sent {
 }
 
 /**
- * Models clients' lease deadlines. A deadline counts from the send time of an applied renewal and
- * never decreases. Renewals are delayed and reordered; replies are immediate.
+ * Models the time until which each client relies on a lease. An applied renewal extends that time
+ * to one TTL after the renewal was sent, and never shortens it. Renewals may be delayed and
+ * reordered, but replies arrive at once.
  */
 export class Renewers {
   readonly #pending: Sent[] = [];
@@ -61,8 +62,8 @@ export class Renewers {
   }
 
   /**
-   * Clears the client deadlines for a lease id, so that a new lease with that id does not inherit
-   * them.
+   * Forgets how long each client may rely on lease `id`, so that a new lease with the same id does
+   * not inherit those times.
    */
   forget(id: string): void {
     for (const by of RENEWERS) this.#untilMs.delete(`${by} ${id}`);
@@ -79,7 +80,7 @@ export class Renewers {
     }
   }
 
-  /** No client's deadline may be later than the lease's expiry. */
+  /** Checks that no client relies on a lease beyond the time at which the lease expires. */
   check(model: NaiveModel): void {
     for (const { id, expiresAtMs } of model.leases) {
       for (const by of RENEWERS) {

@@ -28,8 +28,8 @@ const grantsBack = fc.constantFrom(0, 0, 1, 2);
 const foreign = fc.constantFrom(false, false, true);
 
 /**
- * The index of the client that created the lease, or `otherwise` if there is none. Steps use it so
- * that most releases come from the lease's owner.
+ * The index of the client that created the lease, or `otherwise` if there is none. Steps use it to
+ * send most `lease-revoke`, `withdraw` and `reclaim` commands from that client.
  */
 function ownerOf(world: World, model: NaiveModel, id: string, otherwise: number): number {
   const owner = model.lease(id)?.owner;
@@ -114,8 +114,8 @@ const leases: readonly fc.Arbitrary<Step>[] = [
       send(world, model, by, { type: 'lease-grant', lease: id, ttlMs, graceMs });
     },
   ),
-  // `back` selects whether the closed connection carried the last renewal (0) or the one before
-  // (1). With `late`, the resulting `shorten-leases` command is delayed.
+  // `back` is the number of renewals (0 or 1) that came after the last one sent over the closed
+  // connection. If `late` is true, the resulting `shorten-leases` command is delayed.
   step(
     'connection-closes',
     fc.record({ id: leaseId, back: fc.constantFrom(0, 0, 1), late: fc.boolean() }),
@@ -278,7 +278,7 @@ const faults: readonly fc.Arbitrary<Step>[] = [
     const before = versions(model);
     const reply = world.resend(model, logged);
     world.sent.pop();
-    // Every resent command was handled before, so it must have no effect.
+    // The command was already handled once, so resending it must not change any key.
     if (reply !== 'done') same('keys after a retry', versions(model), before);
   }),
   step('new-session', fc.record({ client }), (world, _model, chosen) => {
@@ -309,8 +309,8 @@ const time: readonly fc.Arbitrary<Step>[] = [
     const deadlines = [...expiries, ...ends, ...delays].filter((atMs) => atMs > world.nowMs);
     world.nowMs = Math.max(world.nowMs, Math.min(...deadlines, world.nowMs + 1000));
   }),
-  // A leader computes the due commands now, possibly with a clock that runs ahead. They may be
-  // applied later, in another term, or never.
+  // A leader decides which commands to propose, such as lease expiries. Its clock may run ahead.
+  // The commands may be applied later, in another term, or never.
   step(
     'decide',
     fc.record({ aheadMs: fc.constantFrom(0, 0, 5000, 25_000) }),

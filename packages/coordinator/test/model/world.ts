@@ -45,7 +45,7 @@ export class World {
   readonly replicas: readonly [Coordinator, Coordinator];
   readonly clients: ClientSide[] = [];
   readonly sent: Logged[] = [];
-  /** System commands that leaders have proposed, including deposed leaders. */
+  /** The system commands that current and deposed leaders have proposed. */
   readonly decided: SystemCommand[] = [];
   readonly attempts = new Map<string, number>();
   readonly renewers = new Renewers();

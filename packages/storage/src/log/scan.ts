@@ -16,8 +16,8 @@ export interface ScannedLog {
 
 /**
  * Reads the log and verifies its indexes, terms and checksums against the store summary (`Seal`).
- * `origin` is the entry before the first stored record. `base` is the last compacted entry, which
- * may be inside that record.
+ * Each LevelDB record holds several entries, so the first may still contain compacted ones.
+ * `origin` is the entry just before that record, and `base` is the last compacted entry.
  */
 export async function scanLog(
   database: LevelDatabase,

@@ -7,9 +7,9 @@ import { nothingLeft } from './checker.js';
 type Failed = Extract<OperationReturned['outcome'], { readonly type: 'failed' }>;
 
 /**
- * Codes that the client may report with the class `rejected`, although the error table gives
- * another class. This applies to a call whose only attempt found its session expired, and to a
- * campaign that timed out and was withdrawn.
+ * Codes that the client may report with the class `rejected` (the call had no effect), although
+ * `ERRORS` gives them another class. This happens if a call's only attempt found its session
+ * expired, or if a campaign timed out and was withdrawn.
  */
 const SURELY_NOT: ReadonlySet<ErrorCode> = new Set(['SESSION_EXPIRED', 'TIMEOUT']);
 

@@ -36,8 +36,8 @@ export type { HistoryProbe, StormChecker } from './checker.js';
 
 /**
  * The checkers of the applied log and of client results. Causes are checked before effects, so that
- * the most specific checker reports a bug: the log, requests, tokens, leases, grants and guards,
- * then client results, then linearizability.
+ * the most specific checker reports a bug. The order is: the log, requests, tokens, leases,
+ * holders, writes with fencing tokens, client results, and linearizability.
  *
  * `except` lists the invariants to skip.
  */

@@ -7,8 +7,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * C26: an operator's evict or transfer request that names a fencing token ends that token's
- * leadership or lock if and only if the token is current.
+ * C26: if an evict or transfer request names a fencing token, it removes the holder of that token
+ * if and only if the token is current.
  */
 export function interventionsExact({ log, broken }: HistoryContext): StormChecker & EntryReader {
   return {

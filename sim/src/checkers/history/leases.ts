@@ -10,7 +10,7 @@ import { at } from './sentence.js';
  * Checks three lease invariants:
  * - L6: an expiry has no effect if the lease was renewed after the leader proposed the expiry.
  * - L7: only a closed connection shortens a lease. A renewal with the highest attempt number so far
- *   extends it, and the reply lists every leadership and lock that the lease holds.
+ *   extends the lease. The reply lists every leadership and lock that the lease holds.
  * - L8: a renewal never revives an ended lease, and a duplicate or out-of-order renewal extends
  *   nothing. The reply lists no leadership or lock that has ended.
  */

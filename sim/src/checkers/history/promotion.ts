@@ -7,9 +7,9 @@ import type { ElectionState, GrantState, WaitingState } from './election-table.j
 import { at } from './sentence.js';
 
 /**
- * C5: as soon as a log entry frees a slot in an election, that same entry promotes the first queued
- * candidate whose lease has not expired. No candidate wins out of turn, during a pause or during a
- * lock delay (the wait after a holder fails).
+ * C5: the log entry that frees a slot in an election also gives it to the first queued candidate
+ * whose lease has not expired. No other candidate may win it. Nobody wins during a pause, or during
+ * the lock delay that follows a holder's failure.
  */
 export function promotion({ log, broken }: HistoryContext): StormChecker & EntryReader {
   /** Returns the cluster time left on a lease after `entry`. A grant requires a positive value. */

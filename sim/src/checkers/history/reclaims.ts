@@ -6,8 +6,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L13: a client may reclaim only its own current grant (a leadership or lock). A single log entry
- * replaces that grant with one that has a greater token, and affects no other holder.
+ * L13: a `reclaim` command gives the sender a higher token for a leadership or lock that it
+ * currently holds. The command does this in one log entry, and affects no other holder.
  */
 export function reclaimsOwn({ log, broken }: HistoryContext): StormChecker & EntryReader {
   const onReclaimed = (entry: CanonicalEntry): void => {

@@ -5,8 +5,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L3: a fenced resource never accepts a token below the highest that it has seen, and never rejects
- * any other token.
+ * L3: a resource that checks fencing tokens rejects a token if and only if it is below the highest
+ * token that the resource has seen.
  */
 export function resourceGuard({ probe, broken }: HistoryContext): StormChecker {
   /** The write with the highest token, accepted or not, by election. */

@@ -7,8 +7,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L1: fencing tokens strictly increase in log order, across all elections. Renewals and repeated
- * campaigns return the existing token.
+ * L1: fencing tokens strictly increase in log order, across all elections. The reply to a lease
+ * renewal or a repeated campaign carries the token that the holder already has.
  */
 export function tokensIncrease({ broken }: HistoryContext): StormChecker & EntryReader {
   let last: { readonly token: bigint; readonly index: number } | undefined;

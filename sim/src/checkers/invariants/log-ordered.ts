@@ -4,8 +4,9 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S6: compacted entries are in the snapshot, and applied ≤ commit ≤ last. Indexes and writes have
- * no gaps (R-018). Terms and timestamps never decrease, and no term exceeds the current one.
+ * S6: each node's log is well formed. The snapshot covers all compacted entries, and applied index
+ * ≤ commit index ≤ last index. Neither the log nor a disk write skips an index (R-018). The
+ * entries' terms and timestamps never decrease, and no entry's term exceeds the node's term.
  */
 export function logOrdered(): Invariant {
   /** The last index on disk once all pending writes complete. */

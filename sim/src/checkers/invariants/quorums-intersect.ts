@@ -4,8 +4,8 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S21: for any two nodes that could be elected, every quorum of one's configuration intersects
- * every quorum of the other's (§4.1). A node that lacks a committed entry cannot be elected.
+ * S21: if two nodes could both be elected, any two quorums of their configurations overlap (§4.1).
+ * The check skips nodes that lack a committed entry, because they cannot be elected.
  */
 export function quorumsIntersect(): Invariant {
   return {

@@ -8,8 +8,8 @@ import { becameLeader, InvariantBroken } from './invariant.js';
 import { RoundsSent } from './rounds-sent.js';
 
 /**
- * The reads of one leadership term. Times are measured in Raft steps, counted over the whole
- * cluster.
+ * The reads that one leader received in one term. Time is measured in steps: one step is one input
+ * that any node handles.
  */
 interface Reads {
   lastReadId: number;

@@ -2,9 +2,9 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S9: only uncommitted entries that conflict with the leader's entry or snapshot are removed
- * (R-028, R-034). Disk and memory are truncated at the same index, so matching entries are never
- * rewritten (R-014). Entries covered by a new snapshot may always be removed.
+ * S9: a node removes an entry only if it is uncommitted and conflicts with the leader's entry or
+ * snapshot (R-028, R-034), or if a new snapshot covers it. The node must truncate its log at the
+ * same index on disk as in memory, so that it never rewrites matching entries (R-014).
  */
 export function truncationJustified(): Invariant {
   /** For each node, the lowest index removed from memory since its last write began. */

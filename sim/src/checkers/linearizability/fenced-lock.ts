@@ -9,11 +9,10 @@ export type FencedLockModel = Model<LockState, LockInput, LockOutput, Expire>;
 
 /**
  * Jepsen's FencedMutex model, extended with expiry (L10). An acquire needs a free lock and a token
- * above all earlier ones. A release by the holder frees the lock. A release by another client only
- * marks the lock as ending, so that the holder has time to stop. A write succeeds exactly when it
- * has the holder's fencing token and the lock is not ending. The lock expires only when the checker
- * inserts an expiry. The checker may do so from `heldUntilMs` on or, if the acquire's outcome is
- * unknown, from the time of the acquire call.
+ * above all earlier ones. A write succeeds if and only if it has the holder's token and the holder
+ * has not been asked to stop. The holder's release frees the lock, but another client's release
+ * only asks the holder to stop. The checker decides when the lock expires: at any time from
+ * `heldUntilMs`, or from the acquire call if its outcome is unknown.
  */
 export const fencedLockModel: FencedLockModel = {
   name: 'fenced-lock',

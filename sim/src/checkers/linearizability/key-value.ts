@@ -14,11 +14,12 @@ import type { Model, Partition } from './model.js';
 export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvVanish>;
 
 /**
- * The model of the key-value store. The store starts empty, and each change increases its revision.
- * Keys are checked separately unless a transaction joins them; `kv-between.ts` has the checks
- * across keys. A reply may omit versions and revisions, so the model keeps an unknown revision as a
- * range that later replies narrow (`kv-draft.ts`). A history must omit rejected operations, and
- * must express range operations as transactions over the workload's keys.
+ * The model of the key-value store, which starts empty and increases its revision with each change.
+ * Keys are checked separately unless a transaction uses them together (`kv-between.ts` has the
+ * checks across keys). If a reply omits versions and revisions, the model tracks the possible
+ * revisions, and later replies narrow them (`kv-draft.ts`). The caller must remove rejected
+ * operations from the history, and rewrite range operations as transactions over the workload's
+ * keys.
  */
 export const keyValueModel: KeyValueModel = {
   name: 'key-value',

@@ -7,10 +7,10 @@ import { shownResults } from './kv-operations.js';
 import type { Conflict } from './model.js';
 
 /**
- * Finds conflicts between groups of keys that were checked separately: two changes that share a
- * revision but not a transaction, or a result whose revision is lower than one that the store had
- * reached before the call. Every conflict found is real, but some are missed, because concurrent
- * operations on different keys are not ordered.
+ * Finds two kinds of conflict between groups of keys that were checked separately. In one, two
+ * changes from different transactions have the same revision. In the other, a result has a lower
+ * revision than the store had before the call. Every conflict found is real, but the check can miss
+ * some, because it does not order concurrent operations on different keys.
  */
 export function conflictBetween(
   history: readonly KvOperation[],

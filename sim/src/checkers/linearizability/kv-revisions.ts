@@ -1,6 +1,6 @@
 /**
- * The revisions that the checker still considers possible for one change. Usually there is exactly
- * one.
+ * The revisions at which one write may have happened, as far as the checker knows. Usually there is
+ * exactly one.
  */
 export interface RevisionRange {
   /** The one-based position of the change in the order, or 0 if it is not tracked. */

@@ -66,7 +66,10 @@ function release(
   }
 }
 
-/** Accepts a release just after an expiry, because one log entry may contain both. */
+/**
+ * Accepts a successful release of a lock that has just expired, because one log entry may cause
+ * both the expiry and the release.
+ */
 function releasedLate(state: LockState, token: number | undefined): LockState | undefined {
   const { ranOut, lastToken } = state;
   if (ranOut === 'no') return undefined;

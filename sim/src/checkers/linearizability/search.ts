@@ -11,14 +11,15 @@ import type { CheckLimits } from './verdict.js';
 export type SearchEnd = 'found' | 'none' | 'spent';
 
 /**
- * How far a failed search path got. `placed` counts the path's operations with known outcomes, and
- * `taken` counts its other operations. Paths are ranked by the highest `entry`, then the highest
- * `placed`, then the lowest `taken`.
+ * How far one attempt to linearize the history got. The attempt that failed latest is the best.
+ * Ties go to the higher `placed`, and then to the lower `taken`.
  */
 export interface Reach {
-  /** The return in the timeline at which the path failed. */
+  /** The position in the history's timeline of the response at which the attempt failed. */
   readonly entry: number;
+  /** The number of linearized operations whose outcome is known. */
   readonly placed: number;
+  /** The number of other linearized operations, such as those whose outcome is unknown. */
   readonly taken: number;
 }
 

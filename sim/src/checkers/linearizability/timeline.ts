@@ -1,6 +1,6 @@
 import type { History, Operation } from './operation.js';
 
-/** The index of the list's head. As a link, it means that there is no further entry. */
+/** The index of the linked list's head. A link that points to it marks the end of the list. */
 export const HEAD = 0;
 
 /**

@@ -2,8 +2,8 @@ import type { Applied, Coordinator, LoggedCommand } from '@raftd/coordinator';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 
 /**
- * How much the state may grow beyond the growth that the quota check estimated. This is less than
- * the size of any new record, so a record that the estimate missed is still detected.
+ * The number of bytes by which the state's growth may exceed the quota check's estimate. Any new
+ * record is larger than this, so a record that the estimate missed is still detected.
  */
 const SLACK_BYTES = 256;
 

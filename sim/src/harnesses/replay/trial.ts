@@ -2,7 +2,7 @@ import type { StormPlan } from '../storm/plan.js';
 import type { StormEngine } from './engine.js';
 import type { Trial } from './shrink.js';
 
-/** Runs a plan. An exception counts as an assertion failure. */
+/** Runs a simulation plan. If the run throws, the result reports an assertion failure. */
 export async function tryPlan(engine: StormEngine, plan: StormPlan): Promise<Trial> {
   try {
     const { failure, events } = await engine.run(plan);

@@ -5,8 +5,8 @@ import { CommandGenerator, type Theme, THEMES } from './draw-commands.js';
 import type { Schedule } from './schedule.js';
 
 /**
- * The number of commands per schedule. There may be a few more, because some commands are generated
- * in groups.
+ * The number of commands generated for one simulation run. There may be a few more, because some
+ * commands are generated in groups.
  */
 const COMMANDS = 220;
 

@@ -1,8 +1,8 @@
 import type { ClientOperation } from '../workload/operation.js';
 
 /**
- * The node that a command targets: a position (modulo the count) or a current role. `leader` has
- * the highest term; `old-leader` was deposed and has not noticed.
+ * The node that a command targets: an index (modulo the number of nodes) or a role. `leader` is the
+ * leader with the highest term. `old-leader` still acts as leader although a later term has begun.
  */
 export type NodeTarget = number | 'leader' | 'old-leader' | 'follower';
 

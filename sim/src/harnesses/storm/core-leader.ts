@@ -2,8 +2,8 @@ import type { NodeId } from '@raftd/raft';
 import type { CoreView } from '../../kernel/core-view.js';
 
 /**
- * After injecting faults, the simulator repairs a quorum and checks that the cluster makes progress
- * again. This is the Raft state of one node in that quorum.
+ * The Raft state of one node in the "core": the quorum of nodes on which the simulator ends all
+ * faults, to check that the cluster makes progress again.
  */
 export interface CoreMember {
   readonly id: NodeId;

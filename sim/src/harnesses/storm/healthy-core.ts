@@ -7,9 +7,9 @@ import type { StormNode } from './node/storm-node.js';
 import type { LivenessPlan } from './plan.js';
 
 /**
- * Chooses the nodes to repair for the liveness check: the voters listed in the plan, nodes that are
- * joining, and enough other voters for a quorum of every possible configuration. Returns undefined
- * if too many nodes are permanently lost to form such a quorum.
+ * Chooses the nodes whose faults end before the liveness check: the voters listed in the plan,
+ * joining nodes, and enough other voters for a quorum in every configuration that may still take
+ * effect. Returns undefined if too many nodes are permanently lost to form such a quorum.
  */
 export function chooseCore(
   cluster: StormCluster,

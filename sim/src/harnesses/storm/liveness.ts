@@ -11,7 +11,10 @@ import { aroundOf, cutLinks } from './perform-network.js';
 import type { LastingBreakage, LivenessPlan } from './plan.js';
 import type { StormProfile } from './profile.js';
 
-/** The repaired quorum (the "core") must elect a leader within this many base election timeouts. */
+/**
+ * The simulator ends all faults on a quorum of nodes (the "core"). These nodes must then elect a
+ * leader within this many base election timeouts.
+ */
 const ELECTIONS_MAX = 10;
 /** All calls must return within this time after the repair. */
 const SETTLE_MS = 180_000;

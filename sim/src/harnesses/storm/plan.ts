@@ -2,8 +2,8 @@ import type { TimedCommand } from './command.js';
 import type { StormProfile } from './profile.js';
 
 /**
- * The permanent fault of a node that the liveness phase does not repair. A `mute` node cannot send
- * to its peers, and a `deaf` node cannot receive from them.
+ * A fault that stays on a node in the run's last phase, which checks that the repaired nodes make
+ * progress. A `mute` node cannot send to its peers, and a `deaf` node cannot receive from them.
  */
 export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 

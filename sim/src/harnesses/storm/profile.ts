@@ -4,9 +4,9 @@ import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
 import type { FaultKind } from './fault-kind.js';
 
 /**
- * The settings of one randomized fault simulation (a storm). Each seed gets different settings
- * (swarm testing), because some faults would hide the effects of others if all were always enabled.
- * Times are milliseconds of simulated time without clock drift, and probabilities are percentages.
+ * The settings of one storm, which is a simulation with random faults. They differ for each seed
+ * (swarm testing), so that one kind of fault does not always hide another. Times are simulated
+ * milliseconds without clock drift. Probabilities are percentages.
  */
 export interface StormProfile {
   /** The number of initial members, from 1 to 7, including even numbers. */

@@ -15,9 +15,9 @@ const MIX = 0x01000193;
 type WatchEvent = Extract<WatchSeen, { readonly type: 'watch-event' }>;
 
 /**
- * A hash of a run's events, including the numbers in messages and replies. Redundant events, such
- * as the send of a delivered message, are skipped. Payloads contribute only their length, because
- * hashing their bytes would dominate the cost.
+ * A hash of a run's events, including the numeric fields of messages and replies. It skips events
+ * that add no information, such as the sending of a message. Only the length of a payload is
+ * hashed, because hashing its bytes would take most of the time.
  */
 export class TraceHash {
   readonly #time = new Float64Array(1);

@@ -12,8 +12,8 @@ import { Numbering } from './call-log.js';
 import { Resources } from './resource.js';
 
 /**
- * In the final phase, after the faults are repaired, paused elections are resumed after each of
- * these delays if clients are still waiting.
+ * When to resume paused elections, counted from the start of the run's final phase, in which faults
+ * are repaired. An attempt is skipped if all clients are idle.
  */
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 

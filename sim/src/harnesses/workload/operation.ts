@@ -1,6 +1,6 @@
 /**
- * A client operation as data. There are few keys, elections and resources, to cause contention.
- * Each write's value is its unique operation number.
+ * An operation that a simulated client performs. Clients share a few keys, elections and resources,
+ * so that their operations conflict. Each write uses its unique operation number as the value.
  */
 export type ClientOperation =
   | { readonly type: 'get'; readonly key: number; readonly stale: boolean }

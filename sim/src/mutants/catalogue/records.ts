@@ -1,6 +1,6 @@
 import type { Mutant } from '../bug.js';
 
-/** Bugs in election and resource records. */
+/** Bugs in the records of election leaders and of resources that fencing tokens protect. */
 export const RECORD_BUGS: readonly Mutant[] = [
   {
     id: 'P82',

@@ -6,7 +6,7 @@ const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
 const ENDPOINTS = 'packages/client/src/calls/endpoints.ts';
 const GRANT = 'packages/client/src/elections/grant.ts';
 
-/** Bugs that the simulator does not detect, each with the reason and the unit test that does. */
+/** Bugs that the simulator misses. Each comment says why, and which unit test catches the bug. */
 export const UNDETECTED_BUGS: readonly Mutant[] = [
   // Leases last longer across a leader change, which is safe, and no checker limits that time.
   // Caught by packages/server/test/leadership.test.ts.

@@ -47,7 +47,7 @@ const REMEDIES = {
   version: 'Finish the upgrade. New features stay off until all nodes support them.',
   quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
   disk: 'Free up disk space. Writes stop when any voter has no room for a snapshot.',
-  certificate: 'Issue a new certificate with raftctl cert and replace the files.',
+  certificate: 'Issue a new certificate with raftctl cert and install it on the node.',
   'client certificate': 'Issue a new certificate with raftctl cert and pass it as --tls-cert.',
   tls: 'Anyone who reaches the port has full access. See docs/security.md.',
   authentication: 'Any client has full access. Run raftctl auth enable; see docs/security.md.',

@@ -13,9 +13,11 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
     .option('--timezone <ZONE>', 'IANA time zone of EXPR', 'UTC')
     .addOption(
-      choiceOption('--missed <POLICY>', 'which runs to make up after an outage', MISSED).default(
-        'latest',
-      ),
+      choiceOption(
+        '--missed <POLICY>',
+        'which missed runs to start after an outage',
+        MISSED,
+      ).default('latest'),
     )
     .option(
       '--late <DURATION>',

@@ -40,7 +40,7 @@ export function cron(task: CronTask, globals: GlobalOptions): Promise<number> {
 }
 
 async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): Promise<number> {
-  // Check that the program can run now, because its first scheduled run may be weeks away.
+  // Check the program at startup, because its first scheduled run may be weeks away.
   const [program = ''] = task.command;
   const reason = whyNotRunnable(program);
   if (reason !== undefined) throw new ExitError(EXIT.usage, `cannot run '${program}': ${reason}`);

@@ -27,10 +27,11 @@ export function addHoldOptions(command: Command): Command {
       choiceOption('--restart <WHEN>', 'when to restart CMD', RESTART_POLICIES).default('never'),
     )
     .addOption(
-      choiceOption('--on-lost <HOW>', 'first signal to CMD if the leadership or lock is lost', [
-        'term',
-        'kill',
-      ]).default('term'),
+      choiceOption(
+        '--on-lost <HOW>',
+        'signal to send CMD first if the leadership or lock is lost',
+        ['term', 'kill'],
+      ).default('term'),
     )
     .addOption(passCredentialsOption())
     .addHelpText('after', HELP);

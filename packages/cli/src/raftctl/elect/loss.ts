@@ -30,8 +30,8 @@ async function causeOf(client: Client, leadership: Leadership, stop: AbortSignal
 }
 
 /**
- * Finds why the leadership ended. Polls the election history, because the entry appears only after
- * the client has released the leadership in the background.
+ * Finds why the leadership ended. Polls the election history, because the cause is recorded there
+ * only after the client has released the leadership in the background.
  */
 async function causeInHistory(
   client: Client,

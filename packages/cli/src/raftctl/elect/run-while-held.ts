@@ -11,7 +11,7 @@ import { ExitError } from '../exit.js';
  * first.
  */
 const STOP_GRACE_MS = 10_000;
-/** If the watchdog process is this late in killing CMD, raftctl kills CMD itself. */
+/** raftctl kills the user's command itself if its watchdog process is this late in doing so. */
 const WATCHDOG_SLACK_MS = 50;
 /**
  * How many times per `--grace` period raftctl sends the current lease deadline to the watchdog

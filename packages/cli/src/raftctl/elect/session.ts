@@ -1,9 +1,9 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 
-// These functions signal all processes in a command's Unix session, including those in other
-// process groups, which programs such as `timeout` create. This needs /proc, so on macOS only the
-// command's own process group is signalled. Signalling by id is safe, because the kernel does not
-// reuse a session id or group id that is still in use.
+// These functions signal every process in a command's Unix session, because programs such as
+// `timeout` create their own process groups. Finding those groups needs /proc, so on macOS only the
+// command's own group is signalled. The kernel does not reuse a session or group id that is still
+// in use, so signalling by id is safe.
 
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;

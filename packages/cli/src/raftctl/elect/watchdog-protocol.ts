@@ -22,7 +22,7 @@ export type ToWatchdog =
   | { readonly type: 'run'; readonly command: ChildCommand; readonly deadline: ChildDeadline }
   | { readonly type: 'deadline'; readonly deadline: ChildDeadline }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
-  /** Sends the command SIGTERM now, and SIGKILL after `graceMs` or at the deadline. */
+  /** Sends SIGTERM now, then SIGKILL after `graceMs` or at the deadline, whichever is first. */
   | { readonly type: 'end'; readonly graceMs: number };
 
 export type FromWatchdog =

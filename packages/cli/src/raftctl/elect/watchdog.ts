@@ -63,9 +63,7 @@ export class Watchdog {
       // Use `close`, not `exit`. If the watchdog dies while it spawns a command, `close` is emitted
       // only after that command has started, so `#ended` can find and kill it.
       started.once('close', (code, signal) => {
-        reject(
-          new Error(`the watchdog exited with ${signal ? `signal ${signal}` : `code ${code}`}`),
-        );
+        reject(new Error(`it exited with ${signal ? `signal ${signal}` : `code ${code}`}`));
         if (this.#process === started) void this.#ended();
       });
     });
@@ -162,6 +160,6 @@ export class Watchdog {
 function reportDenied(processGroup: number): void {
   process.stderr.write(
     `raftctl: not permitted to end process group ${processGroup}: ` +
-      'stop it manually, and make CMD check its fencing token\n',
+      'stop it manually; until then, only fencing token checks can block its writes\n',
   );
 }

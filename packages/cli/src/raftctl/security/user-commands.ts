@@ -12,7 +12,7 @@ export function addUserCommands(program: Command, globals: () => GlobalOptions):
   const users = program.command('user').description('manage users, passwords and API tokens');
   users
     .command('add <USER>')
-    .description('add a user, who can log in with a certificate of that name')
+    .description('add a user; a client certificate with the common name USER logs in as that user')
     .option('--role <ROLE>', 'grant a role (repeatable)', appendList)
     .option(`${PASSWORD_FLAG} <FILE>`, PASSWORD_HELP)
     .action((user: string, options: { role?: string[]; newPasswordFile?: string }) => {

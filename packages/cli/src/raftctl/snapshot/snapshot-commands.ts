@@ -18,9 +18,9 @@ export function addSnapshotCommands(program: Command, globals: () => GlobalOptio
     .description('create the data directory for one node of a new cluster (offline)')
     .option('--id <ID>', 'id of this node; required with --peers (default: n1 for a single node)')
     .option('--config <FILE>', "read id, peers and data-dir from raftd's config file")
-    .option('--peers <LIST>', 'all nodes, n1=HOST:PORT,n2=…; the first node listed gets the backup')
+    .option('--peers <LIST>', 'all nodes, n1=HOST:PORT,n2=…; FILE is restored on the first one')
     .option('--data-dir <DIR>', 'data directory; old data is moved aside (default: ./ID.raftd)')
-    .option('--fence-above <TOKEN>', 'start fencing tokens above TOKEN (default: from the clock)')
+    .option('--fence-above <TOKEN>', 'start fencing tokens above TOKEN (default: time-based)')
     .action(async (file: string, options: RestoreOptions) => {
       const { restore } = await import('./restore.js');
       const { stdout, output } = globals();

@@ -1,8 +1,9 @@
 import type { Message } from '@raftd/raft';
 
 /**
- * Deliberate driver bugs that test the search. `messages-before-write` sends without waiting for
- * the disk. `vote-forgotten` and `tail-forgotten` lose the vote or last entry on restart.
+ * Deliberate bugs in the code that calls `Raft`, which the search must detect.
+ * `messages-before-write` sends messages without waiting for the disk. `vote-forgotten` and
+ * `tail-forgotten` lose the vote or the last log entry on restart.
  */
 export type PlantedDriverFault = 'messages-before-write' | 'vote-forgotten' | 'tail-forgotten';
 

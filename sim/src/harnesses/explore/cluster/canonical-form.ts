@@ -5,9 +5,9 @@ import { renamedCode } from './facts.js';
 import type { NodeSpace } from './node-space.js';
 
 /**
- * Encodes a cluster state independently of node names. It tries each renaming that sorts the nodes
- * by `shape` (a summary of a node's state that does not depend on names), and picks the smallest
- * encoding.
+ * Encodes a cluster state so that states that differ only in node names get the same encoding. It
+ * sorts the nodes by `shape`, a summary of a node's state without names. If several node orders
+ * qualify, it picks the one with the smallest encoding.
  */
 export class CanonicalForm {
   readonly #space: NodeSpace;

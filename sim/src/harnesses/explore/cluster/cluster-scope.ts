@@ -12,8 +12,8 @@ import { type KnownNode, NodeSpace, type Turn } from './node-space.js';
 import { winningSets } from './winning-sets.js';
 
 /**
- * The inputs that complete or discard a node's pending disk write. If the node has a pending write
- * after one of these inputs, that write is a new one.
+ * The inputs that complete or discard a node's pending disk write. Any write that is pending after
+ * such an input must therefore have just started.
  */
 const ENDS_WRITES: ReadonlySet<Input['type']> = new Set(['land', 'crash', 'elect']);
 

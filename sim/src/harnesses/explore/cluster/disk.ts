@@ -2,7 +2,7 @@ import type { Entry, HardState, LogStart, LogWrite, Message } from '@raftd/raft'
 import { NO_TERM } from '@raftd/raft';
 import type { PlantedDriverFault } from './bounds.js';
 
-/** The data that survives a crash. Immutable, because forked nodes share it. */
+/** The data that survives a crash. It is immutable, because copies of a node share it. */
 export interface DurableDisk {
   readonly hardState: HardState;
   readonly start: LogStart | undefined;

@@ -7,7 +7,7 @@ import { graphOf, type LeaseParts } from './parts.js';
 
 /**
  * Visits the transitions in which time passes, the leader changes, the leader proposes a command
- * that is due, or a client ends another client's lease or campaign.
+ * such as a lease expiry, or a client ends another client's lease or campaign.
  */
 export function clusterMoves(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   time(parts, state, visit);

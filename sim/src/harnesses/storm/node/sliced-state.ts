@@ -1,7 +1,10 @@
 import { snapshotCodec } from '@raftd/protocol';
 import type { StateRestore, StateSnapshot } from '@raftd/server';
 
-/** A slice's first byte says whether more slices of the same part follow. */
+/**
+ * Each snapshot part is split into slices. A slice's first byte says whether more slices of that
+ * part follow.
+ */
 const MORE = 1;
 const LAST = 0;
 

@@ -5,8 +5,8 @@ import { Rng } from './rng.js';
 import { drawProfile } from './draw-profile.js';
 
 /**
- * The mean time between client calls. It is long, so that the run also has idle periods, in which
- * the leader must not change either.
+ * The mean time between client calls. It is long, so that the run also checks that an idle cluster
+ * keeps its leader.
  */
 const QUIET_GAP_MS = 20_000;
 

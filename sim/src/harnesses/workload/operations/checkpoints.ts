@@ -6,7 +6,10 @@ import { callOptions } from './call-options.js';
 
 type Step = Progress<CheckpointSeen>;
 
-/** Resumes from the previous leader's checkpoint and writes new ones. */
+/**
+ * Saves the progress of a client that leads an election as checkpoints. It starts from the last
+ * checkpoint of the previous leader.
+ */
 export class Checkpoints {
   settled: Promise<void> = Promise.resolve();
   readonly #worker: Worker;
