@@ -6,7 +6,7 @@ import { leaderOf, Load } from '../src/index.js';
 
 const TIMEOUT_MS = 2_000;
 
-test('three of five nodes keep serving after the leader and one follower are killed', async () => {
+test('three of five nodes keep serving after two successive leaders are killed', async () => {
   await using cluster = await startCluster({ nodes: 5 });
   const load = await Load.start(cluster);
   const first = await leaderOf(cluster);

@@ -154,13 +154,13 @@ function mistakes(make: () => StorePlace): void {
     await append(store, suffix(1, 20, 1));
     const begin = (snapshot: number, base: number): LogWrite =>
       compaction(snapshotAt(snapshot, 1), at(base, 1), at(20, 1));
-    refuse(begin(10, 5), /snapshot 10\/1 is not finished/);
+    refuse(begin(10, 5), /no finished snapshot at index 10, term 1/);
     for (const index of [9, 10, 21]) await take(store, snapshotAt(index, 1));
     await append(store, begin(10, 5));
-    refuse(begin(10, 4), /log base decreased from 5 to 4/);
-    refuse(begin(9, 5), /snapshot 9/);
+    refuse(begin(10, 4), /compacted index fell from 5 to 4/);
+    refuse(begin(9, 5), /from 10 to 9|no finished snapshot at index 9/);
     refuse(begin(10, 11), /compacted to 11, beyond the snapshot at 10/);
-    refuse(compaction(snapshotAt(21, 1), at(20, 1), at(20, 1)), /snapshot 21 is past log end 20/);
+    refuse(compaction(snapshotAt(21, 1), at(20, 1), at(20, 1)), /index 21 > lastIndex 20/);
     refuse(suffix(10, 12, 2), /cannot truncate at 10: entries up to 10 are committed/);
     await append(store, suffix(11, 12, 2));
     await close(store);

@@ -33,9 +33,9 @@ export interface ExitCodes {
   readonly notPermitted: number;
   /** `raftd`: address or data directory in use. */
   readonly inUse: number;
-  /** `raftd`: data damaged. */
+  /** The stored data or a backup is damaged, or the nodes' states differ. */
   readonly damaged: number;
-  /** `raftd`: disk full, write failed, directory unwritable. */
+  /** The disk is full, a write failed, or the data directory is not writable. */
   readonly diskFailed: number;
   /** `raftd`: the data belongs to another node or cluster, or the cluster refused this node. */
   readonly wrongIdentity: number;

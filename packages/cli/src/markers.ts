@@ -6,9 +6,9 @@ import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
 
 /**
  * Marker files in the data directory record the state of a disaster recovery. Each `NAME.json` has
- * a line of JSON and a line with its CRC-32. The node ignores a marker about data that has since
- * been replaced. To detect that, it checks the `incarnation` in `unfit.json` and the cluster ids in
- * `begun.json`.
+ * a line of JSON and a line with its CRC-32. The node ignores `unfit.json` if its `incarnation`
+ * differs from that of the current data, and `begun.json` if it does not list the current cluster
+ * id.
  */
 export interface Markers {
   /** The node's data has diverged from the cluster's or was rolled back, and must not be served. */
@@ -49,7 +49,10 @@ export function recoveryOf(directory: string, cluster: string | undefined): Reco
   return beginnings.find((recovery) => recovery.cluster === cluster);
 }
 
-/** The chain of clusters that this one replaced, newest first. */
+/**
+ * Returns the cluster that `cluster` replaced in a recovery, then the one that it in turn replaced,
+ * and so on.
+ */
 export function supersededBy(
   directory: string,
   cluster: string | undefined,
@@ -96,7 +99,10 @@ export function readMarker<T extends keyof Markers>(
   throw new StorageError('DATA_DAMAGED', message);
 }
 
-/** Removes the marker files about the node's earlier data. Called when the node joins a cluster. */
+/**
+ * Removes `unfit.json` and `begun.json`, which describe the node's earlier data. Called when the
+ * node joins a cluster.
+ */
 export function clearMarkers(directory: string): void {
   for (const name of ['unfit', 'begun'] as const) rmSync(pathOf(directory, name), { force: true });
 }

@@ -15,9 +15,9 @@ import { UsageError } from './usage-error.js';
 
 /**
  * Prepares the state for a restore or `--force-new-cluster`: ends all leases, locks, leaderships
- * and sessions. Returns the number above which new fencing tokens start. It is the highest of three
- * values: `above`, a value derived from the clock, and the highest token that may have been issued
- * after an earlier recovery in `directory`.
+ * and sessions. Returns the number above which new fencing tokens start. That number is the highest
+ * of `above`, a value derived from the clock, and the highest token that may have been issued since
+ * an earlier recovery of `directory`.
  */
 export function resetForNewCluster(
   machine: Coordinator,
@@ -31,19 +31,19 @@ export function resetForNewCluster(
   if (refusal === undefined) return tokenBase;
   const reason = refusal.code === 'INVALID_ARGUMENT' ? `${refusal.field} ${refusal.reason}` : '';
   if (!machine.initialized) throw new UsageError('TOKEN_TOO_LOW', reason);
-  const fenceAbove =
-    tokenBase > machine.state.token
-      ? 'a lower value for --fence-above'
-      : '--fence-above with a token above all issued ones';
+  let remedy = 'correct the clock, or pass --fence-above with a token above all issued ones';
+  if (tokenBase > machine.state.token) {
+    remedy = tokenBase === above ? 'pass a lower value for --fence-above' : 'correct the clock';
+  }
   const message =
-    `${reason}. New fencing tokens start above tokenBase. This machine's clock ` +
-    `(${new Date().toISOString()}) gives ${byClock}: correct the clock, or pass ${fenceAbove}`;
+    `${reason}. New fencing tokens start above tokenBase, which is ${tokenBase} here. By default ` +
+    `it is derived from this machine's clock (${new Date().toISOString()}). To continue, ${remedy}`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
 /**
  * Returns an upper bound for the fencing tokens issued since a recovery. It assumes that the
- * cluster issued tokens more slowly than the clock-based starting value (`tokenBaseAt`) increased.
+ * cluster issued fewer tokens per millisecond than `tokenBaseAt` adds per millisecond.
  */
 function highestSince({ tokenBase, atMs }: Recovery): bigint {
   const now = Date.now();
@@ -57,7 +57,7 @@ export interface NewClusterOptions {
   readonly machine: Coordinator;
   readonly term: Term;
   readonly by: Recovery['by'];
-  /** The id of the cluster that this one replaces, if recorded. */
+  /** The id of the cluster that this one replaces. Only `--force-new-cluster` sets it. */
   readonly supersedes?: string | undefined;
   readonly tokenBase: bigint;
   readonly onPart?: (part: Uint8Array) => void;

@@ -2,8 +2,8 @@ import type { Command } from 'commander';
 import { UsageError } from './usage-error.js';
 
 /**
- * Flags that make a command conditional. If one is repeated, silently dropping a value would skip a
- * safety check.
+ * Flags that add a safety check to a command. If such a flag is repeated, keeping only its last
+ * value would silently skip a check.
  */
 const CONDITIONS: readonly string[] = ['guard', 'expect-token', 'holder', 'fence-above'];
 

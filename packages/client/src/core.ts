@@ -275,7 +275,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     const waitsForThread = this.worker !== undefined && this.router.any() !== undefined;
     const message = waitsForThread
       ? `the keep-alive thread did not connect to ${addresses} within ${timeoutMs} ms`
-      : `none of ${addresses} answered within ${timeoutMs} ms`;
+      : `none of ${addresses} was available within ${timeoutMs} ms`;
     return new RaftdError('UNAVAILABLE', message, {
       details: { timeoutMs },
       attempts: connectionErrors,

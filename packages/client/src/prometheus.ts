@@ -104,7 +104,12 @@ function clientMetrics(read: () => ClientMetrics): readonly Definition[] {
     ].slice(0, ELECTIONS_MAX);
   };
   return [
-    ['client_leading', 'Leaderships or locks held, by election.', leading, 'election'],
+    [
+      'client_leading',
+      'Leaderships or locks held, by election; 0 while campaigning.',
+      leading,
+      'election',
+    ],
     ['client_grants', 'Grants held.', () => read().leaderships.length],
     ['client_campaigns', 'Campaigns that are waiting.', () => read().campaigns.length],
     ['client_grants_acquired_total', 'Grants won.', () => read().acquired],

@@ -70,7 +70,7 @@ describe('with several connections', () => {
   });
 });
 
-test('from the actual send time of an attempt that was queued', () => {
+test('a grace period counts from the actual send time of an attempt that was queued', () => {
   const connection = connect();
   const grace = new Grace(GRACE_MS, sent(0, connection));
   connection.answeredAt = at(5_000);

@@ -16,7 +16,7 @@ beforeEach(async () => {
   client = await cluster.connect({ to: [1], silenceMs: 1_000 });
 });
 
-it('show the held grants, the time to acquire them and renewal statistics', async () => {
+it('metrics show the held grants, the time to acquire them and renewal statistics', async () => {
   const other = await cluster.connect({ to: [1] });
   const first = await lead(world, other, { candidate: 'other' });
   const campaigning = client.election('e').campaign({ candidate: 'a', ttlMs: TTL });

@@ -101,9 +101,9 @@ export interface Applied {
   /** If true, the replica must compute its state checksum at this index. */
   readonly checksState?: boolean;
   /**
-   * The leases that this entry created, renewed or ended, in order, if they have a grace period.
-   * The leader uses the list to track which connection last renewed each lease. When that
-   * connection closes, the leader starts the grace period.
+   * The leases with a grace period that this entry created, renewed or ended, in order. The leader
+   * uses the list to track which connection last renewed each lease. When that connection closes,
+   * the leader starts the grace period.
    */
   readonly carried?: readonly Carried[] | undefined;
   /** The audit log record, if the command is administrative. */
@@ -135,8 +135,8 @@ export class Coordinator {
    * Applies the next committed entry. An empty payload only advances time. Client errors produce
    * the same `refused` result on every replica (K-028).
    *
-   * Throws if continuing would make this replica diverge: unknown bytes, an unsupported feature
-   * level, an index gap or a broken invariant.
+   * Throws if continuing would make this replica diverge: a payload that cannot be decoded, an
+   * unsupported feature level, a gap in the log indexes or a broken invariant.
    */
   apply(index: number, clusterTimeMs: number, payload: Uint8Array): Applied {
     const state = this.#state;
@@ -196,10 +196,10 @@ export class Coordinator {
   }
 
   /**
-   * Returns the encoded commands that the leader should propose now, such as lease expiries, and
-   * keeps returning each until it is applied. Until `initialized` is true, the leader must propose
-   * only these commands. If the cluster is idle, it returns an empty payload about once a minute to
-   * advance cluster time.
+   * Returns the encoded commands that the leader should propose now, such as lease expiries. Every
+   * call returns a command again until it is applied. Until `initialized` is true, the leader must
+   * propose only these commands. In an idle cluster, this method returns an empty payload about
+   * once a minute to advance cluster time.
    */
   due(
     clusterTimeMs: number,
@@ -255,8 +255,8 @@ export class Coordinator {
   }
 
   /**
-   * Takes a snapshot in constant time. Its bytes are equal on all replicas at the same index.
-   * Several may be open at once; release each one.
+   * Takes a snapshot in constant time. All replicas produce the same snapshot bytes at the same log
+   * index. Several snapshots may be open at once; release each one.
    */
   snapshot(): StateSnapshot {
     return new StateSnapshot(this.#state, this.#snapshotCodec);
@@ -289,9 +289,9 @@ export class Coordinator {
   }
 
   /**
-   * Ends all leases, leaderships, locks and sessions, and restarts fencing tokens at `tokenBase`,
-   * which must exceed the last token (see `tokenBaseAt`). Call it only offline, when restoring a
-   * backup or forcing a new cluster.
+   * Ends all leases, leaderships, locks and sessions. New fencing tokens start above `tokenBase`,
+   * which must exceed the last token (see `tokenBaseAt`). Call this method only offline, when
+   * restoring a backup or forcing a new cluster.
    */
   beginNewCluster({ tokenBase }: { readonly tokenBase: FencingToken }): Refusal | undefined {
     return beginNewCluster(this.#state, tokenBase);
@@ -315,8 +315,8 @@ export class Coordinator {
   }
 
   /**
-   * The changes made at the current revision. Changes are recorded only from the first use of the
-   * etcd API onward.
+   * The changes made at the current revision. The state starts to keep them when the etcd API is
+   * first used.
    */
   get lastChanges(): Changes | undefined {
     return this.#state.etcd?.lastChanges;

@@ -29,8 +29,8 @@ export interface KeyRecord {
   readonly key: ByteString;
   readonly value: Uint8Array;
   /**
-   * The length of `value`. Set on records that copy the bytes each time `value` is read, so that
-   * the length is available without a copy.
+   * The length of `value`. It is set only on records whose `value` is a getter that copies the
+   * bytes, so that callers can get the length without that copy.
    */
   readonly valueBytes?: number;
   readonly createRevision: Revision;
@@ -72,8 +72,9 @@ export interface ElectionSettings {
   /** The maximum number of shared holders, or 0 for no limit. */
   readonly permits: number;
   /**
-   * How long successors wait after a holder is removed without having released the lock. This gives
-   * its in-flight writes time to finish at resources that do not check fencing tokens.
+   * How long the next holder must wait when a holder is removed without releasing the lock. The
+   * delay lets the old holder's in-flight writes finish at resources that do not check fencing
+   * tokens.
    */
   readonly lockDelayMs: number;
   /**
@@ -109,8 +110,8 @@ export interface Settings {
   readonly sessionsMax: number;
   readonly sessionTtlMs: number;
   /**
-   * How many command sequence numbers a session may use, counted from the lowest one whose reply
-   * the client still waits for.
+   * The size of a session's window of accepted sequence numbers. The window starts at the lowest
+   * sequence number whose reply the client still waits for.
    */
   readonly sessionWindow: number;
   /**
@@ -146,7 +147,7 @@ export type HandOverCause =
   /** A candidate became a holder without replacing another one. */
   | 'campaigned'
   | 'resigned'
-  /** Another session withdrew the holder's campaign. */
+  /** The holder's campaign was withdrawn by a session that did not create the holder's lease. */
   | 'withdrawn'
   | 'lease-expired'
   | 'lease-revoked'
@@ -178,7 +179,10 @@ export interface HandOver {
   /** Undefined if there was no immediate successor. */
   readonly to: PastLeader | undefined;
   readonly cause: HandOverCause;
-  /** The user who evicted, transferred, paused or resumed, unless the client was anonymous. */
+  /**
+   * The user who sent the evict, transfer, pause or resume command. Undefined for an anonymous
+   * client.
+   */
   readonly user?: string | undefined;
   /** The operator's reason, or an empty string. */
   readonly reason: string;

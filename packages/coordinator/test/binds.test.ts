@@ -7,7 +7,7 @@ import { bytes, codeOf, key, refusalOf, TestLog, token } from './support.js';
 
 const ELECTIONS = ['a', 'b'] as const;
 
-/** Returns a log in which elections `a` and `b` each have a leader. */
+/** Returns a log in which elections `a` and `b` each have one holder. */
 function led(): TestLog {
   const log = new TestLog({ featureLevel: 3 });
   for (const name of ELECTIONS) {
@@ -98,7 +98,10 @@ describe('keys bound to an election', () => {
   });
 });
 
-/** Short strings from a small alphabet, so that they often share a prefix or sort side by side. */
+/**
+ * Short strings from a small alphabet, so that they often share a prefix or are adjacent in sort
+ * order.
+ */
 const text = fc.string({ unit: fc.constantFrom('x', 'y', '\u00ff'), minLength: 1, maxLength: 4 });
 const election = fc.constantFrom(...ELECTIONS);
 const guard = fc.constantFrom(undefined, ...ELECTIONS);

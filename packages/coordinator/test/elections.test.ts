@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { bytes, campaignId, codeOf, refusalOf, TestLog } from './support.js';
 
-/** A leads, and B and C wait in this order. Each has its own lease and session. */
+/**
+ * `a` leads election `e`, and `b` and `c` wait in that order. Each has its own lease and session.
+ */
 function threeCandidates(): TestLog {
   const log = new TestLog();
   for (const name of ['a', 'b', 'c']) {
@@ -140,7 +142,7 @@ test('dead waiters do not delay the next grant when the holder leaves (K-023)', 
   }
   log.grantLease('live', 60_000);
   log.campaign('e', 'live', 'live');
-  // The leases of the `dead` candidates pass their deadline, but no log entry has removed them yet.
+  // Advance to the expiry time of the 20 short leases. No log entry has removed them yet.
   log.pass(1000);
   log.withdraw('e', 'a', 'a');
   expect(log.holder('e')).toBe('live');

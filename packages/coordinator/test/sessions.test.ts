@@ -256,8 +256,8 @@ test('a request rejected at the session limit can succeed on a retry', () => {
   const late = stamp(1, 1, log.pass(1_000).nowMs, 'two');
   expect(refusalOf(log.stamped(late, putCommand('b')))).toMatchObject({ what: 'sessionsMax' });
   log.pass(TTL_MS - 1_000).tick();
-  // The same request now succeeds. Because a duplicate of a rejected request can succeed like this,
-  // the client reports a call as `rejected` only if none of its other attempts is in flight.
+  // The same request now succeeds, although it was rejected before. This is why the client reports
+  // the error class `rejected` (not applied) only if no other attempt of the call is in flight.
   expect(codeOf(log.stamped(late, putCommand('b')))).toBe('put');
 });
 

@@ -187,7 +187,7 @@ describe('invalid snapshots are rejected:', () => {
 
   test.each([
     ['nothing', [], /no snapshot/],
-    ['no head', parts.slice(1), /part 1 at index \d+, expected part 0/],
+    ['no head', parts.slice(1), /got part 1 .* expected part 0/],
     ['the head alone', [head], /1 session records are missing|session records are missing/],
     ['a missing part', parts.toSpliced(1, 1), /part 2 .* expected part 1/],
     ['a missing last part', parts.slice(0, -1), /\d+ key records are missing/],
@@ -224,7 +224,7 @@ describe('invalid snapshots are rejected:', () => {
 
   test.each<[string, Change, RegExp]>([
     ['a session twice', only('session', twice), /records are missing before session|duplicate/],
-    ['a reply too many', only('reply', twice), /lacks its preceding session/],
+    ['a reply too many', only('reply', twice), /no preceding session/],
     [
       'a reply in place of another',
       only('reply', (record) => [{ ...record, sequence: 1 } as SnapshotRecord]),
@@ -232,9 +232,9 @@ describe('invalid snapshots are rejected:', () => {
     ],
     ['a reply lost', only('reply', gone), /records are missing before/],
     ['a lease twice', only('lease', twice), /records are missing before lease/],
-    ['a lease lost', only('lease', gone), /lacks its preceding lease/],
+    ['a lease lost', only('lease', gone), /no preceding lease/],
     ['a campaign id twice', only('campaign-id', twice), /duplicate/],
-    ['an election lost', only('election', gone), /lacks its preceding election/],
+    ['an election lost', only('election', gone), /no preceding election/],
     ['a candidate twice', only('candidate', twice), /duplicate/],
     ['a candidate lost', only('candidate', gone), /records are missing before/],
     ['a fence twice', only('fence', twice), /duplicate fence db/],

@@ -190,9 +190,7 @@ export class TestLog {
     return this.run({ type: 'lease-revoke', lease: lease(id) }, by);
   }
 
-  /**
-   * Campaigns with campaign id `id` on the lease `on`. The id is also used as the candidate name.
-   */
+  /** Starts a campaign on the lease `on`. `id` is both the campaign id and the candidate name. */
   campaign(
     election: string,
     id: string,

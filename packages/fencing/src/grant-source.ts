@@ -22,7 +22,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function readGrant(source: GrantSource): PresentedGrant | undefined {
   if (typeof source !== 'object' || source === null || source instanceof Promise) {
     const expected = 'a Leadership, process.env, headers or { lock, token, holder }';
-    throw new FenceError('INVALID_GRANT', `the fencing token must be passed as ${expected}`);
+    throw new FenceError('INVALID_GRANT', `the source of the fencing token must be ${expected}`);
   }
   const fields = source as Fields;
   const { lock, election, token, holder } = fields;

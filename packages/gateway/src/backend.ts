@@ -75,7 +75,7 @@ export class Backend {
     const urgent = asked.type === 'lease-renew';
     for (let retries = 0; ; retries += 1) {
       try {
-        // Call `requests.start` directly, because the usual `requests.submit` copies the options,
+        // Use `requests.start` instead of `requests.submit`. The latter copies its options object,
         // which costs a few percent more CPU per put.
         const answer = await new Promise<{ readonly type: string }>((resolve, reject) => {
           this.core.requests.start(
@@ -101,7 +101,7 @@ export class Backend {
     return this.#seen(await query(this.core.requests, type, asked, {}));
   }
 
-  /** Reads this node's state, which needs no quorum and may be stale. */
+  /** Reads this node's local state. The read needs no quorum, and its result may be stale. */
   queryLocally<T extends QueryResult['type']>(
     type: T,
     asked: Query,
@@ -124,7 +124,10 @@ export class Backend {
     });
   }
 
-  /** Extends a lease from now. Returns undefined if it has ended or is ending. */
+  /**
+   * Renews a lease for a full TTL from now. Returns undefined if the lease has ended or another
+   * client session has revoked it.
+   */
   async renew(lease: LeaseId): Promise<Extract<RenewalResult, { outcome: 'renewed' }> | undefined> {
     // The cluster ignores a renewal unless its attempt number is higher than that of the previous
     // renewal, which another node may have sent. So use the wall clock time as the first number,

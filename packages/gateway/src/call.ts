@@ -18,7 +18,10 @@ export interface Output {
   readonly unsentBytes: number;
   /** Whether the client can send more requests after it has read a response. */
   readonly isDuplex: boolean;
-  /** Returns false if the sender should wait for `drained`. */
+  /**
+   * Sends one response message. Returns false if the caller should wait for `drained()` before it
+   * sends more.
+   */
   send(message: object): boolean;
   /** Resolves when the send buffer has drained or the client has disconnected. */
   drained(): Promise<void>;

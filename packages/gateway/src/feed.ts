@@ -8,17 +8,23 @@ export interface FeedOptions {
   readonly target: WatchTarget;
   readonly from: number;
   readonly view?: WatchView;
-  /** Receives whole revisions in order. A revision without events only reports progress. */
+  /**
+   * Receives all events of one revision per call, in revision order. A call without events only
+   * reports that the watch has reached that revision.
+   */
   onChanges(changes: Changes): void;
   onFailed(error: RaftdError): void;
   /**
-   * Returns a promise while the receiver is busy. The watch pauses until it resolves, and then
-   * delivers the missed events.
+   * Returns a promise if the receiver cannot take more events now. The watch pauses until the
+   * promise resolves, and then delivers the events that it missed.
    */
   readonly busyUntil?: () => Promise<void> | undefined;
 }
 
-/** A raftd watch that misses no event. It uses this node, or another member if this one fails. */
+/**
+ * A raftd watch that misses no event. It connects to the local node, and to another member if that
+ * connection fails.
+ */
 export class Feed {
   readonly #backend: Backend;
   readonly #options: FeedOptions;
@@ -53,7 +59,10 @@ export class Feed {
     this.#stream.close();
   }
 
-  /** Closes the watch until `ready` resolves. It then resumes from the node's event history. */
+  /**
+   * Closes the watch, and reopens it when `ready` resolves. The node then sends the missed events
+   * from its history.
+   */
   #pauseUntil(ready: Promise<void>): void {
     this.#stream.close();
     void ready.then(() => {

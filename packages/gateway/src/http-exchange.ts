@@ -13,7 +13,7 @@ export type HttpHandler = (
 /** The maximum size of a request body. The largest valid request fits, even in base64. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
-/** The TCP keep-alive delay, to detect a dead client on an idle stream. */
+/** The TCP keep-alive delay. The probes detect a dead client while a streamed response is idle. */
 const TCP_KEEP_ALIVE_MS = 60_000;
 
 const HEADERS = {

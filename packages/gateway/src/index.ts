@@ -7,7 +7,7 @@ export type { GatewayOptions };
 
 export interface Apis {
   readonly route: HttpRoute;
-  /** Undefined if the etcd API is off. */
+  /** Serves gRPC on an HTTP/2 connection. Undefined if the etcd API is disabled. */
   readonly http2: ((socket: Socket) => void) | undefined;
   close(): Promise<void>;
 }

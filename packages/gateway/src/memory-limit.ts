@@ -22,9 +22,9 @@ export interface ConnectionMemory {
 }
 
 /**
- * Limits the memory of all open calls, requests and unsent responses. Above the limit, it closes
- * the largest connections of the user who holds the most. Ending a call would not be enough,
- * because only closing a socket frees the data that is being written to it.
+ * Limits the total memory of open calls, including their requests and unsent responses. When the
+ * limit is exceeded, it closes the largest connections of the user who uses the most memory. Ending
+ * a call is not enough, because unsent data is freed only when its socket closes.
  */
 export class MemoryLimit {
   readonly #bytesMax: number;
@@ -105,12 +105,12 @@ export class CallMemory {
     this.connection = connection;
   }
 
-  /** Whether the connection is closed, so that no response needs to be built. */
+  /** Whether the connection is closed. If so, no response needs to be built. */
   get isClosed(): boolean {
     return this.connection.socket.destroyed;
   }
 
-  /** Whether the gateway is low on memory, so that this call should buffer less. */
+  /** Whether the gateway is low on memory. If so, this call should buffer less. */
   get isLow(): boolean {
     return this.#limit.isLow;
   }

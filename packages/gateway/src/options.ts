@@ -1,7 +1,7 @@
 import type { Logger, NodeStatus } from '@raftd/protocol';
 import type { Gateway } from '@raftd/transport';
 
-/** What the APIs need from the node that serves them. */
+/** What the HTTP and etcd APIs need from the node that serves them. */
 export interface GatewayOptions extends Gateway {
   readonly log: Logger;
   /** If false, only `/v1` is served. */

@@ -26,8 +26,8 @@ export function onPeerDown(state: RaftState, peer: NodeId): void {
 }
 
 /**
- * Whether the leader was recently reported down and has no successor yet. "Recently" lasts for one
- * election timeout from when this node became free to vote.
+ * Whether the leader was reported down and has no successor yet. This lasts for one election
+ * timeout from the report or, if later, from the end of this node's promise not to vote for others.
  */
 export function isFastElection({ nowMs, fastElectionUntilMs }: RaftState): boolean {
   return fastElectionUntilMs !== undefined && nowMs < fastElectionUntilMs;

@@ -28,7 +28,10 @@ export interface VoteRequest extends Envelope {
   readonly type: 'vote-request';
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** True for a leadership transfer. Voters then answer even though they have a live leader. */
+  /**
+   * True for a leadership transfer. Voters then answer even if they have a live leader or have
+   * promised not to vote for others.
+   */
   readonly transfer: boolean;
 }
 

@@ -133,9 +133,9 @@ describe('leadership', () => {
     expect(leader.machine.applied).toHaveLength(idle);
     leader.machine.wantsTime = true;
     time.advance(1_000);
-    const onProposed = leader.machine.applied.length - idle;
-    expect(onProposed).toBeGreaterThanOrEqual(3);
-    expect(onProposed).toBeLessThanOrEqual(4);
+    const timeEntries = leader.machine.applied.length - idle;
+    expect(timeEntries).toBeGreaterThanOrEqual(3);
+    expect(timeEntries).toBeLessThanOrEqual(4);
   });
 
   test('raises the feature level once every member has reported support for it', () => {

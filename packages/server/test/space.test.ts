@@ -5,7 +5,7 @@ import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 
 const MIB = 1024 * 1024;
-const UNLIMITED_BYTES = 10_000 * MIB;
+const AMPLE_FREE_BYTES = 10_000 * MIB;
 const lease = 'l' as LeaseId;
 const key = utf8ByteString('a');
 
@@ -27,7 +27,7 @@ beforeEach(() => {
   time = new Scheduler(1_000);
   cluster = new TestCluster(time, 3);
   leader = cluster.start();
-  for (const { disk } of cluster.nodes.values()) disk.free = UNLIMITED_BYTES;
+  for (const { disk } of cluster.nodes.values()) disk.free = AMPLE_FREE_BYTES;
   time.advance(2_000);
   client = cluster.client(leader);
   sequence = 0;
@@ -64,7 +64,7 @@ test("writes that need space are rejected while any voter's disk is nearly full"
   const read = client.get('a');
   time.advance(10);
   expect(client.replyTo(read)?.type).toBe('query');
-  full.disk.free = UNLIMITED_BYTES;
+  full.disk.free = AMPLE_FREE_BYTES;
   time.advance(1_100);
   expect(refusalOf(put)).toBeUndefined();
 });

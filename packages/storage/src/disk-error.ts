@@ -33,7 +33,7 @@ export function diskError(cause: unknown, doing: string): StorageError {
   }
   if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text)) return damaged(problem, cause);
   if (code === 'ENOSPC' || code === 'EDQUOT' || FULL_TEXT.test(text)) {
-    return new StorageError('DISK_FULL', `${problem}. Free disk space, then restart raftd`, {
+    return new StorageError('DISK_FULL', `${problem}. Free disk space, then try again`, {
       cause,
     });
   }
@@ -49,10 +49,10 @@ export function diskError(cause: unknown, doing: string): StorageError {
 
 function remedyFor(text: string): string {
   if (/too many open files in system|file table overflow/i.test(text)) {
-    return "Raise the system's limit of open files (sysctl fs.file-max), then restart raftd";
+    return "Raise the system's limit of open files (sysctl fs.file-max), then try again";
   }
   if (/too many open files|no file descriptors available/i.test(text)) {
-    return 'Raise the limit of open files (LimitNOFILE in systemd, or ulimit -n) and restart raftd';
+    return 'Raise the limit of open files (LimitNOFILE in systemd, or ulimit -n), then try again';
   }
   return 'Check the disk before starting again';
 }

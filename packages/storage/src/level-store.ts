@@ -26,7 +26,10 @@ export interface LevelStoreParts {
   readonly snapshots: SnapshotStore & Pick<SnapshotDirectory, 'finished' | 'keep' | 'close'>;
   readonly space: Pick<Space, 'freeBytes' | 'close'>;
   readonly runs: RunIndex;
-  /** Keys (first entry indexes) of compacted log records that have not been deleted yet. */
+  /**
+   * The LevelDB records that hold only compacted entries and have not been deleted yet. Each is
+   * identified by the index of its first entry.
+   */
   readonly compacted: readonly number[];
   readonly start: LogStart | undefined;
   readonly seal: Seal;

@@ -7,8 +7,8 @@ import type { LoadedStore, LogStore } from './store.js';
 import { EMPTY_HARD_STATE } from './store.js';
 
 /**
- * A non-durable store for tests and embedded replicas. As with the durable store, a write is not
- * visible before it completes.
+ * A non-durable store for tests, including those that run a node in their own process. As with the
+ * durable store, a write is not visible before it completes.
  */
 export class MemoryStore implements LogStore {
   readonly snapshots: MemorySnapshots;

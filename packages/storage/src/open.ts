@@ -119,8 +119,8 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
 
 async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
   const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
-  // If the file `mark` exists, this directory has had a log. Fail if that log is now missing,
-  // instead of creating an empty one.
+  // The file `mark` records the log's last write, so if it exists, this directory has had a log.
+  // Fail if that log is now missing, instead of creating an empty one.
   const create = !existsSync(place.mark);
   const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
   try {
@@ -188,8 +188,9 @@ async function upgradeFormat(database: LevelDatabase, meta: Meta, found: Seal): 
 }
 
 /**
- * Whether the directory is new: the database is empty, and the `MarkFile` is missing or records no
- * batch. Initialization creates the database, then the `MarkFile`, then writes the first batch.
+ * Whether the directory is new: the database is empty, and the file `mark` (which records the last
+ * LevelDB batch) is missing or records none. Initialization creates the database, then that file,
+ * and then writes the first batch.
  */
 async function isUninitialized(database: LevelDatabase, place: Place): Promise<boolean> {
   const isEmpty = await database.isEmpty();

@@ -108,7 +108,7 @@ describe('a crash', () => {
     expect(told.length).toBe(14);
     for (const { name, directory, state } of told) {
       expect([name, await openWhole(directory)]).toEqual([name, state]);
-      // Open it again to check that the first cleanup removed nothing needed.
+      // Opening deletes leftover files. Open again to check that no needed file was deleted.
       expect([name, await openWhole(directory)]).toEqual([name, state]);
     }
   });

@@ -169,7 +169,7 @@ describe('a log with a damaged middle', () => {
     flip(join(directory, 'log', table ?? ''), 900);
     for (let time = 1; time <= 3; time += 1) {
       await expect(load(directory)).rejects.toThrow(
-        /^the log's LevelDB file \d+\.ldb is damaged\. .* with raftd --rejoin/,
+        /file \d+\.ldb is damaged\. This node cannot safely vote .* with raftd --rejoin/,
       );
     }
   });

@@ -7,14 +7,15 @@ import { addition, append, close, describeEntries, load, open, suffix } from './
 import { memoryDirectory } from './temporary-directory.js';
 
 /**
- * Writes that cover new terms, votes, appends, a change of only the hard state, and truncations
- * both inside and between the stored batches of entries.
+ * Writes that cover new terms, votes, appends, a change of only the hard state, and truncations. A
+ * LevelDB record can hold several entries, so the truncations fall both inside and between records.
  */
 export const WRITES: readonly LogWrite[] = [
   suffix(1, 5, 1),
   addition(6, 9, 1),
   suffix(4, 8, 2),
-  // A write with only a vote. The `suffix(31, 30, 5)` write below has only a truncation.
+  // `suffix(from, to, term)` has no entries if `to` is below `from`. So this write changes only the
+  // hard state, and `suffix(31, 30, 5)` below truncates the log but appends nothing.
   { ...suffix(9, 8, 3), truncateFrom: undefined, lastTerm: 2 as Term },
   suffix(9, 9, 3),
   suffix(1, 2, 4),
@@ -92,7 +93,10 @@ export function writeAheadLog(directory: string): string {
   return join('log', name);
 }
 
-/** The offsets at which LevelDB's physical records end. Headers are 7 bytes, and blocks 32 KiB. */
+/**
+ * Returns the end offset of each record in a LevelDB write-ahead log. The file consists of 32 KiB
+ * blocks, and each record has a 7-byte header.
+ */
 export function recordEnds(log: Buffer): readonly number[] {
   const ends: number[] = [];
   let at = 0;

@@ -51,12 +51,13 @@ class Bench {
   markFails: Error | undefined = undefined;
   syncFails: Error | undefined = undefined;
   purgeFails: Error | undefined = undefined;
-  /** If set, purge batches wait for this promise. */
+  /** If set, background deletions of compacted entries wait for this promise. */
   purgeEnds: Promise<void> | undefined = undefined;
   readonly store: LevelStore;
 
   /**
-   * `compacted` simulates a restart that left this many compacted log records still to be deleted.
+   * `compacted` simulates a restart with this many LevelDB records of compacted entries still to be
+   * deleted.
    */
   constructor(compacted: number = 0) {
     const database: Database = {
@@ -228,14 +229,14 @@ describe('a failed write (R-072, R-073)', () => {
 
 describe('invalid use throws', () => {
   const after: readonly [string, LogWrite, RegExp][] = [
-    ['a gap', addition(5, 5, 2), /entry 5 follows 3/],
-    ['an overlap', addition(3, 3, 2), /entry 3 follows 3/],
+    ['a gap', addition(5, 5, 2), /entry 5 follows entry 3/],
+    ['an overlap', addition(3, 3, 2), /entry 3 follows entry 3/],
     ['a cut beyond the end', suffix(5, 5, 2), /leaves a gap/],
     ['a cut at 0', suffix(0, 0, 2), /cannot truncate at 0/],
-    ['an older term at the end', addition(4, 4, 1), /term 1 of 4 after 2/],
+    ['an older term at the end', addition(4, 4, 1), /entry 4 lowers the term from 2 to 1/],
     ['a wrong last index', { ...addition(4, 4, 2), lastIndex: 5 as LogIndex }, /lastIndex is 5/],
     ['a wrong last term', { ...addition(4, 4, 2), lastTerm: 1 as Term }, /lastTerm is 1/],
-    ['a term above the hard state', addition(4, 4, 3), /above term 2/],
+    ['a term above the hard state', addition(4, 4, 3), /> current term 2/],
     ['a hard state that goes back', suffix(4, 4, 1), /term decreased to 1/],
     [
       'terms that go back within a write',
@@ -293,8 +294,8 @@ describe('compacted runs', () => {
       await append(bench.store, index === 1 ? suffix(1, 1, 1) : addition(index, index, 1));
     }
     bench.asked.length = 0;
-    // The first write below compacts log records 1 to 20. Each later write starts in the callback
-    // of the previous one, so the store is never idle.
+    // Each entry above is in its own LevelDB record. The first write below compacts entries 1 to
+    // 20. Each later write starts in the callback of the previous one, so the store is never idle.
     await new Promise<void>((resolve) => {
       const next = (index: number): void => {
         if (index > 35) resolve();

@@ -44,8 +44,8 @@ it('detects a missing last batch with any bit flipped', () => {
   const wrong: string[] = [];
   for (let bit = 0; bit < whole.length * 8; bit += 1) {
     const at = Math.floor(bit / 8);
-    // Each of the file's two slots holds an encoded `Seal` and then padding. The padding is never
-    // read, so flip only a few of its bits.
+    // Each of the file's two slots holds a summary of the store (`Seal`) and then padding. The
+    // padding is never read, so flip only a few of its bits.
     if (at % SLOT_BYTES >= SEAL_BYTES && bit % 127 !== 0) continue;
     const corrupted = Buffer.from(whole);
     corrupted[at] = (corrupted[at] ?? 0) ^ (1 << (bit % 8));

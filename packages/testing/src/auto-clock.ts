@@ -1,6 +1,6 @@
 import { Scheduler } from './runtime/scheduler.js';
 
-/** Captured at load time, because tests may install fake timers. */
+/** The real `setImmediate`, saved at load time because tests may install fake timers. */
 const realSetImmediate = setImmediate;
 
 interface Wait {
@@ -12,14 +12,17 @@ interface Wait {
 export interface AutoClockOptions {
   readonly limitMs: number;
   readonly limitError: () => Error;
-  /** Called once if the time limit is reached or an event throws. */
+  /**
+   * Called once if the test fails because the time limit is reached, a scheduled callback throws or
+   * a node has a fatal error.
+   */
   readonly onFailure: (error: Error) => void;
 }
 
 /**
- * Runs virtual time on the real event loop, jumping from one scheduled event to the next. Promise
- * callbacks run between events. Time advances only after an idle turn of the event loop, so that
- * `setImmediate` callbacks run first too.
+ * A virtual clock that advances by itself. It jumps to the next scheduled event (a timer or a
+ * message delivery) only after an idle turn of the real event loop, so that pending promise and
+ * `setImmediate` callbacks run before time moves.
  */
 export class AutoClock {
   readonly #options: AutoClockOptions;
@@ -38,17 +41,26 @@ export class AutoClock {
     return this.scheduler.nowMs;
   }
 
-  /** Rounds the delay up to whole milliseconds. Returns a function that cancels the timer. */
+  /**
+   * Calls `run` after `delayMs` of virtual time, rounded up to whole milliseconds. Returns a
+   * function that cancels the timer.
+   */
   after(delayMs: number, run: () => void): () => void {
     return this.scheduler.after(Math.max(0, Math.ceil(delayMs)), run);
   }
 
-  /** Runs after the events that are already due. */
+  /**
+   * Calls `run` at the current virtual time, after the timers and message deliveries that are
+   * already due.
+   */
   defer(run: () => void): void {
     this.after(0, run);
   }
 
-  /** Resolves once the condition holds. It is checked between events. */
+  /**
+   * Lets virtual time pass until `condition` returns true. The condition is checked after each
+   * timer or message delivery.
+   */
   until(condition: () => boolean): Promise<void> {
     return new Promise((resolve, reject) => {
       if (this.#ended !== undefined) reject(this.#ended);
@@ -59,21 +71,24 @@ export class AutoClock {
   advance(ms: number): Promise<void> {
     if (!(ms >= 0)) throw new RangeError(`ms must be at least 0, not ${ms}`);
     const endMs = this.nowMs + Math.ceil(ms);
-    // Schedule a timer that does nothing, to make the clock stop at exactly `endMs`.
+    // The clock jumps from one timer to the next, so schedule an empty timer to make it reach
+    // exactly `endMs`.
     this.after(ms, () => undefined);
     return this.until(() => this.nowMs >= endMs);
   }
 
   /**
-   * Stops the clock. Pending waits are left unsettled, because rejecting them would cause unhandled
-   * rejections in tasks that are still running.
+   * Stops the clock. Pending `until()` and `advance()` calls never settle, because rejecting them
+   * would cause unhandled rejections in tasks that are still running.
    */
   end(error: Error): void {
     this.#ended ??= error;
     this.#waits.clear();
   }
 
-  /** Stops the clock and rejects all pending waits. */
+  /**
+   * Stops the clock, rejects all pending `until()` and `advance()` calls, and calls `onFailure`.
+   */
   fail(error: Error): void {
     if (this.#ended !== undefined) return;
     const waits = [...this.#waits];
@@ -82,7 +97,11 @@ export class AutoClock {
     this.#options.onFailure(error);
   }
 
-  /** Runs once per event loop turn, and schedules one `setImmediate` callback per due event. */
+  /**
+   * Runs once per event loop turn. It schedules a `setImmediate` callback for each timer or message
+   * delivery that is due. If this turn and the previous one were idle, it first advances virtual
+   * time.
+   */
   readonly #turn = (): void => {
     const hasResolved = this.#resolveWaits();
     if (this.#isIdle && !hasResolved && this.scheduler.countDue() === 0) this.#advanceClock();
@@ -94,8 +113,8 @@ export class AutoClock {
   };
 
   readonly #runEvent = (): void => {
-    // Do not run an event if an `until()` call has just resolved, so that the test can act first.
-    // Also return if the event that was due has been canceled.
+    // If an `until()` call has just resolved, let the test continue before the next timer or
+    // message delivery runs. Also return if the one that was due has been canceled.
     if (this.#resolveWaits() || this.scheduler.countDue() === 0) return;
     try {
       this.scheduler.runNext(this.nowMs);
@@ -119,8 +138,8 @@ export class AutoClock {
   }
 
   /**
-   * Moves the clock to the next event. If there is none (all nodes are down), advances it by 1 ms
-   * so that the test can still act.
+   * Moves the clock to the next timer or message delivery. If there is none because all nodes are
+   * down, advances it by 1 ms instead, so that a test that waits for time to pass can continue.
    */
   #advanceClock(): void {
     const { limitMs, limitError } = this.#options;

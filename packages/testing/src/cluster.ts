@@ -11,7 +11,10 @@ import { WorkerProcess } from './worker-process.js';
 export interface TestClusterOptions {
   /** The number of nodes, from 1 to 9. Default: 3. */
   readonly nodes?: number | undefined;
-  /** The same seed gives the same order of events. Default: 1. */
+  /**
+   * The random seed. Runs with the same seed have the same order of timers and messages.
+   * Default: 1.
+   */
   readonly seed?: number | undefined;
   /** The limit on virtual time for the whole test. Default: 2 minutes. */
   readonly limitMs?: number | undefined;
@@ -40,7 +43,7 @@ export class TestCluster {
   constructor(options: TestClusterOptions, onFailure: (error: Error) => void) {
     const { nodes = 3, seed = 1, limitMs = TWO_MINUTES_MS } = options;
     if (!Number.isInteger(nodes) || nodes < 1 || nodes > NODES_MAX) {
-      throw new RangeError(`a cluster has 1 to ${NODES_MAX} nodes, not ${nodes}`);
+      throw new RangeError(`nodes must be an integer from 1 to ${NODES_MAX}, not ${nodes}`);
     }
     this.nodes = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
     this.#members = this.nodes.map((id) => ({ id: id as NodeId, address: `${id}:${PORT}` }));
@@ -70,7 +73,10 @@ export class TestCluster {
     return this.#time.nowMs;
   }
 
-  /** Waits for a leader that can reach a majority, and returns its id. */
+  /**
+   * Lets virtual time pass until there is a Raft leader that can reach a majority, and returns its
+   * node id.
+   */
   async leader(): Promise<string> {
     let leader: string | undefined;
     await this.#time.until(() => {
@@ -97,12 +103,18 @@ export class TestCluster {
     return client;
   }
 
-  /** Resolves after `ms` of virtual time. The code under test can also use it to sleep. */
+  /**
+   * Resolves after `ms` of virtual time. The clock advances by itself and this call only waits, so
+   * the code under test can also use it to sleep.
+   */
   advance(ms: number): Promise<void> {
     return this.#time.advance(ms);
   }
 
-  /** Resolves once the condition holds. It is checked between events. */
+  /**
+   * Lets virtual time pass until `condition` returns true. The condition is checked after each
+   * timer or message delivery.
+   */
   until(condition: () => boolean): Promise<void> {
     return this.#time.until(condition);
   }
@@ -112,12 +124,18 @@ export class TestCluster {
     this.#workerOf(client).clockOffsetMs += ms;
   }
 
-  /** Simulates SIGSTOP: timers and input are queued, and nothing is sent. */
+  /**
+   * Simulates SIGSTOP: until `thaw`, the node or client sends nothing, and its timers and incoming
+   * messages are queued.
+   */
   freeze(party: Party): void {
     this.#processOf(party)?.freeze();
   }
 
-  /** Simulates SIGCONT: queued timers and input run next. */
+  /**
+   * Simulates SIGCONT: resumes a frozen node or client, which then handles its queued timers and
+   * messages.
+   */
   thaw(party: Party): void {
     this.#processOf(party)?.thaw();
   }
@@ -153,8 +171,8 @@ export class TestCluster {
   }
 
   /**
-   * Drops each later command reply, as `loseNextReply` does, with probability `share` (0 to 1).
-   * This includes replies to retries. The seed determines which are dropped.
+   * From now on, drops each reply to the client's commands with probability `share` (0 to 1), as
+   * `loseNextReply` does. This includes replies to retries. The seed determines which are dropped.
    */
   loseReplies(client: Client, share: number): void {
     if (!(share >= 0 && share <= 1))
@@ -174,7 +192,8 @@ export class TestCluster {
   async close(): Promise<void> {
     this.heal();
     for (const node of this.#byId.values()) node.stop();
-    // Let clients see their connections close. `advance` rejects if the clock has already stopped.
+    // Wait until the clients see their connections close. Ignore the rejection that `advance` gives
+    // if the clock has already stopped.
     await this.advance(ROUND_TRIP_MAX_MS).catch(() => undefined);
     this.#time.end(new Error('the test cluster is closed'));
   }

@@ -7,8 +7,8 @@ function hashOf(text: string): number {
 }
 
 /**
- * Returns a generator (mulberry32) of numbers in [0, 1). Each name has its own stream, so an extra
- * draw on one node does not affect the others.
+ * Returns a mulberry32 generator of random numbers in [0, 1). Each `name` gets an independent
+ * sequence, so that an extra draw by one node or client does not affect the others.
  */
 export function randomStream(seed: number, name: string): () => number {
   let state = hashOf(`${seed}/${name}`);

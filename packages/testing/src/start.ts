@@ -9,8 +9,9 @@ export interface StartOptions extends TestClusterOptions {
 }
 
 /**
- * Starts a cluster and waits for a leader. Use it to share a cluster between tests, and close it
- * afterwards. Otherwise prefer `withTestCluster`, which also rejects when a test hangs.
+ * Starts a cluster and waits for a Raft leader. The caller must close the cluster. Use this
+ * function to share a cluster between tests. For a single test, prefer `withTestCluster`, which
+ * rejects if the test hangs.
  */
 export async function startTestCluster(options: StartOptions = {}): Promise<TestCluster> {
   const cluster = new TestCluster(options, options.onFailure ?? throwUncaught);
@@ -28,7 +29,8 @@ export async function withTestCluster<Result>(
 ): Promise<Result> {
   await using cluster = await startTestCluster({ ...options, onFailure: () => undefined });
   const result = test(cluster);
-  // `until(() => false)` never resolves. It rejects at the time limit or if the cluster fails.
+  // Fail a test that hangs: `until(() => false)` never resolves, but it rejects at the time limit
+  // or if the cluster fails.
   await Promise.race([result, cluster.until(() => false)]);
   return await result;
 }

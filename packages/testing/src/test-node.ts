@@ -78,8 +78,8 @@ export class TestNode {
     const peers = this.#transport(process, () => server);
     const server: Server = createServer(this.#options(), this.#ports(process, peers));
     this.#running = { server, peers };
-    // Call `start` before any peer can connect. Until then, the server answers handshakes as if it
-    // had not joined a cluster.
+    // Start the server before any peer can connect. A server that has not started answers
+    // handshakes as if it had not joined a cluster.
     server.start();
     peers.setPeers(this.#dependencies.members);
   }
@@ -156,12 +156,15 @@ export class TestNode {
       handlers: () => server().peerHandlers,
       find: ({ id }) => find(id)?.peers,
       fetchSnapshot: () => {
-        throw new Error('assertion failed: test nodes never compact their logs');
+        throw new Error('assertion failed: a test node tried to fetch a snapshot, but none exists');
       },
     });
   }
 
-  /** A removed node just stops. Any other fatal error fails the test. */
+  /**
+   * Stops the node. The error also fails the test, unless it only reports that the node was removed
+   * from the cluster.
+   */
   #onFatal(error: Error | NodeFault): void {
     this.stop();
     if (!('code' in error) || error.code !== 'REMOVED') this.#dependencies.time.fail(error);

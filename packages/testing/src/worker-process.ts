@@ -84,8 +84,8 @@ export class WorkerProcess {
   }
 
   /**
-   * Decides whether to drop a frame of command replies. Frames with only lease renewals are kept,
-   * so that the fault affects the test's own commands.
+   * Decides whether to drop a frame of command replies. Replies to lease renewals do not count, so
+   * that the fault affects the commands that the test sends.
    */
   #shouldDrop(frame: ServerToClientFrame): boolean {
     if (frame.type !== 'replies') return false;

@@ -53,7 +53,7 @@ async function strike(
       cluster.partition([worker]);
       break;
     case 2:
-      // The isolated node may still consider itself the leader.
+      // Isolate the worker together with a node, which may still consider itself the Raft leader.
       cluster.partition([worker, node]);
       break;
     case 3:

@@ -5,7 +5,7 @@ import { type TestCluster, withTestCluster } from '../src/index.js';
 const TTL_MS = 10_000;
 const GRACE_MS = 1_000;
 const OPTIONS = { ttlMs: TTL_MS, graceMs: GRACE_MS };
-/** The maximum age of the last renewal when a connection closes. */
+/** An upper bound on the time between two renewals of a lease. */
 const RENEWED_EVERY_MS = 3_000;
 /** The maximum delay until a client learns that it has become the leader. */
 const TOLD_AFTER_MS = 5;
@@ -15,7 +15,10 @@ interface HandOver {
   readonly tookMs: number;
 }
 
-/** Waits until `client` becomes leader, and checks that the previous leader had stopped by then. */
+/**
+ * Makes `client` campaign and lets virtual time pass until it wins. Checks that the previous
+ * leadership, `last`, was no longer held by then.
+ */
 async function succeed(cluster: TestCluster, last: Leadership, client: Client): Promise<HandOver> {
   const sinceMs = cluster.nowMs;
   let heldAtMs = sinceMs;
@@ -62,7 +65,8 @@ test.for(['frozen', 'cut off'] as const)(
       const first = await lead(cluster, a);
       if (fault === 'frozen') cluster.freeze(a);
       else cluster.partition([a]);
-      // The connection stays open, so the grace period does not start.
+      // The grace period starts only when a connection closes. Here it stays open, so `b` has to
+      // wait for the lease to expire.
       const { tookMs } = await succeed(cluster, first, b);
       expect(tookMs).toBeGreaterThan(TTL_MS - RENEWED_EVERY_MS);
       cluster.thaw(a);

@@ -107,7 +107,8 @@ test('leaving a barrier can be repeated, also after an abort and after not waiti
     expect(isOut).toBe(false);
     await second[Symbol.asyncDispose]();
     await Promise.all([again, first.leave(), second.leave()]);
-    // Calling `leave()` again does not wait for a new member that reuses one of the ids.
+    // A new member joins with the id of a party that has left. A repeated `leave()` must not wait
+    // for that member.
     await parties[0].group('pair').join({ id: 'party-0' });
     await Promise.all([first.leave(), second.leave()]);
   }));

@@ -30,7 +30,10 @@ const ENDS: Readonly<Record<string, (parties: Parties) => Promise<unknown>>> = {
   'resigned by a body that keeps running': ({ leadership }) => leadership.resign(),
 };
 
-/** Connects a client and records when `onStuck: 'exit'` would end its process. */
+/**
+ * Connects a client. `endedAtMs` returns the virtual time at which `onStuck: 'exit'` ended the
+ * client's process, or Infinity if that has not happened.
+ */
 async function connectWithKillSwitch(
   cluster: TestCluster,
 ): Promise<{ client: Client; endedAtMs: () => number }> {

@@ -85,7 +85,7 @@ test('K-011: a lease is lost locally before its exact TTL and reassigned after i
     await b.election('billing').campaign({ candidate: 'b' });
     const heldMs = lostAtMs - sentAtMs;
     const waitedMs = cluster.nowMs - sentAtMs;
-    // The TTL is not rounded to whole seconds.
+    // These bounds check that the TTL of 1,999 ms is not rounded to whole seconds.
     expect(heldMs).toBeGreaterThan(1_500);
     expect(heldMs).toBeLessThan(ttlMs);
     expect(waitedMs).toBeGreaterThanOrEqual(ttlMs);
@@ -121,8 +121,8 @@ test('ten thousand leases are renewed together and survive a flood of writes (K-
       await Promise.all([...writes, cluster.advance(200)]);
     }
     expect(leases.filter(({ held }) => !held)).toEqual([]);
-    // Renewals are batched, so few commands are needed: one per 1,000 leases, every quarter of the
-    // TTL.
+    // The client sends few renewal commands, because one command renews up to 1,000 leases and each
+    // lease is renewed once per quarter of its TTL.
     expect(client.metrics().renewals.acknowledged - before).toBeLessThan(100);
   }));
 
@@ -142,7 +142,7 @@ test("K-088: by default, a leader change does not reset a dead holder's TTL", ()
       changes += 1;
     }
     expect(changes).toBeGreaterThan(2);
-    // Each leader change delays the expiry by the time without a leader, plus at most 250 ms. The
-    // test allows 1,250 ms per change for both together.
+    // Each leader change delays the expiry by the time that the cluster has no leader, plus at most
+    // 250 ms. The test allows a total delay of 1,250 ms per change.
     expect(cluster.nowMs - stoppedAtMs).toBeLessThan(ttlMs + changes * 1_250 + 2_000);
   }));

@@ -12,8 +12,8 @@ interface Turn {
 }
 
 /**
- * A candidate whose `run()` callback works until its signal aborts and then takes 50 ms to return.
- * It checks that two runs of the callback never overlap.
+ * A candidate whose `run()` callback waits until its signal aborts and returns 50 ms later. The
+ * callback asserts that its previous invocation has returned.
  */
 class Worker {
   readonly #cluster: TestCluster;
@@ -45,7 +45,8 @@ function freezeFor(ms: number, { reclaim }: { readonly reclaim: boolean }): Prom
     const turns: Turn[] = [];
     new Worker(cluster, turns).start(a, 'a', reclaim);
     await cluster.until(() => turns.length === 1);
-    // Freeze before the first renewal.
+    // Freeze `a` before it first renews its lease, so that the lease expires about one TTL from
+    // now.
     cluster.freeze(a);
     new Worker(cluster, turns).start(b, 'b', reclaim);
     await cluster.advance(ms);
@@ -109,7 +110,7 @@ test('however long a leader is frozen or partitioned, two workers never lead at 
         const isFrozen = draw() < 0.5;
         if (isFrozen) cluster.freeze(client);
         else cluster.partition([client]);
-        // Thaw near the lease's expiry, sometimes before and sometimes after.
+        // End the fault at a random time shortly before or after the lease expires.
         const backMs = cluster.nowMs + (0.7 + 0.5 * draw()) * TTL_MS;
         await cluster.until(() => {
           const holders = held.filter(({ leadership }) => leadership.held);

@@ -4,7 +4,7 @@ import { type Carelessness, settleWith } from './settlement/careless.js';
 import { settle } from './settlement/settle.js';
 import { type Job, type Outcome, strike } from './settlement/strike.js';
 
-/** The seed determines when faults occur. */
+/** The first of 40 seeds. Each seed determines when the faults occur in one run. */
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const SEEDS = Array.from({ length: 40 }, (_, at) => FIRST_SEED + at);
 
@@ -22,7 +22,8 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
     for (const seed of SEEDS) outcomes.push({ seed, ...(await strike(settle, seed)) });
     const faulty = outcomes.filter(({ faults }) => faults.length > 0);
     expect(faulty, 'set RAFTD_SEED to a listed seed to reproduce').toEqual([]);
-    // Check that faults actually interrupted the work.
+    // Check that the faults interrupted the job: in most runs, more than two leaders settled
+    // payments.
     const takenOver = outcomes.filter(({ leaders }) => leaders > 2);
     expect(takenOver.length).toBeGreaterThan(SEEDS.length / 2);
   });

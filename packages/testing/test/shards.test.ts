@@ -30,8 +30,8 @@ function fleet(cluster: TestCluster, count: number) {
     return { client, controller, done };
   };
   /**
-   * Lets the workers settle. Returns how many shards each holds, and how many times a shard was
-   * acquired since the last call.
+   * Waits `ms` of virtual time for the workers to rebalance. Returns the number of shards per
+   * worker (`sizes`) and the number of shard acquisitions since the last call (`moves`).
    */
   const settle = async (ms = 2_000) => {
     await cluster.advance(ms);

@@ -12,7 +12,7 @@ test('K-021: a stale read of a free lock cannot overwrite its new holder', () =>
     expect([read?.valueText, vacant]).toEqual(['free', undefined]);
     await b.put('lock', 'b');
     const winner = await b.election('billing').campaign({ candidate: 'b', ttlMs: TTL_MS });
-    // `a` receives newer responses, but the transaction based on its earlier read must still fail.
+    // `a` now reads the newer state, but a transaction based on its earlier read must still fail.
     await a.status();
     await a.get('lock');
     const taking = await a.txn({
@@ -38,8 +38,8 @@ test('K-049: a client whose session expired gets an error and opens a new one', 
     put.catch(() => undefined);
     await cluster.advance(5);
     cluster.freeze(a);
-    // Create a lease so that the session can expire. Expiry depends on the timestamps of log
-    // entries, and an idle leader appends entries regularly only while a lease exists.
+    // Create a lease so that `a`'s session can expire. Sessions expire by the timestamps of log
+    // entries, and an idle Raft leader appends entries regularly only while a lease exists.
     await b.lease();
     await cluster.advance(11 * 60_000);
     cluster.thaw(a);
@@ -62,7 +62,7 @@ test('two workers with one name lead in turn, and each old grant stays fenced (K
     const old = await a.election('billing').campaign(options);
     const succeeding = b.election('billing').campaign(options);
     await cluster.advance(20_000);
-    // The leader's token stays valid while a candidate with the same name is queued.
+    // `a`'s token stays valid while `b` is queued under the same candidate name.
     await old.guard.put('charge', 'old');
     cluster.freeze(a);
     const next = await succeeding;

@@ -8,7 +8,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Three clients race for one key and one election. Returns the events with their times. */
+/**
+ * Stops the Raft leader, then runs three clients that repeatedly write one key and campaign in one
+ * election. Returns a log of each put and each win, with its virtual time.
+ */
 async function race(cluster: TestCluster): Promise<readonly string[]> {
   const story: string[] = [];
   const tell = (what: string): void => void story.push(`${cluster.nowMs} ${what}`);

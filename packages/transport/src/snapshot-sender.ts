@@ -61,7 +61,7 @@ export class SnapshotSender implements SnapshotStream {
   taken(parts: number): void {
     const sent = this.#taken + this.#inFlight.length;
     if (parts <= this.#taken || parts > sent) {
-      const message = `peer acknowledged ${parts} parts; expected ${this.#taken + 1} to ${sent}`;
+      const message = `invalid ack of ${parts} parts: ${sent} sent, ${this.#taken} acknowledged`;
       this.fail(errorBody('MALFORMED_FRAME', message));
       return;
     }

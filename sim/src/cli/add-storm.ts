@@ -96,8 +96,8 @@ function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest 
 }
 
 /**
- * The default number of seeds to run. It is the maximum if `--minutes` is given, 1 if only `--seed`
- * is given, and `SEEDS_DEFAULT` otherwise.
+ * The default number of seeds to run: `SEEDS_MAX` if `--minutes` is given, 1 if only `--seed` is
+ * given, and `SEEDS_DEFAULT` otherwise.
  */
 function defaultSeeds({ seed, minutes }: StormFlags): number {
   if (minutes !== undefined) return SEEDS_MAX;

@@ -3,7 +3,7 @@ import type { PoolJob, PoolResult } from './worker-pool.js';
 import type { Explored, ExploreJob } from './explore-job.js';
 import { exploreJob } from './explore-job.js';
 
-// A worker thread that searches one bounded state space (scope) at a time.
+// A worker thread that runs the model checker on one bounded state space (scope) at a time.
 
 parentPort?.on('message', ({ index, job }: PoolJob<ExploreJob>) => {
   const answer: PoolResult<Explored> = { index, result: exploreJob(job) };

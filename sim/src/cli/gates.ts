@@ -2,9 +2,9 @@ import type { StormTotals } from './storm-totals.js';
 import { CALIBRATION_MS } from './calibration.js';
 
 /**
- * A minimum or maximum for one statistic of a run. It fails a run in which the simulator did too
- * little. .ci/run must run enough seeds for every gate to apply; test/cli/summary.test.ts checks
- * that.
+ * A minimum or maximum for one statistic of a simulation run. A run fails if it violates a gate,
+ * for example by injecting too few faults. test/cli/summary.test.ts checks that .ci/run uses enough
+ * seeds for every gate to apply.
  */
 export interface Gate {
   readonly name: string;

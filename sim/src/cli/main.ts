@@ -5,7 +5,7 @@ import { simProgram } from './program.js';
 import { processTerminal } from './terminal.js';
 import { UsageError } from './usage-error.js';
 
-/** Runs one command line. Usage errors are one line on stderr. */
+/** Runs the simulator's command line. Prints a usage error as one line on stderr. */
 async function main(): Promise<void> {
   const program = simProgram({
     engine: STORM_ENGINE,

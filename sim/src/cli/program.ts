@@ -28,7 +28,10 @@ export function simProgram(dependencies: Dependencies): Command {
   return program;
 }
 
-/** Replaces commander's help command, which does not report an unknown name. */
+/**
+ * Replaces Commander's `help` command, because that one does not say when its argument is an
+ * unknown command.
+ */
 function addHelp(program: Command, { finish }: Dependencies): void {
   program
     .command('help')

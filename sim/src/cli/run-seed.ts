@@ -8,7 +8,8 @@ export interface RunSeed {
 }
 
 /**
- * The default first seed: `RAFTD_SEED`, or one derived from the commit, or 1 outside a checkout.
+ * The default first seed: `RAFTD_SEED` if it is set, otherwise a seed derived from the current Git
+ * commit, or 1 outside a Git checkout.
  */
 export function defaultSeed(environment: Readonly<Record<string, string | undefined>>): RunSeed {
   const wanted = environment['RAFTD_SEED'];

@@ -16,7 +16,7 @@ import { showNumber } from './table.js';
 import type { Terminal } from './terminal.js';
 import type { StormRequest } from './storm-request.js';
 
-/** The number of failures reported in full. The rest are listed by seed. */
+/** The maximum number of failures that get a full report. Each further failure gets one line. */
 const PAGES_MAX = 5;
 /** A seed that takes this long is assumed to hang. */
 const SEED_LIMIT_MS = 180_000;

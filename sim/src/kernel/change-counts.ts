@@ -3,7 +3,7 @@ import type { ClusterProbe } from './cluster-probe.js';
 import type { Stepped, WorldEvent, WorldObserver } from './events.js';
 import { isJoint, isVoterOf } from './quorums.js';
 
-/** Membership, compaction and leadership transfer events. */
+/** The names of the counters for membership changes, snapshots and leadership transfers. */
 export const CHANGES = [
   'snapshotsTaken',
   'snapshotsInstalled',

@@ -1,6 +1,8 @@
 import { TrueClock } from './clock.js';
 
-/** A scheduled event. A cancelled one stays in the heap and is skipped. */
+/**
+ * A handle for cancelling a scheduled event. A cancelled event stays in the queue but does not run.
+ */
 export interface Booking {
   cancel(): void;
 }

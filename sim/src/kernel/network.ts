@@ -1,4 +1,4 @@
-/** One copy of a message in flight. */
+/** A message in flight. Each duplicate or replay of a message is a separate packet. */
 export interface Packet<Body> {
   readonly id: number;
   readonly from: string;

@@ -1,7 +1,7 @@
 /**
- * Settings of one simulation run. They vary between runs, so that one kind of fault does not always
- * hide the effects of another. Times are milliseconds on the simulator's global clock, and
- * probabilities are percentages.
+ * The settings of one simulation run. They vary between runs, because with fixed settings one kind
+ * of fault could always hide the effects of another. Times are in milliseconds on the simulator's
+ * global clock, and probabilities are percentages.
  */
 export interface WorldProfile {
   /** The RNG seed for latencies, message losses and election timeouts. */

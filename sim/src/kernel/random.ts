@@ -1,6 +1,7 @@
 /**
- * Each random number is `hash(seed, stream, counter)`. Removing a command from a schedule therefore
- * leaves the other RNG streams unchanged, which shrinking relies on.
+ * Each random number is `hash(seed, stream, counter)`, so the named streams are independent.
+ * Removing a command from a run leaves the numbers of the other streams unchanged. The simulator
+ * relies on this when it shrinks a failing run to fewer commands.
  */
 
 const UINT32 = 0x1_0000_0000;

@@ -51,7 +51,7 @@ export class World implements ClusterProbe {
   readonly nodes: readonly RaftNode[];
   readonly network: Network<Envelope> = new Network();
   readonly #clock = new TrueClock();
-  readonly #linkConditions: NetworkConditions;
+  readonly #conditions: NetworkConditions;
   readonly #options: WorldOptions;
   readonly #faults: ReadonlySet<DriverFault>;
   readonly #clocks: NodeClock[] = [];
@@ -67,7 +67,7 @@ export class World implements ClusterProbe {
     this.profile = profile;
     this.#options = options;
     this.#faults = new Set(options.faults ?? []);
-    this.#linkConditions = new NetworkConditions(profile);
+    this.#conditions = new NetworkConditions(profile);
     const count = profile.nodeCount + profile.spareCount;
     const ids = Array.from({ length: count }, (_, at) => `n${at + 1}` as NodeId);
     const founders = ids.slice(0, profile.nodeCount);
@@ -261,7 +261,7 @@ export class World implements ClusterProbe {
 
   /** Stops random loss, duplication and delay. Cut links and crashed nodes stay as they are. */
   becomeCalm(): void {
-    this.#linkConditions.becomeCalm();
+    this.#conditions.becomeCalm();
   }
 
   /** Whether the members that have not lost their disks form a quorum without the `lost` nodes. */
@@ -294,9 +294,9 @@ export class World implements ClusterProbe {
       disk: new SimulatedDisk({ lies: this.#faults.has('lying-disk') }),
       faults: this.#faults,
       trueMs: () => this.trueMs,
-      writeDueMs: () => this.trueMs + this.#linkConditions.writeMs(id),
-      snapshotDueMs: () => this.trueMs + this.#linkConditions.snapshotMs(id),
-      isFetchedTwice: () => this.#linkConditions.isFetchedTwice(id),
+      writeDueMs: () => this.trueMs + this.#conditions.writeMs(id),
+      snapshotDueMs: () => this.trueMs + this.#conditions.snapshotMs(id),
+      isFetchedTwice: () => this.#conditions.isFetchedTwice(id),
       fetch: (wanted) => this.#fetch(id, wanted),
       send: (message) => {
         this.#send(id, message);
@@ -309,7 +309,7 @@ export class World implements ClusterProbe {
   }
 
   #createCore(id: NodeId, loaded: LoadedState, life: number, nowMs: number): Raft {
-    const draws = this.#linkConditions.stream(`core/${id}/${life}`);
+    const draws = this.#conditions.stream(`core/${id}/${life}`);
     const create = this.#options.createCore ?? createRaft;
     return create(
       raftOptionsOf(this.profile, this.node(id), () => draws.next()),
@@ -319,7 +319,7 @@ export class World implements ClusterProbe {
   }
 
   #bootOffsetMs(id: NodeId): number {
-    return Math.floor(this.#linkConditions.stream(`boot/${id}`).between(0, BOOT_OFFSET_MS));
+    return Math.floor(this.#conditions.stream(`boot/${id}`).between(0, BOOT_OFFSET_MS));
   }
 
   /** Returns another node's snapshot in one piece, or undefined if the fetch fails. */
@@ -333,7 +333,7 @@ export class World implements ClusterProbe {
   #send(id: NodeId, message: Message): void {
     const sender = this.node(id);
     const body = freezeMessage(this.#options.tamper?.(message) ?? message);
-    const fate = this.#linkConditions.fateOf(body.from, body.to, this.trueMs);
+    const fate = this.#conditions.fateOf(body.from, body.to, this.trueMs);
     if (fate.lost) {
       this.#observeLost(body, 'chance');
       return;

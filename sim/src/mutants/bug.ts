@@ -4,8 +4,8 @@ import type { PlanOptions } from '../harnesses/replay/engine.js';
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 
 /**
- * The class of a deliberate bug (mutant). `SEED_BUDGET` gives the number of seeds within which the
- * simulator must detect a bug of each class.
+ * How hard a deliberate bug (mutant) is to detect, from `a` (easiest) to `c`. The simulator must
+ * detect the bug within the number of seeds that `SEED_BUDGET` gives for its class.
  */
 export type BugClass = 'a' | 'b' | 'c';
 

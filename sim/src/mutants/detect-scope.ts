@@ -4,8 +4,8 @@ import type { DetectionRequest, DetectionResult } from './orders.js';
 import { isCatch } from './orders.js';
 
 /**
- * Runs the model checker within one set of bounds (a scope). The search is breadth-first, so the
- * first counterexample is the shortest, and the search stops there.
+ * Runs the model checker on one bounded state space (scope) until it finds a counterexample. That
+ * counterexample is the shortest, because states are explored breadth-first.
  */
 export function detectByScope(
   hunt: Detector,

@@ -8,8 +8,8 @@ import { type Ended, failsAlike, runForFailure } from './repeat.js';
 import { shrinkSchedule } from './shrink-schedule.js';
 
 /**
- * Runs one randomized fault simulation per seed, until a checker that is expected to detect the
- * mutant does so.
+ * Runs one randomized fault simulation per seed. Stops when one of the checkers in
+ * `orders.caughtBy` detects the mutant.
  */
 export async function detectByStorm(
   engine: StormEngine,

@@ -2,8 +2,8 @@ import type { InitializeHook, LoadHook } from 'node:module';
 import type { Patch } from './patch.js';
 
 /**
- * The mutated source of each module, by URL. These hooks run in the module loader's thread, so they
- * have no access to simulator state.
+ * The mutated source of each module, by URL. It is passed to `initialize`, because these hooks run
+ * in the module loader's thread and cannot read the simulator's state.
  */
 let sources: ReadonlyMap<string, string> = new Map();
 

@@ -7,8 +7,8 @@ import type { PlantedOptions } from './run.js';
 import { runPlanted } from './run.js';
 
 /**
- * For one deliberate bug (mutant), compares the failing random plan, after shrinking, with the
- * shortest counterexample that the exhaustive search found.
+ * Compares two reproductions of one deliberate bug (mutant): a failing random simulation plan after
+ * shrinking, and the model checker's shortest counterexample.
  */
 export interface ShrinkRow {
   readonly bug: string;

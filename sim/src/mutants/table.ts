@@ -4,8 +4,8 @@ import { checkersOf, cpuSecondsOf, medianSeeds } from './outcome.js';
 const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
 
 /**
- * The output of `planted --table`. The `seeds` column shows how many seeds a search tried until it
- * detected the bug. If several searches detected it, the column shows their median.
+ * The output of `planted --table`. The `seeds` column shows how many seeds were run until the bug
+ * was detected. If several kinds of simulation detected it, the column shows the median.
  */
 export function markdownTable(outcomes: readonly BugOutcome[]): string {
   const rows = outcomes.map((outcome) => [

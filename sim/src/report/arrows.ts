@@ -5,8 +5,8 @@ import { isHeartbeat } from './event-kind.js';
 import type { Arrow } from './picture.js';
 
 /**
- * Builds an arrow from each message's send to its delivery. The two are matched by content and
- * order, not by object identity, because decoding creates new objects.
+ * Builds the diagram's arrows, each from the sending of a message to its delivery or loss. Sent and
+ * delivered messages are matched by content and order, because decoding creates a new object.
  */
 export class Arrows {
   readonly #underWay = new Map<string, number[]>();

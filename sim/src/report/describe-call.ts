@@ -13,7 +13,7 @@ import type {
   SeenStep,
 } from '../harnesses/storm/events.js';
 
-/** Formats a call, such as `put k3 = 17, guarded by token 101 of e0`. */
+/** Formats a call, such as `put k3 = 17, guarded by token 101 of e0` (key k3, election e0). */
 export function describeCall(call: Call): string {
   switch (call.type) {
     case 'get':

@@ -1,7 +1,7 @@
 import type { Role } from '@raftd/raft';
 import type { StormEvent } from '../harnesses/storm/events.js';
 
-/** One character for each node state. */
+/** The character that represents each Raft role in a report. */
 export const ROLE_MARKS: Readonly<Record<Role, string>> = {
   follower: '.',
   'pre-candidate': '?',

@@ -1,6 +1,6 @@
 /**
- * The browser script for filters and tooltips. Each item of `events` is [time, node or client,
- * description, state changes].
+ * The browser script for the report page's filters and tooltips. Each item of `events` is an array
+ * of four values: the time, the node or client, a description, and the state changes.
  */
 export const PAGE_SCRIPT = `
 const events = JSON.parse(document.getElementById('events').textContent);

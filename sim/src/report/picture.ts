@@ -1,6 +1,6 @@
 import type { NodeId } from '@raftd/raft';
 
-/** The event categories that the diagram can filter. */
+/** The categories by which the user can filter the events in the diagram of a run. */
 export type Kind =
   | 'message'
   | 'heartbeat'

@@ -10,7 +10,10 @@ interface OpenSpan {
   readonly words: string;
 }
 
-/** Tracks intervals: roles, crashes, freezes, partitions, calls and leaderships. */
+/**
+ * Uses the events of a run to track when each role, crash, freeze, partition, client call and
+ * leadership begins and ends.
+ */
 export class Spans {
   readonly #open = new Map<string, OpenSpan>();
   readonly #closed: Span[] = [];

@@ -1,4 +1,4 @@
-/** Violet to pink, which the rest of the legend does not use. */
+/** The hues for Raft terms, from violet to pink. Nothing else in the diagram's legend uses them. */
 const HUES = [258, 326, 292];
 const TONES = ['--tone', '--tone-deep', '--tone-pale'];
 

@@ -36,7 +36,8 @@ export function normalizeArguments(
   commands: readonly Command[],
 ): string[] {
   const words = [...args];
-  // Handled here, because a global --version option would also match in `lock NAME node --version`.
+  // Rewrite a leading `--version` as the `version` command. A global `--version` option would also
+  // match the argument meant for `node` in `lock NAME node --version`.
   if (words[0] === '--version' || words[0] === '-V') words[0] = 'version';
   // Rewrite `--prefix -x` as `--prefix=-x`. Otherwise commander would read `-x` as a flag.
   const flags = commands.flatMap(({ options }) => options.map(({ long }) => long));

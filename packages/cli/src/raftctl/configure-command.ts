@@ -62,8 +62,8 @@ function bind(name: string, prefix: string, globals: GlobalOptions): Promise<voi
 }
 
 /**
- * Stops requiring the election's fencing token for writes under `prefix`. Fails if the election has
- * no such prefix, so that a typo is noticed.
+ * Stops requiring the election's fencing token for writes under `prefix`. Fails if `prefix` is not
+ * bound to the election, so that the user notices a typo.
  */
 function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
@@ -78,7 +78,10 @@ function unbind(name: string, prefix: string, globals: GlobalOptions): Promise<v
   });
 }
 
-/** The default settings. `show` prints them if the election no longer exists. */
+/**
+ * The default election settings. `show` prints them if the cluster reports that the election does
+ * not exist.
+ */
 const UNSET: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
 async function show(election: Election, output: Output): Promise<void> {

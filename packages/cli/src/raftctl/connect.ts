@@ -16,12 +16,15 @@ export interface ConnectionOptions {
 }
 
 /**
- * How long connecting may take before raftctl probes the nodes to find out why. It is also the
- * timeout of the probe.
+ * If connecting takes longer than this, raftctl connects a second client to find the cause. That
+ * client uses this value as its timeout.
  */
 const PROBE_MS = 500;
 
-/** Every command connects here, so all report an unreachable cluster in the same way. */
+/**
+ * Connects to the cluster. All commands use this function, so that they report an unreachable
+ * cluster in the same way.
+ */
 export async function connectTo(
   globals: ConnectionOptions,
   options: ConnectOptions,

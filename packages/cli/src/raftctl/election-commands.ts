@@ -159,7 +159,7 @@ function resign(
       );
     }
     const { outcome, waitMs } = await client.election(name).withdraw(leader.lease, leader.holder);
-    const wait = `the holder's token is now invalid; the next holder starts within ${waitMs} ms`;
+    const wait = `the holder's token is now invalid; the holder is removed within ${waitMs} ms`;
     await output.value(
       { election: name, holder: leader.holder, outcome, waitMs },
       outcome === 'ending' ? wait : outcome,

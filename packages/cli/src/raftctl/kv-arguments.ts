@@ -41,7 +41,7 @@ export function keyRange(options: {
 /** The value of `--prefix [PREFIX]`: true if the flag has no value. */
 export type PrefixFlag = string | true | undefined;
 
-/** Reads `KEY --prefix` as `--prefix KEY`. */
+/** If `--prefix` has no value, uses the KEY argument as the prefix, as in `app/ --prefix`. */
 export function keyOrPrefix(
   key: string | undefined,
   prefix: PrefixFlag,

@@ -113,7 +113,10 @@ function remove(
   });
 }
 
-/** Deletes all keys with the prefix. Each request deletes a limited number, so it loops. */
+/**
+ * Deletes all keys with the prefix. It may send several requests, because each one deletes a
+ * limited number of keys.
+ */
 async function removeAll(client: Client, prefix: string, options: WriteGuarded): Promise<number> {
   let deleted = 0;
   for (;;) {

@@ -89,7 +89,8 @@ function globalsOf(command: Command, stdout: StandardOutput): GlobalOptions {
   const options = command.opts<{ endpoints: string; output: OutputFormat; timeout: number }>();
   const source = command.getOptionValueSource('endpoints');
   return {
-    // Validated only when read, so that offline commands work with an invalid RAFTD_ENDPOINTS.
+    // This getter validates the endpoints on use, so that commands that never connect work even if
+    // RAFTD_ENDPOINTS is invalid.
     get endpoints(): string {
       return normalizeEndpoints(
         options.endpoints,

@@ -28,7 +28,8 @@ async function run(stdout: StandardOutput, version: () => string): Promise<void>
   assertUtf8Arguments(args);
   const program = makeProgram(stdout, version);
   const commands = allCommands(program);
-  // Collect the help text and write it with `stdout.write`, which reports a failed write.
+  // Collect Commander's help text and print it later with `stdout.write`, so that a failed write is
+  // reported.
   const help: string[] = [];
   for (const command of commands) {
     command.configureOutput({

@@ -35,7 +35,10 @@ export function withSession(
   });
 }
 
-/** As `withSession`, for commands that run until interrupted: SIGINT and SIGTERM mean success. */
+/**
+ * Like `withSession`, but for commands that run until interrupted. After SIGINT or SIGTERM, the
+ * command exits with code 0.
+ */
 export function withStream(
   options: GlobalOptions,
   use: (session: StreamSession) => Promise<void>,

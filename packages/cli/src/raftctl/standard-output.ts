@@ -63,7 +63,7 @@ function openStdout(): Writable {
   const { stdout } = process;
   const isFile = !(stdout instanceof Socket);
   const stream = isFile ? createWriteStream('', { fd: STDOUT, autoClose: false }) : stdout;
-  // Errors are handled in each write's callback.
+  // Each write's callback handles its error. This listener only prevents an uncaught exception.
   return stream.on('error', () => undefined);
 }
 

@@ -74,8 +74,8 @@ export interface TxnDocument {
 }
 
 /**
- * Reads a JSON transaction. Rejects unknown and repeated keys, because either could silently drop a
- * fencing token check or a comparison.
+ * Reads a JSON transaction. Rejects unknown and repeated property names, because ignoring a
+ * property could silently drop a fencing token check or a comparison.
  */
 export async function readTxn(file: string): Promise<TxnDocument> {
   const { value, repeated } = parseText(await readText(file));

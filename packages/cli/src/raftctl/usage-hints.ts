@@ -19,6 +19,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^put .*missing required argument 'VALUE'/, "pass '-' as VALUE to read it from standard input"],
   [/^grant .*too many arguments/, 'use --ttl, as in raftctl lease grant --ttl 60s'],
   [/unknown command '(endpoint|health)'/, 'use raftctl status'],
+  [/unknown command '(backup|restore)'/, 'use raftctl snapshot save or raftctl snapshot restore'],
   [/unknown command 'move-leader'/, 'use raftctl leader transfer --to ID'],
   [/unknown command 'keep-?alive'/, 'use raftctl lease renew ID, which renews once'],
   [/unknown command 'timetolive'/, 'use raftctl lease show ID'],

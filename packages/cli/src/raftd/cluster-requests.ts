@@ -6,7 +6,10 @@ import type { TlsSettings } from './tls-settings.js';
 
 const PAUSE_MS = 1_000;
 
-/** Connects as a client. With TLS it uses the node's certificate, even for `ws://` endpoints. */
+/**
+ * Connects to the cluster as a client. If this node uses TLS, it presents its own certificate and
+ * first rewrites each `ws://` endpoint to `wss://`.
+ */
 function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
   if (tls === undefined) return connect(endpoints, options);
   const { ca, cert, key, optional } = tls;
@@ -23,7 +26,10 @@ interface Cluster {
   readonly tls: TlsSettings | undefined;
 }
 
-/** Runs `ask`, retrying on temporary errors, so that nodes can start in any order. */
+/**
+ * Runs `ask` and retries after temporary errors. The retries let this node start before the cluster
+ * that it joins is available.
+ */
 export async function requestWithRetries<T>(
   cluster: Cluster,
   log: Logger,

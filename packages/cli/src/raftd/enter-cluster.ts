@@ -16,7 +16,7 @@ import { UsageError } from '../usage-error.js';
 export interface EnteredCluster {
   readonly store: LogStore;
   readonly loaded: LoadedStore;
-  /** Undefined if the node has yet to form a cluster with `members`. */
+  /** Undefined if the cluster does not exist yet. The node then forms it with `members`. */
   readonly identity: ClusterIdentity | undefined;
   /** The peers to use until the log provides a configuration. */
   readonly members: readonly MemberAddress[];

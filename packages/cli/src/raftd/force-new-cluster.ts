@@ -13,9 +13,9 @@ import { otherNodes, peerAddress, type RaftdSettings } from './settings.js';
 import { closeStorage, openStorage } from './storage.js';
 
 /**
- * Starts a one-node cluster from the snapshot and the whole log. Entries not known to be committed
- * are included, because the lost majority may have acknowledged them. The recovery is recorded in
- * `begun.json`, so a restart with the same flag does not repeat it.
+ * Starts a one-node cluster from this node's snapshot and whole log. It keeps entries that are not
+ * known to be committed, because the lost nodes may have committed them. It notes the recovery in
+ * `begun.json`, so that a restart with `--force-new-cluster` does not repeat it.
  */
 export async function forceNewCluster(settings: RaftdSettings, log: Logger): Promise<void> {
   const { id, dataDirectory, repair } = settings;

@@ -67,7 +67,7 @@ export function createGateway(
         remote,
         authorization ? credentialsOf(authorization, auth) : undefined,
       );
-      // While authentication is off, ignore wrong credentials and log in without them.
+      // If the login failed but authentication is off, retry it without the credentials.
       if ('code' in login && !isAuthEnabled() && server.hasState()) login = await logIn(remote);
       if ('code' in login) throw new RaftdError(login.code, login.message);
       return callerOf(remote, login);

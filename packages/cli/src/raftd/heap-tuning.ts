@@ -10,14 +10,15 @@ const MIB = 1024 * 1024;
 const V8_VERSION_MAX = 13;
 
 /**
- * The lowest value used for V8's `heap-growing-percent` flag, which sets how much the heap may grow
- * between full garbage collections. V8's default is up to 300%.
+ * The lowest value to which raftd sets V8's `heap-growing-percent` flag. The flag limits heap
+ * growth between full garbage collections. Without it, V8 allows up to 300%.
  */
 const HEAP_GROWING_PERCENT = 30;
 
 /**
- * If memory use exceeds this amount, the heap is allowed to grow more between full garbage
- * collections. Only a node that has a large state or keeps many events for watches uses that much.
+ * If memory use exceeds this amount, the heap may grow by more than `HEAP_GROWING_PERCENT` between
+ * full garbage collections. Only a node that has a large state or keeps many events for watches
+ * uses that much.
  */
 const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;
@@ -42,15 +43,16 @@ export function tuneHeapForGrowth(storedBytes: () => number): void {
 }
 
 /**
- * Runs `load`, which imports the server's modules, and then tunes V8's heap. Growth of the young
- * generation is disabled during `load`, because an idle node would never shrink it again.
+ * Runs `load`, which imports the server's modules, and then tunes V8's heap. The young generation
+ * may not grow during `load`, because V8 would never shrink it again on an idle node.
  */
 export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
   setDefault('semi-space-growth-factor', 1);
   const loaded = await load();
   setDefault('semi-space-growth-factor', 2);
-  // Disable pretenuring. The decoder allocates both long-lived and short-lived objects at the same
-  // places in the code, so V8 would allocate all of them in the old generation.
+  // Disable pretenuring, in which V8 allocates directly in the old generation if earlier objects
+  // from the same place in the code lived long. The decoder creates both long-lived and short-lived
+  // objects at the same places.
   setDefault('allocation-site-pretenuring', false);
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const roomMax = Math.min(EXTRA_ROOM_BYTES_MAX, memoryBytes / 32);
@@ -61,9 +63,9 @@ export async function withHeapTuning<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * Returns the percentage by which the heap may grow before the next full garbage collection. If the
- * allowed growth in bytes (`room`) is smaller than the young generation, V8 runs its marking phase
- * almost constantly. To avoid that, a node with more data is allowed more growth.
+ * Returns the percentage by which the heap may grow before the next full garbage collection. A node
+ * that uses more memory may grow by more bytes (`room`), because V8 runs its marking phase almost
+ * constantly if `room` is smaller than the young generation.
  */
 function growingPercent(roomMax: number): number {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

@@ -73,8 +73,8 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
   ];
   return repeated.map(({ name, source }) => ({
     message: repeatedWarning(name, source),
-    // The peer list may be wrong if the repeated name is `peers`, `config` or a node id inside
-    // `peers`. The last two are the only names here that are not in `KEYS`.
+    // Repeating `peers`, `config` or a node id inside `peers` may give the wrong peer list. A name
+    // that is not in `KEYS` can only be `config` or such a node id.
     isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

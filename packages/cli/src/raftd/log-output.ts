@@ -9,7 +9,7 @@ const WAITING_BYTES_MAX = 1024 * 1024;
 
 const RETRY_MS = 100;
 
-/** How long to wait for a slow reader at exit. */
+/** How long the process waits at exit for a slow log reader to take the buffered output. */
 const FLUSH_TIMEOUT_MS = 1_000;
 
 /**
@@ -110,10 +110,10 @@ function keepAuditLines(log: Logger): void {
 }
 
 /**
- * Returns a non-blocking descriptor for stderr. It reopens a pipe or terminal, because another
- * process could make the shared descriptor blocking. Reopening can fail, as it does for a systemd
- * socket. The fallback is to access `process.stderr`, which makes Node.js set the shared descriptor
- * to non-blocking.
+ * Returns a file descriptor for stderr whose writes do not block. A pipe or terminal is reopened,
+ * because another process could switch the shared descriptor to blocking mode. If reopening fails,
+ * as it does for a systemd socket, the function accesses `process.stderr`, which makes Node.js set
+ * the shared descriptor to non-blocking.
  */
 export function openStderr(): number {
   const kind = fstatSync(STDERR);

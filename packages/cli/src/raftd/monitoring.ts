@@ -14,7 +14,7 @@ export interface MonitoredNode {
   readonly certificates?: NodeCertificates | undefined;
 }
 
-/** Starts the monitor, if there is one, and returns the monitoring routes. */
+/** Starts `monitor` if it is given. Returns the HTTP routes for readiness and monitoring. */
 export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNode): HttpRoute[] {
   const { settings, server, gateway, log, certificates } = node;
   const readiness = verboseReadiness(() => {

@@ -86,8 +86,9 @@ export class NodeCertificates {
 }
 
 /**
- * Returns why peers would not trust this certificate, or undefined. This check only reports
- * mistakes early. OpenSSL verifies the chain on each connection.
+ * Returns why peers would not trust this certificate, or undefined if they would. The purpose is to
+ * report configuration mistakes early. Security does not depend on this check, because OpenSSL
+ * verifies the chain on each connection.
  */
 function trustProblem(own: X509Certificate, loaded: LoadedCertificates): string | undefined {
   const { chain, authorities } = loaded;

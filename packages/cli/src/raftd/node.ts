@@ -96,8 +96,8 @@ async function assemble(
   const state = { machine, storedAuth };
   const isMember = (id: string): boolean =>
     [...server.status().members, ...settings.peers, ...joined].some((one) => one.id === id);
-  // The server, peer network and listener refer to each other. Using one in a callback before it is
-  // defined is safe, because none of them sends anything until it is started.
+  // The server, peer network and listener refer to each other. A callback can safely refer to one
+  // that is defined further down, because none of them sends anything until it is started.
   const server = makeServer(settings, context, entered, state, {
     send: (message) => network.send(message),
     report: (report) => network.report(report),

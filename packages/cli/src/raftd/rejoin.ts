@@ -7,9 +7,9 @@ import { otherNodes, type RaftdSettings } from './settings.js';
 import { closeStorage, openStorage } from './storage.js';
 
 /**
- * Implements `--rejoin`: moves unusable data aside, so that the node joins as a new member. The
- * data might be the last copy, so it is moved only once the cluster has a leader. The operation is
- * safe to interrupt.
+ * Implements `--rejoin`: moves unusable data aside, so that the node joins as a new member. It
+ * first waits until the cluster has a leader, because until then this data might be the last copy.
+ * The operation is safe to interrupt.
  */
 export async function archiveUnusableData(settings: RaftdSettings, log: Logger): Promise<void> {
   const endpoints = nodesToRejoin(settings);

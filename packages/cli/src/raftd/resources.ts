@@ -51,8 +51,8 @@ function memoryLimit(): number {
 }
 
 /**
- * The size of a LevelDB write buffer. It depends on the memory limit, because LevelDB keeps up to
- * two buffers in memory. A smaller buffer makes LevelDB compact more often.
+ * The size of a LevelDB write buffer. LevelDB keeps up to two buffers in memory, so the size
+ * shrinks with the memory limit. The cost of a smaller buffer is more frequent compaction.
  */
 export function writeBufferBytes(): number {
   return least(16 * MIB, memoryLimit() / 128);
@@ -88,6 +88,7 @@ export function limitsFor(
       queryBytesMax: least(defaults.queryBytesMax, budget / 16),
       bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),
       // One user may use at most 80% of the client connections, so that others can still connect.
+      // `sockets / 2` is 80% of the share of `sockets` that `clientConnectionsMax` gets below.
       connectionsPerUserMax: least(defaults.connectionsMax * 0.8, sockets / 2),
       relaysMax: least(defaults.connectionsMax, sockets / 4),
     },

@@ -26,7 +26,7 @@ export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal' |
 /** One node's settings, checked and complete. */
 export interface RaftdSettings {
   readonly id: NodeId;
-  /** All nodes in `--peers`, including this one. With `join`, the list has only this node. */
+  /** The nodes in `--peers`, including this one. Without `--peers`, the list has only this node. */
   readonly peers: readonly MemberAddress[];
   /** The endpoints of the existing cluster that this node joins. */
   readonly join: string | undefined;
@@ -216,7 +216,10 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
   return warnings;
 }
 
-/** A joining node must state the address at which the others can reach it. */
+/**
+ * Rejects `--join` if `--peers` is also given, or if the node has no address at which other nodes
+ * can reach it.
+ */
 function checkJoin(peers: string | undefined, address: string | undefined): void {
   if (peers !== undefined) {
     const message = 'use either --join (to add a node) or --peers (to form a cluster), not both';
@@ -239,7 +242,7 @@ function checkReachable(address: string | undefined): void {
 
 function checkId(id: string | undefined, isRequired: boolean): NodeId {
   if (id === undefined && isRequired) {
-    throw new UsageError('ID_MISSING', '--id is missing: it is required with --peers or --join');
+    throw new UsageError('ID_MISSING', '--id is missing: say which node of the cluster this is');
   }
   return (id ?? DEFAULT_ID) as NodeId;
 }

@@ -11,17 +11,17 @@ export interface SignalHandlers {
 }
 
 /**
- * Installs raftd's signal handlers. Until the node listens, a stop signal exits at once, because
- * every step of start-up is crash-safe. SIGPIPE, SIGWINCH, SIGTSTP and SIGCONT keep the Node.js
- * defaults (ignore, ignore, suspend, resume).
+ * Installs raftd's signal handlers. Until the node listens, raftd exits at once on a stop signal,
+ * because every step of start-up is crash-safe. SIGPIPE, SIGWINCH, SIGTSTP and SIGCONT keep the
+ * Node.js defaults (ignore, ignore, suspend, resume).
  */
 export function handleSignals(): SignalHandlers {
   const handlers: SignalHandlers = {
     onStop: () => process.exit(EXIT.ok),
     onIgnored: () => undefined,
   };
-  // If there is no terminal, SIGHUP means log rotation, a reload or a logout under nohup, so it
-  // must not stop the node.
+  // Without a terminal, SIGHUP must not stop the node, because it then comes from log rotation, a
+  // reload request or a logout under nohup.
   const hasTerminal = isatty(1) || isatty(2);
   onSignals(STOP_SIGNALS, (signal) => {
     const hasHungUp = hasTerminal && !isatty(1) && !isatty(2);

@@ -13,8 +13,8 @@ export class StoredAuth {
   readonly #server: Pick<Server, 'hasState'>;
   readonly #machine: Coordinator;
   /**
-   * The stored users and roles may be incomplete until the node has applied this log index or has
-   * caught up with the leader.
+   * The log index that the node must apply before its users and roles can be used. It no longer
+   * matters once the node has caught up with the leader.
    */
   #knownFrom: number;
   #changes: readonly Entry[];

@@ -6,7 +6,10 @@ export interface TlsSettings {
   readonly cert: string;
   readonly key: string;
   readonly ca: string;
-  /** Whether unencrypted connections are accepted too, and used for peers without TLS. */
+  /**
+   * Whether the node also accepts unencrypted connections, and connects without encryption to peers
+   * that do not use TLS.
+   */
   readonly optional: boolean;
   /** The flag, variable or config key that named each file. */
   readonly sources: Readonly<Record<'cert' | 'key' | 'ca', string>>;

@@ -34,7 +34,8 @@ function letters(name: string): string {
 }
 
 /**
- * Matches a likely typo: one wrong letter, swapped letters, or a longer form such as CONFIG_FILE.
+ * Whether the variable name `name` is probably meant as the setting `key`: it has one wrong letter
+ * or swapped letters, or is a longer form, such as CONFIG_FILE for CONFIG.
  */
 function resembles(name: string, key: string): boolean {
   // Require an exact match for `id`, because PID and UID differ from it by one letter.

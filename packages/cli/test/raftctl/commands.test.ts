@@ -11,8 +11,8 @@ import { runRaftctl } from '../../src/raftctl/run.js';
 import { StandardOutput } from '../../src/raftctl/standard-output.js';
 import { STORAGE_EXITS } from '../../src/storage-exits.js';
 
-// These tests run whole command lines against a fake client. Each of its methods records the call
-// and then throws.
+// These tests run whole command lines against a fake client. Each client method adds its name and
+// arguments to `calls`, and then throws.
 const fake = vi.hoisted(() => {
   const state = { error: new Error(), calls: [] as unknown[] };
   const method =
@@ -145,6 +145,7 @@ test.each([
   ['-w json get k', '-o json'],
   ['range --keys-only', '.records[].key'],
   ['endpoint health', 'raftctl status'],
+  ['backup file', 'snapshot save'],
   ['lease grant 60', '--ttl 60s'],
   ['lease keep-alive x', 'lease renew'],
   ['lock x node --version', 'add -- before the command'],

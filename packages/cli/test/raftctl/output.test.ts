@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { jsonBytes } from '../../src/raftctl/bytes.js';
 import { type Output, type OutputFormat, outputTo } from '../../src/raftctl/output.js';
 
-/** Returns the output as written to a terminal or a pipe. */
+/** Runs `use` and returns what it wrote. `isTTY` selects a simulated terminal or pipe. */
 async function written(
   use: (output: Output) => Promise<void>,
   format: OutputFormat,

@@ -17,7 +17,7 @@ interface Started {
   readonly said: string;
 }
 
-/** Starts the script in its own session, and waits for its first output. */
+/** Starts the script in a new Unix session, and waits for its first output. */
 async function start(script: string, environment = {}): Promise<Started> {
   const child = spawn('bash', ['-c', script], {
     detached: true,

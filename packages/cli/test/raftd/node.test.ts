@@ -78,8 +78,8 @@ test('an unrenewed lease expires, which deletes its key and passes on its grant'
   const client = await TestClient.dial(settings.advertise);
   const [first, second] = ['lease-1', 'lease-2'] as never[];
   await client.command({ type: 'lease-grant', lease: first as never, ttlMs: 2_000 });
-  // Watch only after the first command has succeeded, because this node refuses a watch without a
-  // start revision until it is the leader.
+  // The first command has succeeded, so this node is now the leader. Before that, it would refuse a
+  // watch that has no start revision.
   const ended = client.watchElection('billing', (event) => event.type === 'ended');
   await client.command({ type: 'lease-grant', lease: second as never, ttlMs: 60_000 });
   const asked = { election: 'billing', metadata: new Uint8Array(), shared: false, priority: 0 };
@@ -223,7 +223,10 @@ class TestClient {
     }
   }
 
-  /** Resolves with the first revision that has a matching event. */
+  /**
+   * Watches an election. Resolves with the changes of the first revision in which an event
+   * satisfies `holds`.
+   */
   watchElection(
     election: string,
     holds: (event: EventsFrame['changes'][number]['events'][number]) => boolean,

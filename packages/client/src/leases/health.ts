@@ -22,7 +22,7 @@ export interface HealthOptions {
 }
 
 /** A lease, leadership or lock that the client gives up if the health check fails. */
-export interface ProbedNode {
+export interface HealthCheckTarget {
   readonly name: string;
   readonly ttlMs: number;
   /** Aborts when the lease, leadership or lock ends. */
@@ -70,7 +70,7 @@ export async function untilHealthy(
 export async function keepHealthy(
   core: CallContext,
   { health: check, healthTimeoutMs }: HealthOptions,
-  { name, ttlMs, signal: ended, giveUp }: ProbedNode,
+  { name, ttlMs, signal: ended, giveUp }: HealthCheckTarget,
 ): Promise<void> {
   if (check === undefined) return;
   const timeoutMs = healthTimeoutMs ?? timerDelayMs(ttlMs / 4);

@@ -5,7 +5,10 @@ import type { AuthTable } from './auth-table.js';
 import { onAuthChange } from './changes.js';
 import type { AuthChange } from './records.js';
 
-/** The users and roles after a change, without applying it. The sender's rights are not checked. */
+/**
+ * Returns the users and roles that would result from a change. Does not apply the change or check
+ * the sender's permissions.
+ */
 export function previewAuth(
   auth: AuthTable,
   user: string | undefined,

@@ -28,7 +28,7 @@ export class Rights {
     }
   }
 
-  /** The granted prefixes, sorted and without overlaps. */
+  /** The prefixes for which the user has this access, sorted and without overlaps. */
   prefixes(access: Access): readonly string[] {
     return this.isAdmin ? [''] : (this.#prefixes.get(access) ?? []);
   }

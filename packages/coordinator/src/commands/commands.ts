@@ -98,8 +98,8 @@ export interface Renewal {
 export interface CarriedLease {
   readonly lease: LeaseId;
   /**
-   * The lease's renewal count when the closed connection last renewed it, or 0 if never renewed. If
-   * the lease has been renewed since, the grace period does not start.
+   * The lease's renewal count after the last renewal on the closed connection, or 0 if the lease
+   * was never renewed. If the count has changed since, the grace period does not start.
    */
   readonly renewals: number;
 }
@@ -286,7 +286,9 @@ export type LoggedCommand =
 /** Encodes log commands. It is injected because `@raftd/protocol` owns the format. */
 export interface CommandCodec {
   encode(command: LoggedCommand): Uint8Array;
-  /** Throws on unknown bytes. The node must then stop instead of skipping the entry. */
+  /**
+   * Throws if it cannot decode the payload. The node must then stop instead of skipping the entry.
+   */
   decode(payload: Uint8Array): LoggedCommand;
 }
 

@@ -77,8 +77,8 @@ export type OperationResult =
   | { readonly type: 'get'; readonly record: KeyRecord | undefined };
 
 /**
- * A leadership or lock that a lease holds, as listed in each renewal reply. The client has lost any
- * that is not listed or has `ending` set.
+ * A leadership or lock that a lease holds. Each renewal reply lists all of them. If one is missing
+ * from the list or has `ending` set, the client has lost it.
  */
 export interface LiveGrant {
   readonly election: string;
@@ -166,7 +166,7 @@ export type CommandResult =
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly refusal: Refusal };
 
-/** `absent` means that the campaign is unknown, was withdrawn or lost its lease. */
+/** `absent` means that the campaign is unknown, that it was withdrawn, or that its lease ended. */
 export type CampaignState =
   | { readonly state: 'granted'; readonly leader: LeaderRecord }
   | { readonly state: 'queued'; readonly position: number }
@@ -189,7 +189,7 @@ export interface LeaseRecord {
 
 export interface ElectionRecord {
   readonly election: string;
-  /** Undefined if the election is vacant or shared. */
+  /** The exclusive holder. Undefined if the election has no holder or only shared holders. */
   readonly leader: LeaderRecord | undefined;
   /** All current holders, oldest first. */
   readonly holders: readonly HolderRecord[];

@@ -83,8 +83,8 @@ export function guardMissing(
 
 /**
  * Finds the prefix in `state.boundPrefixes` that `key` starts with, if any. Writes under these
- * prefixes require a fencing token. They never overlap, so only the last one that sorts at or
- * before `key` can match.
+ * prefixes require a fencing token. The prefixes never overlap, so only the last one that sorts at
+ * or before `key` can match.
  */
 function boundAround(state: State, key: ByteString): ByteString | undefined {
   const before = state.boundPrefixes.getPairOrNextLower(key)?.[0];

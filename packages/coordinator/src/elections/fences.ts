@@ -18,10 +18,10 @@ export function guardRefusal(state: State, guards: readonly Guard[]): Refusal | 
 }
 
 /**
- * Stores the highest fencing token for an external resource that cannot store one itself. Three
- * kinds of token are refused. An outdated token would let a former holder take over the resource
- * (K-085). A token of another election cannot be compared with the stored one. A shared holder's
- * token would lock out older shared holders.
+ * Stores the highest fencing token for an external resource that cannot store one itself. Refuses
+ * an outdated token, which would let a former holder take over the resource (K-085). Refuses a
+ * token of another election, which cannot be compared with the stored one. Refuses a shared
+ * holder's token, which would lock out older shared holders.
  */
 export function onFenceAdvance(
   state: State,
@@ -46,7 +46,7 @@ export function onFenceAdvance(
       return refused(capacityReached('fencesMax', settings));
     }
   } else {
-    assert(token >= fence.token, 'fence token decreased');
+    assert(token >= fence.token, 'stored fencing token decreased');
   }
   state.fences.set(resource, { resource, election, token });
   return { type: 'fence-advance', token };

@@ -19,8 +19,8 @@ export function oldestGrant(election: Election | undefined): Grant | undefined {
 }
 
 /**
- * Returns the holder's record (`Grant`) for this fencing token, unless that leadership or lock has
- * ended or is being revoked.
+ * Returns the holder that has this fencing token, or undefined if that holder has been removed or
+ * is being removed.
  */
 export function activeGrant(
   state: State,
@@ -90,8 +90,8 @@ export function endGrant(
 
 /**
  * Starts removing a holder: from now on, writes with its token fail. The successor waits until the
- * holder resigns, or at most until the current expiry time of the holder's lease, when even a
- * disconnected holder has stopped working. Later renewals do not extend this wait.
+ * holder resigns or its lease reaches the current expiry time. By that time, even a disconnected
+ * holder has stopped working. Later renewals do not extend this wait.
  */
 export function markEnding(
   state: State,
@@ -159,8 +159,8 @@ export function hasRoomFor(election: Election, { shared }: Pick<Candidate, 'shar
 }
 
 /**
- * Adds or replaces a holder. The state's estimated size in bytes is not updated, because the
- * candidate's size was already added when it was queued.
+ * Adds or replaces a holder. Does not add to the tracked state size, because the holder was already
+ * counted when it joined the queue.
  */
 export function addGrant(
   state: State,

@@ -21,7 +21,7 @@ type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type:
  */
 const TRANSFERRED = PRIORITY_MAX + 1;
 
-/** Operator commands, which apply regardless of who holds the election. */
+/** The commands with which an operator overrides an election. The sender need not be a holder. */
 export type InterventionCommand = CommandOf<
   'election-evict' | 'election-transfer' | 'election-pause' | 'election-resume'
 >;
@@ -96,8 +96,8 @@ function onTransfer(
 }
 
 /**
- * Finds queued candidates by campaign id or by name. Several candidates can have the same name, for
- * example when a crashed process is still queued.
+ * Finds queued candidates by campaign id or by name. Several can have the same name, for example
+ * when a process restarts while its old campaign is still queued.
  */
 function candidatesNamed(election: Election, to: string): readonly Candidate[] {
   const waiting = Array.from(election.queue.values());
@@ -149,9 +149,9 @@ function onResume(
 }
 
 /**
- * Evicts holders for an operator command. The successor waits until the evicted holder resigns or
- * reaches its lease's current expiry time, because it may work until then. If `now` is true, the
- * holders are removed at once and may still be working when their successors start.
+ * Evicts holders for an operator command. An evicted holder may keep working until it resigns or
+ * its lease reaches its current expiry time, so the successor waits until then. If `now` is true,
+ * the holders are removed at once and may still be working when their successors start.
  */
 function endByOperator(
   state: State,

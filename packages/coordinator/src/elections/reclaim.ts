@@ -10,10 +10,10 @@ import { fencedBy } from './fences.js';
 import { endGrant, activeGrant, settleElections } from './grants.js';
 
 /**
- * Replaces a holder's leadership or lock with a new one, ahead of the queue and with a new campaign
- * id, lease and token. A client asks for this after unanswered renewals made it stop its work. Only
- * the session that created the holder's lease may ask, because only that client knows that the work
- * has stopped.
+ * Lets a holder take its leadership or lock again with a new campaign id, lease and token, without
+ * waiting in the queue. A client asks for this after it stopped its work because its renewals went
+ * unanswered. Only the session that created the holder's lease may ask, because only that client
+ * knows that the work has stopped.
  */
 export function onReclaim(
   state: State,
@@ -26,8 +26,8 @@ export function onReclaim(
   const refusal = levelRefusal(state, command) ?? emptyName({ election: name, campaignId });
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
-  // Reject the new campaign's lease if its expiry time has passed. The election would skip a
-  // campaign on such a lease and promote another candidate.
+  // Refuse the command if its lease is past the expiry time. Otherwise, the election would skip the
+  // new campaign and promote another candidate.
   if (lease === undefined || lease.expiresAtMs <= entry.timeMs) {
     return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
   }

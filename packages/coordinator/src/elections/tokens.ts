@@ -25,8 +25,8 @@ export const LAST_BOOTSTRAP_MS: number =
 
 /**
  * Returns the number above which fencing tokens start in a cluster created at this wall time, or 0
- * before 2025. A clock that is behind is still safe: a resource that has seen a higher token
- * rejects the new cluster's tokens.
+ * before 2025. If the clock is behind, the tokens may be lower than those of an earlier cluster. A
+ * resource that has seen a higher token then rejects them, which blocks writes but is safe.
  */
 export function tokenBaseAt(wallTimeMs: number): FencingToken {
   const sinceEpochMs = Math.max(0, Math.floor(wallTimeMs) - TOKEN_EPOCH_MS);

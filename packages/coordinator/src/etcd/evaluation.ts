@@ -207,8 +207,8 @@ export class Evaluation {
   }
 
   /**
-   * Adds the record's size to the reply size and returns whether it fits. The first record always
-   * fits, so that every page has at least one.
+   * Adds the record's size to the reply size and returns whether the record may be included. The
+   * first record is allowed whatever its size, so that every page has at least one.
    */
   #charge(record: KeyRecord): boolean {
     const isFirst = this.#replyBytes === 0;

@@ -3,9 +3,9 @@ import { leaderBytes, recordBytes } from '../state/sizes.js';
 import type { EtcdState } from './types.js';
 
 /**
- * A snapshot includes the events of the latest revision only up to this size, so that they fit in
- * one network frame. All replicas must use the same limit, so changing it requires raising
- * `FEATURE_LEVEL`.
+ * If the events of the latest revision exceed this size, a snapshot omits them all, because they
+ * must fit in one network frame. All replicas must use the same limit, so changing it requires
+ * raising `FEATURE_LEVEL`.
  */
 const LAST_CHANGES_BYTES_MAX = 1024 * 1024;
 

@@ -107,8 +107,9 @@ export type EtcdQuery =
   /** A transaction without writes. It may read ranges as of earlier revisions. */
   | { readonly type: 'etcd-read'; readonly txn: EtcdTxn }
   /**
-   * Returns the status. If `progress` is true, the node also sends its current revision to each
-   * watch on the connection that has no unsent events.
+   * Returns the current revision and the revision of the last compaction. If `progress` is true,
+   * the node also sends the current revision to this connection's watches, except those that still
+   * have events to receive.
    */
   | { readonly type: 'etcd-status'; readonly progress: boolean }
   /** Returns one page of the lease's keys, in byte order. */

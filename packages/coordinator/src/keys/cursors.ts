@@ -28,9 +28,9 @@ interface Pin {
 
 /**
  * Keeps ("pins") old revisions of the keys for paginated range reads. A cursor contains the
- * revision and the remaining range, so a request for a page can be retried. The kept revisions are
- * not replicated, and a restart loses them. A cursor from before the restart then works only if its
- * revision is available, and otherwise fails as expired.
+ * revision and the remaining range, so a request for a page can be retried. Pins are not
+ * replicated, and a restart loses them. A cursor fails as expired if its revision is neither pinned
+ * nor the current one.
  */
 export class Cursors {
   /**

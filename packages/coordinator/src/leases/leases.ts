@@ -211,8 +211,8 @@ function markLeaseEnding(state: State, entry: Entry, lease: Lease): void {
 }
 
 /**
- * Removes a lease with its campaigns and keys. In the elections that the lease held, the next
- * candidates are promoted in the same log entry.
+ * Removes a lease with its campaigns and keys. If one of those campaigns held an election, the next
+ * candidate is promoted in the same log entry.
  */
 export function endLease(state: State, entry: Entry, lease: Lease, end: Ending): void {
   const { reason } = end;

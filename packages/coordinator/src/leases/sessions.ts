@@ -76,9 +76,9 @@ export function touchByRenewal(state: State, entry: Entry, settings: Settings, s
 }
 
 /**
- * Closes a session, even an unknown one. A record of the closed session is kept so that a delayed
- * request cannot reopen it (K-050). The record is needed only until the session's creation time is
- * too old to be accepted. Idempotent.
+ * Closes a session, even an unknown one. Idempotent. The session stays recorded as closed, so that
+ * a delayed request cannot reopen it (K-050). The record expires one session TTL after the session
+ * was created, because from then on such a request is rejected anyway.
  */
 export function onSessionClose(
   state: State,
@@ -182,7 +182,10 @@ function touch(state: State, entry: Entry, settings: Settings, session: Session)
   state.deadlines.sessions.set(session, endsAtMs(session, settings));
 }
 
-/** Drops the cached replies below the lowest sequence that the client still waits for. */
+/**
+ * Raises the session's `mark`, the lowest sequence number whose reply the client still waits for.
+ * Drops the cached replies with lower numbers.
+ */
 function advanceMark(state: State, session: Session, mark: number, window: number): void {
   if (mark <= session.mark) return;
   const draft = state.sessions.edit(session);

@@ -35,7 +35,7 @@ export class StateRestore {
 
   /**
    * Replaces the current state with the restored one. Call it once.
-   * @throws {SnapshotError} leaving the current state unchanged.
+   * @throws {SnapshotError} If the snapshot is invalid. The current state is then unchanged.
    */
   finish(): void {
     expectValid(this.#builder !== undefined, 'there is no snapshot to restore');
@@ -61,8 +61,8 @@ export class StateRestore {
     const isNext = part === this.#partsTaken && appliedIndex === this.#index;
     expectValid(
       builder !== undefined && isNext,
-      `got part ${part} at index ${appliedIndex}, ` +
-        `expected part ${this.#partsTaken} at index ${this.#index}`,
+      `got part ${part} of the snapshot at log index ${appliedIndex}, ` +
+        `expected part ${this.#partsTaken} of the snapshot at log index ${this.#index}`,
     );
     for (const record of records) builder.add(record);
   }

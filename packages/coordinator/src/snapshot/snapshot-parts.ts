@@ -19,10 +19,10 @@ import type {
 } from '../types.js';
 
 /**
- * The snapshot format version. Increment it when a release writes a new format as soon as it is
- * installed, so that older releases reject its snapshots. That release must also increment
- * `FEATURE_LEVEL`. A new format changes the snapshot checksum, and the different levels stop old
- * and new members from comparing their checksums.
+ * The snapshot format version. Increment it if a release writes a new format without waiting for
+ * the cluster to raise its feature level. Older releases then reject those snapshots. Also
+ * increment `FEATURE_LEVEL` in that release: the new format changes the snapshot checksum, and
+ * members that support different levels do not compare checksums.
  */
 export const SNAPSHOT_FORMAT = 1;
 
@@ -93,7 +93,8 @@ export type SnapshotRecord =
       readonly settings: ElectionSettings;
       readonly delayedSinceMs: number | undefined;
       /**
-       * The number of shared holder records that follow, oldest first. The queue comes after them.
+       * The number of shared holders. Their records follow this one, oldest first, and then come
+       * the records of the queued candidates.
        */
       readonly sharing: number;
       readonly queue: number;

@@ -138,9 +138,9 @@ function* electionRecords(election: Election): Generator<SnapshotRecord, void> {
   const exclusive = grants.find(({ leader }) => !leader.shared);
   const sharing = exclusive === undefined ? grants : [];
   const held = { leader: exclusive?.leader, ending: exclusive?.ending };
-  const operatorRecords = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
+  const fields = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
   const following = { sharing: sharing.length, queue: queue.length };
-  yield { type: 'election', name, ...held, ...operatorRecords, ...following };
+  yield { type: 'election', name, ...held, ...fields, ...following };
   for (const { leader, ending } of sharing) yield { type: 'shared-grant', leader, ending };
   for (const candidate of queue) yield { type: 'candidate', candidate };
 }
@@ -156,8 +156,8 @@ function sizeOf(record: SnapshotRecord): number {
     case 'fence':
       return OVERHEAD_BYTES;
     case 'etcd':
-      // This record is left out of the size, because it has a fixed upper bound and tracking its
-      // size would slow down every entry.
+      // This record counts as 0 bytes, because its size is bounded and tracking that size would
+      // slow down every entry.
       return 0;
     case 'reply':
       return record.result === undefined ? 0 : replyBytes(record.result);
@@ -193,8 +193,8 @@ function grantBytes(
 export function sizeBytes(state: State): number {
   const { keyBytes, sessions, leases, elections, fences } = state;
   const records = sessions.size + leases.size + elections.size + fences.size;
-  const childRecords = sessions.bytes + leases.bytes + elections.bytes + state.auth.bytes;
-  return keyBytes + childRecords + records * OVERHEAD_BYTES + historyBytes(state);
+  const nestedBytes = sessions.bytes + leases.bytes + elections.bytes + state.auth.bytes;
+  return keyBytes + nestedBytes + records * OVERHEAD_BYTES + historyBytes(state);
 }
 
 /** Recomputes `sizeBytes` from the records, for invariant checks. */

@@ -61,7 +61,10 @@ export class StateBuilder {
   #election: Election | undefined;
   /** The number of shared holders whose records are still expected for `#election`. */
   #sharing = 0;
-  /** The number of campaigns listed by a lease but not yet seen in an election. */
+  /**
+   * Each campaign appears twice in a snapshot: first under its lease, then under its election. This
+   * counts the campaigns that have so far appeared only under their lease.
+   */
   #unclaimed = 0;
 
   constructor(head: SnapshotHead) {
@@ -155,7 +158,7 @@ export class StateBuilder {
   #follow(kind: Kind): void {
     expectValid(
       this.#kind === kind && this.#following > 0,
-      `a record lacks its preceding ${kind} record`,
+      `found a record that belongs to no preceding ${kind} record`,
     );
     this.#following -= 1;
   }
@@ -191,7 +194,7 @@ export class StateBuilder {
   #addElection(record: RecordOf<'election'>): void {
     const { name, leader, ending, vacantSinceMs, pause, sharing, queue } = record;
     this.#begin('election', name, this.#state.elections, sharing + queue);
-    expectValid(leader === undefined || sharing === 0, `${name} is both exclusive and shared`);
+    expectValid(leader === undefined || sharing === 0, `${name} has exclusive and shared holders`);
     const election = createElection(this.#state, name);
     this.#election = election;
     this.#sharing = sharing;
@@ -203,7 +206,7 @@ export class StateBuilder {
     setDeadline(this.#state, election);
     expectValid(
       leader !== undefined || ending === undefined,
-      `${name} has no exclusive holder, but has a pending removal of that holder`,
+      `${name} has a removal time for an exclusive holder, but has no such holder`,
     );
     expectValid(leader?.shared !== true, `the exclusive holder of ${name} is marked as shared`);
     if (leader !== undefined) this.#addGrant(election, leader, ending);
@@ -246,14 +249,14 @@ export class StateBuilder {
     this.#follow('election');
     const election = this.#election;
     const { campaignId, lease } = candidate;
-    expectValid(this.#sharing === 0, `candidate ${campaignId} is listed before the holders`);
+    expectValid(this.#sharing === 0, `candidate ${campaignId} precedes its election's holders`);
     const isNew = election?.queue.has(campaignId) === false && !election.grants.has(campaignId);
     expectValid(election !== undefined && isNew, `duplicate candidate ${campaignId}`);
     this.#claim(election.name, lease, campaignId);
     addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
-  /** Checks that the lease `id` lists this campaign, and counts the campaign as seen. */
+  /** Checks that the lease `id` lists this campaign, and decrements `#unclaimed`. */
   #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
     const lease = this.#state.leases.get(id);
     const isKnown = lease?.campaigns.get(campaignId) === election;

@@ -18,10 +18,7 @@ export interface Entry {
   touched: Set<Election> | undefined;
   /** The holders that this entry removed and that are not yet recorded in the election history. */
   ended: Map<Election, EndedGrant[]> | undefined;
-  /**
-   * The operator action that this entry performs on an election (evict, transfer, pause or resume),
-   * if any.
-   */
+  /** The operator action (evict, transfer, pause or resume) that this entry performs, if any. */
   intervention: Intervention | undefined;
   /**
    * The leases that this entry created, renewed or ended, if they have a grace period (a time limit

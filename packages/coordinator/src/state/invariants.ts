@@ -29,7 +29,10 @@ function checkElection(state: State, election: Election): void {
   assert(isAlone, `${name} has an exclusive holder and other holders`);
   for (const { campaignId, lease: id } of queue.values()) {
     const lease = state.leases.get(id);
-    assert(lease?.campaigns.get(campaignId) === name, `a candidate of ${name} has no lease`);
+    assert(
+      lease?.campaigns.get(campaignId) === name,
+      `a candidate of ${name} is not listed by its lease`,
+    );
     assert(!lease.ending, `a candidate of ${name} has a revoked lease`);
   }
   for (const prefix of election.settings.prefixes) {
@@ -49,7 +52,10 @@ function checkElection(state: State, election: Election): void {
 function checkGrant(state: State, { name, queue }: Election, grant: Grant): void {
   const { leader, ending } = grant;
   const lease = state.leases.get(leader.lease);
-  assert(lease?.campaigns.get(leader.holder) === name, `a holder of ${name} has no lease`);
+  assert(
+    lease?.campaigns.get(leader.holder) === name,
+    `a holder of ${name} is not listed by its lease`,
+  );
   assert(
     leader.ending === (ending !== undefined),
     `leader.ending and grant.ending of ${name} disagree`,
@@ -120,7 +126,7 @@ function checkLeases(state: State): void {
   let attached = 0;
   for (const lease of state.leases.values()) {
     for (const key of lease.keys) {
-      assert(state.keys.get(key)?.lease === lease.id, 'key does not refer to its lease');
+      assert(state.keys.get(key)?.lease === lease.id, 'a lease lists a key not attached to it');
     }
     attached += lease.keys.size;
     for (const [campaignId, name] of lease.campaigns) {
@@ -130,7 +136,7 @@ function checkLeases(state: State): void {
       assert(isQueued !== isHolder, 'a campaign must be either queued or a holder');
       assert(lease.campaignIds.has(campaignId), 'lease.campaignIds lacks an active campaign');
     }
-    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease outlived its campaigns');
+    assert(!lease.ending || lease.campaigns.size > 0, 'a revoked lease with no campaigns remains');
   }
   for (const record of state.keys.values()) attached -= record.lease === undefined ? 0 : 1;
   assert(attached === 0, "a key is missing from its lease's key set");
@@ -144,7 +150,7 @@ function checkSessions(state: State): void {
       assert(sequence >= session.mark, 'an acknowledged reply is still cached');
       if (kept !== REPLY_NOT_KEPT) keptBytes += replyBytes(kept);
     }
-    assert(session.bytes === keptBytes, 'tracked session size is wrong');
+    assert(session.bytes === keptBytes, 'session.bytes is not the size of the cached replies');
     assert(!session.closed || session.replies.size === 0, 'closed session has cached replies');
   }
   assert(state.deadlines.sessions.size === state.sessions.size, 'session has no deadline');

@@ -43,8 +43,8 @@ export function campaignBytes({ candidate, metadata }: CampaignContent): number 
 }
 
 /** The size of the reason text that an operator gave for an eviction, transfer or pause. */
-export function reasonBytes(operatorRecords: { readonly reason: string } | undefined): number {
-  return operatorRecords === undefined ? 0 : OVERHEAD_BYTES + operatorRecords.reason.length;
+export function reasonBytes(action: { readonly reason: string } | undefined): number {
+  return action === undefined ? 0 : OVERHEAD_BYTES + action.reason.length;
 }
 
 export function prefixBytes({ prefixes }: ElectionSettings): number {

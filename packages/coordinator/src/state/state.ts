@@ -86,8 +86,8 @@ export interface Candidate {
 export interface Grant extends Timed {
   readonly leader: LeaderRecord;
   /**
-   * When and why the holder will be removed. Set together with `leader.ending` when another session
-   * starts the removal, for example by evicting the holder or revoking its lease.
+   * When and why the holder will be removed. Set together with `leader.ending` when the holder is
+   * evicted, or when another client revokes the holder's lease or withdraws its campaign.
    */
   readonly ending: GrantEnd | undefined;
 }
@@ -206,7 +206,10 @@ export interface State extends Counters {
   readonly fences: OrderedMap<string, Fence>;
   /** The history of all elections, oldest first. */
   readonly handOvers: Table<string, PastHandOver>;
-  /** The id of the latest record added to `handOvers`. These ids are local to this node. */
+  /**
+   * The id of the latest record added to `handOvers`. The ids are not replicated, so they may
+   * differ between nodes.
+   */
   handOversNoted: number;
   readonly sessions: Table<SessionId, Session>;
   readonly deadlines: DeadlineIndex;

@@ -7,8 +7,8 @@ import { ownBytes } from './own-bytes.js';
  */
 const COMPACT_BYTES_MIN = 65;
 /**
- * The largest value to store as a string. Larger values stay typed arrays, because a string uses
- * the heap and is copied on every read.
+ * The maximum size of a value that is stored as a string. Larger values stay typed arrays, because
+ * a string takes up space in V8's heap and must be copied on every read.
  */
 const COMPACT_BYTES_MAX = 512;
 

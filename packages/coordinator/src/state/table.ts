@@ -94,8 +94,8 @@ export class Table<K extends string, R extends TableRecord> {
   }
 
   /**
-   * Returns the record as writable. If an open snapshot (`TableView`) needs the old version, it
-   * gets a copy first. Write to the record only while the current log entry is being applied.
+   * Returns the record as writable, after saving a copy for each open `TableView` that needs the
+   * old version. Write to the record only while the current log entry is being applied.
    */
   edit(record: R): Draft<R> {
     if (record.savedAt !== this.#viewsTaken) this.#save(record);

@@ -7,9 +7,8 @@ import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
 
 /**
- * The offset between wall time and cluster time (the leader's time in log entries) is replicated
- * again only if it changes by more than this. That precision is enough, because wall times are only
- * for display.
+ * The leader proposes a new offset between wall time and cluster time only if the offset has
+ * changed by more than this. That is precise enough, because wall times are only for display.
  */
 const WALL_OFFSET_TOLERANCE_MS = 1000;
 

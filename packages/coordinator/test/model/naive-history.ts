@@ -1,12 +1,12 @@
 /** The number of history records kept per election, in both the model and the coordinator. */
 export const HISTORY_MAX = 5;
 
-/** A holder as recorded in the history. */
+/** A holder of an election, as `NaiveHistory` sees it before or after a log entry. */
 export interface NaiveReign {
   readonly id: string;
   readonly token: bigint | undefined;
   /** The operator action that is removing this holder, if any. */
-  readonly word: string | undefined;
+  readonly operatorAction: string | undefined;
 }
 
 /**
@@ -21,16 +21,16 @@ export class NaiveHistory {
    * For each election, the operator action (such as an eviction) that took effect in the current
    * log entry.
    */
-  readonly #said = new Map<string, string>();
+  readonly #operatorActions = new Map<string, string>();
   #before = new Map<string, readonly NaiveReign[]>();
 
   begin(holders: Map<string, readonly NaiveReign[]>): void {
     this.#before = holders;
-    this.#said.clear();
+    this.#operatorActions.clear();
   }
 
-  say(election: string, word: string): void {
-    this.#said.set(election, word);
+  recordAction(election: string, operatorAction: string): void {
+    this.#operatorActions.set(election, operatorAction);
   }
 
   refuse(election: string): void {
@@ -40,13 +40,13 @@ export class NaiveHistory {
   end(holders: Map<string, readonly NaiveReign[]>): void {
     for (const [name, after] of holders) {
       const before = this.#before.get(name) ?? [];
-      const said = this.#said.get(name);
+      const action = this.#operatorActions.get(name);
       const gone = before.filter(({ token }) => !after.some((other) => other.token === token));
       const come = after.filter(({ token }) => !before.some((other) => other.token === token));
       const lines = [...(this.#lines.get(name) ?? [])];
-      const count = Math.max(gone.length, come.length, said === undefined ? 0 : 1);
+      const count = Math.max(gone.length, come.length, action === undefined ? 0 : 1);
       for (let at = 0; at < count; at += 1) {
-        lines.push(`${gone[at]?.id}>${come[at]?.id} ${said ?? gone[at]?.word}`);
+        lines.push(`${gone[at]?.id}>${come[at]?.id} ${action ?? gone[at]?.operatorAction}`);
       }
       this.#lines.set(name, lines.slice(-HISTORY_MAX));
     }

@@ -32,7 +32,7 @@ export function intervene(model: NaiveState, command: Intervention): string {
       const joins = !isFull && [chosen, ...holders].every(({ shared }) => shared);
       const reply = endByWord(model, election, moved, 'transferred', command.now);
       if (joins) {
-        model.history.say(election, 'transferred');
+        model.history.recordAction(election, 'transferred');
         model.promote([election]);
       }
       return reply;
@@ -46,7 +46,7 @@ export function intervene(model: NaiveState, command: Intervention): string {
     case 'election-resume':
       if (!model.paused.delete(election)) return 'intervention 0 0';
       model.happened.push('resumed');
-      model.history.say(election, 'resumed');
+      model.history.recordAction(election, 'resumed');
       model.vacantSinceMs.set(election, model.nowMs);
       if (model.promote([election]) > 0) model.happened.push('promotion on resumption');
       return 'intervention 0 0';
@@ -57,10 +57,10 @@ function endByWord(
   model: NaiveState,
   election: string,
   holders: readonly NaiveCampaign[],
-  word: string | undefined,
+  operatorAction: string | undefined,
   now: boolean,
 ): string {
-  if (word !== undefined) model.happened.push(word);
+  if (operatorAction !== undefined) model.happened.push(operatorAction);
   const leftMs = (holder: NaiveCampaign): number => Math.max(0, endOf(model, holder) - model.nowMs);
   const marked = holders.filter((holder) => leftMs(holder) > 0 && !now);
   const ended = holders.filter((holder) => !marked.includes(holder));
@@ -68,11 +68,11 @@ function endByWord(
   const overlapMs = Math.max(0, ...ended.map(leftMs)) - model.settingsOf(election).lockDelayMs;
   if (overlapMs > 0) model.happened.push('overlap');
   for (const holder of marked) {
-    if (holder.endsAtMs === undefined) holder.word = word;
+    if (holder.endsAtMs === undefined) holder.operatorAction = operatorAction;
     holder.endsAtMs ??= model.nowMs + leftMs(holder);
   }
-  if (word !== undefined && (holders.length === 0 || ended.length > 0)) {
-    model.history.say(election, word);
+  if (operatorAction !== undefined && (holders.length === 0 || ended.length > 0)) {
+    model.history.recordAction(election, operatorAction);
   }
   model.drop(ended, { released: false });
   if (holders.length === 0) model.promote([election]);

@@ -31,7 +31,7 @@ export class NaiveModel {
   readonly keys = new Map<string, { version: number; lease: string | undefined }>();
   readonly fences = new Map<string, { election: string; token: bigint }>();
   readonly sessions: NaiveSessions;
-  /** Every win of a campaign so far. */
+  /** One record for each campaign that has won an election so far, oldest first. */
   readonly grants: { election: string; campaign: string; token: bigint }[] = [];
   readonly history = new NaiveHistory();
   readonly paused = new Set<string>();
@@ -251,7 +251,12 @@ export class NaiveModel {
       const refusal = this.refuseId(lease, election, id);
       if (refusal !== undefined) return refusal;
       lease.usedIds.push(id);
-      const fresh = { token: undefined, endsAtMs: undefined, word: undefined, preferred: 0 };
+      const fresh = {
+        token: undefined,
+        endsAtMs: undefined,
+        operatorAction: undefined,
+        preferred: 0,
+      };
       const { shared, priority } = command;
       if (this.queue(election).some((c) => c.priority < priority && c.preferred === 0)) {
         this.happened.push('passed by its priority');
@@ -381,7 +386,7 @@ export class NaiveModel {
     this.happened.push('election removed');
   }
 
-  /** Resets the election's `vacantSinceMs` to now if it is in use, so that it is not removed. */
+  /** If the election is in use, sets its `vacantSinceMs` to now, which postpones its removal. */
   #noteVacancy(name: string): void {
     const { permits, lockDelayMs } = this.settingsOf(name);
     const isKept = this.paused.has(name) || permits > 0 || lockDelayMs > 0;
@@ -450,7 +455,10 @@ export class NaiveModel {
     return isDelayed ? 'a lock delay' : undefined;
   }
 
-  /** The first candidate with an unexpired lease, if the election can accept it as a holder. */
+  /**
+   * Returns the first queued candidate whose lease has not expired, if the election can accept it
+   * as a holder.
+   */
   #next(election: string): NaiveCampaign | undefined {
     const queue = this.queue(election);
     const first = queue.find((c) => (this.lease(c.lease)?.expiresAtMs ?? 0) > this.nowMs);

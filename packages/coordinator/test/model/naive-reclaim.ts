@@ -27,7 +27,7 @@ export function reclaim(
   const othersWait = model.queue(election).length > 0;
   model.happened.push(othersWait ? 'reclaimed before somebody who waits' : 'reclaimed');
   lease.usedIds.push(id);
-  const fresh = { token: undefined, endsAtMs: undefined, word: undefined, priority: 0 };
+  const fresh = { token: undefined, endsAtMs: undefined, operatorAction: undefined, priority: 0 };
   const first = { ...fresh, preferred: Number.POSITIVE_INFINITY, shared: false };
   model.campaigns.push({ id, election, lease: lease.id, ...first });
   model.drop([held], { released: true });

@@ -6,7 +6,10 @@ interface NaiveSession {
   touchedAtMs: number;
   mark: number;
   closed: boolean;
-  /** The first reply to every sequence number that has run. */
+  /**
+   * Maps the sequence number of each command that has run to its reply. A retry gets the same
+   * reply.
+   */
   readonly replies: Map<number, string>;
 }
 

@@ -19,11 +19,11 @@ export interface NaiveCampaign {
   /** The fencing token. Undefined while the campaign is queued. */
   token: bigint | undefined;
   endsAtMs: number | undefined;
-  /** The operator action, if any, that is removing this campaign as a holder. */
-  word: string | undefined;
+  /** The name of the operator action, such as an eviction, that told this holder to stop. */
+  operatorAction: string | undefined;
   /**
-   * Transfers are numbered from 1. This is the number of the last transfer to this campaign, or 0.
-   * The queued campaign with the highest number wins first.
+   * Orders the queue: the campaign with the highest value is first. Starts at 0. Each
+   * `election-transfer` command gives its target a higher value than any earlier target.
    */
   preferred: number;
   readonly shared: boolean;

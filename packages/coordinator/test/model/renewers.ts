@@ -9,7 +9,10 @@ interface World {
   count(what: string): void;
 }
 
-/** The lease's owner, and an independent client that renews the same lease. */
+/**
+ * The two clients that renew the same lease: `own` is the lease's owner, and `foreign` is another
+ * client.
+ */
 export const RENEWERS = ['own', 'foreign'] as const;
 type Renewer = (typeof RENEWERS)[number];
 
@@ -21,9 +24,10 @@ interface Sent {
 }
 
 /**
- * Models the time until which each client relies on a lease. An applied renewal extends that time
- * to one TTL after the renewal was sent, and never shortens it. Renewals may be delayed and
- * reordered, but replies arrive at once.
+ * Models each client's own deadline for a lease: the time until which the client assumes that the
+ * lease is valid. An applied renewal moves the deadline to one TTL after the renewal was sent,
+ * unless the deadline is already later. Renewals may be delayed and reordered, but replies arrive
+ * at once.
  */
 export class Renewers {
   readonly #pending: Sent[] = [];

@@ -19,7 +19,7 @@ interface Taken {
 /** A `World` that also takes snapshots, reads them slowly and restores them much later. */
 export class SnapshotWorld extends World {
   readonly #taken: Taken[] = [];
-  /** A lazily filled cache of `outcomes` as text. */
+  /** Caches the result of each log entry (`World.outcomes`) as JSON text. Filled on demand. */
   readonly #outcomeTexts: string[] = [];
 
   take(partsAtOnce: number): void {
@@ -29,7 +29,10 @@ export class SnapshotWorld extends World {
     read(taken, partsAtOnce);
   }
 
-  /** Restores a snapshot, applies the later entries and compares it with the other replicas. */
+  /**
+   * Restores a snapshot into a new replica and applies the later entries to it. Then checks that
+   * the new replica matches an existing one.
+   */
   restore(nth: number): void {
     const [taken] = this.#taken.splice(nth % Math.max(1, this.#taken.length), 1);
     if (taken === undefined) return;

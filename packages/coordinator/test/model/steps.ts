@@ -23,7 +23,10 @@ function step<T extends object>(
 const client = fc.nat(CLIENTS - 1);
 const election = fc.constantFrom(...ELECTIONS);
 const leaseId = fc.nat(LEASES - 1).map((at) => lease(`lease-${at}`));
-/** Selects one of the most recent fencing tokens of an election, where 0 is the newest. */
+/**
+ * Which of an election's fencing tokens a step uses: 0 is the newest, 1 is the one before it, and
+ * so on.
+ */
 const grantsBack = fc.constantFrom(0, 0, 1, 2);
 const foreign = fc.constantFrom(false, false, true);
 
@@ -114,8 +117,8 @@ const leases: readonly fc.Arbitrary<Step>[] = [
       send(world, model, by, { type: 'lease-grant', lease: id, ttlMs, graceMs });
     },
   ),
-  // `back` is the number of renewals (0 or 1) that came after the last one sent over the closed
-  // connection. If `late` is true, the resulting `shorten-leases` command is delayed.
+  // If `back` is 1, the lease's latest renewal came over another connection, not the one that
+  // closes. If `late` is true, the resulting `shorten-leases` command is delayed.
   step(
     'connection-closes',
     fc.record({ id: leaseId, back: fc.constantFrom(0, 0, 1), late: fc.boolean() }),
@@ -309,8 +312,8 @@ const time: readonly fc.Arbitrary<Step>[] = [
     const deadlines = [...expiries, ...ends, ...delays].filter((atMs) => atMs > world.nowMs);
     world.nowMs = Math.max(world.nowMs, Math.min(...deadlines, world.nowMs + 1000));
   }),
-  // A leader decides which commands to propose, such as lease expiries. Its clock may run ahead.
-  // The commands may be applied later, in another term, or never.
+  // A leader decides which commands to propose, such as lease expiries. Its clock may be ahead of
+  // `world.nowMs`. The commands may be applied later, in another term, or never.
   step(
     'decide',
     fc.record({ aheadMs: fc.constantFrom(0, 0, 5000, 25_000) }),

@@ -14,7 +14,7 @@ import { describePast, HISTORY_MAX } from './naive-history.js';
 import type { NaiveModel, NaiveOutcome } from './naive-model.js';
 import { Renewers } from './renewers.js';
 
-/** Short, so that some sessions expire while their leases are still alive. */
+/** The session TTL is short, so that some sessions expire before their leases do. */
 export const SESSION_TTL_MS = 20_000;
 export const SESSION_WINDOW = 6;
 /**
@@ -56,7 +56,7 @@ export class World {
   readonly counts: Map<string, number>;
   readonly tokens: bigint[] = [];
   nowMs = 1000;
-  /** A counter for campaign ids. */
+  /** Incremented to give each new campaign a unique id. */
   campaigns = 0;
 
   constructor(counts: Map<string, number>) {
@@ -171,7 +171,10 @@ export class World {
     return first.result;
   }
 
-  /** Checks from the events that tokens only increase. */
+  /**
+   * Records the fencing token of a `granted` event, and checks that it is higher than the previous
+   * token.
+   */
   #note(event: ChangeEvent): void {
     if (event.type !== 'granted') return;
     const last = this.tokens.at(-1) ?? TOKEN_BASE;

@@ -1,9 +1,9 @@
 import type { Duplex } from 'node:stream';
 import type { CallMemory } from '../memory-limit.js';
 
-// For maintenance calls such as `etcdctl endpoint status`, etcd's Go client 3.4 opens a connection
-// that sends the whole URL as `:authority`. Node.js resets streams with a slash in that header and
-// has no option to allow it, so the slashes are replaced before Node.js reads the connection.
+// For maintenance calls such as `etcdctl endpoint status`, etcd's Go client 3.4 sends the whole URL
+// in the HTTP/2 `:authority` header. Node.js resets streams with a slash in that header and has no
+// option to allow it, so this module replaces the slashes before Node.js reads the connection.
 
 const PREFACE_BYTES = 24;
 const FRAME_HEADER_BYTES = 9;
@@ -14,7 +14,9 @@ const MAX_CONCURRENT_STREAMS = 3;
 const WAIT_MS = 10_000;
 const BUFFERED_BYTES_MAX = 1024 * 1024;
 
-/** Starts an HPACK literal for `:authority` that is added to the header table. */
+/**
+ * The first byte of an HPACK `:authority` field, encoded as a literal with incremental indexing.
+ */
 const AUTHORITY_LITERAL = 0x41;
 const HUFFMAN_FLAG = 0x80;
 
@@ -37,10 +39,10 @@ const URL_START = new RegExp(`(?<=^${bitsOf('http:')}|^${bitsOf('https:')})${bit
 const URL_START_BYTES = 6;
 
 /**
- * Reads a connection up to its first request, replaces the slashes in `:authority` (which Node.js
- * rejects), puts the bytes back and calls `serve`. Clients send no request until they get the
- * server's SETTINGS frame, so this function sends that frame itself and hides the client's
- * acknowledgement from Node.js.
+ * Reads a connection up to its first request, replaces the slashes in `:authority`, puts the bytes
+ * back and calls `serve`. Clients send no request until they get the server's SETTINGS frame, so
+ * this function sends one itself. It removes the client's acknowledgement from the input, because
+ * Node.js did not send that frame.
  */
 export function repairAuthority(
   socket: Duplex,

@@ -45,8 +45,8 @@ export async function status(call: Call): Promise<object> {
 }
 
 /**
- * Returns the learners' ids, or none if the leader does not answer, so that clients can list the
- * members during an outage.
+ * Returns the learners' ids. If the leader does not answer, returns an empty list instead of
+ * failing, so that clients can list the members during an outage.
  */
 async function learnerIds({ backend }: Call): Promise<readonly string[]> {
   if (!backend.node.hasLeader) return [];
@@ -93,8 +93,8 @@ export async function authenticate(
     .catch((error: unknown) => {
       throw hasCode(error, 'UNAUTHENTICATED') ? etcdError('authFailed') : error;
     });
-  // Check again, because `isAuthEnabled()` returns true until the node has loaded its
-  // authentication settings, which `identify` waits for.
+  // Repeat the check. `isAuthEnabled()` returns true until the node has loaded its authentication
+  // settings, and `identify` has now waited for them to load.
   if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };

@@ -10,8 +10,9 @@ import { oneKey, rangeOf, toKey, toLease, toNumber, toValue, txnOf } from './ope
 import { header, keyBytes, keyValue } from './responses.js';
 import { read, write } from './store.js';
 
-// etcd's Election and Lock services. Each candidate creates the key NAME/LEASE, and the oldest key
-// wins. etcd's client libraries use the same keys, so they can compete for the same lock.
+// etcd's Election and Lock services. Each candidate creates the key `<name>/<lease id in hex>`, and
+// the oldest key wins. etcd's client libraries build their own locks from the same keys, so their
+// users and the users of these services can compete for one lock.
 
 /** The TTL, in seconds, of the lease that is created for a request that names no lease. */
 const DEFAULT_TTL = '60';
@@ -49,8 +50,8 @@ export async function campaign(
   const entered = await write(backend, {
     ...ifCreatedAt(key, 0),
     success: [put, get],
-    // If the key exists, write it again to change its mod revision. This stops an earlier, failed
-    // call from deleting the key, because its cleanup requires an unchanged revision.
+    // If the key exists, write it again to change its mod revision. An earlier call that failed may
+    // still try to delete the key, but `withdraw` does so only if that revision is unchanged.
     failure: [{ ...put, value: request.value }, get],
   });
   const own = entered.outputs.at(-1)?.records[0] as KeyRecord;
@@ -75,9 +76,8 @@ export async function campaign(
       await nextChange(call, { type: 'range', ...oneKey(predecessor.key) }, result.revision);
     }
   } catch (error) {
-    // Delete the key if this call created it. If the key already existed, an earlier call may hold
-    // the lock through it. In that case, delete it only if another candidate is still ahead, which
-    // shows that the key does not hold the lock.
+    // Delete the key if this call created it. A key that already existed may be holding the lock
+    // for an earlier call, so delete it only if another candidate is still ahead of it.
     if (entered.branches[0]) await withdraw(backend, own);
     else if (predecessor !== undefined) await withdraw(backend, own, predecessor);
     throw error;
@@ -85,9 +85,9 @@ export async function campaign(
 }
 
 /**
- * Deletes a candidate's key (`own`), unless a later call has rewritten it. If `ahead` (an earlier
- * candidate's key) is given, `own` is deleted only if `ahead` still exists. Errors are ignored,
- * because `own` is also deleted when its lease ends.
+ * Deletes the candidate's key `own`, unless a later call has rewritten it. If `ahead` is given,
+ * that earlier candidate's key must also still exist. Errors are ignored, because `own` is deleted
+ * anyway when its lease ends.
  */
 async function withdraw(backend: Backend, own: KeyRecord, ahead?: KeyRecord): Promise<void> {
   const compares = [

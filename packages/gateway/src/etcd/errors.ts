@@ -102,7 +102,8 @@ export function toEtcdError(error: unknown): EtcdError {
       ? new EtcdError('Canceled', 'context canceled')
       : new EtcdError('Internal', 'raftd: internal error');
   }
-  // If the write may have been applied, report a timeout, which etcd clients treat as unknown.
+  // If the write may have been applied, report a timeout. To etcd clients, a timeout means that the
+  // outcome is unknown.
   if (error.class === 'indeterminate') return etcdError('timedOut');
   const known = BY_CODE[error.code] ?? BY_REASON.get(error.details['reason']);
   const status = NATIVE[error.code];

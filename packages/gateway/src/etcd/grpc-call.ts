@@ -51,8 +51,8 @@ export class GrpcCall implements Incoming {
   #hasAllRequests = false;
   #isEnded = false;
   /**
-   * Counts down once when the handler finishes and once when the stream closes. At 0, the call's
-   * memory is released.
+   * How many of the call's two parts, the handler and the HTTP/2 stream, have not finished. At 0,
+   * the call's memory is released.
    */
   #openParts = 2;
   #ended: AbortController | undefined;
@@ -113,7 +113,10 @@ export class GrpcCall implements Incoming {
     this.#onInput?.();
   }
 
-  /** Aborts the call's signal and ends its waits. grpc-js also calls this after a normal end. */
+  /**
+   * Aborts the call's signal and wakes any code that waits for a request or for `drained()`.
+   * grpc-js also calls this method when a call ends normally.
+   */
   onCancel(): void {
     this.#isEnded = true;
     this.#ended?.abort();
@@ -135,8 +138,8 @@ export class GrpcCall implements Incoming {
   }
 
   /**
-   * Returns the request stream and starts reading it immediately. Waiting would waste memory quota,
-   * because a paused stream is charged for a full HTTP/2 flow control window.
+   * Returns the stream of requests. Reading starts now instead of at the first iteration, because a
+   * paused stream counts as a full HTTP/2 flow control window against the memory limit.
    */
   requests(): AsyncIterable<object> {
     this.#resume();

@@ -13,7 +13,8 @@ import { type Method, METHODS } from './methods.js';
 
 const SERVER_OPTIONS = {
   'grpc.max_receive_message_length': 2 * 1024 * 1024,
-  // Limit streams, because Node.js parses all pending requests of a connection without yielding.
+  // Limit the streams per connection, because Node.js blocks the event loop while it parses all of
+  // a connection's pending requests.
   'grpc.max_concurrent_streams': 1_000,
   // Pings detect clients that have gone without closing their connection.
   'grpc.keepalive_time_ms': 60_000,
@@ -25,7 +26,10 @@ const BY_PATH = new Map(METHODS.map((method) => [method.grpcPath, method]));
 const ignore = (): void => undefined;
 const keepBytes = (bytes: Buffer): Buffer => bytes;
 
-/** Returns the function that serves an HTTP/2 connection. The listener has handled TLS. */
+/**
+ * Returns a function that serves gRPC on an HTTP/2 connection. Any TLS handshake must already be
+ * complete.
+ */
 export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
   const connections = new Map<string, GrpcConnection>();
   // Serve calls in an interceptor instead of in handlers. An interceptor controls when the request
@@ -41,8 +45,9 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
   return (socket) => {
     const id = idOf(socket);
     const { remoteAddress: address } = socket;
-    // Drop a socket that was already reset (it has no address), or whose id duplicates that of an
-    // open connection. Calls use this id to find their client certificate, so it must be unique.
+    // Close a socket that has no address, which means that it was already reset. Also close one
+    // with the same `id` as an open connection, because calls look up their client certificate by
+    // that id.
     if (address === undefined || connections.has(id)) return void socket.destroy();
     connections.set(id, { socket, address, certificate: verifiedCertificate(socket) });
     socket.once('close', () => connections.delete(id));

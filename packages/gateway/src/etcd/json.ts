@@ -6,15 +6,15 @@ import { decode, encode } from './schema.js';
 // It omits fields that have their default value.
 
 /**
- * Matches strings, numbers and braces. An unterminated string also matches, to keep the scan
- * linear.
+ * Matches JSON strings, numbers and braces. It also matches a string without a closing quote, so
+ * that scanning malformed input takes linear time.
  */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*|[{}]/gs;
 const BASE64 = /^[\w+/-]*={0,2}$/;
 const DEPTH_MAX = 64;
 const TOKENS_MAX = 50_000;
 
-/** Parses one or more concatenated JSON objects. An empty body is one empty message. */
+/** Parses a body of up to `max` concatenated JSON objects. An empty body counts as `{}`. */
 export function parseMessages(type: protobuf.Type, body: string, max: number): readonly object[] {
   let depth = 0;
   let tokens = 0;

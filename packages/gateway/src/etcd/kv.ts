@@ -104,7 +104,10 @@ async function run(call: Call, operation: EtcdOperation, serializable: boolean):
   return { ...response, header: header(backend.node, result.revision) };
 }
 
-/** Builds a response, nested like the request, from the state machine's flat list of results. */
+/**
+ * Converts the state machine's flat list of results into a response with the same nested
+ * transactions as the request.
+ */
 function respond(root: EtcdOperation, result: EtcdResult, pager: Pager): Promise<object> {
   const branches = [...result.branches];
   const outputs = [...result.outputs];

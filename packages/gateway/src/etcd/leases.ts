@@ -11,7 +11,10 @@ import { storeStatus } from './store.js';
 /** The minimum TTL. It matches etcd's minimum with the default election timeout. */
 const TTL_MIN_SECONDS = 2;
 
-/** A keep-alive stream stops reading while this many of its renewals are pending. */
+/**
+ * The gateway stops reading a keep-alive stream while this many of the stream's renewals are
+ * pending.
+ */
 const RENEWALS_MAX = 256;
 
 /** The estimated memory use of one pending renewal. */
@@ -106,7 +109,7 @@ async function allNames(
   call: Call,
   pageAfter: (after: ByteString) => Query,
 ): Promise<readonly ByteString[]> {
-  const size = new ResponseSize(call, 'use `raftctl lease`');
+  const size = new ResponseSize(call, 'use `raftctl lease list` or `raftctl lease show`');
   let all: readonly ByteString[] = [];
   for (;;) {
     const { names, more } = await call.backend.query(

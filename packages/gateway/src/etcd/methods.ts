@@ -31,7 +31,10 @@ export type Method = Handler & {
 
 const PACKAGES: Readonly<Record<string, string>> = { Election: 'v3electionpb', Lock: 'v3lockpb' };
 
-/** Defines a method from a signature of the form `SERVICE/METHOD ROUTE [REQUEST RESPONSE]`. */
+/**
+ * Defines a method from a signature of the form `SERVICE/METHOD ROUTE [REQUEST RESPONSE]`. The two
+ * message types are optional, and default to the method name plus `Request` and `Response`.
+ */
 function method(signature: string, handler: Handler): Method {
   const [name = '', route = '', request, response] = signature.split(' ');
   const [service = '', short] = name.split('/');

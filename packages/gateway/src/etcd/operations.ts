@@ -171,7 +171,10 @@ function toCompare(compare: Compare): EtcdCompare {
 
 type Write = EtcdPut | EtcdDelete;
 
-/** The limit on writes per branch, because the duplicate key check compares every pair of them. */
+/**
+ * The maximum number of writes in a transaction's success or failure branch. The limit is needed
+ * because the check for duplicate keys compares every pair of writes.
+ */
 const WRITES_MAX = 1024;
 
 /**

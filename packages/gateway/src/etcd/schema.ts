@@ -3,8 +3,9 @@ import protobuf from 'protobufjs';
 const HEADER = 'ResponseHeader header';
 
 /**
- * The messages that the gateway serves. A field is `TYPE NAME`, with `[]` after a repeated type and
- * `?` after a member of the message's oneof. Fields are numbered from 1, unless a number follows.
+ * The protobuf messages that the gateway serves. Each field is written as `TYPE NAME` or
+ * `TYPE NAME NUMBER`. The number defaults to the field's position, counted from 1. `TYPE[]` marks a
+ * repeated field, and `TYPE?` marks a member of the message's oneof.
  */
 const MESSAGES: Readonly<Record<string, readonly string[]>> = {
   Empty: [],
@@ -178,8 +179,8 @@ export function encode(type: protobuf.Type, message: object): Buffer {
 }
 
 /**
- * Decodes a protobuf message. `messages.ts` declares the result types. Throws if the bytes are
- * malformed.
+ * Decodes a protobuf message, or throws if the bytes are malformed. The TypeScript types of the
+ * results are in `messages.ts`.
  */
 export function decode(type: protobuf.Type, bytes: Uint8Array): object {
   checkWireTypes(type, protobuf.Reader.create(bytes), bytes.length, { fields: FIELDS_MAX });
@@ -214,7 +215,8 @@ function checkWireTypes(
     if (field && wireType !== expected && !isPacked)
       throw new TypeError(`${field.name} has the wrong wire type`);
     if (isPacked && expected === VARINT) {
-      // Count each byte as an item, because an item of a packed list can be a single byte.
+      // Count each byte of a packed list as one field, because an element can be as short as one
+      // byte.
       budget.fields -= reader.bytes().length;
       if (budget.fields < 0) throw new RangeError('too many fields');
     } else if (nested === undefined) reader.skipType(wireType);

@@ -68,7 +68,7 @@ export class Pager {
   readonly #serializable: boolean;
   readonly #size: ResponseSize;
   /**
-   * The results of the first reply that are not yet counted in `#size`. `complete` counts them only
+   * The results of the first reply, until `complete` adds their size to `#size`. It does that only
    * if it has to read more pages.
    */
   #uncounted: readonly EtcdOutput[];
@@ -76,7 +76,7 @@ export class Pager {
   constructor(call: Call, { outputs }: EtcdResult, serializable: boolean) {
     this.#backend = call.backend;
     this.#serializable = serializable;
-    this.#size = new ResponseSize(call, 'read the range in pages with a limit');
+    this.#size = new ResponseSize(call, 'set a limit and read the range in pages');
     this.#uncounted = outputs;
   }
 

@@ -20,7 +20,7 @@ const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
 /** When a stream has more unsent bytes than this, its watches pause until the client catches up. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
-/** The limit on batched and unsent bytes that applies when the gateway is low on memory. */
+/** Replaces `BATCH_BYTES` and `UNSENT_BYTES_MAX` while the gateway is low on memory. */
 const LOW_MEMORY_BYTES = 64 * 1024;
 /** The estimated memory use of one watch. */
 const WATCH_BYTES = 2_048;
@@ -36,8 +36,8 @@ interface Watch {
   readonly request: Pick<WatchCreateRequest, 'filters' | 'fragment' | 'progress_notify'>;
   readonly bytes: number;
   /**
-   * Whether no event was sent in the current `progress_notify` interval. Only idle watches get the
-   * periodic progress notification.
+   * True if the watch has sent no event in the current `progress_notify` interval. Only idle
+   * watches get the periodic progress notification.
    */
   isIdle: boolean;
 }
@@ -72,9 +72,9 @@ class WatchSet {
   #hasAllRequests = false;
   #isClosed = false;
   /**
-   * The lowest revision that the next progress response may report. It covers all events already
-   * delivered, because a client resumes from the reported revision and would otherwise get them
-   * again.
+   * The lowest revision that the next progress response may report. It is at least the revision of
+   * every delivered event. Otherwise a client that resumes from the reported revision would get
+   * events twice.
    */
   #progressRevision = 0;
   /** Set while a progress request is unanswered. */
@@ -248,8 +248,8 @@ class WatchSet {
   }
 
   /**
-   * Finds the watches that have not reached `#progressRevision`, and asks the nodes that serve them
-   * to report their current revision.
+   * Requests a progress report from each node that serves a watch that is still behind
+   * `#progressRevision`.
    */
   #pollProgress(): void {
     const lagging = [...this.#watches.values()].filter(

@@ -35,7 +35,7 @@ export interface ImportResult {
   /** The etcd revision that was copied. `etcdRevisionAfter` is etcd's revision after the import. */
   readonly etcdRevision: number;
   readonly etcdRevisionAfter: number;
-  /** The revision of raftd at the end. It is above both etcd revisions. */
+  /** raftd's revision after the import. It is higher than both etcd revisions. */
   readonly revision: number;
 }
 
@@ -107,7 +107,7 @@ async function check(client: Client, { key, value }: SourceKey, overwrite: boole
   if (value.length > valueBytesMax) refuse(`has a value of more than ${valueBytesMax} bytes`);
   const stored = overwrite ? undefined : await client.get(key);
   if (stored !== undefined && !value.equals(stored.value))
-    refuse('exists with another value; use --overwrite to replace it');
+    refuse('has a different value in raftd; use --overwrite to replace it');
 }
 
 async function advance(client: Client, revision: number): Promise<number> {

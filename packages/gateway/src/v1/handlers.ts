@@ -15,7 +15,10 @@ import type { Call, StreamCall } from '../call.js';
 import { nextChange } from '../feed.js';
 import type { Bytes, Requests } from './schemas.js';
 
-/** An observer gets a line at least this often, so that it can detect a dead connection. */
+/**
+ * `/v1/observe` sends the current leader at least this often, so that the client can detect a dead
+ * connection.
+ */
 const OBSERVE_REPEAT_MS = 10_000;
 
 export const HANDLERS: {
@@ -50,8 +53,8 @@ async function campaign(call: Call, request: Requests['campaign']): Promise<obje
     const fields = { election, lease, campaignId, candidate, metadata: toBuffer(request.metadata) };
     await backend.command('campaign', { type: 'campaign', ...fields, shared: false, priority: 0 });
   } catch (error) {
-    // Release the lease only after a permanent error, because after a temporary one the client may
-    // have retried through another node and already won with this lease.
+    // Release the lease only after a permanent error. After a temporary error, the client may have
+    // retried through another node and won the election with this same lease.
     const isFinal =
       error instanceof RaftdError && !error.retryable && error.class !== 'indeterminate';
     if (granted && isFinal) await resign(call, { election, id }).catch(() => undefined);
@@ -97,7 +100,7 @@ async function renew(call: Call, request: Requests['renew']): Promise<object> {
 function ended(election: string): RaftdError {
   return new RaftdError(
     'LEADERSHIP_LOST',
-    `this campaign in ${election} has ended; stop working, then resign`,
+    `this campaign in election ${election} has ended; stop working, then call /v1/resign`,
   );
 }
 

@@ -42,7 +42,7 @@ const bytes = z.union(
   [text, z.strictObject({ base64: z.base64() })],
   'must be a string or { "base64": … }',
 );
-const id = text.min(16).max(nameCharsMax).describe('Identifies one campaign. Keep it private.');
+const id = text.min(16).max(nameCharsMax).describe('A secret that identifies one campaign.');
 const token = z
   .string()
   .regex(/^\d{1,18}$/)
@@ -77,7 +77,7 @@ export const ERROR_SCHEMA: z.ZodType = z.strictObject({
 
 export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests[Route]> } = {
   campaign: {
-    summary: 'Join an election. Pass a new random id to make the request safe to retry.',
+    summary: 'Join an election. To retry safely, pass a random id and reuse it in each retry.',
     request: z.strictObject({
       election: name,
       candidate: name,
@@ -101,12 +101,12 @@ export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests
     response: candidacy,
   },
   resign: {
-    summary: 'End a campaign. Stop working first, because the successor starts immediately.',
+    summary: 'End a campaign. A leader must stop its work first: the next one starts at once.',
     request: z.strictObject({ election: name, id }),
     response: z.strictObject({}),
   },
   leader: {
-    summary: 'Read the current leader.',
+    summary: 'Read the current leader of an election.',
     request: z.strictObject({ election: name }),
     response: observation,
   },
@@ -116,7 +116,7 @@ export const SCHEMAS: { readonly [Route in keyof Requests]: RouteSchema<Requests
     response: observation,
   },
   write: {
-    summary: 'Delete and then put keys atomically, if the token is current.',
+    summary: 'Atomically delete keys and then put keys, if the fencing token is still valid.',
     request: z.strictObject({
       election: name,
       token: z.union([token, z.int().min(0)], 'must be a fencing token'),

@@ -69,7 +69,11 @@ function planAdd(
   if (known !== undefined) {
     const isSame = known.address === address && known.replaces === replaces;
     if (isSame && known.incarnation === '') return planned(configuration);
-    return refuse('MEMBER_EXISTS', `${id} is already a member`);
+    const advice =
+      known.incarnation === ''
+        ? 'it has not joined yet, so start it or remove it'
+        : 'use a new id, or start the node with --rejoin to keep its id';
+    return refuse('MEMBER_EXISTS', `${id} is already a member; ${advice}`);
   }
   const isVoter = configuration.members.some((one) => one.id === replaces && one.role === 'voter');
   if (replaces !== undefined && !isVoter) return unknown(replaces);
@@ -161,7 +165,9 @@ function keepQuorum(configuration: Configuration, health: MemberHealth): MemberP
   if (livenesses.includes('unheard')) {
     return refuse('UNAVAILABLE', MEMBERS_UNHEARD);
   }
-  const message = `only ${alive} of the ${voters.length} remaining voters are responding`;
+  const message =
+    `only ${alive} of the ${voters.length} remaining voters are responding; ` +
+    'start or replace the others first';
   return refuse('QUORUM_AT_RISK', message, { alive, voters: voters.length });
 }
 

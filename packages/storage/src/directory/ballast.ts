@@ -11,7 +11,7 @@ const random = promisify<Buffer, Buffer>(randomFill);
 
 /**
  * A file that reserves disk space. When the disk is full, deleting the file frees enough space for
- * the node to start, compact its log and process deletions.
+ * the node to start, compact its log and handle requests that delete data.
  */
 export class Ballast {
   readonly #path: string;

@@ -21,8 +21,8 @@ export interface SeedOptions {
 
 /**
  * Replaces a directory's data with `snapshot` and an empty log. The old data stays in use until the
- * new data is complete, and is then moved to `retired-N`. A directory without old data cannot be
- * opened until the new data is complete. Returns the path of the old data, if any.
+ * new data is complete, and is then moved to the subdirectory `retired-N`. A directory without old
+ * data cannot be opened until the new data is complete. Returns the path of the old data, if any.
  */
 export async function seedDirectory(options: SeedOptions): Promise<string | undefined> {
   const { directory, nodeId, incarnation } = options;

@@ -7,9 +7,9 @@ import { TableFile } from './table-file.js';
 /**
  * LevelDB reads tables without verifying checksums and can crash on corrupt data
  * (google/leveldb#966), so this file verifies every block first. LevelDB does verify its manifest;
- * for write-ahead logs see `Checkpoint`.
+ * `Checkpoint` protects against unreadable write-ahead logs.
  *
- * A table is a series of blocks, each followed by a type u8 and a checksum. The 48-byte footer
+ * A table is a series of blocks, each followed by a type byte and a checksum. The 48-byte footer
  * locates the two index blocks, which list the others.
  */
 const FOOTER_BYTES = 48;
@@ -17,7 +17,7 @@ const LEVELS = 7;
 /** Size of a block's trailer: type and checksum. */
 const BLOCK_END_BYTES = 5;
 
-/** Throws if a live table of the database at `path` is damaged. */
+/** Throws if a table file that the LevelDB database at `path` still uses is damaged. */
 export function checkTables(path: string): void {
   const manifest = readManifest(path);
   if (manifest === undefined) return;
@@ -81,7 +81,7 @@ function readBlock(table: TableFile, { at, length }: Handle): Buffer | undefined
   return isSame ? bytes.subarray(0, length) : undefined;
 }
 
-/** Returns the block handles in an index block. */
+/** Returns the offset and length of each block that an index block lists. */
 function handlesIn(block: Buffer): readonly Handle[] {
   const restarts = block.readUInt32LE(block.length - 4);
   const end = block.length - 4 - 4 * restarts;

@@ -7,7 +7,7 @@ import { readWide, writeWide } from './wide-integer.js';
  *
  * chain u32 · kind u8 · term u64 · cluster time f64 · payload length u32 · payload
  *
- * `chain` is the record's CRC-32, computed with the previous entry's chain in that field. It
+ * `chain` is the CRC-32 of these bytes, computed with the previous entry's chain in that field. It
  * therefore covers all earlier entries too, and detects a log spliced from two histories.
  */
 const KIND_AT = 4;
@@ -26,7 +26,7 @@ const KINDS: readonly EntryKind[] = ['no-op', 'command', 'configuration'];
 export interface EntryRecord {
   readonly entry: Entry;
   readonly chain: number;
-  /** Where the next record starts. */
+  /** The buffer offset just after this entry, where the next entry starts. */
   readonly endsAt: number;
 }
 
@@ -51,8 +51,8 @@ export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain
 }
 
 /**
- * Reads the record at offset `at`. `chain` is the previous entry's checksum, which this record's
- * checksum covers. Returns undefined if the record is truncated or its checksum is wrong.
+ * Decodes one entry at offset `at`. `chain` is the previous entry's checksum, which this entry's
+ * checksum covers. Returns undefined if the entry is truncated or its checksum is wrong.
  */
 export function readEntryRecord(
   source: Buffer,

@@ -18,7 +18,7 @@ export const LOG_RANGE: { readonly gte: Uint8Array; readonly lt: Uint8Array } = 
   lt: Uint8Array.of(LOG_PREFIX + 1),
 };
 
-/** The key of the record whose first entry is `index`. */
+/** Returns the key of the LevelDB record that holds consecutive log entries starting at `index`. */
 export function logKey(index: number): Buffer {
   const key = Buffer.allocUnsafe(9);
   key[0] = LOG_PREFIX;
@@ -26,7 +26,7 @@ export function logKey(index: number): Buffer {
   return key;
 }
 
-/** The index in a log key, or NaN if the key is malformed. */
+/** Returns the entry index that `logKey` encoded in `key`, or NaN if the key is malformed. */
 export function logKeyIndex(key: Uint8Array): number {
   if (key.length !== 9) return Number.NaN;
   return readWide(Buffer.from(key.buffer, key.byteOffset, key.byteLength), 1);

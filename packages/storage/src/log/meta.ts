@@ -25,7 +25,10 @@ export function encodeDocument(document: object): Buffer {
   return bytes;
 }
 
-/** A record's checksum for the store summary (`Seal`). Never 0, which means "no record". */
+/**
+ * Returns the checksum of an encoded metadata record, such as the cluster identity, for the store
+ * summary (`Seal`). It is never 0, because 0 means that the record does not exist.
+ */
 export function recordChecksum(encoded: Uint8Array): number {
   return crc32(encoded) || 1;
 }

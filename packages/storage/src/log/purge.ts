@@ -6,7 +6,10 @@ import { LOG_RANGE, logKey } from './keys.js';
  * adds, so undeleted records do not accumulate under load.
  */
 const RUNS_PER_WRITE = 8;
-/** Records deleted per background batch. Kept small, because a log write waits for the batch. */
+/**
+ * How many LevelDB records one background batch deletes. It is small, because a log write waits for
+ * the batch.
+ */
 const RUNS_PER_BATCH = 64;
 
 /**
@@ -17,9 +20,15 @@ const RUNS_PER_BATCH = 64;
  */
 export class Purge {
   readonly #database: Pick<Database, 'write' | 'compact'>;
-  /** The first entry index of each record to delete, in descending order. */
+  /**
+   * The LevelDB records to delete, in descending order. Each holds one or more entries and is
+   * identified by the index of the first.
+   */
   #runs: number[];
-  /** The key (first entry index) of the last record deleted since `compact` last ran. */
+  /**
+   * The first entry index of the LevelDB record that was deleted last, or 0 if none was deleted
+   * since `compact` last ran.
+   */
   #removed = 0;
   #isRunning = false;
   #next: NodeJS.Immediate | undefined = undefined;
@@ -35,12 +44,15 @@ export class Purge {
     this.#runs = [...runs.toReversed(), ...this.#runs];
   }
 
-  /** Adds the deletion of a few compacted log records to a write batch. */
+  /** Adds operations to a write batch that delete a few LevelDB records of compacted entries. */
   addToBatch(operations: Operation[]): void {
     this.#take(RUNS_PER_WRITE, operations);
   }
 
-  /** Deletes compacted records in the background until none remain or `pause` is called. */
+  /**
+   * Deletes the LevelDB records of compacted entries in the background, until none remain or
+   * `pause` is called.
+   */
   run(fail: (cause: unknown) => void): void {
     if (this.#isRunning || this.#runs.length === 0) return;
     this.#isRunning = true;
@@ -64,8 +76,8 @@ export class Purge {
   }
 
   /**
-   * Reclaims the space of deleted records immediately. Used only if disk space is low, because
-   * automatic compaction is cheaper.
+   * Makes LevelDB reclaim the space of deleted records now. Used only if disk space is low, because
+   * LevelDB's own background compaction is cheaper.
    */
   compact(): void {
     if (this.#removed === 0 || this.#runs.length > 0) return;

@@ -88,8 +88,8 @@ function readSealed<T>(
 }
 
 /**
- * Throws if the log is behind the `MarkFile`, which records the log's last write. That file is
- * written after each batch, so the log may be ahead of it.
+ * Throws if the log is behind the `MarkFile`, a file that records the log's last write. The log may
+ * be ahead of that file, because the file is updated only after each LevelDB batch.
  */
 export function assertNothingLost(seal: Seal, content: MarkContent): void {
   const mark = content.seal;

@@ -33,7 +33,7 @@ export class RunIndex {
       const chain = this.#chainsBefore.pop();
       const term = this.#termsBefore.pop();
       if (firstIndex === undefined || chain === undefined || term === undefined) {
-        throw damaged(`no log record contains entry ${from}`);
+        throw damaged(`entry ${from} is missing from the stored log`);
       }
       const before: LogPoint = { chain, term };
       if (firstIndex < from) {
@@ -65,7 +65,7 @@ export class RunIndex {
     return { origin: { index: index - 1, chain, term }, compacted };
   }
 
-  /** The array position of the record that contains entry `index`. */
+  /** Returns the array position of the LevelDB record whose entries include entry `index`. */
   #positionOf(index: number): number {
     let [low, high] = [0, this.#firstIndexes.length];
     while (high - low > 1) {
@@ -78,8 +78,8 @@ export class RunIndex {
 }
 
 /**
- * Truncates a stored batch of entries so that it ends at entry `from - 1`. Returns that entry's
- * checksum and term.
+ * Truncates a LevelDB record of consecutive entries so that it ends at entry `from - 1`. Returns
+ * that entry's checksum and term.
  */
 function cutRun(
   firstIndex: number,
@@ -90,7 +90,7 @@ function cutRun(
 ): LogPoint {
   const key = logKey(firstIndex);
   const value = database.readNow(key);
-  if (value === undefined) throw damaged(`the log record at entry ${firstIndex} is missing`);
+  if (value === undefined) throw damaged(`entry ${firstIndex} is missing from the stored log`);
   const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
   for (const { entry, chain, endsAt } of recordsOf({ firstIndex, before, bytes })) {
     if (entry.index !== from - 1) continue;

@@ -10,7 +10,10 @@ import type { Seal } from './seal.js';
 export interface ScannedLog {
   readonly entries: readonly Entry[];
   readonly runs: RunIndex;
-  /** Keys (first entry indexes) of compacted log records that have not been deleted yet. */
+  /**
+   * The LevelDB records that hold only compacted entries and have not been deleted yet. Each is
+   * identified by the index of its first entry.
+   */
   readonly compacted: readonly number[];
 }
 
@@ -90,7 +93,7 @@ function gapBefore(expected: number, key: Uint8Array): string {
   const found = logKeyIndex(key);
   return found > expected
     ? `entries ${expected} to ${found - 1} are missing`
-    : `unexpected records follow entry ${expected - 1}`;
+    : `the log has an unexpected LevelDB key after entry ${expected - 1}`;
 }
 
 function asBuffer(bytes: Uint8Array): Buffer {

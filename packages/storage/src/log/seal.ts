@@ -12,11 +12,14 @@ export interface Seal {
   /** Counts the batches written to LevelDB. It is 0 before the first. */
   readonly sequence: number;
   readonly hardState: HardState;
-  /** The entry before the first log record in use. Earlier records are awaiting deletion. */
+  /**
+   * The entry just before the first LevelDB record that is still in use. A record holds one or more
+   * entries. Earlier records hold only compacted entries and are awaiting deletion.
+   */
   readonly origin: LogPlace;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The running checksum up to the last entry, or that of `origin` if the log is empty. */
+  /** The running checksum of the log up to its last entry, or `origin.chain` if it is empty. */
   readonly chain: number;
   /** CRC-32 of the stored cluster identity, or 0 if there is none. */
   readonly identity: number;
@@ -34,9 +37,9 @@ export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
 /**
  * The fields of an encoded `Seal`, in order, each with its type (u32 is 32-bit unsigned):
  *
- * crc u32 (of the rest) · layout u8 · sequence u64 · term u64 · promise f64 · last index u64 · last
- * term u64 · chain u32 · identity u32 · origin: index u64, term u64, chain u32 · start u32 · vote
- * length u8 · vote (UTF-8)
+ * crc u32 (of the rest) · layout version u8 · sequence u64 · term u64 · hardState.promiseMs f64 ·
+ * lastIndex u64 · lastTerm u64 · chain u32 · identity u32 · origin: index u64, term u64, chain u32
+ * · start u32 · length of votedFor u8 · votedFor (UTF-8)
  *
  * Format 1 has no layout, origin or start. It is recognized by a 0 in the layout position, which is
  * the first byte of its sequence.
@@ -126,6 +129,6 @@ function readCommon(source: Buffer, at: number, vote: string): Omit<Seal, 'origi
 
 export function describeSeal(seal: Seal): string {
   const { term, votedFor } = seal.hardState;
-  const log = `last entry ${seal.lastIndex} of term ${seal.lastTerm}`;
+  const log = `last log index ${seal.lastIndex}, last log term ${seal.lastTerm}`;
   return `batch ${seal.sequence} (term ${term}, vote ${votedFor ?? 'none'}, ${log})`;
 }

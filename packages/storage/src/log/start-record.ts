@@ -11,7 +11,7 @@ import type {
 import type { SnapshotFile } from '../snapshots/snapshot-file.js';
 import { decodeDocument, encodeDocument, isRecord } from './meta.js';
 
-/** The log start record: where the compacted log begins, and the snapshot file that precedes it. */
+/** Describes where the compacted log begins, and the snapshot file that covers earlier entries. */
 export interface StartRecord {
   readonly start: LogStart;
   readonly file: SnapshotFile;

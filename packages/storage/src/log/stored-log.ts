@@ -14,7 +14,10 @@ import { assertContinues, assertTermContinues } from './write-check.js';
 export interface LogChange {
   readonly operations: Operation[];
   readonly seal: Seal;
-  /** Keys (first entry indexes) of the log records that this write compacted. */
+  /**
+   * The LevelDB records that can be deleted, because this write compacted their last entry. Each is
+   * identified by the index of its first entry.
+   */
   readonly compacted: readonly number[];
 }
 
@@ -34,7 +37,7 @@ export class StoredLog {
   /**
    * Returns the database operations for `write`, which are valid until the next call. If `write`
    * moves the start of the log, `record` holds `write.start` and the details of the snapshot file.
-   * Throws a `StorageError` if a log record that must be truncated is unreadable.
+   * Throws a `StorageError` if a truncation must rewrite stored entries and cannot read them.
    */
   change(write: LogWrite, seal: Seal, record: StartRecord | undefined): LogChange {
     const { hardState, lastIndex } = seal;
@@ -76,9 +79,9 @@ export class StoredLog {
   }
 
   /**
-   * Adds operations that compact the log up to the snapshot described by `record`, if given. `kept`
-   * is the log's last position after truncation. The returned `end` is the position after which new
-   * entries are appended.
+   * If `record` is given, compacts the log up to entry `record.start.base`, and adds the operation
+   * that stores `record`. `kept` is the last entry that remains after truncation. New entries are
+   * appended after the returned `end`.
    */
   #begin(
     record: StartRecord | undefined,

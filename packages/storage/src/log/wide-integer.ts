@@ -1,6 +1,6 @@
 import { assert } from '../assert.js';
 
-// Indexes, terms and sequences go up to 2^53 - 1; bitwise operators would cut them to 32 bits.
+// Indexes, terms and batch numbers go up to 2^53 - 1. Bitwise operators would cut them to 32 bits.
 const HIGH_UNIT = 2 ** 32;
 
 /** Writes a 64-bit big-endian integer, so that LevelDB keys sort in numeric order. */

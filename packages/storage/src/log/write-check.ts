@@ -26,7 +26,7 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
   let previous = Math.max(kept, write.start?.base.index ?? 0);
   let term = 0;
   for (const entry of entries) {
-    assert(entry.index === previous + 1, `entry ${entry.index} follows ${previous}`);
+    assert(entry.index === previous + 1, `entry ${entry.index} follows entry ${previous}`);
     assert(
       entry.term >= term,
       `entry ${entry.index} lowers the term from ${term} to ${entry.term}`,
@@ -35,7 +35,7 @@ export function assertContinues(before: LogBefore, write: LogWrite): void {
     term = entry.term;
   }
   assert(lastIndex === previous, `lastIndex is ${lastIndex}, but the log ends at ${previous}`);
-  assert(lastTerm <= hardState.term, `lastTerm ${lastTerm} is above term ${hardState.term}`);
+  assert(lastTerm <= hardState.term, `lastTerm ${lastTerm} > current term ${hardState.term}`);
   if (entries.length > 0) assert(lastTerm === term, `lastTerm is ${lastTerm}, expected ${term}`);
 }
 
@@ -50,24 +50,30 @@ function assertStartAdvances(
 ): void {
   const { base, snapshot } = start;
   const [baseBefore, snapshotBefore] = [before?.base.index ?? 0, before?.snapshot.index ?? 0];
-  assert(base.index >= baseBefore, `log base decreased from ${baseBefore} to ${base.index}`);
-  assert(snapshot.index >= snapshotBefore, `snapshot ${snapshot.index} after ${snapshotBefore}`);
+  assert(base.index >= baseBefore, `compacted index fell from ${baseBefore} to ${base.index}`);
+  assert(
+    snapshot.index >= snapshotBefore,
+    `snapshot index fell from ${snapshotBefore} to ${snapshot.index}`,
+  );
   assert(
     snapshot.index >= base.index,
     `log was compacted to ${base.index}, beyond the snapshot at ${snapshot.index}`,
   );
-  assert(snapshot.index <= lastIndex, `snapshot ${snapshot.index} is past log end ${lastIndex}`);
+  assert(snapshot.index <= lastIndex, `snapshot index ${snapshot.index} > lastIndex ${lastIndex}`);
 }
 
 /**
- * Asserts that the terms in `write` are consistent with `termBefore`: the term of the preceding
- * entry, or 0 if there is none.
+ * Asserts that the terms in `write` are consistent with `termBefore`. That is the term of the entry
+ * after which `write` appends, or 0 if there is none.
  */
 export function assertTermContinues(termBefore: number, write: LogWrite): void {
   const first = write.entries[0];
   if (first === undefined) {
     assert(write.lastTerm === termBefore, `lastTerm is ${write.lastTerm}, expected ${termBefore}`);
   } else {
-    assert(first.term >= termBefore, `term ${first.term} of ${first.index} after ${termBefore}`);
+    assert(
+      first.term >= termBefore,
+      `entry ${first.index} lowers the term from ${termBefore} to ${first.term}`,
+    );
   }
 }

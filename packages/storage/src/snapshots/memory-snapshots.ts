@@ -53,7 +53,7 @@ export class MemorySnapshots implements SnapshotStore {
 
   assertFinished(position: LogPosition): void {
     const isThere = this.#find(position) !== undefined;
-    assert(isThere, `snapshot ${position.index}/${position.term} is not finished`);
+    assert(isThere, `no finished snapshot at index ${position.index}, term ${position.term}`);
   }
 
   /** Deletes snapshots older than `index`. */

@@ -105,7 +105,10 @@ export class SnapshotDirectory implements SnapshotStore {
   /** Returns the finished file at `position`, which must exist. */
   finished(position: LogPosition): SnapshotFile {
     const file = this.#find(position);
-    assert(file !== undefined, `snapshot ${position.index}/${position.term} is not finished`);
+    assert(
+      file !== undefined,
+      `no finished snapshot at index ${position.index}, term ${position.term}`,
+    );
     return file;
   }
 

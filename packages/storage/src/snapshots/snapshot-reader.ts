@@ -23,8 +23,8 @@ export class SnapshotFileReader implements SnapshotReader {
   readonly #queue: SerialQueue = new SerialQueue();
   readonly #onClose: (reader: SnapshotFileReader) => void;
   /**
-   * The read position. `#part` and `#at` are the number and file offset of the next snapshot part
-   * in the file, and `#checksum` is the checksum of the part before it.
+   * The position in the file: the number (`#part`) and offset (`#at`) of a snapshot part, and the
+   * checksum of the part before it. After `skipTo`, it stays behind `#wanted` until the next read.
    */
   #part = 0;
   #at: number = PARTS_AT;

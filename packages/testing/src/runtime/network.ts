@@ -1,12 +1,15 @@
 import type { Scheduler } from './scheduler.js';
 
-/** Delivers messages between named hosts, in order per direction, unless they are partitioned. */
+/**
+ * Delivers messages between named hosts that can reach each other. Messages from one host to
+ * another arrive in the order sent.
+ */
 export class Network {
   readonly #scheduler: Scheduler;
   readonly #latencyMs: () => number;
   /** Each host's side of the partition. Unlisted hosts share one side. */
   readonly #sides = new Map<string, number>();
-  /** Blocked routes, as `from>to`. */
+  /** The blocked directions. For example, `n1>n2` blocks messages from `n1` to `n2`. */
   readonly #cuts = new Set<string>();
   readonly #lastArrivalMs = new Map<string, number>();
 

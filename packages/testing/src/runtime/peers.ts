@@ -19,7 +19,7 @@ interface VirtualPeersOptions {
   readonly fetchSnapshot: PeerTransport['fetchSnapshot'];
 }
 
-/** An outbound connection. After the two-way handshake, messages travel in one direction only. */
+/** An outbound connection to a peer. After the handshake, it carries messages only to that peer. */
 interface Link {
   readonly to: MemberAddress;
   /** The peer's transport, while the link is connected. */

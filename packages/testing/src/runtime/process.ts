@@ -2,7 +2,10 @@ import type { Timers } from '@raftd/protocol';
 
 type ProcessState = 'running' | 'frozen' | 'stopped';
 
-/** One run of a process. All of its callbacks pass through here, so it can be frozen or killed. */
+/**
+ * A simulated process, from its start until it is killed. All of its callbacks go through this
+ * class, which can therefore freeze or kill it.
+ */
 export class VirtualProcess implements Timers {
   readonly #timers: Timers;
   #state: ProcessState = 'running';

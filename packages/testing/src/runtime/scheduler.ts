@@ -13,7 +13,7 @@ const POLL_MS = 5;
 /** A virtual clock and its event queue. Events due at the same time run in scheduling order. */
 export class Scheduler implements Timers {
   nowMs: number;
-  /** How many batches of deferred callbacks have run. */
+  /** How many times `runDeferred` has run at least one callback. */
   rounds = 0;
   /** Pending events, earliest first. */
   readonly events: ScheduledEvent[] = [];
@@ -43,7 +43,10 @@ export class Scheduler implements Timers {
     return firstLater < 0 ? this.events.length : firstLater;
   }
 
-  /** Runs the first matching event that is due by `untilMs`. Returns false if there is none. */
+  /**
+   * Runs the first event whose tag matches and that is due by `untilMs`, after advancing the clock
+   * to its due time. Returns false if there is none.
+   */
   runNext(untilMs: number, matches: (tag: string | undefined) => boolean = () => true): boolean {
     const at = this.events.findIndex(({ tag }) => matches(tag));
     const event = this.events[at];
@@ -54,7 +57,10 @@ export class Scheduler implements Timers {
     return true;
   }
 
-  /** Runs one batch of deferred callbacks. Returns false if there are none. */
+  /**
+   * Runs the callbacks that have been deferred so far, but not those that they defer. Returns false
+   * if there are none.
+   */
   runDeferred(): boolean {
     if (this.#deferred.length === 0) return false;
     this.rounds += 1;
@@ -70,7 +76,7 @@ export class Scheduler implements Timers {
     }
   }
 
-  /** Synchronously runs everything that is due within `ms`. */
+  /** Advances virtual time by `ms`, and synchronously runs every callback that becomes due. */
   advance(ms: number): void {
     const untilMs = this.nowMs + ms;
     this.settle();
@@ -78,7 +84,9 @@ export class Scheduler implements Timers {
     this.nowMs = untilMs;
   }
 
-  /** Advances in small steps until the condition holds. Throws after `limitMs`. */
+  /**
+   * Advances virtual time in small steps until `condition` returns true. Throws after `limitMs`.
+   */
   until(description: string, condition: () => boolean, limitMs = 10_000): void {
     for (let spentMs = 0; !condition(); spentMs += POLL_MS) {
       if (spentMs > limitMs) throw new Error(`timed out after ${limitMs} ms: ${description}`);

@@ -74,8 +74,8 @@ function wrongReceipt({ receipt, outcome }: Write, { versions }: Findings): read
 }
 
 /**
- * A counter must equal the number of its writes that were applied: the acknowledged ones, plus
- * those with an unknown outcome whose receipt key exists.
+ * Checks that each counter key's version equals the number of applied writes to that key. A write
+ * was applied if its receipt key exists.
  */
 function wrongCounters({ writes }: Claims, { versions }: Findings): readonly string[] {
   const expected = new Map<string, number>();
@@ -101,8 +101,9 @@ function wrongElections({ standing }: Claims, { elections }: Findings): readonly
 }
 
 /**
- * Checks that no campaign was granted twice. Tokens are issued consecutively, so a campaign that
- * was applied twice would use an extra token.
+ * Checks that each campaign won at most once, that the elections' histories list every win that a
+ * client saw, and that their tokens are consecutive. A campaign that was applied twice would use an
+ * extra token.
  */
 function wrongGrants({ wins }: Claims, { grants }: Findings): readonly string[] {
   const tokens = grants.map(({ token }) => token as bigint);

@@ -19,12 +19,14 @@ export interface StormResult {
 
 const WORKERS = 8;
 const LIMIT_MS = 24 * 3_600_000;
-/** Longer than any TTL, so that abandoned campaigns expire. */
+/**
+ * The wait before the final check. It is longer than any TTL, so that abandoned campaigns expire.
+ */
 const SETTLING_MS = 8_000;
 
 /**
- * Runs clients under node faults and lost replies, then compares the outcomes that the clients saw
- * with the cluster's state.
+ * Runs clients while nodes fail and replies are lost, then compares the outcomes that the clients
+ * saw with the cluster's state.
  */
 export function storm({ seed, losses, resendsAsNew }: StormOptions): Promise<StormResult> {
   return withTestCluster({ nodes: 3, seed, limitMs: LIMIT_MS }, async (cluster) => {
@@ -57,7 +59,10 @@ export function storm({ seed, losses, resendsAsNew }: StormOptions): Promise<Sto
   });
 }
 
-/** Injects one fault at a time, and restores a majority after each. */
+/**
+ * Repeatedly injects a random node fault and undoes it after a random delay, until `isOver` returns
+ * true.
+ */
 async function injectFaults(
   cluster: TestCluster,
   draw: () => number,

@@ -20,7 +20,10 @@ export interface WorkerOptions {
   readonly name: string;
   /** Returns a random number in [0, 1). */
   readonly draw: () => number;
-  /** A deliberate bug: resends a timed-out command as a new request. */
+  /**
+   * Enables a deliberate bug: the worker resends a command whose outcome is unknown as a new
+   * request.
+   */
   readonly resendsAsNew?: boolean | undefined;
 }
 
@@ -35,7 +38,10 @@ export class Worker implements Claims {
   readonly writes: Write[] = [];
   readonly wins: Campaign[] = [];
   readonly standing: Campaign[] = [];
-  /** Campaigns that still existed after a confirmed withdrawal. */
+  /**
+   * One message for each campaign that still existed after its resignation or withdrawal was
+   * confirmed.
+   */
   readonly orphans: string[] = [];
   readonly #cluster: TestCluster;
   readonly #options: WorkerOptions;
@@ -117,7 +123,10 @@ export class Worker implements Claims {
     }
   }
 
-  /** Campaigns in an election or acquires a lock, sometimes with a wait limit or an abort. */
+  /**
+   * Campaigns in an election or acquires a lock. Some attempts have a timeout, and some are
+   * aborted. After a win, it writes a key with the fencing token and resigns.
+   */
   async #lead(): Promise<void> {
     const election = this.#pick(ELECTIONS);
     const candidate = this.#name();
@@ -140,8 +149,8 @@ export class Worker implements Claims {
     } catch (error) {
       if (mind.signal.aborted) return;
       if (!(error instanceof RaftdError)) throw error;
-      // Check only after a TIMEOUT of class `rejected`, because no other error guarantees that the
-      // campaign's withdrawal was committed.
+      // Check that the campaign is gone only after a TIMEOUT of class `rejected`. No other error
+      // guarantees that its withdrawal was committed.
       if (error.code === 'TIMEOUT' && error.class === 'rejected') {
         await this.#expectGone(election, candidate, 'withdrawn');
       }

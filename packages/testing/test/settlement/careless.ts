@@ -3,11 +3,11 @@ import type { Client, TxnOperation } from '@raftd/client';
 /** Deliberate bugs in the settlement job, which the exactly-once check must detect. */
 export type Carelessness =
   /**
-   * The work and the checkpoint are both written with the fencing token, but in separate
+   * A payment and its checkpoint are both written with the fencing token, but in separate
    * transactions.
    */
   | 'checkpoint-apart'
-  /** The work and the checkpoint are one write, but it carries no fencing token. */
+  /** A payment and its checkpoint are written in one transaction, but without a fencing token. */
   | 'without-guard';
 
 /** The settlement job with one deliberate bug. */

@@ -5,21 +5,24 @@ import { randomStream } from '../../src/random.js';
 export type Job = (client: Client, candidate: string, day: string) => Promise<void>;
 
 export interface Outcome {
-  /** One message per payment that was not settled exactly once. */
+  /** One message for each wrong balance and each payment that was not settled exactly once. */
   readonly faults: readonly string[];
   /** The number of leaders that settled a payment. */
   readonly leaders: number;
 }
 
 const DAYS = ['2026-01-01', '2026-01-02'];
-/** The last two sort differently by UTF-8 bytes than by UTF-16 code units. */
+/**
+ * The last two names sort in one order as UTF-8 bytes, which is how keys are sorted, and in the
+ * opposite order as JavaScript strings.
+ */
 const MERCHANTS = ['ada', 'bob', 'cem', 'dora', 'eve', 'finn', '\uff5e', '\u{1f600}'];
 const CENTS = 500;
 const WORKERS = 3;
 const STRIKES = 6;
 /**
- * The maximum delay from a new leader's election to the fault. A commit takes a few ms, so the
- * fault occurs during that leader's first payments.
+ * The maximum delay between a worker winning the election and the fault that affects it. A commit
+ * takes a few ms, so the fault occurs during that worker's first payments.
  */
 const STRIKE_WITHIN_MS = 40;
 /**
@@ -83,7 +86,7 @@ class WorkerPool {
     await this.startWorker();
   }
 
-  /** Restarts the job after a failure, as a supervisor would. */
+  /** Runs the job for each day in turn, and restarts it after a failure, as a supervisor would. */
   async #work(name: string, client: Client, days: readonly string[]): Promise<void> {
     for (const day of days) {
       for (let isDone = false; !isDone; ) {

@@ -10,10 +10,10 @@ import { isSameContent } from './same-content.js';
 import { at, describeCommand } from './sentence.js';
 
 /**
- * I15: the effects and result of a command on keys must be those that the preceding log entries
- * imply. The checker recomputes every entry from its own tables, because comparing replicas would
- * miss a bug that they all share. Other checkers cover fencing tokens on writes (C3) and the end of
- * leases (L6, L7, L11).
+ * I15: a command on keys must have the effects and result that the preceding log entries imply. The
+ * checker computes them from its own copy of the state, because comparing replicas would miss a bug
+ * that they all share. Other checkers cover fencing tokens on writes (C3) and the end of leases
+ * (L6, L7, L11).
  */
 export function appliedRight({ log, broken }: HistoryContext): StormChecker & EntryReader {
   /**

@@ -1,7 +1,10 @@
 import type { Changes, CommandResult, LeaseId, LoggedCommand } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 
-/** An entry as the first node applied it. All other nodes must apply it in the same way. */
+/**
+ * A log entry and its outcome on the node that applied it first. All other nodes must get the same
+ * outcome.
+ */
 export interface CanonicalEntry {
   readonly index: number;
   /** The node that applied it first, and when. */

@@ -15,7 +15,10 @@ import { isSameBytes, isSameContent } from './same-content.js';
 import { at, describeCommand } from './sentence.js';
 import type { CanonicalEntry } from './canonical-entry.js';
 
-/** Receives each entry once, in log order, when the first node applies it. */
+/**
+ * Receives each entry once, in log order, as soon as any node applies it. The tables mentioned
+ * below are `CanonicalLog`'s own copies of the keys, leases and elections.
+ */
 export interface EntryReader {
   /** Called before the tables are updated. */
   onEntry?(entry: CanonicalEntry): void;

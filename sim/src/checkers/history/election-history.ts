@@ -2,7 +2,7 @@ import type { SeenElection } from '../../harnesses/storm/events.js';
 import type { CanonicalEntry } from './canonical-entry.js';
 import { type ElectionState, type ElectionTable, leaderOf } from './election-table.js';
 
-/** An election's state from one entry until its next change. */
+/** An election's state from the log entry at `index` until the election next changes. */
 interface Past {
   readonly index: number;
   /** The leader, holders, queue and pause flag, encoded as a string for comparison. */

@@ -14,7 +14,7 @@ import type { LeaseTable } from './lease-table.js';
 interface Candidacy {
   readonly candidate: string;
   readonly metadata: ByteString;
-  /** Whether it asks for a shared grant. */
+  /** Whether the campaign asks to hold the election together with other holders. */
   readonly shared: boolean;
 }
 

@@ -7,9 +7,10 @@ import { nothingLeft } from './checker.js';
 type Failed = Extract<OperationReturned['outcome'], { readonly type: 'failed' }>;
 
 /**
- * Codes that the client may report with the class `rejected` (the call had no effect), although
- * `ERRORS` gives them another class. This happens if a call's only attempt found its session
- * expired, or if a campaign timed out and was withdrawn.
+ * Error codes that the client may report as `rejected` (the call had no effect), although the
+ * protocol's `ERRORS` table gives them another class. The client knows that there was no effect if
+ * the session had expired before a call's only attempt, or if a campaign timed out and was
+ * withdrawn.
  */
 const SURELY_NOT: ReadonlySet<ErrorCode> = new Set(['SESSION_EXPIRED', 'TIMEOUT']);
 

@@ -2,9 +2,7 @@ import type { LeaseId, Operation, RefusalCode, Settings } from '@raftd/protocol'
 import type { CanonicalLog } from './canonical-log.js';
 import { isEveryTrue, type KeyCommand } from './key-effects.js';
 
-/**
- * The error codes whose occurrence `keyRefusal` predicts. Other checkers cover the remaining codes.
- */
+/** The error codes that `keyRefusal` can predict. Other checkers verify the remaining codes. */
 export const KEY_REFUSALS: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'LEASE_NOT_FOUND',
   'LEASE_ENDING',

@@ -18,8 +18,9 @@ export interface KeyVersion {
   readonly value: string;
   /** Why the key was deleted. */
   readonly reason: EndReason | undefined;
-  /** The index of the entry that created this version. `appliedAtMs` is its first apply. */
+  /** The index of the entry that created this version. */
   readonly index: number;
+  /** When a node first applied that entry, on the simulator's clock. */
   readonly appliedAtMs: number;
 }
 

@@ -18,8 +18,9 @@ export interface LeaseState {
   isEnding: boolean;
   /** The lease's campaigns that hold a grant. */
   readonly grants: Set<CampaignId>;
-  /** The index of the last entry that set the expiry. `movedAtMs` is its first apply. */
+  /** The index of the last entry that set the expiry. */
   movedBy: number;
+  /** When a node first applied that entry, on the simulator's clock. */
   movedAtMs: number;
 }
 

@@ -9,10 +9,13 @@ import { at } from './sentence.js';
 /**
  * Checks three lease invariants:
  * - L6: an expiry has no effect if the lease was renewed after the leader proposed the expiry.
- * - L7: only a closed connection shortens a lease. A renewal with the highest attempt number so far
+ * - L7: only a closed connection shortens a lease. A renewal numbered higher than all earlier ones
  *   extends the lease. The reply lists every leadership and lock that the lease holds.
  * - L8: a renewal never revives an ended lease, and a duplicate or out-of-order renewal extends
  *   nothing. The reply lists no leadership or lock that has ended.
+ *
+ * Clients rely on that list. A holder stops if its lock is missing from the list, and keeps
+ * working if the list still has a lock that has ended.
  */
 export function leasesKept(context: HistoryContext): StormChecker & EntryReader {
   const { log } = context;

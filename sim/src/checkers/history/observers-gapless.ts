@@ -7,7 +7,7 @@ import { nothingLeft } from './checker.js';
 import { leaderOf } from './election-table.js';
 import { at } from './sentence.js';
 
-/** An election's leader as of one revision that changed the election. */
+/** The leader of an election after `revision`, which is a revision that changed the election. */
 interface Standing {
   readonly revision: number;
   /** Undefined if the election is vacant. */

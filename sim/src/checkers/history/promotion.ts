@@ -7,9 +7,10 @@ import type { ElectionState, GrantState, WaitingState } from './election-table.j
 import { at } from './sentence.js';
 
 /**
- * C5: the log entry that frees a slot in an election also gives it to the first queued candidate
- * whose lease has not expired. No other candidate may win it. Nobody wins during a pause, or during
- * the lock delay that follows a holder's failure.
+ * C5: if a log entry makes room for a new holder in an election, the same entry promotes the first
+ * queued candidate whose lease has not expired. No other candidate may win. Nobody wins while the
+ * election is paused, or during the lock delay that follows a leadership that ended without a
+ * release.
  */
 export function promotion({ log, broken }: HistoryContext): StormChecker & EntryReader {
   /** Returns the cluster time left on a lease after `entry`. A grant requires a positive value. */

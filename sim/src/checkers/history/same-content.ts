@@ -1,4 +1,7 @@
-/** Compares plain data, arrays and bytes by content. Identical objects are not traversed. */
+/**
+ * Compares plain objects, arrays and bytes by content. Two references to the same object are equal
+ * without further checks.
+ */
 export function isSameContent(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (typeof one !== 'object' || typeof other !== 'object') return false;

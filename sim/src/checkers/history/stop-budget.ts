@@ -10,8 +10,8 @@ import { ClientIncarnations } from './client-incarnations.js';
 import { at } from './sentence.js';
 
 /**
- * The documented time that a holder has to stop its work: from the abort of its signal to the
- * earliest expiry of its lease.
+ * The documented time that a holder has to stop its work. It runs from when the client library
+ * aborts the leadership's `AbortSignal` to the earliest time at which the lease can expire.
  */
 function stopBudgetMs(ttlOrGraceMs: number): number {
   return Math.max(20, 0.1 * ttlOrGraceMs);

@@ -7,8 +7,8 @@ import { nothingLeft } from './checker.js';
 import { at } from './sentence.js';
 
 /**
- * L1: fencing tokens strictly increase in log order, across all elections. The reply to a lease
- * renewal or a repeated campaign carries the token that the holder already has.
+ * L1: fencing tokens strictly increase in log order, across all elections. A lease renewal or a
+ * repeated campaign issues no new token: its reply carries the holder's existing token.
  */
 export function tokensIncrease({ broken }: HistoryContext): StormChecker & EntryReader {
   let last: { readonly token: bigint; readonly index: number } | undefined;

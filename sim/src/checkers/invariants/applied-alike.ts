@@ -5,7 +5,10 @@ import { extendChain } from '../../kernel/log-mirror.js';
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S13: all nodes apply the same sequence, across restarts (State Machine Safety, §3.6.3). */
+/**
+ * S13: all nodes apply the same sequence of entries, even across restarts (State Machine Safety,
+ * §3.6.3).
+ */
 export function appliedAlike(): Invariant {
   const sequence: ChainHash[] = [];
   /**

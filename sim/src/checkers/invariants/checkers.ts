@@ -37,7 +37,10 @@ import { truncationJustified } from './truncation-justified.js';
 import { voteOnce } from './vote-once.js';
 import { voteUpToDate } from './vote-up-to-date.js';
 
-/** All invariants, ordered so that the most informative one fails first. */
+/**
+ * Returns all invariants. If one step violates several, the first is reported, so the most
+ * informative ones come first.
+ */
 export function allInvariants(history: History, bounds: Bounds): readonly Invariant[] {
   return [
     electionSafety(history),

@@ -5,8 +5,9 @@ import type { CreateInvariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S15: a committed entry is on a quorum of disks, in both halves of a joint configuration. The
- * leader's disk counts only if it is a voter (R-025). Disks of stopped nodes count.
+ * S15: a committed entry is on the disks of a quorum. A joint configuration needs a quorum of both
+ * the old and the new voters. The leader's disk counts only if the leader is a voter (R-025). Disks
+ * of stopped nodes count.
  */
 export const commitDurable: CreateInvariant = (history) => ({
   id: 'S15',

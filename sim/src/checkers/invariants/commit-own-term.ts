@@ -1,7 +1,9 @@
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S34: a leader commits by counting only entries of its own term (§3.6.2, Figure 3.7). */
+/**
+ * S34: a leader advances its commit index only to an entry of its own term (§3.6.2, Figure 3.7).
+ */
 export function commitOwnTerm(): Invariant {
   return {
     id: 'S34',

@@ -7,10 +7,10 @@ import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
 /**
- * S20 has three rules (§4.1, §4.3). (1) A node uses the last configuration in its log, committed or
- * not, or else the one in its snapshot. (2) A leader proposes one change at a time, and only after
- * it has committed an entry in its own term. (3) Only C_new may follow the joint configuration
- * C_old,new.
+ * Invariant S20 has three rules (§4.1, §4.3). First, a node uses the last configuration in its log,
+ * committed or not, or else the one in its snapshot. Second, a leader proposes one change at a
+ * time, and only after it has committed an entry in its own term. Third, only C_new may follow the
+ * joint configuration C_old,new.
  */
 export function configurationFollowsLog(): Invariant {
   return {

@@ -2,7 +2,10 @@ import type { Message, Term } from '@raftd/raft';
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** The term that must be durable before the message is sent. Pre-votes need none. */
+/**
+ * Returns the term that must be on the sender's disk before it sends `message`, or undefined for
+ * pre-vote messages.
+ */
 function boundTerm(message: Message): Term | undefined {
   switch (message.type) {
     case 'pre-vote-request':

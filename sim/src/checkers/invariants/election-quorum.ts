@@ -4,8 +4,8 @@ import type { Invariant } from './invariant.js';
 import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
- * S16: a new leader has durable votes from a quorum of distinct voters, in both halves of a joint
- * configuration.
+ * S16: a new leader has durable votes from a quorum of distinct voters. In a joint configuration,
+ * it has them from a quorum of both the old and the new voters.
  */
 export function electionQuorum(): Invariant {
   /** The nodes that ever persisted a vote, by term and candidate. */

@@ -5,8 +5,8 @@ import { becameLeader, InvariantBroken } from './invariant.js';
 
 /**
  * Checks invariant S24: once a node leads a later term, no leader of an earlier term considers its
- * own leader lease valid. This includes frozen nodes, which may serve a read as soon as they
- * resume.
+ * own leader lease valid. The check includes frozen leaders, because they could serve a read as
+ * soon as they resume.
  */
 export const leaseExclusive: CreateInvariant = ({ leaders }) => {
   let latestTerm = 0;

@@ -3,7 +3,10 @@ import type { ChainHash } from '../../kernel/committed-log.js';
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S11: the same index and term mean the same payload and the same log before it (§3.5). */
+/**
+ * S11: if two log entries have the same index and term, they have the same payload, and all entries
+ * before them are equal too (§3.5).
+ */
 export function logMatching(): Invariant {
   const chains = new Map<number, Map<number, ChainHash>>();
   return {

@@ -5,7 +5,8 @@ import { InvariantBroken } from './invariant.js';
 
 /**
  * S21: if two nodes could both be elected, any two quorums of their configurations overlap (§4.1).
- * The check skips nodes that lack a committed entry, because they cannot be elected.
+ * The check skips a node whose log is missing any committed entry, because that node cannot be
+ * elected.
  */
 export function quorumsIntersect(): Invariant {
   return {

@@ -8,8 +8,8 @@ import { becameLeader, InvariantBroken } from './invariant.js';
 import { RoundsSent } from './rounds-sent.js';
 
 /**
- * The reads that one leader received in one term. Time is measured in steps: one step is one input
- * that any node handles.
+ * The reads that one leader received in one term. The times in these fields are step numbers, which
+ * count the inputs that all nodes have handled.
  */
 interface Reads {
   lastReadId: number;

@@ -4,8 +4,8 @@ import { InvariantBroken } from './invariant.js';
 
 /**
  * S23: a linearizable read reflects everything committed before it began, and the leader that
- * confirms it has committed an entry in its own term (§6.4). Whether the read waits for its index
- * to be applied is not checked here: invariant I12 checks that for the real server, and the
+ * confirms it has committed an entry in its own term (§6.4). This does not check that the read
+ * waits until its index is applied. Invariant I12 checks that for the real server, and the
  * simulated nodes in `kernel/` always wait.
  */
 export const readFresh: CreateInvariant = (history) => freshness(history, 'quorum');

@@ -1,8 +1,9 @@
 import type { Heartbeat, HeartbeatResponse, NodeId, Term } from '@raftd/raft';
 
 /**
- * The number of heartbeat send times that the checker keeps per leader and term. It is more than
- * the Raft core keeps, so the checker knows every send time that the core knows.
+ * The number of heartbeat send times that the checker keeps per leader and term. It exceeds the
+ * number that the Raft core keeps, so the checker never forgets a send time that the core still
+ * uses.
  */
 const ROUNDS_MAX = 4096;
 

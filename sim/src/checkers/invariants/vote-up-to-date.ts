@@ -1,7 +1,9 @@
 import type { Invariant } from './invariant.js';
 import { InvariantBroken } from './invariant.js';
 
-/** S17: a vote goes only to a candidate whose log is at least as up to date (§3.6.1). */
+/**
+ * S17: a node votes only for a candidate whose log is at least as up to date as its own (§3.6.1).
+ */
 export function voteUpToDate(): Invariant {
   return {
     id: 'S17',

@@ -6,8 +6,8 @@ import type { CheckLimits, NotLinearizable, Verdict } from './verdict.js';
 import { DEFAULT_CHECK_LIMITS } from './verdict.js';
 
 /**
- * The limit on search steps for a whole history, as a multiple of the limit for one partition (a
- * part of the history that is checked on its own).
+ * The linearizability checker's step limit for a whole history, as a multiple of its limit for one
+ * partition. A partition is a part of the history that is checked on its own.
  */
 const PARTITIONS_SPENT_MAX = 20;
 

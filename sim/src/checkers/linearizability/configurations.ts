@@ -1,8 +1,8 @@
 import { mix } from './hash.js';
 
 /**
- * The state of the linearizability search: which operations are ordered so far, and the resulting
- * model state. The search modifies the arrays in place.
+ * The checker's progress in finding a linearization: the operations that it has linearized so far,
+ * and the model state after them. The checker modifies the arrays in place.
  */
 export interface Configuration<State> {
   /** The XOR of `bitKey` over the placed operations with known outcomes. */

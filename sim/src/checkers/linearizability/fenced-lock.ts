@@ -11,8 +11,9 @@ export type FencedLockModel = Model<LockState, LockInput, LockOutput, Expire>;
  * Jepsen's FencedMutex model, extended with expiry (L10). An acquire needs a free lock and a token
  * above all earlier ones. A write succeeds if and only if it has the holder's token and the holder
  * has not been asked to stop. The holder's release frees the lock, but another client's release
- * only asks the holder to stop. The checker decides when the lock expires: at any time from
- * `heldUntilMs`, or from the acquire call if its outcome is unknown.
+ * only asks the holder to stop. The lock may expire at any time from `Acquire.heldUntilMs`, the
+ * earliest possible end of its lease. If the acquire's outcome is unknown, the lock may expire at
+ * any time after the call.
  */
 export const fencedLockModel: FencedLockModel = {
   name: 'fenced-lock',

@@ -14,11 +14,11 @@ import type { Model, Partition } from './model.js';
 export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvVanish>;
 
 /**
- * The model of the key-value store, which starts empty and increases its revision with each change.
- * Keys are checked separately unless a transaction uses them together (`kv-between.ts` has the
- * checks across keys). If a reply omits versions and revisions, the model tracks the possible
- * revisions, and later replies narrow them (`kv-draft.ts`). The caller must remove rejected
- * operations from the history, and rewrite range operations as transactions over the workload's
+ * The model of the key-value store. The store starts empty, and each change increases its revision.
+ * If a reply has no revision, the model tracks the possible revisions until later replies narrow
+ * them down (`kv-draft.ts`). Each key is checked separately, unless a transaction uses it with
+ * other keys. `kv-between.ts` has the checks across keys. The caller must remove rejected
+ * operations from the history, and rewrite each range operation as a transaction on the individual
  * keys.
  */
 export const keyValueModel: KeyValueModel = {

@@ -7,10 +7,10 @@ import { shownResults } from './kv-operations.js';
 import type { Conflict } from './model.js';
 
 /**
- * Finds two kinds of conflict between groups of keys that were checked separately. In one, two
- * changes from different transactions have the same revision. In the other, a result has a lower
- * revision than the store had before the call. Every conflict found is real, but the check can miss
- * some, because it does not order concurrent operations on different keys.
+ * Finds conflicts between groups of keys that were checked separately. It reports two transactions
+ * that wrote at the same revision, or a reply whose revision is lower than the store's revision
+ * before the call. Every reported conflict is real, but the check can miss some, because it does
+ * not order concurrent operations on different keys.
  */
 export function conflictBetween(
   history: readonly KvOperation[],

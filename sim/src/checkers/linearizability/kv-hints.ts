@@ -3,8 +3,9 @@ import type { KvInput, KvOperation, KvOutput } from './kv-operations.js';
 import { possibleActions } from './kv-operations.js';
 
 /**
- * Derives an operation's order from the revision in its reply. A read at revision N comes after the
- * write that created N and before the next write.
+ * Tells the linearizability checker where to order an operation, based on the revision in its
+ * reply. A read at revision N comes after the write that created revision N and before the next
+ * write.
  */
 export function hintOf(operation: KvOperation): Hint | undefined {
   const { input, output } = operation;

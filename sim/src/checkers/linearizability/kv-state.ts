@@ -5,7 +5,7 @@ import type { RevisionRange } from './kv-revisions.js';
 import { isExact } from './kv-revisions.js';
 import { describeValue, hashValue } from './value.js';
 
-/** Maps each key in the group of keys being checked to its index in `KvState.records`. */
+/** Maps each key that is being checked to its index in the `KvState.records` array. */
 export type KvSlots = ReadonlyMap<string, number>;
 
 export interface KvState {

@@ -14,8 +14,9 @@ import type { KvState } from './kv-state.js';
 import type { Spontaneous } from './model.js';
 
 /**
- * The value of `choice` that makes a transaction with an unknown outcome take its `then` branch.
- * All other values take the `else` branch.
+ * If a transaction's outcome is unknown, the linearizability checker tries each possible result,
+ * numbered by `choice`. This value of `choice` selects the `then` branch. All other values select
+ * `else`.
  */
 const THEN = 0;
 

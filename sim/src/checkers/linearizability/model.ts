@@ -1,8 +1,9 @@
 import type { History, Operation } from './operation.js';
 
 /**
- * A sequential specification with immutable states. Histories contain `Input` and `Output`. `Added`
- * is the type of operations that no client requests, such as a lease expiry.
+ * A sequential specification with immutable states. `Input` and `Output` are the request and the
+ * result of an operation in a history. `Added` is an operation that happens without a client
+ * request, such as a lease expiry.
  */
 export interface Model<State extends object | string | number, Input, Output, Added = never> {
   readonly name: string;

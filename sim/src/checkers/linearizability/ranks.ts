@@ -4,8 +4,8 @@ import type { History, Operation } from './operation.js';
 const UNRANKED = -1;
 
 /**
- * Groups operations by `Hint.rank`, so that the search can linearize operations of lower rank
- * first. Operations without a rank belong to no group.
+ * Groups operations by rank (`Hint.rank`), the model's hint about their order. The linearizability
+ * checker places operations of lower rank first. Operations without a rank belong to no group.
  */
 export class Ranks {
   /** Operation → group. */

@@ -11,8 +11,8 @@ import type { CheckLimits } from './verdict.js';
 export type SearchEnd = 'found' | 'none' | 'spent';
 
 /**
- * How far one attempt to linearize the history got. The attempt that failed latest is the best.
- * Ties go to the higher `placed`, and then to the lower `taken`.
+ * How far one attempt to linearize the history got. Attempts are ranked by the highest `entry`,
+ * then by the highest `placed`, and then by the lowest `taken`.
  */
 export interface Reach {
   /** The position in the history's timeline of the response at which the attempt failed. */

@@ -4,8 +4,8 @@ import { CALM_PROFILE } from '../../kernel/profile.js';
 export type DirectedSchedule = 'late-acknowledgement' | 'equal-timing' | 'needless-snapshot';
 
 /**
- * Scripted scenarios that random schedules almost never reach. They run only the Raft core, without
- * servers or clients.
+ * Scripted scenarios that randomized runs almost never produce. The scenarios run only the Raft
+ * core, without servers or clients.
  */
 export const DIRECTED_SCHEDULES: Readonly<Record<DirectedSchedule, (seed: number) => Schedule>> = {
   'late-acknowledgement': lateAcknowledgement,

@@ -2,7 +2,8 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 
 /**
- * The size of the state space to search: `ci` on each change, `large` on request, `small` in tests.
+ * The size of the state space that the model checker explores. Tests use `small`, CI uses `ci`, and
+ * `large` is run only on request.
  */
 export type ScopeSize = 'small' | 'ci' | 'large';
 

@@ -6,9 +6,9 @@ import { StateWriter } from './state-writer.js';
 const DEFAULT_LIMITS: ExploreLimits = { statesMax: 100_000_000, violationsMax: 1 };
 
 /**
- * Searches a bounded state space (`scope`) breadth-first. Only queued states are kept in full. For
- * a visited state, typed arrays hold just its fingerprint, its parent and its position among the
- * parent's successors.
+ * Searches a bounded state space (`scope`) breadth-first. Only the states that are still in the
+ * queue are stored in full. For each other state, typed arrays hold its hash, its parent and its
+ * position among the parent's successors.
  */
 export function explore<State>(
   scope: Scope<State>,

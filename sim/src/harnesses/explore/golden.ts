@@ -2,8 +2,8 @@ import type { Exploration } from './scope.js';
 import type { ScopeName } from './scopes.js';
 
 /**
- * The expected counts for the search of one bounded state space (scope). They change only if the
- * code's behavior or the bounds change.
+ * The counts that the model checker is expected to report for one bounded state space (scope). They
+ * change only if the code's behavior or the bounds change.
  */
 export interface Golden {
   readonly states: number;

@@ -2,7 +2,10 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Any voter may be removed and added again, within at most three terms (§4.1). */
+/**
+ * Bounds in which any voter may be removed and added again, one at a time (§4.1), over at most
+ * three terms.
+ */
 const SINGLE: ClusterBounds = {
   name: 'voters are removed and added again, one at a time',
   nodeCount: 3,

@@ -1,8 +1,8 @@
 import type { Scope } from './scope.js';
 
 /**
- * A state in a search over several scopes (bounded state spaces). `world` is the index of the
- * chosen scope. It is undefined in the initial state, before the choice.
+ * A state of the scope (bounded state space) that `oneOf` builds from several scopes. The first
+ * step chooses one of them, and `world` is its index. Before that step, `world` is undefined.
  */
 export type Chosen<State> =
   | { readonly world: number; readonly state: State }

@@ -5,8 +5,8 @@ import { type Chosen, oneOf } from './one-of.js';
 import type { Scope } from './scope.js';
 
 /**
- * Combines several cluster setups (`worlds`) into one state space. The first step of the search
- * chooses the setup.
+ * Combines several cluster setups (`worlds`) into one state space for the model checker. The first
+ * transition chooses the setup.
  */
 export function raftScope(
   name: string,

@@ -10,8 +10,8 @@ import type { Exploration, ExploreLimits } from './scope.js';
 import { snapshotBounds } from './snapshot.js';
 
 /**
- * The names of the bounded state spaces (scopes) that can be searched. They are ordered so that,
- * when two CPU cores share the searches, both finish at about the same time.
+ * The names of the bounded state spaces (scopes) that the model checker can explore. Workers take
+ * them in this order, which gives two workers about the same amount of work.
  */
 export const SCOPE_NAMES = [
   'elections',

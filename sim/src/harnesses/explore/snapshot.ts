@@ -2,7 +2,7 @@ import type { Message } from '@raftd/raft';
 import type { ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
-/** Any node may compact its log at any time, so lagging nodes need snapshots. */
+/** Any node may compact its log at any time, which forces lagging nodes to install a snapshot. */
 const BOUNDS: ClusterBounds = {
   name: 'logs are compacted and snapshots installed',
   nodeCount: 3,

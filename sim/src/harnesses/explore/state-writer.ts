@@ -1,4 +1,7 @@
-/** Collects the encoding of a state as 32-bit words. The search stores only their hash. */
+/**
+ * Collects the encoding of a state as 32-bit words. The model checker stores only the hash of these
+ * words.
+ */
 export class StateWriter {
   #words = new Int32Array(256);
   #length = 0;

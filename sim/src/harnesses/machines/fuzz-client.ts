@@ -13,7 +13,7 @@ import type { Rng, Weighted } from '../storm/planner/rng.js';
 import { fuzzOperatorCommand } from './fuzz-operator.js';
 import { fuzzSystemCommand } from './fuzz-system.js';
 
-/** The cluster state that the generator may read. */
+/** The cluster state that the fuzzer may read when it generates client commands. */
 export interface Dependencies {
   readonly clusterTimeMs: number;
   tokenOf(election: string): bigint;

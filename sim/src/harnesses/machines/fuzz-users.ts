@@ -27,7 +27,10 @@ const PERMISSIONS = Object.entries(PREFIXES).flatMap(([access, prefixes]) =>
   prefixes.map((prefix) => ({ access: access as Access, prefix })),
 );
 
-/** Generates changes to users and roles, and senders that often lack the required permission. */
+/**
+ * Generates random changes to users and roles. It also picks the user who sends each command, and
+ * that user often lacks the required permission.
+ */
 export class FuzzUsers {
   readonly #rng: Rng;
   readonly #sent: LoggedCommand[] = [];

@@ -2,8 +2,8 @@ import type { Applied, Coordinator, LoggedCommand } from '@raftd/coordinator';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 
 /**
- * The number of bytes by which the state's growth may exceed the quota check's estimate. Any new
- * record is larger than this, so a record that the estimate missed is still detected.
+ * A command may add this many bytes more than the state quota check estimated. Every item in the
+ * state is larger than this margin, so the margin cannot hide an item that the estimate left out.
  */
 const SLACK_BYTES = 256;
 

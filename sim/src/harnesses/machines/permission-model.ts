@@ -1,6 +1,9 @@
 import type { Access, AuthChange, Principal } from '@raftd/coordinator';
 
-/** Users and roles as a list of facts, independent of the coordinator's tables. */
+/**
+ * A reference model of users and roles. It stores them as a list of facts and does not use the
+ * coordinator's tables.
+ */
 export class PermissionModel {
   isEnabled = false;
   /** `[kind, subject, …]`, such as `['member', user, role]`. */

@@ -4,7 +4,7 @@ import { describeStormEvent } from '../../report/describe-event.js';
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 import type { StormEngine } from './engine.js';
 
-/** The number of events shown around the first difference. */
+/** The number of events to show around the first difference between runs of the same plan. */
 const LINES_AROUND = 5;
 
 export type Determinism =

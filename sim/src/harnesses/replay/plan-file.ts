@@ -3,7 +3,10 @@ import type { StormPlan } from '../storm/plan.js';
 import { PlanInvalid } from './shapes.js';
 import { planFrom } from './validate-plan.js';
 
-/** The file format of failures and regression plans. */
+/**
+ * The contents of a file that stores a simulation plan, either from a failed run or for a
+ * regression test.
+ */
 export interface PlanFile {
   readonly plan: StormPlan;
   /** The checker that failed. */

@@ -4,7 +4,7 @@ import type { StormPlan } from '../storm/plan.js';
 import { RandomStream } from '../../kernel/random.js';
 import { simplerProfiles } from './simpler-profiles.js';
 
-/** The result of running one candidate plan. */
+/** The result of running one of the smaller plans that the shrinker tries. */
 export interface Trial {
   readonly failure: StormFailure | undefined;
   readonly events: number;

@@ -3,8 +3,8 @@ import { isJoint } from '../../kernel/quorums.js';
 import type { World } from '../../kernel/world.js';
 
 /**
- * A fault that stays on one node while the other nodes are repaired. All messages from a `mute`
- * node and all messages to a `deaf` node are dropped.
+ * A fault that one node keeps after the simulator has removed the faults of the other nodes. A
+ * `mute` node cannot send messages, and a `deaf` node cannot receive them.
  */
 export type Breakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 

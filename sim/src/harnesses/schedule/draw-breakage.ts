@@ -3,7 +3,9 @@ import type { Schedule } from './schedule.js';
 
 const WAYS: readonly Breakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 
-/** Chooses from the seed which minority of the initial members stays faulty, and how. */
+/**
+ * Uses the seed to choose a minority of the initial members that stay faulty, and a fault for each.
+ */
 export function drawBreakage({ profile: { seed, nodeCount } }: Schedule): Map<number, Breakage> {
   const count = seed % (Math.floor((nodeCount - 1) / 2) + 1);
   const broken = new Map<number, Breakage>();

@@ -2,8 +2,8 @@ import { Rng } from '../storm/planner/rng.js';
 import type { Command, Target, WantedMember } from './command.js';
 
 /**
- * Groups of commands. Each run enables only some groups, so that the effects of one group do not
- * always hide those of another.
+ * Categories of simulator commands. Each run enables only some categories, so that the effects of
+ * one do not always hide those of another.
  */
 export const THEMES = [
   'crashes',

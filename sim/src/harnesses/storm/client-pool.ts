@@ -15,7 +15,7 @@ type ClientCommandType =
   | 'start-client'
   | 'jump-client-clock';
 
-/** The commands for clients. The cluster handles all others. */
+/** The simulation commands that act on clients. All other commands act on the simulated cluster. */
 export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommandType }>;
 
 export interface PoolDependencies extends Listeners {

@@ -1,7 +1,7 @@
 /**
- * The drain function yields to the real event loop once per this many calls, so that Node.js can
- * report unhandled rejections and signals. It yields rarely because a yield costs as much as
- * several simulated events.
+ * The function that `createDrain` returns yields to the real event loop once per this many calls,
+ * so that Node.js can report unhandled rejections and signals. It yields rarely because a yield
+ * costs as much as several simulated events.
  */
 const LOOP_EVERY = 512;
 

@@ -1,6 +1,7 @@
 /**
- * The fault kinds. Each seed enables a subset (swarm testing). An ablation run disables one kind,
- * to check that some deliberate bug goes undetected without it.
+ * The kinds of fault that the simulator injects. Each seed enables a subset (swarm testing).
+ * `planted --ablation` disables one kind at a time, to check that the kind is needed to detect some
+ * deliberate bug.
  */
 export const FAULT_KINDS = [
   'drop',

@@ -13,7 +13,7 @@ import type { StormProfile } from './profile.js';
 
 /**
  * The simulator ends all faults on a quorum of nodes (the "core"). These nodes must then elect a
- * leader within this many base election timeouts.
+ * leader within this many times `electionTimeoutMs`.
  */
 const ELECTIONS_MAX = 10;
 /** All calls must return within this time after the repair. */

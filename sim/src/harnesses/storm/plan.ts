@@ -2,8 +2,9 @@ import type { TimedCommand } from './command.js';
 import type { StormProfile } from './profile.js';
 
 /**
- * A fault that stays on a node in the run's last phase, which checks that the repaired nodes make
- * progress. A `mute` node cannot send to its peers, and a `deaf` node cannot receive from them.
+ * A fault that a node keeps during the last phase of a run. That phase checks that the fault-free
+ * nodes make progress. A `mute` node cannot send to its peers, and a `deaf` node cannot receive
+ * from them.
  */
 export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 

@@ -4,9 +4,9 @@ import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
 import type { FaultKind } from './fault-kind.js';
 
 /**
- * The settings of one storm, which is a simulation with random faults. They differ for each seed
- * (swarm testing), so that one kind of fault does not always hide another. Times are simulated
- * milliseconds without clock drift. Probabilities are percentages.
+ * The settings of one storm, which is a simulation with random faults. Each seed gets different
+ * settings (swarm testing), because one kind of fault can hide the bugs that another would expose.
+ * Times are simulated milliseconds without clock drift. Probabilities are percentages.
  */
 export interface StormProfile {
   /** The number of initial members, from 1 to 7, including even numbers. */

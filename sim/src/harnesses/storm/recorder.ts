@@ -5,8 +5,9 @@ import { FAULT_KINDS, type FaultKind } from './fault-kind.js';
 import { TraceHash } from './trace-hash.js';
 
 /**
- * Counts, hashes and dispatches all events. It stores the first failure instead of throwing,
- * because the code under test could catch the exception.
+ * Counts each event, adds it to the run's trace hash and passes it to the observers. If an observer
+ * throws, the recorder stores the first failure and does not rethrow, because the code under test
+ * could catch the exception.
  */
 export class Recorder {
   readonly #nowMs: () => number;

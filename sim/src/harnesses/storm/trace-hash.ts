@@ -17,7 +17,7 @@ type WatchEvent = Extract<WatchSeen, { readonly type: 'watch-event' }>;
 /**
  * A hash of a run's events, including the numeric fields of messages and replies. It skips events
  * that add no information, such as the sending of a message. Only the length of a payload is
- * hashed, because hashing its bytes would take most of the time.
+ * hashed, because hashing its bytes would be too slow.
  */
 export class TraceHash {
   readonly #time = new Float64Array(1);

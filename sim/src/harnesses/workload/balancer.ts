@@ -3,8 +3,8 @@ import type { RandomStream } from '../../kernel/random.js';
 export const BALANCER_ADDRESS = 'balancer:80';
 
 /**
- * A TCP load balancer. While faults are being injected, it also picks nodes that are down or cut
- * off.
+ * A simulated TCP load balancer. Until `keep` is called, it picks among all nodes, including those
+ * that are down or unreachable.
  */
 export class Balancer {
   #backends: readonly string[];

@@ -19,7 +19,7 @@ import type { Resources } from './resource.js';
 import type { Reader } from './socket-buffer.js';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
 
-/** Machines boot at different times and their wall clocks differ by some seconds. */
+/** The largest random offsets of a client's monotonic clock and of its wall clock. */
 const BOOT_OFFSET_MAX_MS = 1_000_000;
 const WALL_OFFSET_MAX_MS = 5_000;
 

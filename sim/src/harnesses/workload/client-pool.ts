@@ -12,8 +12,9 @@ import { Numbering } from './call-log.js';
 import { Resources } from './resource.js';
 
 /**
- * When to resume paused elections, counted from the start of the run's final phase, in which faults
- * are repaired. An attempt is skipped if all clients are idle.
+ * The times at which to resume paused elections, counted from when the simulator repairs the faults
+ * at the end of a run. A pause could otherwise block a client forever. The elections are resumed
+ * only if some client is still waiting for a call to finish.
  */
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 

@@ -1,4 +1,4 @@
-/** Keys that clients read and write, never bound to a lease. */
+/** Returns the name of a key that clients read and write but never bind to a lease. */
 export function keyName(key: number): string {
   return `k${key}`;
 }

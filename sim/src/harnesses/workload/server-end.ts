@@ -6,7 +6,10 @@ import { bytesDown, type Carriage, carryDown, readUp } from './frames.js';
 import type { OneWay, Parcel } from './one-way.js';
 import { SocketBuffer } from './socket-buffer.js';
 
-/** The kernel's send buffer size. Data beyond it counts as buffered by the process. */
+/**
+ * The size of the simulated kernel's send buffer. `bufferedBytes` counts only the unread data
+ * beyond this size.
+ */
 const KERNEL_BYTES = 64 * 1024;
 
 /** How long the client may take to confirm a close. The real transport uses the same value. */

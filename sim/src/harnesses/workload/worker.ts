@@ -3,7 +3,10 @@ import type { RandomStream } from '../../kernel/random.js';
 import type { CallLog } from './call-log.js';
 import type { SubscriptionType } from './operation.js';
 
-/** A leadership that a simulated client has won, with a way to write to the external resource. */
+/**
+ * A leadership that a simulated client has won. The client uses it to write to a simulated resource
+ * outside the cluster, which checks fencing tokens.
+ */
 export interface Holding {
   readonly leadership: Leadership;
   /** Whether the external resource has refused the token, which stops even a careless worker. */

@@ -19,8 +19,8 @@ import { SERVER_MEMBER_BUGS } from './server-members.js';
 import { STORAGE_BUGS } from './storage.js';
 
 /**
- * All mutants (deliberate bugs) that the simulator detects. Ids that start with M or N come from
- * the literature, and those that start with P or D are specific to raftd.
+ * All mutants (deliberate bugs) that the simulator detects. An id that starts with M or N marks a
+ * bug that is described in the literature. P and D mark bugs that are specific to raftd.
  */
 export const CATALOGUE: readonly Mutant[] = [
   ...ELECTION_BUGS,

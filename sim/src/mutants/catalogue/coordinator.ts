@@ -411,7 +411,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
       },
       {
         file: FENCES,
-        anchor: `    assert(token >= fence.token, 'fence token decreased');
+        anchor: `    assert(token >= fence.token, 'stored fencing token decreased');
 `,
         replacement: '',
       },

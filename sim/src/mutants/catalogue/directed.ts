@@ -7,7 +7,10 @@ const WINDOW = 'packages/server/src/watches/event-window.ts';
 const WATCHES = 'packages/server/src/watches/watches.ts';
 const CLIENT_REQUESTS = 'packages/client/src/calls/requests.ts';
 
-/** Bugs that random runs almost never trigger. Each names a scenario that does. */
+/**
+ * Bugs that random runs almost never trigger. Each entry names a scripted scenario that triggers
+ * its bug.
+ */
 export const DIRECTED_BUGS: readonly Mutant[] = [
   {
     id: 'M20',

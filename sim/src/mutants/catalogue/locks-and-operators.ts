@@ -8,8 +8,8 @@ const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
 const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
 
 /**
- * Bugs in shared locks, operator commands, job checkpoints and `reclaim`, which lets a former
- * holder regain its leadership.
+ * Bugs in shared locks, operator commands, job checkpoints and the `reclaim` command. A holder that
+ * stopped its work because its renewals went unanswered sends `reclaim` to get a new leadership.
  */
 export const LOCK_BUGS: readonly Mutant[] = [
   {

@@ -10,7 +10,7 @@ function mutant(
   return { id, title, class: 'a', edits, caughtBy, by: ['permissions'] };
 }
 
-/** Deliberate bugs in the handling of users, roles and ownership. */
+/** Deliberate bugs in the handling of users and roles, and of who may use a session or lease. */
 export const PERMISSION_BUGS: readonly Mutant[] = [
   mutant(
     'P300',

@@ -1,6 +1,8 @@
 import type { Mutant } from '../bug.js';
 
-/** Bugs in the records of election leaders and of resources that fencing tokens protect. */
+/**
+ * Bugs in how the state machine tracks each election's leader and each resource's fencing token.
+ */
 export const RECORD_BUGS: readonly Mutant[] = [
   {
     id: 'P82',

@@ -110,7 +110,7 @@ async function runWithRestarts(
     }
     const delayMs = delay.after(end, ranMs);
     const when = delayMs === 0 ? '' : ` in ${delayMs / 1_000} s`;
-    report(`${outcome}; restarting CMD${when}`);
+    report(`${outcome}; queuing again${when} to restart CMD`);
     await sleep(delayMs, undefined, { signal: stop });
     await watchdog.start();
     leadership = await acquireAgain(client, name, asked, stop);

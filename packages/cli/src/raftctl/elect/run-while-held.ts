@@ -11,12 +11,15 @@ import { ExitError } from '../exit.js';
  * first.
  */
 const STOP_GRACE_MS = 10_000;
-/** raftctl kills the user's command itself if its watchdog process is this late in doing so. */
+/**
+ * If the watchdog process has not killed the user's command this long after it should have, raftctl
+ * kills the command itself.
+ */
 const WATCHDOG_SLACK_MS = 50;
 /**
- * How many times per `--grace` period raftctl sends the current lease deadline to the watchdog
- * process, which stops the user's command at that deadline. The updates use a timer, because the
- * client can extend the lease without emitting an event.
+ * How many times per `--grace` period raftctl sends the lease deadline to the watchdog process,
+ * which stops the user's command at that deadline. A timer is needed because the client can extend
+ * the lease without emitting an event.
  */
 const UPDATES_PER_GRACE = 8;
 
@@ -65,7 +68,8 @@ export async function runWhileHeld(
   await watchdog.start();
   const stopForwarding = forwardSignals(watchdog);
   const ended = watchdog.run({ command, args, environment }, deadline());
-  // If this process freezes, the watchdog enforces the last deadline that it received.
+  // Sends each new lease deadline to the watchdog process. If raftctl freezes, the watchdog stops
+  // the command at the last deadline that it received.
   const report = (): void => {
     if (leadership.held) watchdog.moveDeadline(deadline());
   };

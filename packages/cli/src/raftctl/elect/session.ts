@@ -1,9 +1,9 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 
 // These functions signal every process in a command's Unix session, because programs such as
-// `timeout` create their own process groups. Finding those groups needs /proc, so on macOS only the
-// command's own group is signalled. The kernel does not reuse a session or group id that is still
-// in use, so signalling by id is safe.
+// `timeout` create their own process groups. Finding those groups needs /proc, which macOS lacks,
+// so there only the command's own group is signalled. Signalling by id is safe, because the kernel
+// does not reuse a session or group id that is still in use.
 
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
@@ -18,8 +18,8 @@ export function signalSession(session: number, signal: NodeJS.Signals): readonly
 }
 
 /**
- * Sends SIGKILL to every process in the Unix session, including those started meanwhile, without
- * waiting for them to exit. Returns the process groups for which permission was denied.
+ * Sends SIGKILL to every process in the Unix session, including those that start during this call.
+ * Does not wait for them to exit. Returns the process groups that it was not permitted to signal.
  */
 export function killSession(session: number): readonly number[] {
   const killed = new Set<number>();

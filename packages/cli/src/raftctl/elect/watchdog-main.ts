@@ -3,10 +3,11 @@ import { whyNotRunnable } from './runnable.js';
 import { lateBy, WatchedCommand } from './watched-command.js';
 import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './watchdog-protocol.js';
 
-// The watchdog process runs the command and stops it at a deadline. raftctl extends the deadline
-// with each renewal, so if raftctl freezes or dies, the command stops before the lease expires.
+// The watchdog process runs the user's command and stops it at a deadline. raftctl extends the
+// deadline each time it renews its lease. If raftctl freezes or dies, the deadline passes and the
+// watchdog stops the command before the lease expires.
 
-// Replaces the command line, so that `pkill -9 -f raftctl` does not match the watchdog.
+// Change the process title, so that `pkill -9 -f raftctl` does not also kill the watchdog.
 process.title = 'lease-watchdog';
 
 // raftctl handles signals. The watchdog ignores them, because it must run as long as the command.

@@ -6,8 +6,9 @@ export interface ChildCommand {
 }
 
 /**
- * When to stop the command: as soon as the monotonic clock or the wall clock reaches its deadline.
- * The monotonic clock is shared by all processes of a host, but may stop during a suspend.
+ * When to stop the command: as soon as either the monotonic clock or the wall clock reaches its
+ * deadline. All processes of a host share the monotonic clock. The wall clock is also needed,
+ * because the monotonic clock may stop while the host is suspended.
  */
 export interface ChildDeadline {
   /** When to send SIGTERM. */

@@ -51,7 +51,7 @@ export class Watchdog {
 
   async #start(): Promise<void> {
     const script = fileURLToPath(new URL('./watchdog-main.js', import.meta.url));
-    // Check first, because Node.js would print a stack trace for a missing script.
+    // Check that the script exists, because the child process would otherwise print a stack trace.
     accessSync(script);
     // `detached` starts a new Unix session, so that Ctrl-C and Ctrl-Z do not reach the watchdog.
     const started = fork(script, [], { detached: true, stdio: 'inherit' });
@@ -60,8 +60,9 @@ export class Watchdog {
     await new Promise<void>((resolve, reject) => {
       started.once('message', () => resolve());
       started.on('error', reject);
-      // Use `close`, not `exit`. If the watchdog dies while it spawns a command, `close` is emitted
-      // only after that command has started, so `#ended` can find and kill it.
+      // Use `close`, not `exit`, because the watchdog may die while it spawns a command. In that
+      // case, `close` is emitted only after the command has started, which lets `#ended` find and
+      // kill it.
       started.once('close', (code, signal) => {
         reject(new Error(`it exited with ${signal ? `signal ${signal}` : `code ${code}`}`));
         if (this.#process === started) void this.#ended();

@@ -94,7 +94,7 @@ export class WatchedCommand {
       return;
     }
     this.#note(signalSession(session, 'SIGTERM'));
-    // A stopped process handles SIGTERM only after SIGCONT.
+    // A suspended process handles SIGTERM only after SIGCONT resumes it.
     signalSession(session, 'SIGCONT');
   }
 

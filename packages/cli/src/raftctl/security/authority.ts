@@ -51,7 +51,8 @@ export class Authority {
   }
 
   /**
-   * Loads a CA with an EC or RSA key. If `crt` holds several, uses the one that matches the key.
+   * Loads a CA with an EC or RSA key. If `crt` holds several certificates, uses the one that
+   * matches the key.
    */
   static async from({ crt, key }: KeyPair): Promise<Authority> {
     const parsed = createPrivateKey({ key, passphrase: '' });

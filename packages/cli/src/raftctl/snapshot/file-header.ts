@@ -54,5 +54,6 @@ export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
 }
 
 export function damaged(file: string, where: string): ExitError {
-  return new ExitError(EXIT.damaged, `${file} is damaged: ${where} is corrupted or truncated`);
+  const fact = `${file} is damaged: ${where} is corrupted or truncated`;
+  return new ExitError(EXIT.damaged, `${fact}; copy the file again or use another backup`);
 }

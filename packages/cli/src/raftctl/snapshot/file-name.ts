@@ -3,7 +3,7 @@ import { ExitError } from '../exit.js';
 
 /**
  * Refuses the file name `-`, which usually means standard input or output. A backup must be a file,
- * so that it can be renamed and verified before use.
+ * because raftctl saves it under a temporary name and then renames it, and verifies it before use.
  */
 export function assertNamed(file: string): void {
   if (file !== '-') return;

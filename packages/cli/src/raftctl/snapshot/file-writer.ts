@@ -67,7 +67,9 @@ const DISK_CODES: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT', 'EIO', 'EF
 function writeFailure(file: string, error: unknown): unknown {
   if (!(error instanceof Error) || !('syscall' in error && 'code' in error)) return error;
   const exitCode = DISK_CODES.has(error.code) ? EXIT.diskFailed : EXIT.usage;
-  return new ExitError(exitCode, `cannot write ${file}: ${error.message}`);
+  const hasNoDirectory = error.code === 'ENOENT' && error.syscall === 'open';
+  const reason = hasNoDirectory ? 'its directory does not exist' : error.message;
+  return new ExitError(exitCode, `cannot write ${file}: ${reason}`);
 }
 
 async function writeParts(

@@ -121,8 +121,8 @@ async function prepareToJoin(
   { self, first, directory }: Target,
   output: Output,
 ): Promise<void> {
-  // This node gets its data by joining the restored node, so it does not load the backup. It still
-  // verifies the backup before moving its old data aside.
+  // This node gets its data by joining the restored node, so it does not load the backup. The
+  // backup is still verified before the node's old data is moved aside.
   await checkParts(reader);
   const retired = await retireDirectory(directory);
   if (retired !== undefined) reportArchived(directory, retired);

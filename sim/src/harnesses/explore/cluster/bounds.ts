@@ -1,9 +1,9 @@
 import type { Message } from '@raftd/raft';
 
 /**
- * Deliberate bugs in the code that calls `Raft`, which the search must detect.
- * `messages-before-write` sends messages without waiting for the disk. `vote-forgotten` and
- * `tail-forgotten` lose the vote or the last log entry on restart.
+ * Deliberate bugs in the code that calls `Raft`, which the model checker must detect.
+ * `messages-before-write` sends messages without waiting for the disk write. On restart,
+ * `vote-forgotten` loses the vote, and `tail-forgotten` loses the last log entry.
  */
 export type PlantedDriverFault = 'messages-before-write' | 'vote-forgotten' | 'tail-forgotten';
 

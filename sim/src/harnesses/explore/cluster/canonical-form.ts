@@ -6,8 +6,8 @@ import type { NodeSpace } from './node-space.js';
 
 /**
  * Encodes a cluster state so that states that differ only in node names get the same encoding. It
- * sorts the nodes by `shape`, a summary of a node's state without names. If several node orders
- * qualify, it picks the one with the smallest encoding.
+ * sorts the nodes by `shape`, a summary of a node's state without names. If nodes have the same
+ * shape, it picks the order that gives the smallest encoding.
  */
 export class CanonicalForm {
   readonly #space: NodeSpace;

@@ -13,8 +13,9 @@ import {
 import type { Acknowledged, Vote } from './node-space.js';
 
 /**
- * The leaders, committed entries and votes recorded so far in a run, including the effects of the
- * latest input to a node. `broken` is the first cluster invariant that this input violated.
+ * The result of checking one input to a node. It lists the run's leaders, committed entries and
+ * votes up to and including that input. `broken` is the first cluster invariant that the input
+ * violated.
  */
 export interface Judged {
   readonly leaders: readonly number[];

@@ -13,7 +13,7 @@ import { winningSets } from './winning-sets.js';
 
 /**
  * The inputs that complete or discard a node's pending disk write. Any write that is pending after
- * such an input must therefore have just started.
+ * such an input has therefore just started.
  */
 const ENDS_WRITES: ReadonlySet<Input['type']> = new Set(['land', 'crash', 'elect']);
 

@@ -11,7 +11,7 @@ import { brokenByNode, voteIn } from './node-rules.js';
 import { allRenamings, identityOf, type Renaming } from './renaming.js';
 import { keyOf } from './state-key.js';
 
-/** The cached result of one input to one node state. */
+/** The cached result of giving one input to a node that is in a given state. */
 export interface Turn {
   /** The id of the resulting node state, or of the previous one if the code threw. */
   readonly next: number;

@@ -7,7 +7,10 @@ import type { LeaseState } from './lease-state.js';
 import { graphOf, type LeaseParts } from './parts.js';
 import { describe, withClient } from './request-moves.js';
 
-/** Visits the transitions that a client can make by itself. A suspended client can only resume. */
+/**
+ * Calls `visit` for each step that a client can take by itself. A suspended client's only step is
+ * to resume.
+ */
 export function clientMoves(
   parts: LeaseParts,
   state: LeaseState,

@@ -15,8 +15,9 @@ const RESOURCE = 'ledger';
 const KEY = 'cursor' as ByteString;
 const STRANGER = 'stranger' as SessionId;
 /**
- * A sequence number above all those that the explored commands use. A command that has it as its
- * `mark` (the lowest unanswered sequence number) acknowledges all earlier replies.
+ * A sequence number above all others that the model checker uses. A request with this `mark`
+ * acknowledges every earlier reply, because `mark` is the lowest sequence number that still awaits
+ * a reply.
  */
 const ANSWERED = 32;
 const NOTHING = new Uint8Array();

@@ -1,6 +1,6 @@
 import type { CommandCodec, Coordinator } from '@raftd/coordinator';
 
-/** The part of the replicated state machine that the search uses. */
+/** The part of the replicated state machine that the model checker for leases uses. */
 export type LeaseMachine = Pick<
   Coordinator,
   'apply' | 'query' | 'due' | 'needsTime' | 'stateHash' | 'checkInvariants' | 'revision'

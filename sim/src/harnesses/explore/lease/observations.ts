@@ -1,4 +1,4 @@
-/** Situations that the search of the lease state space is meant to reach. */
+/** Situations that the model checker for leases is expected to reach. */
 export type Observation =
   | 'leader-changed'
   | 'client-suspended'

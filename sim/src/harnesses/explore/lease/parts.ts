@@ -4,7 +4,7 @@ import type { LeaseCommands } from './lease-commands.js';
 import type { ReplicatedMachine } from './replicated-machine.js';
 import type { Observations } from './observations.js';
 
-/** The objects that stay the same while the states of one `LeaseConfig` are explored. */
+/** The objects that all states share while the model checker explores one `LeaseConfig`. */
 export interface LeaseParts {
   readonly config: LeaseConfig;
   readonly commands: LeaseCommands;

@@ -6,7 +6,10 @@ import { append } from './log-entries.js';
 import { broken } from './machine-rules.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/** Transitions that deliver one client's requests in any order. */
+/**
+ * Visits each transition in which one of `client`'s requests arrives. Requests can arrive in any
+ * order.
+ */
 export function requestMoves(
   parts: LeaseParts,
   state: LeaseState,

@@ -7,7 +7,10 @@ import { PeerConnection } from './peer-connection.js';
 import type { PeerEnd } from './peer-end.js';
 import type { Wire } from './wire.js';
 
-/** The real transport's reconnect backoff: a random delay whose upper bound doubles up to a cap. */
+/**
+ * The limits of the random delay before reconnecting, as in the real transport. The delay's upper
+ * bound starts at the floor and doubles with each attempt, up to the cap.
+ */
 const REDIAL_FLOOR_MS = 50;
 const REDIAL_CAP_MS = 1_000;
 

@@ -1,7 +1,7 @@
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { Wire } from './wire.js';
 
-/** The approximate TCP retransmission interval on a cut link. */
+/** How often data is retransmitted while the link is cut. It approximates TCP's interval. */
 const RESENT_MS = 250;
 
 /** A connection breaks after this long without an answer. */

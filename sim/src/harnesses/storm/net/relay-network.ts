@@ -9,8 +9,8 @@ import type { Links } from './links.js';
 import type { PeerEnd } from './peer-end.js';
 
 /**
- * The chance that cutting a link closes its relayed connections only at the target node, so that
- * the relaying node does not notice.
+ * Nodes open connections to each other to relay client requests. This is the chance that a cut link
+ * closes such a connection only at the target node, without the relaying node noticing.
  */
 const HALF_OPEN_PERCENT = 60;
 

@@ -9,7 +9,7 @@ import type { PeerSide } from './peer-end.js';
 import { Pipe } from './pipe.js';
 import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
 
-/** The faults that affect the chunks ("parts") of a snapshot while they are being sent. */
+/** The faults that affect the parts of a snapshot while they are being sent. */
 export interface PartsConditions {
   readonly draws: RandomStream;
   /** The chance, per part, that the connection breaks instead of delivering the part. */

@@ -36,7 +36,7 @@ import { ObservedMachine } from './observed-machine.js';
 import { SILENT } from './silent-log.js';
 import { indexIn } from './sliced-state.js';
 
-/** The host on which the process runs. */
+/** The simulated host on which a node's server process runs. */
 export interface IncarnationHost extends PeerEnd {
   readonly disk: StormDisk;
   /** Kept across restarts. */

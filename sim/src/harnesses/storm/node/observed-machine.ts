@@ -16,7 +16,10 @@ import { checksum } from '../checksum.js';
 import type { StormEvent } from '../events.js';
 import { SlicedRestore, SlicedSnapshot } from './sliced-state.js';
 
-/** The invariant check reads the whole state, so it runs only once per this many entries. */
+/**
+ * The number of entries between calls to `checkInvariants`, which is slow because it reads the
+ * whole state.
+ */
 const CHECK_EVERY = 64;
 
 export interface MachineDependencies {

@@ -4,9 +4,9 @@ import type { CommandCodec } from '@raftd/protocol';
 type Logged = ReturnType<CommandCodec['decode']>;
 
 /**
- * A log codec that caches decoded commands by buffer identity, because nodes share entries and
- * replay them on restart. Sharing a decoded command is safe, because the state machine never
- * modifies it.
+ * A log codec that decodes each buffer only once. Simulated nodes share the buffers of log entries,
+ * and apply them again after a restart. The nodes can also share the decoded command, because the
+ * state machine never modifies it.
  */
 export function createSharedCodec(): CommandCodec {
   const known = new Map<Uint8Array, Logged>();

@@ -18,7 +18,10 @@ import type { NodeDependencies } from './node-dependencies.js';
 import { addressOf } from './identity.js';
 import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
 
-/** The largest offset between the monotonic clocks of two hosts, which count from their boot. */
+/**
+ * The largest offset between the monotonic clocks of two hosts. Each clock counts from the boot of
+ * its host.
+ */
 const BOOT_OFFSET_MS = 100_000;
 /** The largest initial offset of a host's wall clock from true time. */
 const WALL_OFFSET_MS = 500;

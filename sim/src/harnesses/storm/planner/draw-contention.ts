@@ -3,7 +3,7 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** The mean time between the points at which the plan makes two clients compete for an election. */
+/** The mean time between two planned contests, in which two clients compete for one election. */
 const GAP_MS = 10_000;
 
 /**

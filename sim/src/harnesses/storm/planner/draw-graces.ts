@@ -5,8 +5,8 @@ const GRACE_PERCENT = 35;
 const GRACE_MIN_MS = 200;
 
 /**
- * Gives some campaigns a disconnect grace period (`graceMs`), from `GRACE_MIN_MS` to just below the
- * TTL.
+ * Sets `graceMs` on some campaigns. A campaign's lease then ends `graceMs` after the client's
+ * connection closes. The value is at least `GRACE_MIN_MS` and less than the lease's TTL.
  */
 export function drawGraces(
   seed: number,

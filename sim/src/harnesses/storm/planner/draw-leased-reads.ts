@@ -2,7 +2,7 @@ import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 
-/** The range for the number of reads generated for each key that is written with a lease. */
+/** The minimum and maximum number of reads to generate for each put of a leased key. */
 const READS: readonly [least: number, most: number] = [1, 3];
 
 /** The percentage of leased keys that are detached from their lease. */

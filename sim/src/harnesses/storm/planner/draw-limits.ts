@@ -4,8 +4,8 @@ import type { SnapshotProfile, TightLimits } from '../profile.js';
 import { Rng } from './rng.js';
 
 /**
- * The percentage of seeds with tight state machine limits (`SMALL_CLUSTER_PERCENT`) and with tight
- * Raft limits (`SMALL_CORES_PERCENT`).
+ * The percentages of seeds that run with low limits: `SMALL_CLUSTER_PERCENT` for the state
+ * machine's limits, and `SMALL_CORES_PERCENT` for Raft's limits.
  */
 const SMALL_CLUSTER_PERCENT = 10;
 const SMALL_CORES_PERCENT = 10;

@@ -5,9 +5,9 @@ import { Rng } from './rng.js';
 const BREAKAGES: readonly LastingBreakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 
 /**
- * Chooses a majority of the nodes to repair, excluding permanently damaged ones. The other nodes
- * stay faulty, to test that they cannot disrupt that majority. `healthy-core.ts` adjusts the choice
- * for membership changes.
+ * Chooses a majority of the nodes to repair before the liveness check, excluding permanently
+ * damaged ones. The other nodes stay faulty, to test that they cannot disrupt that majority. During
+ * the run, `chooseCore` adjusts this set of nodes if the membership has changed.
  */
 export function drawLiveness(
   seed: number,

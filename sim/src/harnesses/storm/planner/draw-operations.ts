@@ -4,8 +4,9 @@ import type { StormProfile } from '../profile.js';
 import { Rng, type Weighted } from './rng.js';
 
 /**
- * The percentage of `fenceAdvance` calls that pick the resource at random, so that it may belong to
- * another election.
+ * The percentage of `fenceAdvance` calls that pick a random resource instead of the one that their
+ * election normally uses. These calls test that a resource accepts tokens only from the first
+ * election that used it.
  */
 const STRANGERS_PERCENT = 25;
 

@@ -3,7 +3,7 @@ import type { StormProfile } from '../profile.js';
 import { Rng } from './rng.js';
 import { drawSnapshots, drawTightLimits } from './draw-limits.js';
 
-/** Fixed settings of a plan. All others are random. */
+/** The settings of a simulation plan that the caller can choose. All other settings are random. */
 export interface PlanOptions {
   /** The duration of the fault phase. Default: random, from 20 to 48 s. */
   readonly stormMs?: number | undefined;

@@ -3,7 +3,7 @@ import type { FaultKind } from '../fault-kind.js';
 import { machineCountOf, type StormProfile } from '../profile.js';
 import type { Rng } from './rng.js';
 
-/** Adds one episode to the plan: a fault and its later repair. */
+/** Collects the timed commands of one episode, which is a fault and its later repair. */
 export class Script {
   readonly rng: Rng;
   readonly profile: StormProfile;

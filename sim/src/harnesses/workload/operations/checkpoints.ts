@@ -7,8 +7,8 @@ import { callOptions } from './call-options.js';
 type Step = Progress<CheckpointSeen>;
 
 /**
- * Saves the progress of a client that leads an election as checkpoints. It starts from the last
- * checkpoint of the previous leader.
+ * Writes checkpoints for a client that leads an election. The client continues from the previous
+ * leader's last checkpoint.
  */
 export class Checkpoints {
   settled: Promise<void> = Promise.resolve();

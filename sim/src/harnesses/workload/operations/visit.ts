@@ -1,7 +1,7 @@
 import { oddKeyName } from '../names.js';
 import type { Worker } from '../worker.js';
 
-/** Connects a client, writes, and closes its session cleanly. */
+/** Connects a new client, writes one key, and closes the client's session cleanly. */
 export async function visit(worker: Worker): Promise<void> {
   const { callLog } = worker;
   const connected = await callLog.other('connect', () => worker.connect());
