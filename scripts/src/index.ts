@@ -7,6 +7,7 @@ export { DatabaseServer, unprivilegedUser } from './databases/server.js';
 export {
   findDatabaseProgram,
   startMariaDb,
+  startPgBouncer,
   startPostgres,
   startRedis,
 } from './databases/servers.js';

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 
 import { DatabaseServer } from './server.js';
@@ -44,6 +44,36 @@ export function startPostgres(): Promise<DatabaseServer> {
     url: (port) => `postgres://postgres@127.0.0.1:${port}/postgres`,
     ready: /ready to accept connections/,
     killSignal: 'SIGQUIT',
+  });
+}
+
+/**
+ * A temporary PgBouncer in front of `postgres`, in transaction pooling mode. It serves every
+ * database and role, with no password.
+ */
+export function startPgBouncer(postgres: DatabaseServer): Promise<DatabaseServer> {
+  return DatabaseServer.start({
+    run(directory, port) {
+      const settings = [
+        '[databases]',
+        `* = host=127.0.0.1 port=${postgres.port} auth_user=postgres`,
+        '[pgbouncer]',
+        'listen_addr = 127.0.0.1',
+        `listen_port = ${port}`,
+        'unix_socket_dir =',
+        'pool_mode = transaction',
+        'auth_type = trust',
+        `auth_file = ${directory}/users.txt`,
+        'admin_users = postgres',
+        'ignore_startup_parameters = extra_float_digits',
+      ];
+      writeFileSync(join(directory, 'users.txt'), '"postgres" ""\n');
+      writeFileSync(join(directory, 'pgbouncer.ini'), `${settings.join('\n')}\n`);
+      return [program('pgbouncer', 'pgbouncer'), 'pgbouncer.ini'];
+    },
+    url: (port) => `postgres://postgres@127.0.0.1:${port}/postgres`,
+    ready: /process up/,
+    killSignal: 'SIGKILL',
   });
 }
 
