@@ -1,6 +1,7 @@
 // npm test, and with --full npm run test:full: runs the projects of test/projects.ts and checks
 // their branch coverage. Other arguments go to vitest: -u rewrites golden traces, and a path
-// selects files from any project. The last line is always `N passed, N failed`.
+// selects files from any project. --sim-coverage checks the coverage of the simulator's tests.
+// The last line is always `N passed, N failed`.
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -11,9 +12,7 @@ import type { FileCoverage } from './test/branches.js';
 import { branchPercentage, describeBranches, reportBranches } from './test/branches.js';
 import type { Counts } from './test/counts.js';
 import { COUNTS_VARIABLE, describeCounts, readCounts } from './test/counts.js';
-import { PROJECTS } from './test/projects.js';
-
-type Percentages = Readonly<Record<string, number>>;
+import { type Percentages, PROJECTS, SIM_BRANCHES } from './test/projects.js';
 
 const MISSED_SHOWN = 30;
 
@@ -29,10 +28,15 @@ const counts: Counts[] = [];
 const suite = process.argv.includes('--full') ? 'full' : 'quick';
 const args = process.argv.slice(2).filter((arg) => arg !== '--full');
 const everything = args.every((arg) => arg === '-u' || arg === '--update');
-if (everything) {
+if (args.includes('--sim-coverage')) {
+  // The required percentages apply to the tests' own seeds.
+  delete process.env['RAFTD_SEED'];
+  await runCovered('sim', ['sim/test/'], SIM_BRANCHES);
+} else if (everything) {
   for (const { name, branches } of PROJECTS.filter((project) => project.suite === suite)) {
-    if (branches === undefined) await runVitest(name, [...args, '--project', name]);
-    else await runCovered(name, branches);
+    const selection = [...args, '--project', name];
+    if (branches === undefined) await runVitest(name, selection);
+    else await runCovered(name, selection, branches);
   }
 } else {
   await runVitest('selected', args);
@@ -60,12 +64,14 @@ async function runVitest(name: string, vitestArgs: readonly string[]): Promise<v
   counts.push(isTold ? run : { ...untold, passed: run.passed });
 }
 
-async function runCovered(project: string, branches: Percentages): Promise<void> {
+async function runCovered(
+  project: string,
+  selection: readonly string[],
+  branches: Percentages,
+): Promise<void> {
   const reports = join(directory, `coverage-${project}`);
   await runVitest(project, [
-    ...args,
-    '--project',
-    project,
+    ...selection,
     '--coverage.enabled',
     '--coverage.reporter=json',
     `--coverage.reportsDirectory=${reports}`,

@@ -14,6 +14,14 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     about: '2,000 simulated clusters, with all gates',
     args: [...SIM, 'storm', '--seeds', '2000'],
   },
+  explore: {
+    about: 'every reachable state of all model checker scopes',
+    args: [...SIM, 'explore', '--scope', 'all'],
+  },
+  coverage: {
+    about: "the branch coverage of the simulator's tests, on their fixed seeds",
+    args: [TEST, '--sim-coverage'],
+  },
   planted: {
     about: 'the planted bugs of every class, on their fixed seeds',
     args: [...SIM, 'planted'],
@@ -21,7 +29,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   determinism: { about: '200 seeds, each run twice', args: [...SIM, 'determinism'] },
   properties: {
     about: 'the property and fault tests',
-    args: [TEST, '--project=unit', '--project=slow', '--project=sim', 'packages/', '.property.'],
+    args: [TEST, 'packages/', '.property.'],
   },
   kills: {
     about: '200 kills of real nodes during snapshots and membership changes',

@@ -6,9 +6,14 @@ export interface TestProject {
   readonly include: readonly string[];
   readonly exclude?: readonly string[];
   readonly timeoutMs: number;
-  /** By package, the percentage of branches that this project alone must cover. */
-  readonly branches?: Readonly<Record<string, number>>;
+  readonly branches?: Percentages;
 }
+
+/** By package, the percentage of branches that a set of tests alone must cover. */
+export type Percentages = Readonly<Record<string, number>>;
+
+/** Coverage slows the simulator too much for CI, so only `npm run soak` requires this. */
+export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
 
 /**
  * Package tests that take more than about five CPU seconds, except in packages with required
@@ -31,7 +36,7 @@ const SLOW = [
 /** Real three-node clusters. These must need no program other than Node.js. */
 const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/range.test.ts'];
 
-/** At most one leader per term, among other invariants. `sim` runs it again for its coverage. */
+/** At most one leader per term, among other invariants. */
 const SAFETY = 'sim/test/safety.property.test.ts';
 
 const SIM = 'sim/test/**/*.test.ts';
@@ -53,8 +58,8 @@ export const PROJECTS: readonly TestProject[] = [
     name: 'sim',
     suite: 'full',
     include: [SIM],
+    exclude: [SAFETY],
     timeoutMs: 900_000,
-    branches: { raft: 98, coordinator: 95 },
   },
   {
     name: 'processes',

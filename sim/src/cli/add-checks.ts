@@ -59,6 +59,7 @@ export function addPlanted(program: Command, dependencies: Dependencies): void {
     .description('check that each planted bug (mutant) is detected')
     .addOption(classes.argParser(oneOf('--class', CLASSES)))
     .option('--bug <ID>', 'run one mutant')
+    .option('--once', 'detect each mutant in one seed range, and do not repeat the failure', false)
     .option('--ablation', 'show which mutants need each fault kind and checker', false)
     .option('--shrink', 'compare shrunk plans with the shortest counterexamples', false)
     .option('--table', 'print a Markdown table', false)
@@ -81,6 +82,7 @@ export function addPlanted(program: Command, dependencies: Dependencies): void {
 interface PlantedFlags {
   readonly class?: BugClass;
   readonly bug?: string;
+  readonly once: boolean;
   readonly ablation: boolean;
   readonly shrink: boolean;
   readonly table: boolean;

@@ -3,8 +3,8 @@ import { CALIBRATION_MS } from './calibration.js';
 
 /**
  * A minimum or maximum for one statistic of a simulation run. A run fails if it violates a gate,
- * for example by injecting too few faults. test/cli/summary.test.ts checks that .ci/run uses enough
- * seeds for every gate to apply.
+ * for example by injecting too few faults. test/cli/summary.test.ts checks that the soak run uses
+ * enough seeds for every gate to apply.
  */
 export interface Gate {
   readonly name: string;
@@ -24,7 +24,7 @@ export interface GateVerdict {
   readonly holds: boolean;
 }
 
-/** Measured with the 2,000 seeds of .ci/run on the reference core. A 20% slowdown fails. */
+/** Measured with 2,000 seeds from 0x73d35d17 on the reference core. A 20% slowdown fails. */
 const BASELINE = { timesRealTime: 102, cpuSeconds: 1_161 };
 const SPEED_SHARE = 0.8;
 

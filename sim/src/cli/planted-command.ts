@@ -29,6 +29,7 @@ import { UsageError } from './usage-error.js';
 export interface PlantedRequest {
   readonly bugClass: BugClass | undefined;
   readonly bug: string | undefined;
+  readonly once: boolean;
   /** Print a Markdown table. */
   readonly table: boolean;
   readonly cores: number;
@@ -53,6 +54,7 @@ export async function runMutants(request: PlantedRequest, terminal: Terminal): P
   let done = 0;
   const report = await runPlanted({
     ...chosen,
+    once: request.once,
     ...(minutes !== undefined && { turn, isTimeUp: () => performance.now() >= endsMs }),
     onOutcome: (outcome) => {
       done += 1;

@@ -59,7 +59,7 @@ export function detectBySchedule(
     sentence: found?.sentence,
     cpuSeconds: (used.user + used.system) / 1e6,
     others,
-    ...(found === undefined ? {} : lookCloser(found, orders)),
+    ...(found === undefined || orders.once === true ? {} : lookCloser(found, orders)),
   };
 }
 

@@ -50,7 +50,7 @@ export async function detectByStorm(
     sentence: found?.failure.sentence,
     cpuSeconds: (used.user + used.system) / 1e6,
     others,
-    ...(found === undefined || range !== orders.ranges[0]
+    ...(found === undefined || orders.once === true || range !== orders.ranges[0]
       ? {}
       : await lookCloser(engine, orders, found, onSeed)),
   };

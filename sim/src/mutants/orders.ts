@@ -22,6 +22,8 @@ export interface DetectionRequest {
   /** The fault kinds that an ablation disables. `except` lists the checkers that it disables. */
   readonly without?: readonly FaultKind[] | undefined;
   readonly except?: readonly string[] | undefined;
+  /** Whether to skip the runs that check that a failure is repeatable. */
+  readonly once?: boolean | undefined;
   /** Whether to shrink the failing plan of the first range. */
   readonly shrink?: boolean | undefined;
 }

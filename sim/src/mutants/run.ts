@@ -23,6 +23,8 @@ export interface PlantedOptions {
    * a, otherwise 1.
    */
   readonly ranges?: number | undefined;
+  /** Whether to use one seed range and skip the repeats of the failure. Default: false. */
+  readonly once?: boolean | undefined;
   /** The number of seeds per range. Default: the seed budget of the mutant's class. */
   readonly seedsMax?: number | undefined;
   /** The storm duration, unless the mutant sets its own. Default: 12,000 ms. */
@@ -122,7 +124,7 @@ async function plantAndHunt(bug: Mutant, orders: Hunted): Promise<ChildResult> {
 }
 
 export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
-  const { firstSeed = 1, ranges = bug.class === 'a' ? 3 : 1 } = options;
+  const { firstSeed = 1, once = false, ranges = bug.class === 'a' && !once ? 3 : 1 } = options;
   const { faults, ...world } = worldOf(bug, options.stormMs);
   const count = options.seedsMax ?? SEED_BUDGET[bug.class];
   return {
@@ -135,6 +137,7 @@ export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
     world,
     directed: bug.directed,
     faults,
+    once,
     shrink: options.shrink,
   };
 }

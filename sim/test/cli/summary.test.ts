@@ -164,8 +164,11 @@ describe('the calibration', () => {
   });
 });
 
-it('CI runs enough seeds for every gate to apply', () => {
-  const script = readFileSync(new URL('../../../.ci/run', import.meta.url), 'utf8');
+it('the soak run has enough seeds for every gate to apply', () => {
+  const script = readFileSync(
+    new URL('../../../scripts/src/soak/jobs.ts', import.meta.url),
+    'utf8',
+  );
   const needed = Math.max(SOMETIMES_FROM_SEEDS, ...GATES.map(({ fromSeeds }) => fromSeeds));
-  expect(Number(/storm --seeds (\d+)/.exec(script)?.[1])).toBeGreaterThanOrEqual(needed);
+  expect(Number(/'storm', '--seeds', '(\d+)'/.exec(script)?.[1])).toBeGreaterThanOrEqual(needed);
 });

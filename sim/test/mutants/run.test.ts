@@ -47,8 +47,10 @@ async function hunt(bug: Mutant): ReturnType<typeof runPlanted> {
 }
 
 describe('a hunt', { timeout: 180_000 }, () => {
-  it('finds a bug by the checker that must, with the seed that did', async () => {
-    const { found, missed, outcomes } = await hunt(HALF_A_QUORUM);
+  it('with `once`, finds a bug in one seed range and does not repeat it', async () => {
+    const options = { catalogue: [HALF_A_QUORUM], once: true, seedsMax: 2, stormMs: 6_000 };
+    const { found, missed, outcomes } = await runPlanted(options);
+    expect(outcomes[0]?.hunts.map(({ isRepeatable }) => isRepeatable)).toEqual([undefined]);
     expect({ found, missed }).toEqual({ found: 1, missed: [] });
     expect(['S10', 'S16']).toContain(outcomes[0]?.hunts[0]?.checker);
     expect(outcomes[0]?.hunts[0]?.seed).toBeGreaterThan(0);

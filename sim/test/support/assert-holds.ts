@@ -37,10 +37,10 @@ export function assertHolds({ schedules, runs, check, options }: PropertyParamet
   const sentence = failure?.message ?? (cause instanceof Error ? cause.message : String(cause));
   const { seed, counterexamplePath: path, numShrinks } = details;
   const { length } = schedule.commands;
-  const test = `sim -t '${expect.getState().currentTestName?.split(' > ').at(-1) ?? ''}'`;
+  const test = `sim/test -t '${expect.getState().currentTestName?.split(' > ').at(-1) ?? ''}'`;
   const page = [
     sentence,
-    `repeat: RAFTD_SEED=${seed} RAFTD_PATH=${path ?? ''} npx vitest run --project sim ${test}`,
+    `repeat: RAFTD_SEED=${seed} RAFTD_PATH=${path ?? ''} npx vitest run ${test}`,
     `shrunk ${numShrinks} times, to ${length} commands; as a file for sim/test/regressions:`,
     JSON.stringify(schedule),
     `the last ${STORY_LINES} events:`,
