@@ -145,3 +145,53 @@ test('a worker that reaches only a node with a wrong clock runs no tick early', 
     expect(ticks).toHaveLength(0);
     expect((await client.get('schedule/j')).json().tick).toMatch(/^2026-01-01T00:00/);
   }));
+
+const coded = (code: string, more = {}) => Object.assign(new Error(code), { code }, more);
+
+test('a busy fence is reported, and the tick is tried again without using up retries', () =>
+  withTestCluster({}, async (cluster) => {
+    const keys: string[] = [];
+    const errors: string[] = [];
+    const job = (tick) => {
+      if (keys.push(tick.idempotencyKey) <= 3)
+        throw new Error('wrapped', { cause: coded('FENCE_BUSY') });
+    };
+    const onError = (error) => errors.push(error.cause.code);
+    const { client } = await worker(cluster, job, { cron: '5 0 * * * *', onError });
+    await cluster.advance(30_000);
+    expect(keys).toEqual(Array(4).fill('job@2026-01-01T00:00:05.000Z'));
+    expect(errors).toEqual(Array(3).fill('FENCE_BUSY'));
+    expect(await stateOf(client)).toMatchObject({ attempt: 0, completed: 1, failed: 0 });
+  }));
+
+test('a run that is fenced before its worker notices the loss is repeated and does not fail', () =>
+  withTestCluster({}, async (cluster) => {
+    const operator = await cluster.connect();
+    const attempts: number[] = [];
+    const errors: unknown[] = [];
+    const job = async (tick) => {
+      if (attempts.push(tick.attempt) > 1) return;
+      cluster.partition([first.client]);
+      await operator.election('job').evict({ expectToken: tick.token, now: true });
+      expect(tick.leadership.held).toBe(true);
+      throw coded('FENCED');
+    };
+    const options = { cron: '5 0 * * * *', onError: (error) => errors.push(error) };
+    const first = await worker(cluster, job, options);
+    await cluster.advance(6_000);
+    cluster.heal();
+    await cluster.advance(10_000);
+    expect({ attempts, errors }).toEqual({ attempts: [1, 2], errors: [] });
+    expect(await stateOf(operator)).toMatchObject({ completed: 1, failed: 0 });
+  }));
+
+test('a token from another cluster in the store is an ordinary failure', () =>
+  withTestCluster({}, async (cluster) => {
+    const errors: unknown[] = [];
+    const error = coded('FENCED', { foreignToken: true });
+    const options = { cron: '5 0 * * * *', onError: (it) => errors.push(it) };
+    const { client } = await worker(cluster, () => Promise.reject(error), options);
+    await cluster.advance(10_000);
+    expect(errors).toEqual([error]);
+    expect(await stateOf(client)).toMatchObject({ attempt: 0, completed: 0, failed: 1 });
+  }));

@@ -9,6 +9,7 @@ import { pause } from '../pause.js';
 import { callListener } from '../call-listener.js';
 import { Calendar } from './calendar.js';
 import { ClusterClock } from './cluster-clock.js';
+import { hasCode } from './has-code.js';
 import type { RecipeHost } from './host.js';
 import { ScheduleRecord, type ScheduleState } from './schedule-record.js';
 
@@ -148,7 +149,7 @@ async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<bool
   const { election, token, signal } = leadership;
   const idempotencyKey = `${election}@${new Date(tickMs).toISOString()}`;
   let { attempt, duplicateAttempts } = state;
-  for (let failures = 0; ; failures += 1) {
+  for (let failures = 0, waits = 0; ; waits += 1) {
     leadership.signal.throwIfAborted();
     attempt += 1;
     if (attempt > 1) duplicateAttempts += 1;
@@ -165,11 +166,14 @@ async function runTick(host: RecipeHost, plan: Plan, due: DueTick): Promise<bool
       // The job's `assertHeld()` calls throw LEADERSHIP_SUSPECT while lease renewals are
       // unacknowledged, as during a Raft failover. Do not count that as a failure of the job.
       if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') throw error;
+      // A write with this token fails if the job was fenced because there is a newer leader.
+      if (hasCode(error, 'FENCED') && !(await record.save(tickMs))) return false;
       callListener(host.ports.log, () => plan.onError(error, tick));
+      if (!hasCode(error, 'FENCE_BUSY')) failures += 1;
     }
-    if (failures >= plan.retries)
+    if (failures > plan.retries)
       return record.save(tickMs, { attempt: 0, failed: state.failed + 1 });
-    await pause(host.ports.timers, Math.min(1_000 * 2 ** failures, RETRY_MAX_MS), [signal]);
+    await pause(host.ports.timers, Math.min(1_000 * 2 ** waits, RETRY_MAX_MS), [signal]);
   }
   return record.save(tickMs, { attempt: 0, completed: state.completed + 1 });
 }
