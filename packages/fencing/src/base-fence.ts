@@ -61,6 +61,7 @@ export function checkDriver(db: unknown, method: string, expected: string): void
 export abstract class BaseFence {
   readonly #options: FenceOptions;
   readonly #counters = new Counters();
+  readonly #sources = new WeakMap<Grant, GrantSource>();
 
   constructor(options: FenceOptions) {
     if (!['enforce', 'observe'].includes(options.mode ?? 'enforce')) {
@@ -105,6 +106,7 @@ export abstract class BaseFence {
         const message = `expected a fencing token of lock ${lock}, not of ${grant.lock}`;
         throw new FenceError('INVALID_GRANT', message, { lock });
       }
+      if (grant !== undefined && 'held' in source) this.#sources.set(grant, source);
       return { lock, grant };
     });
   }
@@ -114,7 +116,20 @@ export abstract class BaseFence {
    * Returns true if it becomes the new highest token.
    */
   protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
-    return this.reportRefusal(() => admit(grant, maximum)).type === 'raise';
+    const held = isHeld(this.#sources.get(grant)) === true;
+    return this.reportRefusal(() => admit(grant, maximum, held)).type === 'raise';
+  }
+
+  /**
+   * Rethrows the error of a failed write, or throws FENCED instead if the writer has lost its
+   * leadership and the store has a newer token. A leader that stalls during a write may get only a
+   * connection error, because the server or the successor ends its transaction. Reporting FENCED in
+   * that case makes `election.run()` campaign again.
+   */
+  protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
+    if (error instanceof FenceError || isHeld(source) !== false) throw error;
+    const refusal = await this.precheck(source).catch((reason: unknown) => reason);
+    throw isRefusal(refusal) ? refusal : error;
   }
 
   protected countAccepted({ lock, grant }: ParsedSource, raised: boolean): void {
@@ -132,4 +147,10 @@ export abstract class BaseFence {
       throw error;
     }
   }
+}
+
+/** Whether a `Leadership` is held. Undefined for other sources, which cannot know. */
+function isHeld(source: GrantSource | undefined): boolean | undefined {
+  const held = source !== undefined && 'held' in source ? source.held : undefined;
+  return typeof held === 'boolean' ? held : undefined;
 }

@@ -3,6 +3,7 @@ export type FenceErrorCode =
   | RefusalCode
   | 'INVALID_OPERATION'
   | 'OVERLOADED'
+  | 'FENCE_BUSY'
   | 'FENCE_DAMAGED'
   | 'REOPEN_REQUIRED'
   | 'ROLLED_BACK'
@@ -23,6 +24,7 @@ export interface FenceErrorDetails {
   /** The highest token seen, and its holder. */
   readonly current?: bigint | undefined;
   readonly currentHolder?: string | undefined;
+  readonly foreignToken?: boolean | undefined;
   readonly cause?: unknown;
 }
 
@@ -38,6 +40,11 @@ export class FenceError extends Error {
   readonly holder: string | undefined;
   readonly current: bigint | undefined;
   readonly currentHolder: string | undefined;
+  /**
+   * True for FENCED if the writer's `Leadership` was still held. The stored token is then probably
+   * from another cluster.
+   */
+  readonly foreignToken: boolean;
 
   constructor(code: FenceErrorCode, message: string, details: FenceErrorDetails = {}) {
     super(`${code}: ${message}`, 'cause' in details ? { cause: details.cause } : undefined);
@@ -47,6 +54,7 @@ export class FenceError extends Error {
     this.holder = details.holder;
     this.current = details.current;
     this.currentHolder = details.currentHolder;
+    this.foreignToken = details.foreignToken ?? false;
   }
 }
 

@@ -13,19 +13,25 @@ export interface Maximum {
  */
 export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
+const FOREIGN =
+  'Unless this worker was evicted just now, a worker of another raftd cluster wrote to the ' +
+  'store: see "Tokens from another cluster" in docs/fencing.md';
+
 /**
  * Checks a fencing token against the highest stored one. A greater token becomes the new maximum,
  * and an equal token from the same holder is accepted. Throws for a smaller token, or an equal one
- * from another holder.
+ * from another holder. `held` says that the writer's lease is still valid.
  */
-export function admit(grant: Grant, maximum: Maximum | undefined): Admission {
+export function admit(grant: Grant, maximum: Maximum | undefined, held = false): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };
   const details = { ...grant, current: maximum.token, currentHolder: maximum.holder };
   const presented = `${grant.token} (holder ${grant.holder})`;
   if (grant.token < maximum.token) {
     const current = `${maximum.token} (holder ${maximum.holder})`;
-    const message = `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
-    throw new FenceError('FENCED', message, details);
+    const message = held
+      ? `token ${presented} holds ${grant.lock}, but the store has token ${current}. ${FOREIGN}`
+      : `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
+    throw new FenceError('FENCED', message, { ...details, foreignToken: held });
   }
   if (grant.holder !== maximum.holder) {
     const message = `token ${presented} of lock ${grant.lock} belongs to holder ${maximum.holder}`;

@@ -1,8 +1,9 @@
 import { BaseFence, checkOptionNames, type FenceOptions } from './base-fence.js';
-import { FenceError, isRefusal } from './fence-error.js';
+import { FenceError } from './fence-error.js';
 import type { GrantSource } from './grant-source.js';
+import type { TakeoverOptions } from './takeover.js';
 
-export interface SqlFenceOptions extends FenceOptions {
+export interface SqlFenceOptions extends FenceOptions, TakeoverOptions {
   /**
    * The database server closes a connection that is idle for this long inside `write`, so that a
    * paused leader cannot block its successor. Default: 10,000. Use 0 for the server's own setting.
@@ -41,18 +42,6 @@ export abstract class SqlFence extends BaseFence {
       throw error;
     });
     return this.#installed;
-  }
-
-  /**
-   * Rethrows the error of a failed write, or throws FENCED instead if the writer has lost its
-   * leadership and the database has a newer token. A leader that stalls during a write may get only
-   * a connection error, because the database closes the connection. Reporting FENCED in that case
-   * makes `election.run()` campaign again.
-   */
-  protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
-    if (error instanceof FenceError || !('held' in source) || source.held !== false) throw error;
-    const refusal = await this.precheck(source).catch((reason: unknown) => reason);
-    throw isRefusal(refusal) ? refusal : error;
   }
 
   protected abstract createSchema(): Promise<void>;

@@ -1,0 +1,32 @@
+import { FenceError } from './fence-error.js';
+import type { Grant } from './grant.js';
+
+export interface TakeoverOptions {
+  /**
+   * How long a new leader waits for the open transactions of an older one before it ends them.
+   * Default: 3,000. If it cannot end them, it throws FENCE_BUSY after four times as long.
+   */
+  readonly takeoverAfterMs?: number;
+}
+
+/** The default is below Prisma's limit of 5 s for a transaction, which includes this wait. */
+const TAKEOVER_AFTER_MS = 3_000;
+const MAX_TAKEOVER_AFTER_MS = 3_600_000;
+
+/**
+ * FENCE_BUSY is thrown after this many times `takeoverAfterMs`. With the defaults, the server has
+ * by then closed an idle transaction by itself.
+ */
+export const BUSY_FACTOR = 4;
+
+export function parseTakeoverAfterMs({ takeoverAfterMs }: TakeoverOptions): number {
+  const value = takeoverAfterMs ?? TAKEOVER_AFTER_MS;
+  if (Number.isInteger(value) && value >= 1 && value <= MAX_TAKEOVER_AFTER_MS) return value;
+  throw new RangeError(`takeoverAfterMs must be an integer from 1 to ${MAX_TAKEOVER_AFTER_MS}`);
+}
+
+/** The retryable error for a write that could not start. `blocker` says what it waited for. */
+export function fenceBusy(grant: Grant, blocker: string, cause?: unknown): FenceError {
+  const message = `token ${grant.token} of lock ${grant.lock} is blocked by ${blocker}`;
+  return new FenceError('FENCE_BUSY', message, { ...grant, ...(cause !== undefined && { cause }) });
+}
