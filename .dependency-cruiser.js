@@ -17,7 +17,7 @@ const LAYERS = {
   dashboard: { libraries: ['preact'] },
   monitor: {
     types: ['protocol', 'server'],
-    values: ['raft', 'coordinator', 'transport', 'dashboard'],
+    values: ['raft', 'coordinator', 'transport', 'dashboard', 'client'],
   },
   testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
   cli: {

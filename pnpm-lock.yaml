@@ -29,6 +29,9 @@ importers:
       croner:
         specifier: 11.2.0
         version: 11.2.0
+      cronstrue:
+        specifier: 3.66.0
+        version: 3.66.0
       ioredis:
         specifier: '*'
         version: 6.2.0
@@ -253,6 +256,9 @@ importers:
       croner:
         specifier: 11.2.0
         version: 11.2.0
+      cronstrue:
+        specifier: 3.66.0
+        version: 3.66.0
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
@@ -335,6 +341,9 @@ importers:
 
   packages/monitor:
     dependencies:
+      '@raftd/client':
+        specifier: workspace:*
+        version: link:../client
       '@raftd/coordinator':
         specifier: workspace:*
         version: link:../coordinator
@@ -1946,6 +1955,10 @@ packages:
   croner@11.2.0:
     resolution: {integrity: sha512-+Aq6/3KuXdJLKVS7sjykUMyqgfIOogCJwcaqhB/6QU/toTrOnEWNhr5EPblhms5Wx+rlOr63N9m7al6lQR0NrQ==}
     engines: {node: '>=18.0'}
+
+  cronstrue@3.66.0:
+    resolution: {integrity: sha512-p/Vtxv04dpdayMBRhsUy8cMI5dQrDvqlRDybH8UQYORQl5Oi4nKrH1WNmLDlREEdo1FOcHBooZRmdi560G8afA==}
+    hasBin: true
 
   cross-spawn@7.0.6:
     resolution: {integrity: sha512-uV2QOWP2nWzsy2aMp8aRibhi9dlzF5Hgh5SHaB9OiTGEyDTiJJyx0uy51QXdyWbtAHNua4XJzUKca3OzKUd3vA==}
@@ -4930,6 +4943,8 @@ snapshots:
   cookie@2.0.2: {}
 
   croner@11.2.0: {}
+
+  cronstrue@3.66.0: {}
 
   cross-spawn@7.0.6:
     dependencies:

@@ -45,7 +45,11 @@ import { checked, checkOptions } from './options/check-options.js';
 import * as shapes from './options/shapes.js';
 import { toToken } from './keys/guards.js';
 import type { RecipeHost } from './recipes/host.js';
-import { type Job, schedule, type ScheduleOptions } from './recipes/schedule.js';
+import { JobHandle } from './recipes/jobs/handle.js';
+import type { Job, ScheduleOptions } from './recipes/jobs/plan.js';
+import { listJobs } from './recipes/jobs/read.js';
+import type { JobStatus } from './recipes/jobs/status.js';
+import { schedule } from './recipes/schedule.js';
 import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
 import { Auth } from './operators/auth.js';
 import { serializable } from './serializable.js';
@@ -177,6 +181,22 @@ export class Client {
   async schedule(name: string, options: ScheduleOptions, job: Job): Promise<void> {
     checkOptions(this.#core, shapes.SCHEDULE, options);
     await schedule(this.#recipeHost(), name, options, job);
+  }
+
+  /** Returns a handle to inspect and control the job that `schedule(name)` runs. */
+  job(name: string): JobHandle {
+    return new JobHandle(this.#recipeHost(), name);
+  }
+
+  /** Returns the status of each scheduled job whose name starts with `prefix`. */
+  async listJobs(
+    options: CallOptions & { readonly prefix?: string | undefined } = {},
+  ): Promise<{ readonly jobs: readonly JobStatus[] }> {
+    checkOptions(this.#core, shapes.JOB_LIST, options);
+    checkCall(options);
+    const { prefix = '', signal, timeoutMs } = options;
+    checkNamePrefix(prefix);
+    return { jobs: await listJobs(this.#recipeHost(), prefix, { signal, timeoutMs }) };
   }
 
   /**

@@ -131,8 +131,27 @@ export type {
   WatchScope,
 } from './watches/watch.js';
 export type { ReclaimOptions, WorkOptions } from './elections/work.js';
-export type { Job, MissedPolicy, ScheduleOptions, Tick } from './recipes/schedule.js';
-export type { ScheduleState } from './recipes/schedule-record.js';
+export type {
+  BackfillOptions,
+  JobDetail,
+  JobRequested,
+  JobRequestOptions,
+  JobRunsOptions,
+  JobTickOptions,
+} from './recipes/jobs/handle.js';
+export { JobHandle } from './recipes/jobs/handle.js';
+export type { Job, JobNotice, MissedPolicy, ScheduleOptions, Tick } from './recipes/jobs/plan.js';
+export type {
+  JobHistoryEntry,
+  JobNote,
+  JobRequest,
+  JobRun,
+  RunCause,
+  RunResult,
+  ScheduleState,
+} from './recipes/jobs/records.js';
+export type { TimeInput } from './recipes/jobs/requests.js';
+export type { JobState, JobStatus } from './recipes/jobs/status.js';
 export type { ShardBody, ShardOptions } from './recipes/shards.js';
 export {
   /** @deprecated Use `HeldLease` from `@raftd/client/internal`. */

@@ -16,3 +16,7 @@ export { DEFAULT_CORE_OPTIONS } from './core-options.js';
 export { realPorts } from './real-ports.js';
 export { type WatchHost, WatchStream } from './watches/watch-stream.js';
 export { authFrom, tlsFrom } from './security/environment.js';
+export { Calendar } from './recipes/calendar.js';
+export { onNodeClocksJumped } from './recipes/cluster-clock.js';
+export { ambiguities, describe as describeSchedule } from './recipes/cron-expression.js';
+export { toTimeMs } from './recipes/jobs/requests.js';

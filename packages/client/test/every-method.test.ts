@@ -142,6 +142,21 @@ const OF_CLIENT: Wrongs = {
   lock: names('lock', (no) => client.lock(no).acquire()),
   observe: options((no) => client.observe('k', no)),
   schedule: options((no) => client.schedule('s', no, body), { cron: '@daily' }),
+  job: [
+    ...names('job', (no) => client.job(no).show()),
+    ...['show', 'runs', 'trigger', 'retry', 'skip', 'pause', 'resume', 'remove'].flatMap((method) =>
+      options((no) => client.job('j')[method](no)),
+    ),
+    ...options((no) => client.job('j').backfill(no), { from: 0 }),
+    ...limits((no) => client.job('j').runs(no)),
+    ...each('reason', [5, null], (reason) => client.job('j').trigger({ reason })),
+    ...each('tick', [null, 'today', {}], (tick) => client.job('j').retry({ tick })),
+    ...each('id', ['1', 1.5], (id) => client.job('j').cancel(id)),
+  ],
+  listJobs: [
+    ...options((no) => client.listJobs(no)),
+    ...each('prefix', [{}, null, 5], (no) => client.listJobs({ prefix: no })),
+  ],
   shards: options((no) => client.shards('s', no, body), { count: 1 }),
   semaphore: [
     ...each('options', [null, 5], (no) => client.semaphore('s', no)),

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Calendar } from '../src/recipes/calendar.js';
+import { ambiguities, describe } from '../src/recipes/cron-expression.js';
 import { rebalance } from '../src/recipes/rebalance.js';
 
 // In 2026 Berlin skips 02:00 to 03:00 on 29 March and repeats it on 25 October.
@@ -21,22 +22,75 @@ test.each([
   }
 });
 
-test('shards stay even, and only those of a worker that joins or leaves move', () => {
-  const toggles = fc.array(fc.integer({ min: 1, max: 12 }), { maxLength: 30 });
-  const property = fc.property(fc.integer({ min: 1, max: 200 }), toggles, (count, changes) => {
-    const workers = new Set([0]);
-    let owners = rebalance([], [0], count);
-    for (const changed of changes) {
-      if (!workers.delete(changed)) workers.add(changed);
-      const next = rebalance(owners, [...workers], count);
-      const sizes = [...workers].map((worker) => next.filter((owner) => owner === worker).length);
-      expect(sizes.reduce((sum, size) => sum + size)).toBe(count);
-      expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
-      const isNeedless = (to, at) => to !== owners[at] && ![to, owners[at]].includes(changed);
-      expect(next.filter(isNeedless)).toEqual([]);
-      expect(rebalance(next, [...workers].reverse(), count)).toEqual(next);
-      owners = next;
-    }
-  });
-  fc.assert(property);
+test.each([
+  ['0/15 * * * *', '00:15:00', 'Every 15 minutes (UTC)'],
+  ['CRON_TZ=Europe/Berlin 0 3 * * *', '02:00:00', 'At 03:00, every day (Europe/Berlin)'],
+  [' TZ=Asia/Tokyo\t@DAILY ', '15:00:00', 'At 00:00, every day (Asia/Tokyo)'],
+  ['@every 90s', '00:01:30', 'Every 90s, counted from 1970-01-01 00:00 UTC'],
+  [
+    '0 9 1-7 * +THU',
+    '09:00:00',
+    'At 09:00, between day 1 and 7 of the month, but only on Thursday (UTC)',
+  ],
+])('%j is accepted without a warning', (cron, first, words) => {
+  const calendar = new Calendar(cron);
+  const firstMs = Date.parse(`2026-01-01T${first}Z`);
+  expect([calendar.after(Date.UTC(2026, 0, 1)), calendar.latest(firstMs + 1)]).toEqual([
+    firstMs,
+    firstMs,
+  ]);
+  expect([describe(calendar), ...ambiguities(calendar)]).toEqual([words]);
 });
+
+test.each([
+  ['0 12 * * ? *', undefined, "write '0 12 * * *'"],
+  ['cron(0 12 ? * 2-6 *)', undefined, "write '0 12 * * MON-FRI'"],
+  ['0 12 ? * 6#3 2030', undefined, "write '0 0 12 * * FRI#3 2030'"],
+  ['CRON_TZ=Asia/Tokyo @daily', 'UTC', 'timezone is UTC, but the expression names Asia/Tokyo'],
+  ['@every 90', undefined, 'needs an interval'],
+  ['@every 500ms', undefined, 'needs an interval'],
+])('%j is refused with advice', (cron, zone, advice) => {
+  expect(() => new Calendar(cron, zone)).toThrow(advice);
+});
+
+test.each([
+  ['0 0 1-7 * */7', 'UTC', /either the day .* unlike in a Linux crontab; write \+\*\/7/],
+  ['0 0 13 * FRI', 'UTC', /either the day/],
+  ['0 0 12 ? * 2', 'UTC', /not from 1 as Quartz/],
+  ['*/45 * * * *', 'UTC', /write @every 45m/],
+  ['0 0 */2 * *', 'UTC', /restarts each month/],
+  ['@daily', 'Etc/GMT+5', /which is UTC-5/],
+  ['@daily', 'EST', /name a place/],
+])('%j in %s gets a warning', (cron, zone, warning) => {
+  expect(ambiguities(new Calendar(cron, zone))).toEqual([expect.stringMatching(warning)]);
+});
+
+test('the remedy for two day fields means the first Sunday', () => {
+  const nextMs = new Calendar('0 0 1-7 * +*/7').after(Date.UTC(2026, 0, 5));
+  expect(nextMs).toBe(Date.UTC(2026, 1, 1));
+});
+
+test.each([false, true])(
+  'shards stay even, and only those of a worker that joins or leaves move (ranked: %s)',
+  (isRanked) => {
+    const ranked = (workers) =>
+      [...workers].sort((one, other) => ((one * 5) % 13) - ((other * 5) % 13));
+    const toggles = fc.array(fc.integer({ min: 1, max: 12 }), { maxLength: 30 });
+    const property = fc.property(fc.integer({ min: 1, max: 200 }), toggles, (count, changes) => {
+      const workers = new Set([0]);
+      let owners = rebalance([], [0], count);
+      for (const changed of changes) {
+        if (!workers.delete(changed)) workers.add(changed);
+        const next = rebalance(owners, ranked(workers), count, isRanked);
+        const sizes = [...workers].map((worker) => next.filter((owner) => owner === worker).length);
+        expect(sizes.reduce((sum, size) => sum + size)).toBe(count);
+        expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
+        const isNeedless = (to, at) => to !== owners[at] && ![to, owners[at]].includes(changed);
+        expect(next.filter(isNeedless)).toEqual([]);
+        expect(rebalance(next, [...workers].reverse(), count)).toEqual(next);
+        owners = next;
+      }
+    });
+    fc.assert(property);
+  },
+);

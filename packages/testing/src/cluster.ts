@@ -1,4 +1,5 @@
-import { type Client, type ConnectOptions, connectWith } from '@raftd/client';
+import { type Client, type ConnectOptions, connectWith, type TimeInput } from '@raftd/client';
+import { coreOf, onNodeClocksJumped, toTimeMs } from '@raftd/client/internal';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import type { VirtualProcess } from './runtime/process.js';
@@ -18,6 +19,11 @@ export interface TestClusterOptions {
   readonly seed?: number | undefined;
   /** The limit on virtual time for the whole test. Default: 2 minutes. */
   readonly limitMs?: number | undefined;
+  /**
+   * The date and time at which the cluster starts, as a date, milliseconds since 1970 or ISO 8601
+   * text with an offset. Default: 1 January 2026, 00:00 UTC.
+   */
+  readonly startTime?: TimeInput | undefined;
 }
 
 /** The target of a fault: a client or a node id. */
@@ -27,6 +33,10 @@ const TWO_MINUTES_MS = 120_000;
 const NODES_MAX = 9;
 const PORT = 7400;
 const ROUND_TRIP_MAX_MS = 5;
+/** Fencing tokens are derived from the wall clock, so a fixed start gives the same in every run. */
+const START_TIME = Date.UTC(2026, 0, 1);
+/** Long enough for a worker to win its election, or to start and record a run. */
+const SETTLE_MS = 250;
 
 /** Runs real servers and clients in this process, with virtual time and a virtual network. */
 export class TestCluster {
@@ -39,9 +49,12 @@ export class TestCluster {
   readonly #workers = new Map<Client, WorkerProcess>();
   readonly #random: (name: string) => () => number;
   #connects = 0;
+  /** The nodes' wall time at virtual time 0. */
+  #originMs: number;
 
   constructor(options: TestClusterOptions, onFailure: (error: Error) => void) {
-    const { nodes = 3, seed = 1, limitMs = TWO_MINUTES_MS } = options;
+    const { nodes = 3, seed = 1, limitMs = TWO_MINUTES_MS, startTime = START_TIME } = options;
+    this.#originMs = toTimeMs('startTime', startTime);
     if (!Number.isInteger(nodes) || nodes < 1 || nodes > NODES_MAX) {
       throw new RangeError(`nodes must be an integer from 1 to ${NODES_MAX}, not ${nodes}`);
     }
@@ -58,6 +71,7 @@ export class TestCluster {
     for (const member of this.#members) {
       const node = new TestNode(member, {
         time: this.#time,
+        originMs: () => this.#originMs,
         network: this.#network,
         members: this.#members,
         random: this.#random,
@@ -68,7 +82,12 @@ export class TestCluster {
     }
   }
 
-  /** Virtual time since the cluster started. */
+  /** The date and time on the nodes' clocks, which scheduled jobs follow. */
+  get date(): Date {
+    return new Date(this.#originMs + this.nowMs);
+  }
+
+  /** Virtual time since the cluster started. Jumps do not count. */
   get nowMs(): number {
     return this.#time.nowMs;
   }
@@ -91,6 +110,7 @@ export class TestCluster {
     this.#connects += 1;
     const worker = new WorkerProcess(`client-${this.#connects}`, {
       time: this.#time,
+      originMs: this.#originMs,
       network: this.#network,
       random: this.#random,
       nodeAt: (address) => this.#nodeAt(address),
@@ -117,6 +137,32 @@ export class TestCluster {
    */
   until(condition: () => boolean): Promise<void> {
     return this.#time.until(condition);
+  }
+
+  /**
+   * Moves `date` forward by `ms` without simulating the time in between, so that scheduled jobs
+   * become due. Timers and leases do not notice. A quarter of a second of virtual time passes
+   * before and after the jump, in which workers can start and run a short job.
+   */
+  async jump(ms: number): Promise<void> {
+    if (typeof ms !== 'number' || !(ms >= 0) || Number.isNaN(new Date(+this.date + ms).getTime()))
+      throw new RangeError(`ms must be a number of at least 0, not ${ms}`);
+    await this.#jumpTo(+this.date + Math.ceil(ms));
+  }
+
+  /** Like `jump`, but to a date and time. */
+  async jumpTo(time: TimeInput): Promise<void> {
+    const timeMs = toTimeMs('time', time);
+    if (timeMs < +this.date) throw new RangeError(`time must not be before ${this.date.toJSON()}`);
+    await this.#jumpTo(timeMs);
+  }
+
+  async #jumpTo(timeMs: number): Promise<void> {
+    await this.advance(SETTLE_MS);
+    this.#originMs = Math.max(this.#originMs, timeMs - this.nowMs);
+    for (const [client, { process }] of this.#workers)
+      process.run(() => onNodeClocksJumped(coreOf(client).ports.clock));
+    await this.advance(SETTLE_MS);
   }
 
   /** Steps a client's wall clock forward, or back if `ms` is negative. */

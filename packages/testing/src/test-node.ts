@@ -23,6 +23,8 @@ import type { AutoClock } from './auto-clock.js';
 
 export interface NodeDependencies {
   readonly time: AutoClock;
+  /** The wall time at virtual time 0. */
+  readonly originMs: () => number;
   readonly network: Network;
   readonly members: readonly MemberAddress[];
   readonly random: (name: string) => () => number;
@@ -116,9 +118,9 @@ export class TestNode {
   }
 
   #ports(process: VirtualProcess, peers: PeerTransport): Ports {
-    const { time, random } = this.#dependencies;
+    const { time, random, originMs } = this.#dependencies;
     return {
-      clock: clockOf(time),
+      clock: clockOf(time, originMs),
       timers: process,
       random: random(`${this.id}/${this.#starts}`),
       storage: this.#storage(process),

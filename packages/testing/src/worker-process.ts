@@ -8,6 +8,8 @@ import type { AutoClock } from './auto-clock.js';
 
 export interface WorkerDependencies {
   readonly time: AutoClock;
+  /** The wall time at virtual time 0. */
+  readonly originMs: number;
   readonly network: Network;
   readonly random: (name: string) => () => number;
   /** Resolves an address. `listener` is undefined while the node is down. */
@@ -51,12 +53,11 @@ export class WorkerProcess {
 
   ports(log: Logger = SILENT): ClientPorts {
     const { process } = this;
-    const { time, random } = this.#dependencies;
+    const { time, random, originMs } = this.#dependencies;
     const draw = random(`${this.name}/ids`);
-    const clock = clockOf(time);
     let ids = 0;
     return {
-      clock: { ...clock, wallMs: () => clock.wallMs() + this.clockOffsetMs },
+      clock: clockOf(time, () => originMs + this.clockOffsetMs),
       timers: process,
       random: random(this.name),
       randomId: () => {

@@ -1,23 +1,8 @@
 import { once } from 'node:events';
 import type { Tick } from '@raftd/client';
 import { expect, test } from 'vitest';
-import { type TestCluster, withTestCluster } from '../src/index.js';
-
-const START = Date.UTC(2026, 0, 1);
-const secondOf = ({ scheduledAt }: Tick) => (scheduledAt.getTime() - START) / 1_000;
-const stateOf = async (client) => (await client.get('schedule/job')).json();
-
-async function worker(cluster: TestCluster, job: (tick: Tick) => unknown, options = {}) {
-  const client = await cluster.connect();
-  const controller = new AbortController();
-  const defaults = { cron: '*/5 * * * * *', ttlMs: 3_000, signal: controller.signal };
-  const done = client.schedule('job', { ...defaults, ...options }, job);
-  const stop = () => {
-    controller.abort();
-    return done;
-  };
-  return { client, stop };
-}
+import { withTestCluster } from '../src/index.js';
+import { secondOf, stateOf, worker } from './jobs/worker.js';
 
 test('each tick runs once and on time, with skewed clocks, lost replies and a Raft failover', () =>
   withTestCluster({}, async (cluster) => {
@@ -120,7 +105,8 @@ test('bad options are refused by name before any campaign', () =>
     const client = await cluster.connect();
     const crons = [undefined, '', '61 * * * *', '0 0 30 2 *', '12:30'].map((cron) => ({ cron }));
     const others = [{ timezone: 'Mars/Base' }, { tz: 'UTC' }, { missed: 'some' }, { retries: -1 }];
-    for (const bad of [...crons, ...others]) {
+    const limits = [{ runTimeoutMs: 0 }, { runTimeout: 5 }, { maxCrashes: 0 }, { onNotice: 1 }];
+    for (const bad of [...crons, ...others, ...limits]) {
       const running = client.schedule('job', { cron: '@daily', ...bad }, () => undefined);
       await expect(running).rejects.toMatchObject({ details: { field: Object.keys(bad)[0] } });
     }
@@ -136,7 +122,8 @@ test('a worker that reaches only a node with a wrong clock runs no tick early', 
     const skew = (node) => (node.id === wrong ? { ...node, wallMs: node.wallMs + 30e8 } : node);
     client.status = async (options) => ({ nodes: (await status(options)).nodes.map(skew) });
     const ticks = [];
-    void client.schedule('j', { cron: '0 3 * * *', ttlMs: 30_000 }, (tick) => ticks.push(tick));
+    const options = { cron: '0 3 * * *', ttlMs: 30_000, onNotice: () => undefined };
+    void client.schedule('j', options, (tick) => ticks.push(tick));
     await cluster.advance(59_000);
     cluster.partition([client, wrong]);
     await cluster.advance(9_000);

@@ -233,15 +233,18 @@ export const OBSERVE_MANY: Shape<'signal' | 'prefix'> = shape({ signal: 1, prefi
 
 // Recipes
 
-export const SHARDS: Shape<Call | Lease | Work | 'id' | 'count'> = shape({
+export const SHARDS: Shape<Call | Lease | Work | 'id' | 'count' | 'onError'> = shape({
   ...call,
   ...lease,
   ...work,
   id: 1,
   count: 1,
+  onError: 1,
 });
+type Timing = 'cron' | 'timezone' | 'missed' | 'lateMs';
+type RunLimits = 'retries' | 'runTimeoutMs' | 'maxCrashes';
 export const SCHEDULE: Shape<
-  Exclusive | Work | 'reclaim' | 'cron' | 'timezone' | 'missed' | 'lateMs' | 'retries' | 'onError'
+  Exclusive | Work | Timing | RunLimits | 'reclaim' | 'onError' | 'onNotice'
 > = shape(
   {
     ...exclusive,
@@ -252,12 +255,30 @@ export const SCHEDULE: Shape<
     missed: 1,
     lateMs: 1,
     retries: 1,
+    runTimeoutMs: 1,
+    maxCrashes: 1,
+    onNotice: 1,
     onError: 1,
   },
   [
     [/^(tz|zone)$/, 'did you mean timezone?'],
     [/^(max)?(retry|retries|attempts)/, 'did you mean retries?'],
+    [/^(job|execution|tick)timeout/, 'did you mean runTimeoutMs?'],
     [/^shared$/, 'each scheduled run executes on only one worker'],
+    ...NO_CONDITIONS,
+  ],
+);
+export const JOB_LIST: Shape<Call | 'prefix'> = shape({ ...call, prefix: 1 });
+export const JOB_RUNS: Shape<Call | 'limit'> = shape({ ...call, limit: 1 });
+export const JOB_TICK: Shape<Call | 'reason' | 'tick'> = shape({ ...call, reason: 1, tick: 1 }, [
+  [/^(at|time|date|scheduledat.*|idempotencykey|key)$/, 'did you mean tick?'],
+  ...NO_CONDITIONS,
+]);
+export const JOB_BACKFILL: Shape<Call | 'reason' | 'from' | 'to'> = shape(
+  { ...call, reason: 1, from: 1, to: 1 },
+  [
+    [/^(end|until|through)/, 'did you mean to?'],
+    [/^dryrun$/, 'there is no dry run'],
     ...NO_CONDITIONS,
   ],
 );

@@ -4,31 +4,43 @@ import { isTransient } from '../errors.js';
 import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { KeyRange } from '../keys/keys.js';
+import type { RangePage } from '../keys/range.js';
 import type { Txn, TxnResult } from '../keys/txn.js';
+import type { Auth } from '../operators/auth.js';
 import type { Members } from '../operators/members.js';
 import type { ClusterStatus } from '../operators/status.js';
 import { pause } from '../pause.js';
 import type { ClientPorts } from '../ports.js';
+import type { ConnectionState } from '../watches/connection-states.js';
 
 /** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */
 export interface RecipeHost {
   readonly client: {
     readonly members: Pick<Members, 'list'>;
+    readonly auth: Pick<Auth, 'status'>;
     election(name: string): Election;
     group(name: string): Group;
     get(key: string, options: CallOptions): Promise<KeyValue | undefined>;
-    txn(txn: Txn): Promise<TxnResult>;
+    range(range: KeyRange, options: CallOptions): AsyncIterable<RangePage>;
+    rangeAll(range: KeyRange, options: CallOptions): Promise<RangePage>;
+    txn(txn: Txn, options?: CallOptions): Promise<TxnResult>;
+    states(options: Pick<CallOptions, 'signal'>): AsyncIterable<ConnectionState>;
     observe(
       range: KeyRange,
       options: Pick<CallOptions, 'signal'>,
     ): AsyncIterable<readonly KeyValue[]>;
     status(options: CallOptions): Promise<ClusterStatus>;
   };
-  readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>;
+  readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'randomId'>;
   readonly metrics: { duplicateJobAttempts: number };
 }
 
 const RETRY_MS = 250;
+
+/** How long to wait before user code that has failed `earlier` + 1 times in a row runs again. */
+export function retryDelayMs(earlier: number): number {
+  return Math.min(1_000 * 2 ** earlier, 60_000);
+}
 
 /**
  * Retries a call after temporary errors, without a limit. So that the retries stop, `call` must

@@ -1,18 +1,26 @@
+import { createHash } from 'node:crypto';
+import { callListener } from '../call-listener.js';
 import { checkCall } from '../calls/check-call.js';
 import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
 import { checkBody, type WorkOptions } from '../elections/work.js';
-import { invalidArgument, isStuck } from '../errors.js';
+import { invalidArgument, isStuck, RaftdError } from '../errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { checkName } from '../keys/keys.js';
+import { checkCallback, checkName } from '../keys/keys.js';
+import { pause } from '../pause.js';
 import { whenAborted, withEitherSignal } from '../when-aborted.js';
-import { retryTransient, type RecipeHost } from './host.js';
+import { retryDelayMs, retryTransient, type RecipeHost } from './host.js';
 import { rebalance } from './rebalance.js';
 
 export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions {
   /** The number of shards, from 1 to 4,096. All running workers must use the same count. */
   readonly count: number;
+  /**
+   * Called when the callback of a shard throws. The worker then keeps all its shards and calls the
+   * callback for this one again, after 1 s to 60 s. Default: the error ends `shards()`.
+   */
+  readonly onError?: ((error: unknown, shard: number) => void) | undefined;
 }
 
 /**
@@ -29,7 +37,20 @@ interface Task {
   readonly count: number;
   readonly work: WorkOptions;
   readonly body: ShardBody;
+  readonly onError: ShardOptions['onError'];
 }
+
+/** The value of a member's key. Workers of older versions do not set `ranks`. */
+interface WorkerInfo {
+  readonly count: number;
+  /** Whether the worker gives out the extra shards of an uneven division by `rankOf`. */
+  readonly ranks?: boolean;
+}
+
+/** A worker that is stopping moves its key from `ID` to `ID` plus this suffix. */
+const LEAVING = '/leaving';
+/** After a callback has worked this long, its next failure is retried after the shortest delay. */
+const RECOVERED_MS = 60_000;
 
 /**
  * Workers join the group `shards/NAME`, and each shard is the election `NAME/INDEX`. The elections
@@ -44,14 +65,15 @@ export async function shards(
 ): Promise<void> {
   checkCall(options);
   checkBody(body);
-  const { count, stuckAfterMs, onStuck, exitAfterMs, ...join } = options;
+  const { count, stuckAfterMs, onStuck, exitAfterMs, onError, ...join } = options;
   if (!Number.isInteger(count) || count < 1 || count > COUNT_MAX) {
     throw invalidArgument('count', `must be an integer from 1 to ${COUNT_MAX}`);
   }
-  const task = { name, count, body, work: { stuckAfterMs, onStuck, exitAfterMs } };
+  checkCallback('onError', onError);
+  const task = { name, count, body, onError, work: { stuckAfterMs, onStuck, exitAfterMs } };
   const group = host.client.group(`shards/${checkName('name', name)}`);
   while (options.signal?.aborted !== true) {
-    await group.run({ ...join, metadata: { count } }, (membership, signal) =>
+    await group.run({ ...join, metadata: { count, ranks: true } }, (membership, signal) =>
       new ShardWorker(host, task, membership).run(signal),
     );
   }
@@ -83,16 +105,39 @@ class ShardWorker {
       retryTransient(this.#host, () => this.#follow(signal)),
     ).catch((error: unknown) => this.#errors.push(error));
     this.#assign([]);
-    await Promise.all(this.#running);
+    await Promise.all([...this.#running, this.#leave()]);
     if (this.#errors.length > 0) throw this.#errors.find(isStuck) ?? this.#errors[0];
+  }
+
+  /**
+   * Leaves the group but keeps the lease, so that each shard moves as soon as its own callback has
+   * finished. If this fails, the shards move when the lease ends.
+   */
+  async #leave(): Promise<void> {
+    const { id, joinedAt: operand, lease, held, signal } = this.#membership;
+    if (!held || this.#running.size === 0) return;
+    const key = `${this.#prefix}${id}`;
+    const value = JSON.stringify({ count: this.#task.count });
+    const leaving = this.#host.client.txn(
+      {
+        compare: [{ key, target: 'create-revision', operator: '=', operand }],
+        then: [
+          { type: 'delete', key },
+          { type: 'put', key: `${key}${LEAVING}`, value, lease },
+        ],
+      },
+      { signal },
+    );
+    // Do not let an outage delay the end of `shards()`.
+    await Promise.race([leaving.catch(() => undefined), Promise.all(this.#running)]);
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
     try {
       for await (const records of this.#host.client.observe({ prefix: this.#prefix }, { signal })) {
-        const workers = this.#workersIn(records);
+        const { workers, isRanked } = this.#workersIn(records);
         if (signal.aborted || !workers.includes(this.#membership.joinedAt)) return;
-        this.#assign(this.#plan(records, workers));
+        this.#assign(this.#plan(records, workers, isRanked));
       }
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -101,33 +146,51 @@ class ShardWorker {
 
   /**
    * Returns the revisions at which the workers joined, which serve as their ids. Throws if this
-   * worker's shard count differs from that of the oldest worker.
+   * worker's shard count differs from that of the oldest worker, or of one that is still stopping.
    */
-  #workersIn(records: readonly KeyValue[]): readonly number[] {
-    const { count } = this.#task;
+  #workersIn(records: readonly KeyValue[]): { workers: readonly number[]; isRanked: boolean } {
+    const { name, count } = this.#task;
     const members = records
       .filter((record) => isMember(this.#prefix, record))
-      .map((record) => ({ ...record.json<{ count: number }>(), joinedAt: record.createRevision }))
+      .map((record) => ({
+        ...record.json<WorkerInfo>(),
+        joinedAt: record.createRevision,
+        id: record.keyText,
+      }))
       .sort((one, other) => one.joinedAt - other.joinedAt);
-    const agreed = members[0]?.count ?? count;
+    const leaving = records.find(({ keyText }) => {
+      const id = keyText.slice(this.#prefix.length, -LEAVING.length);
+      return keyText.endsWith(LEAVING) && id !== '' && !id.includes('/');
+    });
+    const agreed = (leaving?.json<WorkerInfo>() ?? members[0])?.count ?? count;
     if (agreed !== count) {
       throw invalidArgument('count', `is ${count}, but the running workers use ${agreed}`);
     }
-    return members.filter((member) => member.count === count).map(({ joinedAt }) => joinedAt);
+    const ranked = members
+      .filter((member) => member.count === count)
+      .map((member) => ({ ...member, rank: rankOf(name, member.id) }))
+      .sort((one, other) => one.rank - other.rank);
+    // All workers must compute the same assignment, so one older worker turns the ranking off.
+    const isRanked = ranked.every(({ ranks }) => ranks === true);
+    return { workers: ranked.map(({ joinedAt }) => joinedAt), isRanked };
   }
 
   /**
    * Computes the shard assignment and stores it as the starting point for the next rebalance. If
    * the write fails, that rebalance may move more shards than necessary.
    */
-  #plan(records: readonly KeyValue[], workers: readonly number[]): readonly number[] {
+  #plan(
+    records: readonly KeyValue[],
+    workers: readonly number[],
+    isRanked: boolean,
+  ): readonly number[] {
     const { client, ports } = this.#host;
     // The assignment's key is the group's prefix with nothing appended, so it cannot collide with a
     // member's key.
     const key = this.#prefix;
     const stored = records.find(({ keyText }) => keyText === key);
     const previous = stored?.valueText.split(',').map(Number) ?? [];
-    const owners = rebalance(previous, workers, this.#task.count);
+    const owners = rebalance(previous, workers, this.#task.count, isRanked);
     const value = owners.join(',');
     if (value === stored?.valueText) return owners;
     const operand = stored?.modRevision ?? 0;
@@ -179,12 +242,28 @@ class ShardWorker {
    * An error thrown after the shard was lost is not a failure.
    */
   async #work(shard: number, leadership: Leadership): Promise<void> {
-    try {
-      await this.#task.body(shard, leadership);
-    } catch (error) {
-      if (leadership.held) throw error;
-    }
+    const { body, onError } = this.#task;
+    const { clock, log, timers } = this.#host.ports;
     const { signal } = leadership;
+    for (let failures = 0; leadership.held; failures += 1) {
+      const startMs = clock.monotonicMs();
+      try {
+        await body(shard, leadership);
+        break;
+      } catch (error) {
+        if (!leadership.held) break;
+        const isInDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
+        if (onError === undefined || isInDoubt) throw error;
+        callListener(log, () => onError(error, shard));
+      }
+      if (clock.monotonicMs() - startMs >= RECOVERED_MS) failures = 0;
+      await pause(timers, retryDelayMs(failures), [signal]);
+    }
     if (!signal.aborted) await new Promise<void>((resolve) => whenAborted(signal, resolve));
   }
+}
+
+/** Orders the workers differently for each set of shards, so that small sets spread over them. */
+function rankOf(name: string, worker: string): number {
+  return createHash('sha256').update(`${name}\0${worker}`).digest().readUIntBE(0, 6);
 }

@@ -1,0 +1,283 @@
+// The keys and values of a scheduled job. All keys start with `schedule/NAME`, so one permission
+// covers them. Anyone with that permission can edit them, so the parsers trust no field.
+
+export const JOB_PREFIX = 'schedule/';
+/** The number of history entries kept for each job. */
+export const HISTORY_SIZE = 100;
+
+export const recordKey = (name: string): string => `${JOB_PREFIX}${name}`;
+export const historyPrefix = (name: string): string => `${recordKey(name)}#history/`;
+export const requestPrefix = (name: string): string => `${recordKey(name)}#request/`;
+
+/** Entries reuse keys in turn, so a new entry replaces the oldest. */
+export function historyKey(name: string, id: number): string {
+  return `${historyPrefix(name)}${String(id % HISTORY_SIZE).padStart(2, '0')}`;
+}
+
+/** The fields of the key `schedule/NAME` that workers of every version read and write. */
+export interface ScheduleState {
+  /**
+   * The ISO 8601 time up to which ticks have been started or skipped. Initially, the creation time.
+   */
+  readonly tick: string;
+  /** The current attempt number for the run scheduled at `tick`, or 0 if that run is finished. */
+  readonly attempt: number;
+  /** Totals since the schedule was created. */
+  readonly completed: number;
+  readonly failed: number;
+  readonly duplicateAttempts: number;
+}
+
+/** An expression that applies from `sinceMs` (exclusive) until the next one takes over. */
+export interface StoredSchedule {
+  readonly cron: string;
+  readonly timezone: string;
+  /** Undefined for a job's first schedule. */
+  readonly sinceMs?: number | undefined;
+}
+
+export type RunCause = 'schedule' | 'trigger' | 'retry' | 'backfill';
+export type RunResult = 'succeeded' | 'failed' | 'interrupted' | 'timed-out' | 'skipped';
+
+export interface RunStart {
+  /** The tick. */
+  readonly scheduledAtMs: number;
+  /** 0 for a tick that was skipped before any attempt. */
+  readonly attempt: number;
+  readonly worker: string;
+  /** The fencing token in decimal. */
+  readonly token: string;
+  readonly startedAtMs: number;
+  readonly cause: RunCause;
+  /** Who requested or skipped the run, as their client reported it, and why. */
+  readonly user?: string | undefined;
+  readonly reason?: string | undefined;
+}
+
+/** One attempt at a tick. */
+export interface JobRun extends RunStart {
+  readonly type: 'run';
+  /** Increases with each entry of a job's history. */
+  readonly id: number;
+  readonly result: RunResult | 'running';
+  readonly endedAtMs?: number | undefined;
+  readonly error?: string | undefined;
+  readonly exitCode?: number | undefined;
+  /** If several ticks were skipped together, the first one. `scheduledAtMs` is the last. */
+  readonly skippedFromMs?: number | undefined;
+}
+
+/** A change of the schedule, or ticks that a worker of an older version ran without a history. */
+export interface JobNote {
+  readonly type: 'schedule-changed' | 'unrecorded-runs';
+  readonly id: number;
+  readonly atMs: number;
+  readonly worker: string;
+  readonly text: string;
+}
+
+export type JobHistoryEntry = JobRun | JobNote;
+
+/** A tick that has been started, but has not succeeded, failed or been skipped yet. */
+export interface Unfinished {
+  readonly scheduledAtMs: number;
+  readonly attempt: number;
+  readonly failures: number;
+  /** Consecutive attempts during which the worker died. */
+  readonly crashes: number;
+  /** The id of the request that the tick belongs to. Undefined for a scheduled tick. */
+  readonly request?: number | undefined;
+}
+
+/**
+ * The JSON value of the key `schedule/NAME`. Workers of older versions update the fields of
+ * `ScheduleState` and copy the others, which can therefore be out of date.
+ */
+export interface JobRecord extends ScheduleState {
+  /** Oldest first. The last one is in force. */
+  readonly schedules?: readonly StoredSchedule[] | undefined;
+  readonly description?: string | undefined;
+  /** The first tick after `tick`, or null if there is none. */
+  readonly nextMs?: number | null | undefined;
+  /** The writer's token and totals, which reveal later writes by an older version. */
+  readonly written?: Written | undefined;
+  /** The id of the next history entry. */
+  readonly nextId?: number | undefined;
+  readonly unfinished?: Unfinished | undefined;
+  /** The attempt in progress. `stopping` means that its worker is shutting down. */
+  readonly running?: (RunStart & { readonly stopping?: boolean }) | undefined;
+  /** The last run that ended, with a shortened error. */
+  readonly last?: JobRun | undefined;
+  readonly succeededAtMs?: number | undefined;
+  /** The last finished tick of a request that has further ticks. */
+  readonly served?: { readonly request: number; readonly throughMs: number } | undefined;
+}
+
+interface Written {
+  readonly token: string;
+  readonly completed: number;
+  readonly failed: number;
+}
+
+/** An operator's request that the leader has not finished yet. */
+export interface JobRequest {
+  /** The revision at which the request was made. */
+  readonly id: number;
+  readonly action: Exclude<RunCause, 'schedule'> | 'skip';
+  /** In ascending order. */
+  readonly ticksMs: readonly number[];
+  readonly user?: string | undefined;
+  readonly reason?: string | undefined;
+}
+
+type Check = (value: unknown) => boolean;
+
+const isText: Check = (value) => typeof value === 'string';
+const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const isTime: Check = (value) => typeof value === 'number' && Math.abs(value) <= 8.64e15;
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
+const oneOf =
+  (...choices: readonly unknown[]): Check =>
+  (value) =>
+    choices.includes(value);
+const listOf =
+  (check: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.length > 0 && value.every(check);
+
+function having(fields: Readonly<Record<string, Check>>): Check {
+  const checks = Object.entries(fields);
+  return (value) =>
+    typeof value === 'object' &&
+    value !== null &&
+    checks.every(([name, check]) => check(Reflect.get(value, name)));
+}
+
+const ORIGIN = { user: optional(isText), reason: optional(isText) };
+const START = {
+  scheduledAtMs: isTime,
+  attempt: isCount,
+  worker: isText,
+  token: isText,
+  startedAtMs: isTime,
+  cause: oneOf('schedule', 'trigger', 'retry', 'backfill'),
+  ...ORIGIN,
+};
+const isRun = having({
+  ...START,
+  type: oneOf('run'),
+  id: isCount,
+  result: oneOf('succeeded', 'failed', 'interrupted', 'timed-out', 'skipped'),
+  endedAtMs: isTime,
+  error: optional(isText),
+  exitCode: optional(Number.isSafeInteger),
+  skippedFromMs: optional(isTime),
+});
+const isNote = having({
+  type: oneOf('schedule-changed', 'unrecorded-runs'),
+  id: isCount,
+  atMs: isTime,
+  worker: isText,
+  text: isText,
+});
+const isRequest = having({
+  action: oneOf('trigger', 'retry', 'backfill', 'skip'),
+  ticksMs: listOf(isTime),
+  ...ORIGIN,
+});
+const isState = having({
+  tick: (tick) => isText(tick) && !Number.isNaN(parseTime(tick as string)),
+  attempt: optional(Number.isSafeInteger),
+});
+
+const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
+  attempt: isCount,
+  completed: isCount,
+  failed: isCount,
+  duplicateAttempts: isCount,
+  schedules: listOf(having({ cron: isText, timezone: isText, sinceMs: optional(isTime) })),
+  description: isText,
+  nextMs: (value) => value === null || isTime(value),
+  written: having({ token: isText, completed: isCount, failed: isCount }),
+  nextId: isCount,
+  unfinished: having({
+    scheduledAtMs: isTime,
+    attempt: isCount,
+    failures: isCount,
+    crashes: isCount,
+    request: optional(isCount),
+  }),
+  running: having(START),
+  last: isRun,
+  succeededAtMs: isTime,
+  served: having({ request: isCount, throughMs: isTime }),
+} satisfies Record<Exclude<keyof JobRecord, 'tick'>, Check>);
+
+export const NO_COUNTS: Omit<ScheduleState, 'tick'> = {
+  attempt: 0,
+  completed: 0,
+  failed: 0,
+  duplicateAttempts: 0,
+};
+
+/** Parses an ISO 8601 time. Returns NaN without an offset, because the zone would be a guess. */
+export function parseTime(text: string): number {
+  return /T.*(Z|[+-]\d\d:\d\d)$/.test(text) ? Date.parse(text) : Number.NaN;
+}
+
+export const iso = (timeMs: number): string => new Date(timeMs).toISOString();
+
+const decoder = new TextDecoder();
+
+function parseJson(value: Uint8Array): unknown {
+  try {
+    return JSON.parse(decoder.decode(value));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns undefined unless the value is a job's record. Drops fields of the wrong type. */
+export function parseRecord(value: Uint8Array): JobRecord | undefined {
+  const json = parseJson(value) as Record<string, unknown>;
+  if (!isState(json)) return undefined;
+  for (const [name, check] of RECORD_FIELDS) if (!check(json[name])) delete json[name];
+  return { tick: '', ...NO_COUNTS, ...json };
+}
+
+export function parseEntry(value: Uint8Array): JobHistoryEntry | undefined {
+  const json = parseJson(value);
+  return isRun(json) || isNote(json) ? (json as JobHistoryEntry) : undefined;
+}
+
+export function parseRequest(value: Uint8Array, id: number): JobRequest | undefined {
+  const json = parseJson(value);
+  if (!isRequest(json)) return undefined;
+  const { action, ticksMs, user, reason } = json as JobRequest;
+  return { id, action, ticksMs, user, reason };
+}
+
+/** The tick that was started last, unless it is finished. */
+export function unfinishedOf({ tick, attempt, unfinished }: JobRecord): Unfinished | undefined {
+  if (attempt === 0) return unfinished?.request === undefined ? undefined : unfinished;
+  const scheduledAtMs = Date.parse(tick);
+  const isKnown = unfinished?.scheduledAtMs === scheduledAtMs && unfinished.request === undefined;
+  return { failures: 0, crashes: 0, ...(isKnown && unfinished), scheduledAtMs, attempt };
+}
+
+/** The ticks that a worker of an older version has finished since the history was last written. */
+export function unrecordedOf(
+  record: JobRecord,
+): Pick<ScheduleState, 'completed' | 'failed'> | undefined {
+  const completed = Math.max(0, record.completed - (record.written?.completed ?? 0));
+  const failed = Math.max(0, record.failed - (record.written?.failed ?? 0));
+  return completed + failed > 0 ? { completed, failed } : undefined;
+}
+
+/** The ticks of a request that are not finished yet. */
+export function ticksLeft({ served }: JobRecord, { id, ticksMs }: JobRequest): readonly number[] {
+  return served?.request === id ? ticksMs.filter((tickMs) => tickMs > served.throughMs) : ticksMs;
+}

@@ -1,0 +1,199 @@
+import {
+  iso,
+  type JobHistoryEntry,
+  type JobRecord,
+  type JobRun,
+  type RunResult,
+  unfinishedOf,
+  unrecordedOf,
+} from './records.js';
+
+/** A job counts as overdue once a tick has waited this long, which allows for a failover. */
+export const OVERDUE_AFTER_MS = 30_000;
+
+/** The first of these that applies. The first five come with a `problem`. */
+export type JobState =
+  | 'paused'
+  | 'no-worker'
+  | 'failing'
+  /** One run has been going on for so long that the next tick is overdue. */
+  | 'stuck'
+  | 'overdue'
+  | 'running'
+  /** The expression has no future tick. */
+  | 'finished'
+  | 'idle';
+
+/** Fields whose value is unknown are undefined, as for a job that only older workers have run. */
+export interface JobStatus {
+  readonly name: string;
+  readonly state: JobState;
+  /** What is wrong and why, in words. */
+  readonly problem: string | undefined;
+  readonly cron: string | undefined;
+  readonly timezone: string | undefined;
+  /** The schedule in words. */
+  readonly description: string | undefined;
+  /** The first tick that has not started. It is in the past if the job is behind. */
+  readonly nextRunAtMs: number | undefined;
+  /** How long a tick has been waiting to start, or to finish after a failure or interruption. */
+  readonly overdueMs: number;
+  /** Whether the last run failed or timed out, or a tick is being retried after a failure. */
+  readonly failing: boolean;
+  readonly finished: boolean;
+  readonly paused: boolean;
+  /** The leading worker. Null if there is none, undefined if the user may not observe it. */
+  readonly worker: string | null | undefined;
+  /** The leader and the candidates. */
+  readonly workers: number | undefined;
+  readonly running: JobRun | undefined;
+  /** The last run that ended. Its error is shortened; the history has all of it. */
+  readonly lastRun: JobRun | undefined;
+  readonly lastResult: RunResult | undefined;
+  readonly lastSuccessAtMs: number | undefined;
+  readonly completed: number;
+  readonly failed: number;
+  readonly duplicateAttempts: number;
+}
+
+/** The part of a job's election that its status depends on. */
+export interface JobElection {
+  readonly leader: { readonly candidate: string; readonly token: bigint } | undefined;
+  readonly workers: number;
+  readonly paused: boolean;
+}
+
+/** `election` is undefined if the user may not observe it. */
+export function jobStatus(
+  name: string,
+  record: JobRecord,
+  election: JobElection | undefined,
+  nowMs: number,
+): JobStatus {
+  const { completed, failed, duplicateAttempts, description, nextMs } = record;
+  const open = openRun(record, election);
+  const running = open?.result === 'running' ? open : undefined;
+  const last = lastOutcome(record, open);
+  const unfinished = unfinishedOf(record);
+  // An older worker moves `tick` without updating `nextMs`.
+  const isNextKnown = typeof nextMs === 'number' && nextMs > Date.parse(record.tick);
+  const nextRunAtMs = isNextKnown ? nextMs : undefined;
+  const isOlder = isLedByOlder(record, election);
+  const { failures = 0, crashes = 0 } = unfinished ?? {};
+  const isHeldUp = failures > 0 || crashes > 1 || (running === undefined && !isOlder);
+  const heldUpMs = isHeldUp && unfinished?.request === undefined && unfinished?.scheduledAtMs;
+  const dueMs = heldUpMs || nextRunAtMs;
+  const facts = {
+    cron: record.schedules?.at(-1)?.cron,
+    timezone: record.schedules?.at(-1)?.timezone,
+    description,
+    nextRunAtMs,
+    overdueMs: Math.max(0, Math.floor(nowMs - (dueMs ?? nowMs))),
+    failing: failures > 0 || last.lastResult === 'failed' || last.lastResult === 'timed-out',
+    finished: nextMs === null && unfinished === undefined,
+    paused: election?.paused ?? false,
+    worker: election && (election.leader?.candidate ?? null),
+    workers: election?.workers,
+    running,
+    ...last,
+    completed,
+    failed,
+    duplicateAttempts,
+  };
+  const isBusy = running !== undefined || (isOlder && record.attempt > 0);
+  const [state, why] = diagnose(facts, { nowMs, isOlder, isBusy });
+  const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
+  const late = isOverdue ? `the tick ${iso(dueMs)} is ${span(facts.overdueMs)} overdue: ` : '';
+  return { name, state, problem: why && `${late}${why}`, ...facts };
+}
+
+function diagnose(
+  job: Omit<JobStatus, 'name' | 'state' | 'problem'>,
+  { nowMs, isOlder, isBusy }: { nowMs: number; isOlder: boolean; isBusy: boolean },
+): readonly [JobState, why?: string] {
+  const { running, lastRun, worker } = job;
+  const isOverdue = job.overdueMs >= OVERDUE_AFTER_MS;
+  const outcome = lastRun === undefined ? 'a run of an older worker failed' : runText(lastRun);
+  const also = job.failing ? `, and ${outcome}` : '';
+  if (job.paused) return ['paused', `the job is paused${also}`];
+  if (job.workers === 0 && !job.finished) return ['no-worker', `no worker is connected${also}`];
+  if (isOverdue && running !== undefined && nowMs - running.startedAtMs >= OVERDUE_AFTER_MS) {
+    const time = span(nowMs - running.startedAtMs);
+    const stuck = `${attemptText(running)} has been running for ${time}${also}`;
+    return [job.failing ? 'failing' : 'stuck', stuck];
+  }
+  if (job.failing) return ['failing', outcome];
+  if (!isOverdue) return [isBusy ? 'running' : job.finished ? 'finished' : 'idle'];
+  if (isOlder) {
+    const why = isBusy ? 'is still running a tick' : 'has not started it';
+    return ['overdue', `the leader ${worker} ${why}; it is an older worker or another program`];
+  }
+  if (lastRun?.result === 'interrupted') return ['overdue', outcome];
+  if (running !== undefined) return ['overdue', `${running.worker} is running other ticks first`];
+  if (worker === undefined) return ['overdue', 'no worker has started it'];
+  return ['overdue', worker === null ? 'no worker leads' : `${worker} has not started it yet`];
+}
+
+/** Whether the election's leader has not written the record in the current format. */
+export function isLedByOlder({ written }: JobRecord, election: JobElection | undefined): boolean {
+  return election?.leader !== undefined && String(election.leader.token) !== written?.token;
+}
+
+/** The attempt whose end is not recorded. It was interrupted if its worker no longer leads. */
+function openRun(record: JobRecord, election: JobElection | undefined): JobRun | undefined {
+  if (record.running === undefined) return undefined;
+  const { stopping, ...start } = record.running;
+  const run = { type: 'run', id: record.nextId ?? 0, ...start } as const;
+  if (election === undefined || String(election.leader?.token) === start.token)
+    return { ...run, result: 'running' };
+  const error = stopping === true ? 'the worker was stopped' : 'the worker no longer leads';
+  return { ...run, result: 'interrupted', error };
+}
+
+/** The stored entries and the attempt whose end is not recorded, newest first. */
+export function withOpenRun(
+  entries: readonly JobHistoryEntry[],
+  record: JobRecord,
+  election: JobElection | undefined,
+): readonly JobHistoryEntry[] {
+  const open = openRun(record, election);
+  const isListed = open === undefined || entries.some(({ id }) => id === open.id);
+  return (isListed ? entries : [...entries, open]).toSorted((one, other) => other.id - one.id);
+}
+
+function lastOutcome(
+  record: JobRecord,
+  open: JobRun | undefined,
+): Pick<JobStatus, 'lastRun' | 'lastResult' | 'lastSuccessAtMs'> {
+  const unrecorded = unrecordedOf(record);
+  const lastSuccessAtMs = record.succeededAtMs;
+  if (unrecorded === undefined) {
+    const lastRun = open?.result === 'interrupted' ? open : record.last;
+    return { lastRun, lastResult: lastRun?.result as RunResult | undefined, lastSuccessAtMs };
+  }
+  // An older worker stores only totals, so its last result is known only if all are the same.
+  if (unrecorded.failed === 0)
+    return {
+      lastRun: undefined,
+      lastResult: 'succeeded',
+      lastSuccessAtMs: Date.parse(record.tick),
+    };
+  const lastResult = unrecorded.completed === 0 ? 'failed' : undefined;
+  return { lastRun: undefined, lastResult, lastSuccessAtMs };
+}
+
+function attemptText({ attempt, scheduledAtMs, worker }: JobRun): string {
+  return `attempt ${attempt} of ${iso(scheduledAtMs)} on ${worker}`;
+}
+
+function runText(run: JobRun): string {
+  const verb = run.result === 'interrupted' ? 'was interrupted' : run.result.replace('-', ' ');
+  return `${attemptText(run)} ${verb}${run.error === undefined ? '' : `: ${run.error}`}`;
+}
+
+function span(ms: number): string {
+  const seconds = Math.floor(ms / 1_000);
+  if (seconds < 120) return `${seconds} s`;
+  if (seconds < 7_200) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172_800 ? `${Math.floor(seconds / 3_600)} h` : `${Math.floor(ms / 864e5)} days`;
+}

@@ -1,0 +1,191 @@
+import { once } from 'node:events';
+import { expect, test } from 'vitest';
+import { withTestCluster } from '../../src/index.js';
+import { DAY, HOUR, historyOf, stateOf, untilAborted, worker } from './worker.js';
+
+const DAILY = { cron: '0 2 * * *', ttlMs: 1_000 };
+const never = () => new Promise(() => undefined);
+
+/** Starts workers one after the other, and ends each while it runs the first tick. */
+async function interrupt(cluster, times: number, end: (worker) => unknown, options = {}) {
+  for (let count = 0; count < times; count += 1) {
+    let hasStarted = false;
+    const job = () => {
+      hasStarted = true;
+      return never();
+    };
+    const doomed = await worker(cluster, job, { ...DAILY, ...options });
+    if (count === 0) await cluster.jump(3 * HOUR);
+    await cluster.until(() => hasStarted);
+    await end(doomed);
+  }
+  const last = await worker(cluster, () => undefined, { ...DAILY, ...options });
+  await cluster.advance(3_000);
+  return last;
+}
+
+test('a tick that kills its worker 10 times fails, and the next tick runs', () =>
+  withTestCluster({}, async (cluster) => {
+    const { client, logged } = await interrupt(cluster, 10, (it) => cluster.stop(it.client));
+    const { problem } = await client.job('job').show();
+    expect(problem).toMatch(/attempt 10 .* failed: the worker died.* 10 attempts in a row/);
+    expect(logged('job_crashed')).toHaveLength(1);
+    await cluster.jump(DAY);
+    expect((await historyOf(client)).slice(-3)).toEqual([
+      '01-01T02:00 9 interrupted',
+      '01-01T02:00 10 failed',
+      '01-02T02:00 1 succeeded',
+    ]);
+    expect(await stateOf(client)).toMatchObject({ completed: 1, failed: 1 });
+  }));
+
+test('retries: Infinity lifts the limit on crashes', () =>
+  withTestCluster({}, async (cluster) => {
+    const kill = (it) => cluster.stop(it.client);
+    const { client } = await interrupt(cluster, 11, kill, { retries: Infinity });
+    expect((await historyOf(client)).at(-1)).toBe('01-01T02:00 12 succeeded');
+  }));
+
+test.each(['stop', 'close', 'evict'])(
+  'after %s, a killed worker does not count as a crash',
+  (how) =>
+    withTestCluster({}, async (cluster) => {
+      const operator = (await cluster.connect()).election('job');
+      const end = async ({ client, stop, done }) => {
+        done.catch(() => undefined);
+        if (how === 'stop') void stop();
+        if (how === 'close') void client.close();
+        if (how === 'evict')
+          await operator.evict({ expectToken: (await operator.show()).leader.token });
+        await cluster.advance(100);
+        cluster.stop(client);
+      };
+      const { client } = await interrupt(cluster, 2, end, { maxCrashes: 1 });
+      expect((await historyOf(client)).at(-1)).toBe('01-01T02:00 3 succeeded');
+    }),
+);
+
+test('failures count towards retries across workers', () =>
+  withTestCluster({}, async (cluster) => {
+    const start = () => worker(cluster, () => Promise.reject('no'), { ...DAILY, retries: 1 });
+    const first = await start();
+    await cluster.jump(3 * HOUR);
+    await first.stop();
+    await start();
+    await cluster.advance(5_000);
+    expect(await historyOf(first.client)).toEqual(['01-01T02:00 1 failed', '01-01T02:00 2 failed']);
+  }));
+
+test('a run that hangs is reported by every worker once the next tick is overdue', () =>
+  withTestCluster({}, async (cluster) => {
+    const workers = [await worker(cluster, never), await worker(cluster, never)];
+    await cluster.advance(45_000);
+    const stuck = /tick \S+:10.000Z is 3\d s overdue: attempt 1 of \S+ on client has been running/;
+    for (const { logged } of workers)
+      expect(logged('job_overdue')).toEqual([expect.stringMatching(stuck)]);
+    expect((await workers[0].client.job('job').show()).state).toBe('stuck');
+  }));
+
+test.each([
+  ['throws', untilAborted],
+  ['returns', ({ signal }) => once(signal, 'abort')],
+])('a run that %s after its time limit has timed out, and is retried', (_, job) =>
+  withTestCluster({}, async (cluster) => {
+    const errors: string[] = [];
+    const onError = (error) => errors.push(error.code);
+    const options = { ...DAILY, runTimeoutMs: 2_000, retries: 1, onError };
+    const { client } = await worker(cluster, job, options);
+    await cluster.jump(3 * HOUR);
+    await cluster.advance(8_000);
+    const runs = await client.job('job').runs();
+    expect(runs.map((run) => [run.result, run.endedAtMs - run.startedAtMs < 2_100])).toEqual(
+      Array(2).fill(['timed-out', true]),
+    );
+    expect(errors).toEqual(['TIMEOUT', 'TIMEOUT']);
+    expect(await stateOf(client)).toMatchObject({ attempt: 0, failed: 1 });
+  }),
+);
+
+test('a run that ignores its time limit loses its token, and the next tick runs', () =>
+  withTestCluster({}, async (cluster) => {
+    const ticks = [];
+    const job = (tick) => (ticks.push(tick) === 1 ? never() : undefined);
+    const options = { ...DAILY, runTimeoutMs: 500, stuckAfterMs: 500 };
+    const { client, logged } = await worker(cluster, job, options);
+    await cluster.jump(3 * HOUR);
+    await cluster.advance(2_000);
+    await cluster.jump(DAY);
+    expect(await historyOf(client)).toEqual(['01-01T02:00 1 timed-out', '01-02T02:00 1 succeeded']);
+    const guard = { election: 'job', token: ticks[0].token };
+    await expect(client.put('late', '', { guard })).rejects.toMatchObject({ code: 'FENCED' });
+    expect(logged('job_run_abandoned')).toHaveLength(1);
+  }));
+
+test("with onStuck: 'exit', a run that ignores its time limit ends the process", () =>
+  withTestCluster({}, async (cluster) => {
+    await worker(cluster, never, {
+      ...DAILY,
+      runTimeoutMs: 500,
+      stuckAfterMs: 1_500,
+      onStuck: 'exit',
+    });
+    await cluster.jump(3 * HOUR);
+    await cluster.advance(5_000);
+    const status = await (await cluster.connect()).job('job').show();
+    expect(status).toMatchObject({ state: 'no-worker', lastResult: 'timed-out' });
+  }));
+
+test('a tick that is retried forever shows as failing and overdue', () =>
+  withTestCluster({}, async (cluster) => {
+    const job = () => Promise.reject(new Error('declined', { cause: new Error('no funds') }));
+    const { client, logged } = await worker(cluster, job, { retries: Infinity });
+    await cluster.advance(40_000);
+    const status = await client.job('job').show();
+    expect(status).toMatchObject({ state: 'failing', failing: true, failed: 0 });
+    expect(status.overdueMs).toBeGreaterThan(30_000);
+    expect(logged('job_overdue')[0]).toMatch(/overdue: attempt \d .* failed: declined: no funds$/);
+  }));
+
+test('the leader and a candidate say that they lost the cluster, and that it is back', () =>
+  withTestCluster({}, async (cluster) => {
+    const start = () => worker(cluster, () => undefined, DAILY);
+    const workers = [await start(), await start()];
+    await cluster.advance(1_000);
+    for (const node of cluster.nodes) cluster.stop(node);
+    await cluster.advance(5_000);
+    expect(workers.flatMap(({ logged }) => logged('job_leadership_lost'))).toHaveLength(1);
+    for (const { logged } of workers) expect(logged('job_cluster_unreachable')[0]).toMatch(/down/);
+    for (const node of cluster.nodes) cluster.start(node);
+    await cluster.advance(15_000);
+    for (const { logged } of workers) expect(logged('job_cluster_reachable')).toHaveLength(1);
+  }));
+
+test('a worker logs its schedule in words, and says when no run is left', () =>
+  withTestCluster({}, async (cluster) => {
+    const ended = await worker(cluster, never, { cron: '0 0 0 1 1 * 2020' });
+    await ended.done;
+    expect(ended.logged('job_finished')).toEqual([expect.stringContaining('no future run')]);
+    expect(await ended.client.job('job').show()).toMatchObject({ state: 'finished' });
+    const { logged } = await worker(cluster, never, { cron: '0 3 * * *', timezone: 'Asia/Tokyo' });
+    await cluster.advance(500);
+    expect(logged('job_scheduled')).toEqual([
+      "job 'job': At 03:00, every day (Asia/Tokyo); next run at 2026-01-01T18:00:00.000Z",
+    ]);
+  }));
+
+test("missed: 'skip' repeats an interrupted run days later, and records the ticks it skips", () =>
+  withTestCluster({}, async (cluster) => {
+    const options = { ...DAILY, missed: 'skip', lateMs: 5_000 };
+    const first = await worker(cluster, untilAborted, options);
+    await cluster.jump(2 * HOUR);
+    await first.stop();
+    await cluster.jump(3 * DAY + HOUR);
+    const { client, logged } = await worker(cluster, () => undefined, options);
+    await cluster.advance(1_000);
+    expect(await historyOf(client)).toEqual([
+      '01-01T02:00 1 interrupted',
+      '01-01T02:00 2 succeeded',
+      '01-04T02:00 0 skipped',
+    ]);
+    expect(logged('job_skipped')[0]).toMatch(/01-02T02:00.* to .*01-04T02:00/);
+  }));
