@@ -59,6 +59,8 @@ describe.runIf(process.platform === 'linux')('a session', () => {
       await sleep(10);
     }
     const zombie = Number(parent.said);
+    // The session exists only once setsid has run.
+    while (!isSessionAlive(zombie)) await sleep(10);
     process.kill(zombie, 'SIGKILL');
     while (isSessionAlive(zombie)) await sleep(10);
     expect(() => process.kill(zombie, 0)).not.toThrow();
@@ -68,8 +70,18 @@ describe.runIf(process.platform === 'linux')('a session', () => {
   test('is found by the variables that its first process was started with', async () => {
     const grant = { RAFTD_TOKEN: '42', RAFTD_HOLDER: `session-test/${process.pid}` };
     const { pid } = await start('echo; exec sleep 600', grant);
-    expect(sessionStartedWith(grant)).toBe(pid);
-    expect(sessionStartedWith({ ...grant, RAFTD_TOKEN: '43' })).toBeUndefined();
+    expect(await sessionStartedWith(grant)).toBe(pid);
+    expect(await sessionStartedWith({ ...grant, RAFTD_TOKEN: '43' })).toBeUndefined();
+    await endAll(pid);
+  });
+
+  test('is found even if its variables are not visible at first, as during exec', async () => {
+    const grant = { RAFTD_HOLDER: `session-test/${process.pid}/late` };
+    const exec = `exec env RAFTD_HOLDER=${grant.RAFTD_HOLDER} sleep 600`;
+    const { pid } = await start(`trap '${exec}' USR1; echo; sleep 600 & wait`);
+    const found = sessionStartedWith(grant);
+    process.kill(pid, 'SIGUSR1');
+    expect(await found).toBe(pid);
     await endAll(pid);
   });
 });

@@ -1,4 +1,5 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 // These functions signal every process in a command's Unix session, because programs such as
 // `timeout` create their own process groups. Finding those groups needs /proc, which macOS lacks,
@@ -7,6 +8,10 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:f
 
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
+
+/** How often, and how far apart, /proc is scanned for a command by its environment. */
+const SEARCHES = 50;
+const SEARCH_PAUSE_MS = 20;
 
 /**
  * Signals every process in the Unix session. Returns the process groups for which permission was
@@ -43,15 +48,27 @@ export function isSessionAlive(session: number): boolean {
   return members.some(({ isRunning }) => isRunning);
 }
 
-/** Returns the Unix session of a process that has these environment variables. Needs /proc. */
-export function sessionStartedWith(
+/**
+ * Returns the Unix session of a process that has these environment variables. Needs /proc. A
+ * process shows no variables while it is in `exec`, so the scan is repeated for about a second.
+ */
+export async function sessionStartedWith(
   environment: Readonly<Record<string, string>>,
-): number | undefined {
+): Promise<number | undefined> {
   const wanted = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
+  for (let searches = 1; ; searches += 1) {
+    const session = findSession(wanted);
+    if (session !== undefined || searches === SEARCHES) return session;
+    await sleep(SEARCH_PAUSE_MS);
+  }
+}
+
+function findSession(wanted: readonly string[]): number | undefined {
   for (const pid of processIds()) {
     try {
       const variables = new Set(readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0'));
-      if (wanted.every((variable) => variables.has(variable))) return statOf(pid)?.session;
+      const stat = wanted.every((variable) => variables.has(variable)) ? statOf(pid) : undefined;
+      if (stat !== undefined) return stat.session;
     } catch {
       // The process has exited or belongs to another user.
     }

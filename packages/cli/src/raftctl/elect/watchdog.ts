@@ -145,7 +145,7 @@ export class Watchdog {
     this.#run = undefined;
     if (run === undefined) return;
     // The watchdog may have died before it reported the command's Unix session id.
-    const session = run.session ?? sessionStartedWith(run.environment);
+    const session = run.session ?? (await sessionStartedWith(run.environment));
     const refused = new Set<number>();
     while (session !== undefined && isSessionAlive(session)) {
       for (const group of killSession(session)) {
