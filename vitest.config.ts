@@ -17,6 +17,8 @@ export default defineConfig({
     maxWorkers: '100%',
     reporters: ['default', ...(countsFile === undefined ? [] : [new CountingReporter(countsFile)])],
     hookTimeout: 120_000,
+    // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
+    expect: { poll: { timeout: 60_000, interval: 20 } },
     setupFiles: ['test/suites/property-seed.ts'],
     projects: PROJECTS.map(({ name, include, exclude = [], timeoutMs }) => ({
       extends: true,

@@ -6,9 +6,12 @@ export { allocatePorts } from './cluster/ports.js';
 export { DatabaseServer, unprivilegedUser } from './databases/server.js';
 export {
   findDatabaseProgram,
+  s3Settings,
   startMariaDb,
+  startMongoDb,
   startPgBouncer,
   startPostgres,
   startRedis,
+  startS3,
 } from './databases/servers.js';
 export { Certificates } from './cluster/certificates.js';

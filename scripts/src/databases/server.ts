@@ -12,6 +12,12 @@ export interface ServerSpec {
   readonly initialize?: (directory: string) => CommandLine;
   readonly run: (directory: string, port: number) => CommandLine;
   readonly url: (port: number) => string;
+  /** Variables in addition to this process's own. */
+  readonly environment?: Readonly<Record<string, string>>;
+  /** Set for a server that can run as root, whose program may be in a private directory. */
+  readonly keepsUser?: boolean;
+  /** Runs after each start. */
+  readonly prepare?: (url: string) => Promise<void>;
   /** Matches the log once the server accepts connections. */
   readonly ready: RegExp;
   /** Ends the server and its child processes without a clean shutdown. */
@@ -25,14 +31,17 @@ export class DatabaseServer {
   /** Holds the data and the Unix socket. `pg` accepts it as `host`, together with `port`. */
   readonly directory: string = mkdtempSync(join(tmpdir(), 'raftd-db-'));
   readonly #spec: ServerSpec;
-  readonly #user = unprivilegedUser();
-  readonly #options = { ...this.#user, cwd: this.directory, env: { ...process.env, LC_ALL: 'C' } };
+  readonly #user: { uid: number; gid: number } | undefined;
+  readonly #options: { cwd: string; env: NodeJS.ProcessEnv };
   #port = 0;
   #child: ChildProcess | undefined;
   #closed: Promise<unknown> | undefined;
 
   private constructor(spec: ServerSpec) {
     this.#spec = spec;
+    this.#user = spec.keepsUser === true ? undefined : unprivilegedUser();
+    const env = { ...process.env, LC_ALL: 'C', ...spec.environment };
+    this.#options = { ...this.#user, cwd: this.directory, env };
     process.once('exit', this.#remove);
   }
 
@@ -91,7 +100,7 @@ export class DatabaseServer {
       try {
         return await this.#spawn();
       } catch (error) {
-        if (attempt === 5 || !String(error).includes('Address already in use')) throw error;
+        if (attempt === 5 || !/already in use/.test(String(error))) throw error;
       }
     }
   }
@@ -113,6 +122,7 @@ export class DatabaseServer {
       child.once('error', reject);
       child.once('close', () => reject(new Error(`${program} did not start:\n${log}`)));
     }).finally(() => clearTimeout(timer));
+    await this.#spec.prepare?.(this.url);
   }
 }
 

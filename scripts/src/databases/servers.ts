@@ -1,11 +1,16 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { DatabaseServer } from './server.js';
 
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 
-/** Searches PATH and the directories where Debian installs database servers. */
+/** .ci/run installs the servers that Debian lacks here, from conda-forge. */
+const CONDA_SERVERS = join(homedir(), '.cache/raftd/servers/bin');
+
+/** Searches PATH and the directories where Debian and .ci/run install database servers. */
 export function findDatabaseProgram(name: string): string | undefined {
   const versions = existsSync(DEBIAN_POSTGRES) ? readdirSync(DEBIAN_POSTGRES) : [];
   versions.sort((a, b) => Number(b) - Number(a));
@@ -13,13 +18,14 @@ export function findDatabaseProgram(name: string): string | undefined {
     ...(process.env['PATH'] ?? '').split(delimiter),
     ...versions.map((version) => join(DEBIAN_POSTGRES, version, 'bin')),
     '/usr/sbin',
+    CONDA_SERVERS,
   ];
   return directories.map((directory) => resolve(directory, name)).find(existsSync);
 }
 
-function program(name: string, debianPackage: string): string {
+function program(name: string, packageName: string): string {
   const path = findDatabaseProgram(name);
-  if (path === undefined) throw new Error(`${name} is not on PATH: install ${debianPackage}`);
+  if (path === undefined) throw new Error(`${name} is not on PATH: install ${packageName}`);
   return path;
 }
 
@@ -114,6 +120,88 @@ export function startRedis(): Promise<DatabaseServer> {
     ],
     url: (port) => `redis://127.0.0.1:${port}`,
     ready: /Ready to accept connections/,
+    killSignal: 'SIGKILL',
+  });
+}
+
+/** A temporary MongoDB replica set with one member and no authentication. */
+export function startMongoDb(): Promise<DatabaseServer> {
+  return DatabaseServer.start({
+    run: (directory, port) => [
+      program('mongod', 'mongodb from conda-forge'),
+      `--dbpath=${directory}`,
+      ...`--bind_ip=127.0.0.1 --port=${port} --nounixsocket --replSet=test --quiet`.split(' '),
+      '--wiredTigerCacheSizeGB=0.25',
+      '--setParameter=diagnosticDataCollectionEnabled=false',
+    ],
+    keepsUser: true,
+    prepare: becomePrimary,
+    url: (port) => `mongodb://127.0.0.1:${port}/test?directConnection=true`,
+    ready: /Waiting for connections/,
+    killSignal: 'SIGKILL',
+  });
+}
+
+/** Creates the replica set on the first start, and waits until its member accepts writes. */
+async function becomePrimary(url: string): Promise<void> {
+  // Loaded on demand, because most users of this module need no MongoDB.
+  const { MongoClient } = await import('mongodb');
+  const client = new MongoClient(url);
+  try {
+    const admin = client.db('admin');
+    if ((await client.db('local').collection('system.replset').findOne()) === null) {
+      const members = [{ _id: 0, host: new URL(url).host }];
+      await admin.command({ replSetInitiate: { _id: 'test', members } });
+    }
+    const giveUpAt = Date.now() + 60_000;
+    while (!(await admin.command({ hello: 1 }))['isWritablePrimary']) {
+      if (Date.now() > giveUpAt) throw new Error('MongoDB did not elect a primary');
+      await sleep(50);
+    }
+  } finally {
+    await client.close();
+  }
+}
+
+/** The settings of an AWS SDK client for `startS3`. With these, it contacts no other address. */
+export function s3Settings(endpoint: string): {
+  endpoint: string;
+  region: string;
+  credentials: { accessKeyId: string; secretAccessKey: string };
+  forcePathStyle: true;
+  defaultsMode: 'standard';
+} {
+  const credentials = { accessKeyId: S3_USER, secretAccessKey: S3_PASSWORD };
+  return {
+    endpoint,
+    region: 'us-east-1',
+    credentials,
+    forcePathStyle: true,
+    defaultsMode: 'standard',
+  };
+}
+
+const S3_USER = 'raftd';
+const S3_PASSWORD = 'raftd-test';
+
+/** A temporary S3 server (MinIO) with no buckets. */
+export function startS3(): Promise<DatabaseServer> {
+  return DatabaseServer.start({
+    run: (directory, port) => [
+      program('minio', 'minio-server from conda-forge'),
+      ...`server --address=127.0.0.1:${port} --certs-dir=certs`.split(' '),
+      `${directory}/data`,
+    ],
+    environment: {
+      MINIO_ROOT_USER: S3_USER,
+      MINIO_ROOT_PASSWORD: S3_PASSWORD,
+      MINIO_UPDATE: 'off',
+      MINIO_BROWSER: 'off',
+      MINIO_CALLHOME_ENABLE: 'off',
+    },
+    keepsUser: true,
+    url: (port) => `http://127.0.0.1:${port}`,
+    ready: /API: http/,
     killSignal: 'SIGKILL',
   });
 }
