@@ -1,8 +1,10 @@
-import { consume, stamp, streamFields } from '@raftd/fencing/messages';
 import { createFence, type RedisCommand } from '@raftd/fencing/redis';
 import { startRedis } from '@raftd/scripts';
 import { Redis, type RedisOptions } from 'ioredis';
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { createClient, createClientPool, createCluster, createSentinel } from 'redis';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { exampleOf, runExample } from '../suites/fencing/examples.js';
+import { CHARGED, freezeLeader } from '../suites/fencing/frozen-leader.js';
 import { A, B } from '../suites/fencing/guard.js';
 import { outcome, testStoreContract, useServer } from '../suites/fencing/store-contract.js';
 
@@ -17,28 +19,131 @@ function connect(options: RedisOptions = {}) {
 
 beforeEach(async () => {
   redis = connect();
-  await redis.config('SET', 'maxmemory', '0');
+  await redis.config('SET', 'maxmemory', '0', 'min-replicas-to-write', '0');
+  await redis.replicaof('NO', 'ONE');
   await redis.flushall();
 });
 
-testStoreContract({
-  guard(options) {
-    const fence = createFence(connect(), options);
-    return {
-      raise: (grant) => fence.raise(grant),
-      counts: (lock) => fence.counts(lock),
-      async write(grant, [operation]) {
-        await fence.write(grant, [
-          operation?.type === 'put'
-            ? ['XADD', 'log', '*', 'value', String(operation.value)]
-            : ['DEL', 'log'],
-        ]);
-      },
+async function connectNodeRedis(options = {}, create: typeof createClientPool = createClient) {
+  const socket = { reconnectStrategy: 10 };
+  const client = create({ url: used.proxy.url, socket, ...options }).on('error', () => undefined);
+  onTestFinished(() => client.destroy());
+  await client.connect();
+  return client;
+}
+
+/** Commands wait in the client's queue until it has connected. */
+function connectLater() {
+  const socket = { reconnectStrategy: 10 };
+  const client = createClient({ url: used.proxy.url, socket }).on('error', () => undefined);
+  const connected = client.connect();
+  onTestFinished(() => connected.then(() => client.destroy()));
+  return client;
+}
+
+describe.each([
+  ['ioredis', connect],
+  ['node-redis', connectLater],
+])('with %s', (_driver, open) => {
+  testStoreContract({
+    guard(options) {
+      const fence = createFence(open(), options);
+      return {
+        raise: (grant) => fence.raise(grant),
+        counts: (lock) => fence.counts(lock),
+        async write(grant, [operation]) {
+          await fence.write(grant, [
+            operation?.type === 'put'
+              ? ['XADD', 'log', '*', 'value', String(operation.value)]
+              : ['DEL', 'log'],
+          ]);
+        },
+      };
+    },
+    log: async () => (await redis.xrange('log', '-', '+')).map(([, fields]) => String(fields[1])),
+    restart: () => used.server.restart(),
+    dropCommitReply: () => used.proxy.dropReplyTo(/XADD/),
+  });
+
+  test('binary replies are intact', async () => {
+    const fence = createFence(open());
+    const bytes = Buffer.of(255, 0, 200);
+    await redis.rpush('list', bytes, 'ä', bytes, 'ä');
+    expect(await fence.write(A, [['LPOP', 'list', 2]])).toEqual([[bytes, 'ä']]);
+    expect(await fence.write(A, [['LPOP', 'list']])).toEqual([bytes]);
+    expect(await fence.writeBuffer(A, [['LPOP', 'list']])).toEqual([Buffer.from('ä')]);
+  });
+
+  test.each([
+    ['READONLY', demote],
+    ['OOM', () => redis.config('SET', 'maxmemory-policy', 'noeviction', 'maxmemory', '1')],
+    ['NOREPLICAS', () => redis.config('SET', 'min-replicas-to-write', '1')],
+  ])("%s is the driver's own error, unless a message was published", async (code, prepare) => {
+    const fence = createFence(open());
+    await fence.raise(A);
+    await prepare();
+    const set: RedisCommand = ['SET', 'k', 'v'];
+    for (const grant of [A, B]) {
+      await expect(fence.write(grant, [['GET', 'k'], set])).rejects.toThrow(RegExp(`^${code} `));
+    }
+    expect(await outcome(fence.write(A, [['PUBLISH', 'c', 'm'], set]))).toBe('PARTIAL_WRITE');
+    expect(await redis.get('k')).toBe(null);
+  });
+});
+
+/** Makes the server a replica of itself, so that it keeps its data and refuses writes. */
+function demote() {
+  return redis.replicaof('127.0.0.1', used.server.port);
+}
+
+test.each([1, 2] as const)(
+  'READONLY reaches reconnectOnError, which returns %i',
+  async (action) => {
+    const seen: string[] = [];
+    const reconnectOnError = ({ message }: Error) => {
+      seen.push(message);
+      return message.startsWith('READONLY') && action;
     };
+    const fence = createFence(connect({ reconnectOnError }));
+    await fence.raise(A);
+    await demote();
+    await expect(fence.write(A, [['INCR', 'n']])).rejects.toThrow(/^(READONLY|OUTCOME_UNKNOWN)/);
+    expect(seen.at(-1)).toMatch(/^READONLY/);
+    await redis.replicaof('NO', 'ONE');
+    expect(await fence.write(A, [['INCR', 'n']])).toEqual([1]);
   },
-  log: async () => (await redis.xrange('log', '-', '+')).map(([, fields]) => String(fields[1])),
-  restart: () => used.server.restart(),
-  dropCommitReply: () => used.proxy.dropReplyTo(/XADD/),
+);
+
+test.each([
+  ['client', createClient, { RESP: 2 }],
+  ['pool', createClientPool, { RESP: 3 }],
+])('keyPrefix applies with a node-redis %s', async (_kind, create, options) => {
+  const fence = createFence(await connectNodeRedis({ ...options, keyPrefix: 'app:' }, create));
+  const replies = await fence.write(A, [
+    ['SET', 'a', 1],
+    ['GET', 'none'],
+    ['INCR', 'a'],
+  ]);
+  expect(replies).toEqual(['OK', null, 2]);
+  expect((await redis.keys('*')).sort()).toEqual(['app:a', 'app:raftd-fence:billing']);
+  expect(await fence.maximum('billing')).toEqual({ token: 5n, holder: 'A' });
+});
+
+test('node-redis clients that cannot be guarded, or are not connected, say so', async () => {
+  const { url, port } = used.server;
+  expect(() => createFence(createCluster({ rootNodes: [{ url }] }))).toThrow('Redis Cluster');
+  const sentinel = createSentinel({ name: 'm', sentinelRootNodes: [{ host: '127.0.0.1', port }] });
+  expect(() => createFence(sentinel)).toThrow('Sentinel');
+  await expect(createFence(createClient({ url })).raise(A)).rejects.toThrow(
+    /^The client is closed/,
+  );
+});
+
+test.each([0, 1])('example %i in the manual refuses a frozen leader', async (index) => {
+  const example = exampleOf('fencing-stores.md', 'Redis', index);
+  await freezeLeader(example, { url: used.server.url });
+  const charges = await redis.xrange('charges', '-', '+');
+  expect(charges.map(([, fields]) => fields[1])).toEqual(CHARGED);
 });
 
 test('a naive GET before the write lets a stale write through; one script does not', async () => {
@@ -133,28 +238,23 @@ test.each(['', 'x', '5'])('the damaged record %j accepts no grant', async (recor
   expect(await outcome(createFence(redis).raise(B))).toBe('FENCE_DAMAGED');
 });
 
-test('a stream delivers a stale message, and the consumer refuses it', async () => {
-  for (const grant of [A, B, A]) {
-    await redis.xadd('jobs', '*', ...Object.entries(stamp(grant, { token: grant.holder })).flat());
+test('the consumer in the manual acknowledges a stale message, but not an unstamped one', async () => {
+  const [send, receive] = [0, 1].map((index) =>
+    exampleOf('fencing-services.md', 'Messages', index),
+  );
+  await redis.xgroup('CREATE', 'jobs', 'workers', '0', 'MKSTREAM');
+  for (const [index, leadership] of [A, B, A].entries()) {
+    await runExample(send, { redis, leadership, customer: `customer-${index}` });
   }
-  await redis.xgroup('CREATE', 'jobs', 'workers', '0');
-  const [[, entries]] = (await redis.xreadgroup(
-    'GROUP',
-    'workers',
-    'w',
-    'STREAMS',
-    'jobs',
-    '>',
-  )) as [[string, [string, string[]][]]];
-  expect(entries).toHaveLength(3);
-  for (const [id, list] of entries) {
-    const message = streamFields(list);
-    const { accepted } = await consume(createFence(redis), message, [
-      ['RPUSH', 'done', String(message['token'])],
-      ['XACK', 'jobs', 'workers', id],
-    ]);
-    if (!accepted) await redis.xack('jobs', 'workers', id);
+  const unstamped = await redis.xadd('jobs', '*', 'customer', 'unstamped');
+  const [[, entries]] = await redis.xreadgroup('GROUP', 'workers', 'w', 'STREAMS', 'jobs', '>');
+  const outcomes = [];
+  for (const [id, fields] of entries) {
+    outcomes.push(
+      await outcome(runExample(receive, { redis, fence: createFence(redis), id, fields })),
+    );
   }
-  expect(await redis.lrange('done', 0, -1)).toEqual(['A', 'B']);
-  expect((await redis.xpending('jobs', 'workers'))[0]).toBe(0);
+  expect(outcomes).toEqual(['ok', 'ok', 'ok', 'TOKEN_REQUIRED']);
+  expect((await redis.smembers('charged')).sort()).toEqual(['customer-0', 'customer-1']);
+  expect((await redis.xpending('jobs', 'workers')).slice(0, 2)).toEqual([1, unstamped]);
 });

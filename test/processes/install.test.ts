@@ -18,7 +18,9 @@ const SUBPATHS = Object.keys(MANIFEST.exports)
   .filter((subpath) => subpath !== './package.json')
   .map((subpath) => `raftd${subpath.slice(1)}`);
 /** The subpaths that must work without an optional peer. */
-const WITHOUT_DRIVERS = SUBPATHS.filter((path) => !/(postgres|mysql|sqlite|redis)$/.test(path));
+const WITHOUT_DRIVERS = SUBPATHS.filter(
+  (path) => !/(postgres|mysql|sqlite|mongodb|s3)$/.test(path),
+);
 const INSTALL_MS = 1_200_000;
 const OLDEST_TYPESCRIPT = '5.4.5';
 

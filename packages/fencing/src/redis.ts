@@ -7,3 +7,4 @@ export { createFence, Fence } from './redis/fence.js';
 export type { Maximum } from './rule.js';
 export type { FenceCounts } from './counters.js';
 export type { RedisArgument, RedisCommand } from './redis/commands.js';
+export type { RedisClient } from './redis/fence.js';

@@ -74,7 +74,7 @@ export class FlawedGuard implements Guard {
 
   async write(presented: PresentedGrant, operations: readonly FenceOperation[]): Promise<void> {
     const parts = this.#parts;
-    const batch = [...operations];
+    const batch = operations.map((operation) => ({ ...operation }));
     if (parts.passes(batch)) return await parts.commit(this.#db, [], batch);
     const early = parts.parsesLate ? undefined : this.#parse(presented);
     if (batch.some(parts.touchesRecords)) throw new FenceError('INVALID_OPERATION', 'record');

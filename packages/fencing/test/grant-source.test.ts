@@ -1,4 +1,4 @@
-import { A, memoryStore, put } from '@raftd/test/fencing-contract';
+import { A, B, memoryStore, put } from '@raftd/test/fencing-contract';
 import { expect, test } from 'vitest';
 import { fenceHeaders } from '../src/http.js';
 import { createFence } from '../src/level.js';
@@ -41,6 +41,30 @@ test('observe mode accepts a missing grant, but not a malformed one', async () =
 
 test('a misspelled mode is an error', () => {
   expect(() => createFence(memoryStore().db, { mode: 'Enforce' as never })).toThrow('mode must be');
+});
+
+test('only a message of a replaced leader is stale', async () => {
+  const fence = createFence(memoryStore().db, { lock: 'billing' });
+  await fence.raise(B);
+  const verdict = async (message: object) => {
+    const consumed = await consume(fence, message, []);
+    return consumed.accepted ? 'accepted' : `${consumed.refusal.code} ${consumed.stale}`;
+  };
+  expect(await verdict(stamp(A, {}))).toBe('FENCED true');
+  expect(await verdict({ body: JSON.stringify(stamp(B, {})) })).toBe('TOKEN_REQUIRED false');
+  expect(await verdict(stamp({ ...B, lock: 'other' }, {}))).toBe('INVALID_GRANT false');
+  expect(await verdict(stamp({ ...B, holder: 'C' }, {}))).toBe('TOKEN_CONFLICT false');
+  expect(await verdict(new Map(Object.entries(stamp(B, {}))))).toBe('accepted');
+  expect(await verdict(stamp(B, { 'Fencing-Token': '5' }))).toBe('accepted');
+  const refusedElsewhere = { write: () => fence.raise(A) };
+  expect(await consume(refusedElsewhere, stamp(B, {}), [])).toMatchObject({ stale: false });
+});
+
+test('a job that wraps the stamped message is an error, not a refusal', async () => {
+  const job = { id: '1', data: stamp(A, { customer: 'ada' }) };
+  await expect(consume(createFence(memoryStore().db), job, [])).rejects.toThrow(
+    'pass message.data',
+  );
 });
 
 test('a message payload is not a grant, and store errors are thrown', async () => {

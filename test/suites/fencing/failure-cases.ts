@@ -83,11 +83,13 @@ export const BATCH_CASES: readonly Case[] = [
       const guard = make(store.db);
       await guard.raise(B);
       const grant: { lock: string; token: bigint; holder: string } = { ...A };
-      const operations = [...put('of A')];
+      const operation = { type: 'put', key: 'charge', value: 'of A' } as const;
+      const operations: FenceOperation[] = [operation];
       const write = guard.write(grant, operations);
       Object.assign(grant, B);
       await expect(write).rejects.toMatchObject({ code: 'FENCED', token: 5n });
       const admitted = guard.write(B, operations);
+      Object.assign(operation, { value: 'changed after the call' });
       operations.splice(0, 1, ...put('changed after the call'));
       await admitted;
       expect(await read(store)).toBe('of A');

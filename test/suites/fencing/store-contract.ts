@@ -16,6 +16,10 @@ export interface Adapter {
   restart(): Promise<void>;
   /** Loses the reply to the next commit. An embedded store has no connection to lose. */
   dropCommitReply?(): void;
+  /** The guard finds out that a commit with a lost reply was applied. */
+  readonly confirmsLostCommit?: boolean;
+  /** The size of the concurrency test. Default: 1,000. */
+  readonly concurrentWrites?: number;
   readonly rejectsNul?: boolean;
 }
 
@@ -55,10 +59,11 @@ export function testStoreContract(adapter: Adapter) {
     test(name, () => run((_db, options) => adapter.guard(options), store));
   }
 
-  test('1,000 concurrent writes with shuffled tokens are applied in token order', async () => {
+  const { concurrentWrites: count = 1_000 } = adapter;
+  test(`${count} concurrent writes with shuffled tokens are applied in token order`, async () => {
     const guards = Array.from({ length: 8 }, () => adapter.guard());
     // A local shuffle causes far more leader changes than a uniform one.
-    const offsets = fc.sample(fc.noBias(fc.nat(4)), { seed: 1, numRuns: 1_000 });
+    const offsets = fc.sample(fc.noBias(fc.nat(4)), { seed: 1, numRuns: count });
     const tokens = offsets.map((offset, index) => String(1 + Math.floor(index / 5) + offset));
     const outcomes = await Promise.all(
       tokens.map((token, index) =>
@@ -74,18 +79,26 @@ export function testStoreContract(adapter: Adapter) {
   test('a stale message is refused', async () => {
     const guard = adapter.guard();
     expect(await consume(guard, stamp(B, {}), put('of B'))).toMatchObject({ accepted: true });
-    expect(await consume(guard, stamp(A, {}), put('of A'))).toMatchObject({ accepted: false });
+    expect(await consume(guard, stamp(A, {}), put('of A'))).toMatchObject({ stale: true });
     expect(await adapter.log()).toEqual(['of B']);
   });
 
   if (adapter.dropCommitReply === undefined) return;
-  test('a connection killed during commit is OUTCOME_UNKNOWN, with no retry', async () => {
+  const expected = adapter.confirmsLostCommit === true ? 'ok' : 'OUTCOME_UNKNOWN';
+  test(`a commit whose reply is lost is ${expected}, and is applied once`, async () => {
     const guard = adapter.guard();
     await guard.raise(A);
     adapter.dropCommitReply?.();
-    expect(await outcome(guard.write(B, put('unanswered')))).toBe('OUTCOME_UNKNOWN');
+    expect(await outcome(guard.write(B, put('unanswered')))).toBe(expected);
     expect(await outcome(guard.write(A, put('stale')))).toBe('FENCED');
     await guard.write(B, put('next'));
     expect(await adapter.log()).toEqual(['unanswered', 'next']);
   });
+}
+
+/** A promise that a test resolves, to pause work at a chosen point. */
+export function gate() {
+  let open = (): void => undefined;
+  const opened = new Promise<void>((resolve) => (open = resolve));
+  return { open, opened };
 }

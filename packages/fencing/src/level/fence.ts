@@ -35,8 +35,8 @@ export class Fence extends BaseFence {
   async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
     const parsed = this.parse(source);
     const { lock, grant } = parsed;
-    // Copy the array, because the caller may change it while the write is queued.
-    const batch = [...operations];
+    // Copy the operations, because the caller may change them while the write is queued.
+    const batch = [...operations].map((operation) => ({ ...operation }));
     if (batch.some(touchesRecords)) {
       throw new FenceError('INVALID_OPERATION', 'the raftd-fence sublevel is reserved', { lock });
     }

@@ -1,4 +1,5 @@
 import { FenceError } from '../fence-error.js';
+import type { Bytes } from './connection.js';
 
 export type RedisArgument = string | number | bigint | Buffer;
 /** A command name and its arguments, such as `['SET', 'key', 'value']`. */
@@ -35,11 +36,7 @@ const KEY_POSITIONS = new Map(
 export const RECORD_PREFIX = 'raftd-fence:';
 
 /** Validates a command and appends its length, name and arguments to `target`. */
-export function appendCommand(
-  target: (string | Buffer)[],
-  command: RedisCommand,
-  keyPrefix: string,
-): void {
+export function appendCommand(target: Bytes[], command: RedisCommand, keyPrefix: Bytes): void {
   if (!Array.isArray(command)) throw invalid("expected an array of arrays: [['SET', key, value]]");
   const name = String(command[0]).toUpperCase();
   const isKey = KEY_POSITIONS.get(name);
@@ -59,9 +56,14 @@ export function appendCommand(
   }
 }
 
-function prefixed(prefix: string, key: string | Buffer): string | Buffer {
+function prefixed(prefix: Bytes, key: Bytes): Bytes {
   if (key.indexOf(RECORD_PREFIX) === 0) throw invalid(`keys under ${RECORD_PREFIX} are reserved`);
-  return typeof key === 'string' ? prefix + key : Buffer.concat([Buffer.from(prefix), key]);
+  return withPrefix(prefix, key);
+}
+
+export function withPrefix(prefix: Bytes, key: Bytes): Bytes {
+  if (typeof prefix === 'string' && typeof key === 'string') return prefix + key;
+  return Buffer.concat([Buffer.from(prefix), Buffer.from(key)]);
 }
 
 function invalid(message: string): FenceError {

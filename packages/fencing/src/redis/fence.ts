@@ -1,26 +1,33 @@
-import type { Redis } from 'ioredis';
+import { isUtf8 } from 'node:buffer';
 import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
-import { appendCommand, RECORD_PREFIX, type RedisCommand } from './commands.js';
+import { appendCommand, RECORD_PREFIX, type RedisCommand, withPrefix } from './commands.js';
+import type { Bytes, Connection } from './connection.js';
+import { ioredisConnection } from './ioredis.js';
+import { nodeRedisConnection } from './node-redis.js';
 import { SCRIPT, SCRIPT_SHA } from './script.js';
-import { sendOnce } from './send-once.js';
+
+/** A client of `ioredis`, or a client or pool of node-redis (`redis`). */
+export interface RedisClient {
+  get(key: string): Promise<unknown>;
+}
 
 /** Creates a `Fence`, which checks the fencing tokens of writes to one Redis server. */
-export function createFence(redis: Redis, options: FenceOptions = {}): Fence {
+export function createFence(redis: RedisClient, options: FenceOptions = {}): Fence {
   return new Fence(redis, options);
 }
 
 export class Fence extends BaseFence {
-  readonly #redis: Redis;
+  readonly #redis: RedisClient;
+  readonly #connection: Connection;
 
-  constructor(redis: Redis, options: FenceOptions = {}) {
+  constructor(redis: RedisClient, options: FenceOptions = {}) {
     super(options);
     checkOptionNames(options);
-    checkDriver(redis, 'defineCommand', 'a client of the ioredis package');
-    if (redis.isCluster) throw new TypeError('the Redis guard does not support Redis Cluster');
+    this.#connection = connectionOf(redis);
     this.#redis = redis;
   }
 
@@ -34,20 +41,26 @@ export class Fence extends BaseFence {
 
   /**
    * Checks the fencing token and runs the commands in one script. Returns one reply per command.
+   * A value that is not valid UTF-8 is returned as a Buffer.
    */
   async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
+    return (await this.writeBuffer(source, commands)).map(toText);
+  }
+
+  /** Like `write`, but returns every stored value as a Buffer. */
+  async writeBuffer(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
     if (!Array.isArray(commands)) {
       throw new FenceError('INVALID_OPERATION', "commands must be an array, like [['SET', k, v]]");
     }
     const parsed = this.parse(source);
     const { grant, lock = '' } = parsed;
-    const prefix = this.#redis.options.keyPrefix ?? '';
+    const { keyPrefix } = this.#connection;
     const record = grant === undefined ? '' : `${grant.token} ${grant.holder}`;
-    const args: (string | Buffer)[] = [SCRIPT_SHA, '1', prefix + RECORD_PREFIX + lock, record];
-    for (const command of commands) appendCommand(args, command, prefix);
+    const args = [SCRIPT_SHA, '1', withPrefix(keyPrefix, RECORD_PREFIX + lock), record];
+    for (const command of commands) appendCommand(args, command, keyPrefix);
     const reply = await this.#run(args, grant);
     const replies: unknown[] = Array.isArray(reply) ? reply : ['held', reply];
-    const status = replies.shift();
+    const status = String(replies.shift());
     if (status === 'held' || status === 'raised') {
       this.countAccepted(parsed, status === 'raised');
       return replies;
@@ -66,16 +79,35 @@ export class Fence extends BaseFence {
 
   async maximum(lock: string): Promise<Maximum | undefined> {
     const record = await this.#redis.get(RECORD_PREFIX + lock);
-    return record === null ? undefined : decode(lock, record);
+    return record === null ? undefined : decode(lock, String(record));
   }
 
-  #run(args: (string | Buffer)[], grant: Grant | undefined, name = 'evalsha'): Promise<unknown> {
-    return sendOnce(this.#redis, name, args).catch((error: Error) => {
-      if (error.name !== 'ReplyError') throw outcomeUnknown(grant, error);
+  #run(args: Bytes[], grant: Grant | undefined, name = 'evalsha'): Promise<unknown> {
+    return this.#connection.sendOnce(name, args).catch((error: Error) => {
+      if (!this.#connection.isDefinite(error)) throw outcomeUnknown(grant, error);
       if (!error.message.startsWith('NOSCRIPT')) throw error;
       return this.#run(args.with(0, SCRIPT), grant, 'eval');
     });
   }
+}
+
+function connectionOf(redis: RedisClient): Connection {
+  const isIoredis = 'defineCommand' in Object(redis);
+  const expected = 'a client of the redis or ioredis package';
+  checkDriver(redis, isIoredis ? 'get' : 'isOpen', expected);
+  if (isIoredis ? Reflect.get(redis, 'isCluster') : 'masters' in redis) {
+    throw new TypeError('the Redis guard does not support Redis Cluster');
+  }
+  if (isIoredis) return ioredisConnection(redis);
+  if ('getMasterNode' in redis || 'release' in redis) {
+    throw new TypeError('the Sentinel client of node-redis resends writes: use ioredis');
+  }
+  return nodeRedisConnection(redis);
+}
+
+function toText(reply: unknown): unknown {
+  if (Array.isArray(reply)) return reply.map(toText);
+  return Buffer.isBuffer(reply) && isUtf8(reply) ? reply.toString() : reply;
 }
 
 function decode(lock: string, record: string): Maximum {

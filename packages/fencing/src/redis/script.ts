@@ -27,12 +27,21 @@ if grant ~= '' and stored ~= grant then
   redis.call('SET', KEYS[1], grant)
   status = 'raised'
 end
-local at, done, replies = 2, 0, nil
+local at, done, replies, published = 2, 0, nil, false
 while ARGV[at] do
   local last = at + ARGV[at]
   local reply = redis.pcall(unpack(ARGV, at + 1, last))
   local scalar = type(reply) ~= 'table' or reply.ok
-  if not scalar and reply.err then return {'failed', reply.err, done} end
+  if not scalar and reply.err then
+    -- The server gives these errors only before a script's first change to the data. Clients react
+    -- to them, for example by reconnecting, so they are returned as errors.
+    local code = string.match(reply.err, '^%u+')
+    local isServerState =
+      code == 'READONLY' or code == 'OOM' or code == 'MISCONF' or code == 'NOREPLICAS'
+    if isServerState and not published then return reply end
+    return {'failed', reply.err, done}
+  end
+  published = published or ARGV[at + 1] == 'PUBLISH'
   if scalar and done == 0 and last == #ARGV and status == 'held' then return reply end
   at, done, replies = last + 1, done + 1, replies or {status}
   replies[done + 1] = reply

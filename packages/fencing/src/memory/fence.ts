@@ -1,0 +1,89 @@
+import { BaseFence, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { FenceError } from '../fence-error.js';
+import type { GrantSource } from '../grant-source.js';
+import { admit, type Maximum } from '../rule.js';
+import { handleExpired, refuseNested, runWork, Turns } from '../turns.js';
+import { Transaction } from './transaction.js';
+
+interface State {
+  readonly maxima: Map<string, Maximum>;
+  readonly turns: Turns;
+}
+
+/** Guards of the same `Map` share its tokens, as guards of one database do. */
+const states = new WeakMap<object, State>();
+
+/** Guards writes to a `Map`, for tests that have no database. */
+export function createFence<Key = string, Value = unknown>(
+  data: Map<Key, Value>,
+  options: FenceOptions = {},
+): Fence<Key, Value> {
+  return new Fence(data, options);
+}
+
+export class Fence<Key = string, Value = unknown> extends BaseFence {
+  readonly #data: Map<Key, Value>;
+  readonly #state: State;
+
+  constructor(data: Map<Key, Value>, options: FenceOptions = {}) {
+    super(options);
+    checkOptionNames(options);
+    if (!(data instanceof Map)) throw new TypeError('createFence needs a Map');
+    this.#data = data;
+    this.#state = states.get(data) ?? { maxima: new Map(), turns: new Turns() };
+    states.set(data, this.#state);
+  }
+
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  async raise(source: GrantSource): Promise<void> {
+    await this.write(source, () => undefined);
+  }
+
+  /**
+   * Checks the fencing token and runs `work`, whose changes are applied together when it returns. A
+   * newer token does not wait: it makes the unfinished writes of older tokens fail with FENCED.
+   */
+  async write<T>(
+    source: GrantSource,
+    work: (transaction: Transaction<Key, Value>) => T | Promise<T>,
+  ): Promise<T> {
+    const parsed = this.parse(source);
+    const { grant } = parsed;
+    if (typeof work !== 'function') {
+      throw new FenceError('INVALID_OPERATION', 'the work must be a function', grant);
+    }
+    refuseNested(this.#data, parsed);
+    const { maxima, turns } = this.#state;
+    const check = (): boolean => grant !== undefined && this.admit(grant, maxima.get(grant.lock));
+    const raised = check();
+    if (raised && grant) maxima.set(grant.lock, { token: grant.token, holder: grant.holder });
+    return await turns.take(parsed, async () => {
+      check();
+      const changes = new Map<Key, { value: Value } | undefined>();
+      const result = await runWork(this.#data, parsed, (isOpen) =>
+        work(
+          new Transaction(this.#data, changes, () => {
+            if (!isOpen()) throw handleExpired();
+            // This refusal is not counted, because `check` counts the write once.
+            if (grant !== undefined) admit(grant, maxima.get(grant.lock));
+          }),
+        ),
+      ).catch((error: unknown) => {
+        check();
+        throw error;
+      });
+      check();
+      for (const [key, change] of changes) {
+        if (change === undefined) this.#data.delete(key);
+        else this.#data.set(key, change.value);
+      }
+      this.countAccepted(parsed, raised);
+      return result;
+    });
+  }
+
+  async maximum(lock: string): Promise<Maximum | undefined> {
+    const maximum = this.#state.maxima.get(lock);
+    return maximum && { ...maximum };
+  }
+}

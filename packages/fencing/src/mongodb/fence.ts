@@ -1,0 +1,174 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClientSession, Db, MongoError } from 'mongodb';
+import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { FenceError, isRefusal } from '../fence-error.js';
+import type { GrantSource } from '../grant-source.js';
+import type { Grant } from '../grant.js';
+import type { Maximum } from '../rule.js';
+import { refuseNested, runWork, Turns } from '../turns.js';
+import { guardedDb, type GuardedDb, Operations } from './handle.js';
+import { maximumOf, Records, type TransactionId } from './records.js';
+import { abandon, begin, commit, endTransactions, isAborted } from './transactions.js';
+
+export interface MongoFenceOptions extends FenceOptions {
+  /**
+   * How long a new leader waits for an open transaction of an older token before it aborts that
+   * transaction. Default: 5,000.
+   */
+  readonly takeoverAfterMs?: number;
+}
+
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+/** A write that is still blocked this long after `takeoverAfterMs` fails with FENCE_BUSY. */
+const GIVE_UP_AFTER_MS = 3_000;
+/** The shortest wait for a claim. */
+const CLAIM_MS = 250;
+/** The longest random pause after losing against another writer. */
+const BACKOFF_MS = 20;
+
+const TIME_LIMIT_EXCEEDED = 50;
+const NO_SUCH_TRANSACTION = 251;
+const INTERRUPTED = 11_601;
+
+/** Guards writes to one database of a MongoDB replica set. */
+export function createFence(db: Db, options: MongoFenceOptions = {}): Fence {
+  return new Fence(db, options);
+}
+
+export class Fence extends BaseFence {
+  readonly #db: Db;
+  readonly #records: Records;
+  readonly #takeoverAfterMs: number;
+  readonly #turns = new Turns();
+
+  constructor(db: Db, options: MongoFenceOptions = {}) {
+    super(options);
+    checkOptionNames(options, 'takeoverAfterMs');
+    checkDriver(db, 'databaseName', 'a Db, such as client.db(), of the mongodb package');
+    const { takeoverAfterMs: ms = 5_000 } = options;
+    if (!Number.isInteger(ms) || ms < 0 || ms > MAX_TIMEOUT_MS) {
+      throw new RangeError(`takeoverAfterMs must be an integer from 0 to ${MAX_TIMEOUT_MS}`);
+    }
+    this.#db = db;
+    this.#records = new Records(db);
+    this.#takeoverAfterMs = ms;
+  }
+
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  async raise(source: GrantSource): Promise<void> {
+    await this.write(source, () => undefined);
+  }
+
+  /**
+   * Checks the fencing token and runs `work` once, in one transaction. `work` must use the given
+   * database. The transactions of one lock run one at a time.
+   */
+  async write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
+    const parsed = this.parse(source);
+    const { grant } = parsed;
+    if (typeof work !== 'function') {
+      throw new FenceError('INVALID_OPERATION', 'the work must be a function', grant);
+    }
+    refuseNested(this, parsed);
+    const transact = async (): Promise<T> => {
+      const { session, raised } = await this.#open(grant);
+      try {
+        const operations = new Operations();
+        const result = await runWork(this, parsed, (isOpen) =>
+          work(guardedDb(this.#db, session, operations, isOpen)),
+        );
+        operations.assertSucceeded();
+        await commit(session, grant);
+        this.countAccepted(parsed, raised);
+        return result;
+      } finally {
+        // This aborts the transaction if it is still open.
+        await session.endSession();
+      }
+    };
+    return await this.#turns.take(parsed, transact).catch(async (error: unknown) => {
+      if (grant === undefined || !wasEnded(error)) return await this.rethrow(source, error);
+      throw (await this.#refusalAfterAbort(grant)) ?? error;
+    });
+  }
+
+  async maximum(lock: string): Promise<Maximum | undefined> {
+    return maximumOf(await this.#records.read(lock));
+  }
+
+  /** Returns a session whose transaction has passed the check and holds the lock's document. */
+  async #open(grant: Grant | undefined): Promise<{ session: ClientSession; raised: boolean }> {
+    if (grant === undefined) return { session: begin(this.#db).session, raised: false };
+    let takeoverAt = performance.now() + this.#takeoverAfterMs;
+    let raised = false;
+    let cause: unknown;
+    do {
+      const { session, id } = begin(this.#db);
+      try {
+        const claim = await this.#claim(grant, id, takeoverAt);
+        raised ||= claim === 'raised';
+        if (claim !== 'lost') {
+          // Nothing was blocking the lock, so the wait starts again if another write is faster.
+          takeoverAt = performance.now() + this.#takeoverAfterMs;
+          if (await this.#records.hold(grant, id, session)) return { session, raised };
+        }
+      } catch (error) {
+        const isBlocked = (error as MongoError).code === TIME_LIMIT_EXCEEDED;
+        if (!isBlocked && !isAborted(error)) {
+          await abandon(session, id);
+          throw error;
+        }
+        cause = error;
+      }
+      await abandon(session, id);
+      if (performance.now() >= takeoverAt) cause = (await this.#takeOver(grant)) ?? cause;
+      await sleep(Math.random() * BACKOFF_MS);
+    } while (performance.now() < takeoverAt + GIVE_UP_AFTER_MS);
+    throw await this.#busy(grant, cause);
+  }
+
+  async #claim(
+    grant: Grant,
+    id: TransactionId,
+    takeoverAt: number,
+  ): Promise<'raised' | 'held' | 'lost'> {
+    const waitMs = Math.max(CLAIM_MS, Math.ceil(takeoverAt - performance.now()));
+    const claimed = await this.#records.claim(grant, id, waitMs);
+    const record = claimed ?? (await this.#records.read(grant.lock));
+    const outcome = this.admit(grant, maximumOf(record)) ? 'raised' : 'held';
+    if (claimed !== undefined) return outcome;
+    return record === undefined && (await this.#records.create(grant, id)) ? outcome : 'lost';
+  }
+
+  /** Ends the transaction that holds the lock if its token is older. Returns why that failed. */
+  async #takeOver(grant: Grant): Promise<unknown> {
+    const record = await this.#records.read(grant.lock);
+    if (record === undefined || !this.admit(grant, maximumOf(record))) return undefined;
+    return await endTransactions(this.#db, record.claims).catch((error: unknown) => error);
+  }
+
+  /** Checks repeatedly, because a successor stores its token only after the abort. */
+  async #refusalAfterAbort(grant: Grant): Promise<FenceError | undefined> {
+    for (const pauseMs of [0, 50, 200, 750]) {
+      await sleep(pauseMs);
+      const refusal = await this.precheck(grant).catch((reason: unknown) => reason);
+      if (refusal !== undefined) return isRefusal(refusal) ? refusal : undefined;
+    }
+    return undefined;
+  }
+
+  async #busy(grant: Grant, cause: unknown): Promise<FenceError> {
+    const { token: current, holder: currentHolder } = (await this.maximum(grant.lock)) ?? {};
+    const message =
+      `lock ${grant.lock} is blocked by a transaction of holder ${currentHolder} with token ` +
+      `${current}: try again`;
+    return new FenceError('FENCE_BUSY', message, { ...grant, current, currentHolder, cause });
+  }
+}
+
+/** Whether the transaction ended as it does when a successor aborts it. */
+function wasEnded(error: unknown): boolean {
+  const cause = error instanceof FenceError && error.code === 'ROLLED_BACK' ? error.cause : error;
+  const code = (cause as MongoError | undefined)?.code;
+  return code === NO_SUCH_TRANSACTION || code === INTERRUPTED;
+}

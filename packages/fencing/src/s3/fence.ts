@@ -1,0 +1,169 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { S3Client } from '@aws-sdk/client-s3';
+import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { FenceError, outcomeUnknown } from '../fence-error.js';
+import type { GrantSource } from '../grant-source.js';
+import type { Grant } from '../grant.js';
+import type { Maximum } from '../rule.js';
+import { Turns } from '../turns.js';
+import { Bucket, type Condition, isConflict, wasRejected } from './bucket.js';
+import {
+  encodeManifest,
+  type Manifest,
+  pathOf,
+  readManifest,
+  wasApplied,
+  withNewWrite,
+} from './manifest.js';
+import { applyChanges, type Changes, changesOf, type S3Operation } from './operations.js';
+
+export interface S3FenceOptions extends FenceOptions {
+  readonly bucket: string;
+  /** The start of every object key that the guard uses. Default: `raftd-fence/`. */
+  readonly prefix?: string;
+}
+
+/** A write that loses against other writes for this long fails with FENCE_BUSY. */
+const GIVE_UP_AFTER_MS = 10_000;
+/** The longest random pause after losing. */
+const BACKOFF_MS = 50;
+
+/** Guards a set of keys per lock, stored in an S3 bucket. */
+export function createFence(client: S3Client, options: S3FenceOptions): Fence {
+  return new Fence(client, options);
+}
+
+export class Fence extends BaseFence {
+  readonly #bucket: Bucket;
+  readonly #turns = new Turns();
+
+  constructor(client: S3Client, options: S3FenceOptions) {
+    super(options ?? {});
+    checkOptionNames(options ?? {}, 'bucket', 'prefix');
+    checkDriver(client, 'middlewareStack', 'an S3Client of the @aws-sdk/client-s3 package');
+    const { bucket, prefix = 'raftd-fence/' } = options ?? {};
+    if (typeof bucket !== 'string' || bucket === '') {
+      throw new TypeError('the option bucket must be the name of a bucket');
+    }
+    if (typeof prefix !== 'string') throw new TypeError('the option prefix must be a string');
+    this.#bucket = new Bucket(client, bucket, prefix);
+  }
+
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  async raise(source: GrantSource): Promise<void> {
+    await this.write(source, []);
+  }
+
+  /**
+   * Uploads the values as new objects. Then checks the fencing token, stores it and publishes all
+   * operations with one conditional put of the lock's manifest.
+   */
+  async write(source: GrantSource, operations: readonly S3Operation[]): Promise<void> {
+    const parsed = this.parse(source);
+    const { grant, lock } = parsed;
+    if (lock === undefined) {
+      throw new FenceError('INVALID_OPERATION', 'a write without a token needs the option lock');
+    }
+    const changes = changesOf(operations, grant?.token ?? 0n);
+    const raised = await this.#turns
+      .take(parsed, () => this.#write(lock, grant, changes))
+      .catch((error: unknown) => this.rethrow(source, error));
+    this.countAccepted(parsed, raised);
+  }
+
+  /** Returns the committed value of one of the lock's keys. */
+  async get(lock: string, key: string): Promise<Buffer | undefined> {
+    let missing: string | undefined;
+    for (;;) {
+      const name = (await readManifest(this.#bucket, lock)).objects.get(key);
+      if (name === undefined) return undefined;
+      if (name === missing) {
+        const message = `the object with the value of ${key} was deleted: ${pathOf(lock, name)}`;
+        throw new FenceError('FENCE_DAMAGED', message, { lock });
+      }
+      const stored = await this.#bucket.get(pathOf(lock, name));
+      if (stored !== undefined) return stored.body;
+      // A write may have replaced the value since the manifest was read.
+      missing = name;
+    }
+  }
+
+  /** Returns the lock's keys, in the order in which they were added. */
+  async keys(lock: string): Promise<string[]> {
+    return [...(await readManifest(this.#bucket, lock)).objects.keys()];
+  }
+
+  async maximum(lock: string): Promise<Maximum | undefined> {
+    return (await readManifest(this.#bucket, lock)).maximum;
+  }
+
+  /** Returns whether the write raised the stored token. */
+  async #write(lock: string, grant: Grant | undefined, changes: Changes): Promise<boolean> {
+    const bucket = this.#bucket;
+    await bucket.verify();
+    const uploads = [...changes.values()].filter((upload) => upload !== undefined);
+    if (uploads.length > 0 && grant !== undefined) this.admit(grant, await this.maximum(lock));
+    try {
+      const puts = uploads.map(({ name, value }) => bucket.put(pathOf(lock, name), value));
+      // Wait for all uploads, so that none finishes after the clean-up below.
+      await Promise.allSettled(puts);
+      await Promise.all(puts);
+      return await this.#publish(lock, grant, changes);
+    } catch (error) {
+      const mayBePublished = error instanceof FenceError && error.code === 'OUTCOME_UNKNOWN';
+      if (!mayBePublished) await bucket.discard(uploads.map(({ name }) => pathOf(lock, name)));
+      throw error;
+    }
+  }
+
+  async #publish(lock: string, grant: Grant | undefined, changes: Changes): Promise<boolean> {
+    const giveUpAt = performance.now() + GIVE_UP_AFTER_MS;
+    for (let attempt = 1; ; attempt += 1) {
+      const { history, maximum, objects, unchanged } = await readManifest(this.#bucket, lock);
+      const raised = grant !== undefined && this.admit(grant, maximum);
+      if (!raised && changes.size === 0) return false;
+      if (attempt > 1 && performance.now() >= giveUpAt) throw busy(lock, grant, maximum);
+      const next = {
+        history: withNewWrite(history),
+        maximum: grant ?? maximum,
+        objects: applyChanges(objects, changes),
+      };
+      if (await this.#replace(lock, grant, next, unchanged)) {
+        const replaced = [...changes.keys()].flatMap((key) => objects.get(key) ?? []);
+        await this.#bucket.discard(replaced.map((name) => pathOf(lock, name)));
+        return raised;
+      }
+      await sleep(Math.random() * BACKOFF_MS);
+    }
+  }
+
+  /** Returns false if another write replaced the manifest first. */
+  async #replace(
+    lock: string,
+    grant: Grant | undefined,
+    next: Manifest,
+    unchanged: Condition,
+  ): Promise<boolean> {
+    try {
+      await this.#bucket.put(pathOf(lock), encodeManifest(lock, next), unchanged);
+      return true;
+    } catch (error) {
+      if (wasRejected(error)) {
+        if (isConflict(error)) return false;
+        throw error;
+      }
+      // If the reply was lost, the SDK's retry conflicts with the put that it repeats.
+      const stored = await readManifest(this.#bucket, lock).catch(() => undefined);
+      const applied = stored && wasApplied(next, stored);
+      if (applied === undefined) throw outcomeUnknown(grant, error);
+      return applied;
+    }
+  }
+}
+
+function busy(lock: string, grant: Grant | undefined, maximum: Maximum | undefined): FenceError {
+  const { token: current, holder: currentHolder } = maximum ?? {};
+  const writer = maximum ? `holder ${currentHolder} with token ${current}` : 'another writer';
+  const message = `${writer} keeps replacing the manifest of lock ${lock}: try again`;
+  return new FenceError('FENCE_BUSY', message, { ...grant, lock, current, currentHolder });
+}
