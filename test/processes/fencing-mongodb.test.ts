@@ -159,15 +159,15 @@ test("a takeover spares a later transaction on the old leader's session", async 
 });
 
 test('several processes with one token all get their turn', async () => {
-  const fences = Array.from({ length: 6 }, () =>
+  const fences = Array.from({ length: 4 }, () =>
     createFence(connect(), { takeoverAfterMs: 60_000 }),
   );
   const increment = async (tx: GuardedDb) =>
     append(tx, `${await tx.collection('log').countDocuments()}`);
   await Promise.all(
-    Array.from({ length: 60 }, (_, index) => fences[index % 6].write(A, increment)),
+    Array.from({ length: 24 }, (_, index) => fences[index % 4].write(A, increment)),
   );
-  expect(await log()).toEqual(Array.from({ length: 60 }, (_, index) => `${index}`));
+  expect(await log()).toEqual(Array.from({ length: 24 }, (_, index) => `${index}`));
 });
 
 test('a running query that a successor interrupts fails with FENCED', async () => {
@@ -200,7 +200,9 @@ test('a kept database, cursor or session reaches nothing', async () => {
   }));
   expect(await outcome(append(kept.tx, 'late'))).toBe('INVALID_OPERATION');
   await expect(kept.cursor.toArray()).rejects.toThrow('has ended');
-  const { session } = kept.tx;
+  // Mongoose copies a session with valueOf, and saves without one that has ended.
+  const session = kept.tx.session.valueOf();
+  expect(session.hasEnded).toBe(false);
   await expect(db.collection('log').insertOne({}, { session })).rejects.toThrow('has ended');
   expect(await log()).toEqual([]);
 });

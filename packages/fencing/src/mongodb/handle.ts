@@ -116,13 +116,18 @@ function otherSession(given: unknown, session: ClientSession): FenceError | unde
  */
 function lend(session: ClientSession, isOpen: () => boolean): ClientSession {
   return new Proxy(session, {
-    get(target, key) {
+    get(target, key, view) {
       if (key === 'serverSession' && !isOpen()) throw handleExpired();
       // Mongoose would drop an ended session, and save its documents without the guard.
       if (key === 'hasEnded') return false;
       if (TRANSACTION_CONTROL.has(key)) return refuseControl;
       const value: unknown = Reflect.get(target, key);
-      return typeof value === 'function' && key !== 'constructor' ? value.bind(target) : value;
+      if (typeof value !== 'function' || key === 'constructor') return value;
+      return (...args: unknown[]): unknown => {
+        const result: unknown = value.apply(target, args);
+        // Mongoose copies its options with `valueOf`, which must not return the session itself.
+        return result === target ? view : result;
+      };
     },
   });
 }
