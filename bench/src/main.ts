@@ -10,6 +10,7 @@ import { KILL, measureFailover, STOP, withClient } from './failover.js';
 import { measureFencing } from './fencing.js';
 import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
+import { measureMonitoringJobs } from './monitoring-jobs.js';
 import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
 import { tablesOf, writeDocument } from './report/document.js';
 import { type Figure, Figures } from './report/figures.js';
@@ -37,6 +38,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
   'monitoring-cost': () => measureMonitoringCost(context),
+  'monitoring-jobs': () => measureMonitoringJobs(context),
   'monitoring-scale': () => measureMonitoringScale(context, positive('elections')),
   growth: () => measureGrowth({ puts: positive('puts'), keys: positive('keys'), say }),
   queue: () => measureHandOvers(flags.waiting.split(',').map(Number), 50, say),

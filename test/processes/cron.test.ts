@@ -1,15 +1,27 @@
+import { connect } from '@raftd/client';
+import { startCluster } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { SharedCluster } from '../src/index.js';
+import { SharedCluster, startRaftctl } from '../src/index.js';
 
 const shared = new SharedCluster();
+const EVENTUALLY = { timeout: 60_000 };
 
-function startCron(name: string, then: string, flags: string[] = []) {
+function startCron(
+  name: string,
+  then: string,
+  flags: string[] = [],
+  expression = '* * * * * *',
+  endpoints = shared.cluster.endpoints,
+) {
   const script = `echo $RAFTD_IDEMPOTENCY_KEY $RAFTD_ATTEMPT $RAFTD_TOKEN; ${then}`;
-  const args = ['cron', name, '* * * * * *', '--ttl', '5s', ...flags, '--', 'sh', '-c', script];
-  const cron = shared.startRaftctl(args);
+  const args = ['cron', name, expression, '--ttl', '5s', ...flags, '--', 'sh', '-c', script];
+  const cron = startRaftctl(endpoints, args);
+  let stderr = '';
+  cron.process.stderr.on('data', (text) => (stderr += text));
+  const said = (pattern: RegExp) => expect.poll(() => stderr, EVENTUALLY).toMatch(pattern);
   onTestFinished(() => void cron.process.kill('SIGKILL'));
-  return { ...cron, tick: async () => (await cron.next()).split(' ') };
+  return { ...cron, said, tick: async () => (await cron.next()).split(' ') };
 }
 
 test.for(['SIGTERM', 'SIGKILL'])(
@@ -38,9 +50,98 @@ test('a command that fails is repeated --retries times', async () => {
 test.for([
   [['0', '3', '--', 'true'], 'quoted'],
   [['61 * * * *', '--', 'true'], 'minute'],
+  [['0 12 * * ? *', '--', 'true'], "write '0 12 * * *'"],
+  [['@daily', '--max-crashes', '0', '--', 'true'], '--max-crashes must'],
   [['@daily', '--timezone', 'Berlin', '--', 'true'], 'timezone'],
   [['@daily', '--', 'no-such-program'], 'cannot run'],
 ])('%j is refused at the start', async ([args, text]) => {
   const ran = await shared.raftctl(['cron', 'bad', ...args]);
   expect(ran).toMatchObject({ code: 2, stderr: expect.stringContaining(text) });
+});
+
+const job = async (...args: string[]) =>
+  JSON.parse((await shared.raftctl(['-o', 'json', 'job', ...args])).stdout);
+
+test('raftctl job and doctor show why a run failed, and a retry has the same key', async () => {
+  await shared.client.put(
+    'schedule/nightly',
+    JSON.stringify({ tick: new Date(Date.now() - 4e10) }),
+  );
+  const { tick, said } = startCron(
+    'nightly',
+    'exit $((RAFTD_ATTEMPT == 1 ? 3 : 0))',
+    ['--id', 'host-a'],
+    'CRON_TZ=Asia/Tokyo @yearly',
+  );
+  const [key, , token] = await tick();
+  const scheduledAt = key.split('@')[1];
+  await said(/only in January \(Asia\/Tokyo\); next run at \d+-12-31T15:00/);
+  const failed = { scheduledAt, worker: 'host-a', token, result: 'failed', exitCode: 3 };
+  await expect
+    .poll(async () => (await job('runs', 'nightly')).runs[0], EVENTUALLY)
+    .toMatchObject(failed);
+  expect((await shared.raftctl(['job', 'ls', 'night'])).stdout).toMatch(
+    /nightly +failing +@yearly/,
+  );
+  expect((await shared.raftctl(['job', 'runs', 'nightly'])).stdout).toMatch(
+    /failed .*host-a.*code 3/,
+  );
+  expect(await shared.raftctl(['doctor'])).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(
+      /job +warning +nightly: attempt 1 .* on host-a failed: CMD exited/,
+    ),
+  });
+  expect(await job('retry', 'nightly')).toMatchObject({ action: 'retry', ticks: [scheduledAt] });
+  expect((await tick()).slice(0, 2)).toEqual([key, '2']);
+  await expect
+    .poll(() => job('show', 'nightly'), EVENTUALLY)
+    .toMatchObject({ state: 'idle', problem: null });
+  for (const command of ['show', 'trigger'])
+    expect((await shared.raftctl(['job', command, 'nigthly'])).code).toBe(3);
+});
+
+test('--run-timeout ends a command, even one that then exits with 0', async () => {
+  const script = 'trap "exit 0" TERM; sleep 300 & wait';
+  const { tick, said } = startCron('slow', script, ['--run-timeout', '1s']);
+  const [[first], [second]] = [await tick(), await tick()];
+  expect(second).not.toBe(first);
+  await said(/attempt 1: the run took longer than 1000 ms/);
+  expect((await job('runs', 'slow')).runs.at(-1).result).toBe('timed-out');
+});
+
+test('a schedule without a future run says so, and job next explains an expression', async () => {
+  const ended = await shared.raftctl(['cron', 'past', '0 0 0 1 1 * 2020', '--', 'true']);
+  expect(ended).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/warning: .*no future run/),
+  });
+  const from = ['--from', '2026-01-05T12:00:00Z', '--count', '2'];
+  expect(await job('next', '0 0 1-7 * */7', ...from)).toMatchObject({
+    description: 'At 00:00, between day 1 and 7 of the month, and also on Sunday (UTC)',
+    warnings: [expect.stringContaining('Linux')],
+    next: ['2026-01-06T00:00:00Z', '2026-01-07T00:00:00Z'],
+  });
+});
+
+test('at the quota, old and current records keep running; then the worker reports an outage', async () => {
+  await using cluster = await startCluster({ nodes: 1, flags: ['--state-quota', '4MiB'] });
+  await using client = await connect(cluster.endpoints);
+  const start = (name) => startCron(name, 'exit 1', [], undefined, cluster.endpoints);
+  const current = start('current');
+  await current.tick();
+  const held = await client.lock('old').acquire({ ttlMs: 60_000 });
+  await client.put('schedule/old', JSON.stringify({ tick: new Date() }).padEnd(128));
+  for (let at = 0, bytes = 1e6; bytes >= 1; at += 1)
+    await client.put(`fill/${at}`, new Uint8Array(bytes)).catch(() => (bytes /= 10));
+  await held.release();
+  for (const [name, { said }] of Object.entries({ current, old: start('old') })) {
+    await said(/left out of the history/);
+    const failed = async () => (await client.job(name).show()).failed;
+    await expect.poll(failed, EVENTUALLY).toBeGreaterThan((await failed()) + 1);
+  }
+  await client.close();
+  await cluster.kill('n1');
+  await current.said(/cannot run the job until the cluster answers: .*ECONNREFUSED/);
+  await current.said(/lost the leadership/);
 });

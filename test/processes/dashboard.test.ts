@@ -101,9 +101,32 @@ test.for([
   await review(page, 'keys');
   await follow(HTML);
   await see(HTML, '<script>alert(2)</script>');
+
+  // A job fails with markup in its error. The overview shows it, and two clicks show any run.
+  await client.put('schedule/nightly', JSON.stringify({ tick: new Date(Date.now() - 2.6e8) }));
+  const nightly = {
+    cron: '0 3 * * *',
+    missed: 'all',
+    candidate: 'host-a',
+    onError: () => undefined,
+  };
+  let nights = 0;
+  const bill = () =>
+    nights++ < 2 ? 0 : Promise.reject(new Error(`declined ${HTML} ${'x'.repeat(300)}`));
+  client.schedule('nightly', nightly, bill).catch(() => undefined);
+  await follow('Overview');
+  await see('Jobs that need attention', `on host-a failed: declined ${HTML}`);
+  await see('Jobs that need attention', '403 Forbidden');
+  await review(page, 'failing-jobs');
   await follow('Jobs');
-  await see('Scheduled jobs', 'sample/report');
+  await see('Scheduled jobs', 'At 03:00, every day (UTC)');
+  await page.getByRole('img', { name: /^succeeded, succeeded, failed/ }).waitFor();
   await review(page, 'jobs');
+  await follow('nightly');
+  const lastRun = page.getByRole('region', { name: 'Runs' }).getByRole('listitem').first();
+  expect(await lastRun.innerText()).toMatch(/^failed\s.* on host-a\s.*declined <img src=x/s);
+  expect(await page.locator('main img').count()).toBe(0);
+  await review(page, 'job');
   expect(errors).toEqual([]);
 });
 

@@ -55,6 +55,27 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   elect: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   lock: () => ['job', '--', 'echo', '{ "printed": "by CMD" }'],
   cron: () => ['ticks', '* * * * * *', '--', 'echo', '{ "printed": "by CMD" }'],
+  'job list': () => [],
+  'job show': () => ['ticks'],
+  'job runs': () => ['ticks'],
+  'job retry': async () => {
+    const stop = new AbortController();
+    const options = { cron: '* * * * * *', signal: stop.signal, onError: () => stop.abort() };
+    await shared.client.schedule('failed', options, () => Promise.reject(new Error('no')));
+    return ['failed'];
+  },
+  'job trigger': () => ['failed'],
+  'job skip': () => ['failed', '2100-01-01T00:00:00Z'],
+  'job backfill': () => ['failed', '--from', '2020-01-01T00:00Z', '--to', '2020-01-01T00:01Z'],
+  'job cancel': async () => [
+    'failed',
+    '--request',
+    `${(await shared.client.job('failed').trigger()).id}`,
+  ],
+  'job pause': () => ['failed'],
+  'job resume': () => ['failed'],
+  'job remove': () => ['failed'],
+  'job next': () => ['@daily'],
   'cert init': () => ['--peers', 'n1=a:1', '--out', shared.cluster.certificates.directory],
   'cert node': () => ['n2', 'b', '--out', shared.cluster.certificates.directory],
   'cert client': () => ['user', '--out', shared.cluster.certificates.directory],

@@ -18,6 +18,7 @@ const dataRoutes = (name: string): string[] => [
   `/metrics?election=${name}`,
   `/api/elections?search=${name}`,
   `/api/election?name=${name}`,
+  `/api/job?name=${name}`,
   `/api/activity?election=${name}&incidents=true`,
   `/api/key?id=${Buffer.from(`schedule/${name}`).toString('base64url')}`,
 ];
@@ -61,7 +62,9 @@ test('every route with no credentials, the wrong role and the right role', async
         path,
       ).toEqual(expected);
       const shown = answers.map(({ body }) => /[/"](visible|concealed)"/.test(body));
-      expect(shown, path).toEqual([false, false, false, dataRoutes('visible').includes(path)]);
+      // The `election` parameter does not filter the metrics of jobs.
+      const isShown = dataRoutes('visible').includes(path) || path.startsWith('/metrics');
+      expect(shown, path).toEqual([false, false, false, isShown]);
       expect(answers[3]?.body, path).not.toContain('concealed');
     };
     const paths = [...PROBES, ...NODE_ROUTES, ...dataRoutes('visible'), ...dataRoutes('concealed')];

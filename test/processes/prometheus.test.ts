@@ -39,7 +39,7 @@ test('every alert has a passing rule test and a runbook entry', (context) => {
   }
 });
 
-test('Prometheus scrapes a secure cluster, fills every panel and fires the quorum alert', async (context) => {
+test('Prometheus scrapes a secure cluster, fills every panel and fires the job and quorum alerts', async (context) => {
   const program = requireProgram(context, 'prometheus');
   const promtool = requireProgram(context, 'promtool');
   await using cluster = await startCluster({ nodes: 3, secure: true });
@@ -72,6 +72,15 @@ test('Prometheus scrapes a secure cluster, fills every panel and fires the quoru
   const until = (query: string) => expect.poll(() => values(query), { ...PATIENT, message: query });
   await until('raftd_ready').toEqual([1, 1, 1]);
 
+  // A job succeeds and fails, and then its only worker stops.
+  const stop = new AbortController();
+  const firing = (alert: string) => `ALERTS{alertname="${alert}",alertstate="firing"}`;
+  let runs = 0;
+  const options = { cron: '* * * * * *', signal: stop.signal, onError: () => stop.abort() };
+  await client.schedule('nightly', options, () => (runs++ === 0 ? 0 : Promise.reject(new Error())));
+  await until(firing('RaftdJobFailed')).toEqual([1]);
+  await until('ALERTS{alertname="RaftdJobWithoutWorker",name="nightly"}').toEqual([1]);
+
   // A worker disappears and is replaced, its token is used again, and the Raft leader changes.
   const worker = await connect(cluster.endpoints, { tls });
   const { token } = await worker.election('billing').campaign({ ttlMs: 3_000 });
@@ -102,13 +111,14 @@ test('Prometheus scrapes a secure cluster, fills every panel and fires the quoru
   }
 
   await client.close();
-  const quorumAlert = 'ALERTS{alertname="RaftdQuorumLost",alertstate="firing"}';
+  const quorumAlert = firing('RaftdQuorumLost');
   await cluster.kill('n1');
   await until('raftd_failure_tolerance').toEqual([0]);
   expect(await values(quorumAlert)).toEqual([]);
   await cluster.kill('n2');
   await until(quorumAlert).toEqual([1]);
   await until('raftd_has_leader').toEqual([0]);
+  await until(firing('RaftdJobOverdue')).toEqual([1]);
 });
 
 test("one call adds a worker's metrics to its registry", async (context) => {

@@ -86,6 +86,38 @@ test('the recipes need only the documented permissions, and fail without them', 
   }
 });
 
+test('job controls respect roles, and the audit log names the user', async () => {
+  await using worker = await login(await addUser('nightly', ['schedule/nightly']));
+  await admin.auth.addRole('viewer', [{ access: 'read', prefix: 'schedule/night' }]);
+  await admin.auth.addUser({ name: 'viewer', roles: ['viewer'] });
+  await using viewer = await login({ token: (await admin.auth.createToken('viewer')).token });
+  const stop = new AbortController();
+  const working = worker.schedule('nightly', { cron: '@yearly', signal: stop.signal }, () =>
+    stop.abort(),
+  );
+  const job = viewer.job('nightly');
+  await expect.poll(() => job.show(), WAIT).toMatchObject({ state: 'idle', worker: undefined });
+  expect((await viewer.listJobs()).jobs).toMatchObject([{ name: 'nightly' }]);
+  for (const refused of [
+    () => job.trigger(),
+    () => job.skip(),
+    () => worker.job('nightly').pause(),
+  ])
+    await expect(refused()).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
+  await admin.job('nightly').trigger({ reason: 'audit' });
+  await working;
+  expect(await job.runs()).toMatchObject([{ result: 'succeeded', user: 'admin', reason: 'audit' }]);
+  await admin.job('nightly').cancel((await worker.job('nightly').skip()).id);
+  await admin.job('nightly').remove();
+  const audited = () =>
+    logged(cluster.node('n1'), 'audit')
+      .filter((line) => line.job === 'nightly')
+      .map(({ action, user }) => `${action} ${user}`);
+  await expect
+    .poll(audited, WAIT)
+    .toEqual(['job-trigger admin', 'job-skip nightly', 'job-cancel admin', 'job-remove admin']);
+});
+
 test('raftctl exits with code 7 when it is denied, and the nodes log the user', async () => {
   const { token } = await addUser('cli');
   const wrong = { RAFTD_USER: 'cli', RAFTD_PASSWORD: PASSWORD };

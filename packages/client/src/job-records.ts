@@ -12,4 +12,4 @@ export {
   requestPrefix,
   ticksLeft,
 } from './recipes/jobs/records.js';
-export { type JobElection, type JobStatus, jobStatus, withOpenRun } from './recipes/jobs/status.js';
+export { type JobElection, type JobStatus, jobStatus, fullHistory } from './recipes/jobs/status.js';

@@ -96,15 +96,77 @@ export type ActivityEvent =
       readonly gapMs: number | undefined;
     };
 
-export interface JobRow {
-  readonly name: string;
-  /** The worker that currently runs the job. Null if none, undefined if the user may not see it. */
-  readonly worker: string | null | undefined;
-  readonly atMs: number;
+type RunResult = 'succeeded' | 'failed' | 'interrupted' | 'timed-out' | 'skipped';
+
+/** The part of the client's `JobRun` that the page shows. */
+export interface JobRun {
+  readonly type: 'run';
+  readonly id: number;
+  readonly scheduledAtMs: number;
   readonly attempt: number;
+  readonly worker: string;
+  readonly token: string;
+  readonly cause: string;
+  readonly result: RunResult | 'running';
+  readonly startedAtMs: number;
+  readonly endedAtMs?: number | undefined;
+  readonly skippedFromMs?: number | undefined;
+  readonly error?: string | undefined;
+  readonly exitCode?: number | undefined;
+  readonly user?: string | undefined;
+  readonly reason?: string | undefined;
+}
+
+export type JobEntry =
+  | JobRun
+  | {
+      readonly type: 'schedule-changed' | 'unrecorded-runs';
+      readonly id: number;
+      readonly atMs: number;
+      readonly text: string;
+    };
+
+/** The part of the client's `JobStatus` that the page shows. */
+export interface JobStatus {
+  readonly name: string;
+  readonly state:
+    | 'paused'
+    | 'no-worker'
+    | 'failing'
+    | 'stuck'
+    | 'overdue'
+    | 'running'
+    | 'finished'
+    | 'idle';
+  readonly problem: string | undefined;
+  readonly cron: string | undefined;
+  readonly description: string | undefined;
+  /** The leading worker. Null if none, undefined if the user may not see it. */
+  readonly worker: string | null | undefined;
+  readonly nextRunAtMs: number | undefined;
+  readonly lastRun: JobRun | undefined;
+  readonly lastResult: RunResult | undefined;
+  readonly lastSuccessAtMs: number | undefined;
   readonly completed: number;
   readonly failed: number;
-  readonly duplicateAttempts: number;
+}
+
+export interface JobRow extends JobStatus {
+  /** Newest first. */
+  readonly recent: readonly Pick<JobRun, 'id' | 'scheduledAtMs' | 'result'>[];
+}
+
+export interface JobDetail extends JobStatus {
+  /** Newest first. */
+  readonly history: readonly JobEntry[];
+  readonly requests: readonly {
+    readonly id: number;
+    readonly action: string;
+    readonly ticks: number;
+    readonly firstTickMs: number;
+    readonly user: string | undefined;
+    readonly reason: string | undefined;
+  }[];
 }
 
 export interface KeyRow {

@@ -4,6 +4,7 @@ export type {
   ElectionDetail,
   ElectionRow,
   Holder,
+  JobDetail,
   JobRow,
   KeyRow,
   LedgerRow,

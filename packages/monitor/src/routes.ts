@@ -14,7 +14,8 @@ import type { Sources } from './sources.js';
 import { listActivity } from './views/activity.js';
 import { ClusterViews } from './views/cluster.js';
 import { electionDetail, listElections } from './views/elections.js';
-import { keyDetail, listJobs, listKeys } from './views/keys.js';
+import { jobDetail, listJobs } from './views/jobs.js';
+import { keyDetail, listKeys } from './views/keys.js';
 import type { ListQuery } from './views/list-query.js';
 import { statusDocument } from './views/status.js';
 
@@ -129,7 +130,8 @@ function handlersOf(sources: Sources): Readonly<Record<string, Handler>> {
       const incidentsOnly = text('incidents') === 'true';
       return listActivity(sources, { ...list, election: text('election'), incidentsOnly });
     }),
-    '/api/jobs': json(listJobs),
+    '/api/jobs': json((list, text) => listJobs(list, text('problems') === 'true')),
+    '/api/job': json((list, text) => jobDetail(list, text('name'))),
     '/api/keys': json(listKeys),
     '/api/key': json((list, text) => keyDetail(list, text('id'))),
   };

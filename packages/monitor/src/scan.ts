@@ -29,6 +29,8 @@ interface Range {
   readonly prefix: string;
   readonly from: string;
   readonly limit: number;
+  /** If this key starts a group of keys to leave out, returns the last key of the group. */
+  readonly skipTo?: (key: string) => string | undefined;
 }
 
 /**
@@ -37,7 +39,7 @@ interface Range {
  */
 export async function scan<Key extends string, Value, Row>(
   map: { entries(from?: Key): Iterator<[Key, Value], unknown> },
-  { prefix, from, limit }: Range,
+  { prefix, from, limit, skipTo }: Range,
   toRow: (value: Value) => Row | undefined,
 ): Promise<{ readonly rows: Row[]; readonly next: string | undefined }> {
   const rows: Row[] = [];
@@ -49,6 +51,12 @@ export async function scan<Key extends string, Value, Row>(
     const entry = entries.next();
     if (entry.done === true || !entry.value[0].startsWith(prefix)) return false;
     last = entry.value[0];
+    const target = skipTo?.(last);
+    if (target !== undefined) {
+      last = target;
+      entries = map.entries(`${last}\0` as Key);
+      return true;
+    }
     const row = toRow(entry.value[1]);
     if (row === undefined) return true;
     if (rows.length < limit) rows.push(row);

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { scan } from '../src/scan.js';
 import { listActivity } from '../src/views/activity.js';
 import { listElections } from '../src/views/elections.js';
-import { keyDetail, listJobs, listKeys } from '../src/views/keys.js';
+import { listJobs } from '../src/views/jobs.js';
+import { keyDetail, listKeys } from '../src/views/keys.js';
 import { observed } from './support.js';
 
 const NAMES = Array.from({ length: 170 }, (_, at) => `e${1_000 + at}`);

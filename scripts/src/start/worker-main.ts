@@ -1,4 +1,4 @@
-// A sample worker of the playground. It charges invoices while it leads, and runs a scheduled job.
+// A sample worker of the playground. It charges invoices while it leads, and runs scheduled jobs.
 
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -76,7 +76,14 @@ async function keepRunning(task: () => Promise<unknown>): Promise<void> {
 }
 
 const REPORT = { candidate, cron: '*/10 * * * * *' };
+const EXPORT = { candidate, cron: '*/15 * * * * *', onError: () => undefined };
 await Promise.all([
+  keepRunning(() =>
+    client.schedule('sample/export', EXPORT, async () => {
+      await sleep(500);
+      throw new Error('the upload was refused: 403 Forbidden (this sample job always fails)');
+    }),
+  ),
   keepRunning(() => client.election('sample/billing').run({ candidate, ttlMs: 3_000 }, bill)),
   keepRunning(() =>
     client.schedule('sample/report', REPORT, async ({ scheduledAt }) => {

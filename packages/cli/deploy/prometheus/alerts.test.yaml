@@ -208,3 +208,51 @@ tests:
             exp_annotations:
               summary: billing has candidates but no holder.
               runbook_url: docs/runbook.md#raftdelectionstuck
+  # Node b is cut off and keeps an old state. The job `export` is paused.
+  - interval: 1m
+    input_series:
+      - { series: 'raftd_ready{job="raftd",instance="a"}', values: 1x40 }
+      - { series: 'raftd_ready{job="raftd",instance="b"}', values: 0x40 }
+      - { series: 'raftd_job_failing{job="raftd",instance="a",name="billing"}', values: 0x20 1x20 }
+      - { series: 'raftd_job_failing{job="raftd",instance="b",name="billing"}', values: 1x40 }
+      - {
+          series: 'raftd_job_overdue_seconds{job="raftd",instance="a",name="billing"}',
+          values: 0x20 60+60x20,
+        }
+      - {
+          series: 'raftd_job_overdue_seconds{job="raftd",instance="b",name="billing"}',
+          values: 0+60x40,
+        }
+      - { series: 'raftd_job_workers{job="raftd",instance="a",name="billing"}', values: 2x20 0x20 }
+      - { series: 'raftd_job_workers{job="raftd",instance="b",name="billing"}', values: 2x40 }
+      - {
+          series: 'raftd_job_overdue_seconds{job="raftd",instance="a",name="export"}',
+          values: 0+60x40,
+        }
+      - { series: 'raftd_job_workers{job="raftd",instance="a",name="export"}', values: 0x40 }
+      - { series: 'raftd_job_paused{job="raftd",instance="a",name="export"}', values: 1x40 }
+    alert_rule_test:
+      - { alertname: RaftdJobFailed, eval_time: 20m, exp_alerts: [] }
+      - { alertname: RaftdJobOverdue, eval_time: 20m, exp_alerts: [] }
+      - { alertname: RaftdJobWithoutWorker, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdJobFailed
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, name: billing }
+            exp_annotations:
+              summary: The last run of billing failed.
+              runbook_url: docs/runbook.md#raftdjobfailed
+      - alertname: RaftdJobOverdue
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: raftd, name: billing }
+            exp_annotations:
+              summary: billing is overdue.
+              runbook_url: docs/runbook.md#raftdjoboverdue
+      - alertname: RaftdJobWithoutWorker
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, name: billing }
+            exp_annotations:
+              summary: billing has no worker.
+              runbook_url: docs/runbook.md#raftdjobwithoutworker

@@ -99,3 +99,24 @@ groups:
         annotations:
           summary: "{{ $labels.election }} has candidates but no holder."
           runbook_url: docs/runbook.md#raftdelectionstuck
+      - alert: RaftdJobFailed
+        expr: max by (job, name) (raftd_job_failing == 1 and on (job, instance) raftd_ready == 1)
+        labels: { severity: warning }
+        annotations:
+          summary: "The last run of {{ $labels.name }} failed."
+          runbook_url: docs/runbook.md#raftdjobfailed
+      # A node that is behind has not seen the latest runs, so the lowest value counts.
+      - alert: RaftdJobOverdue
+        expr: min by (job, name) (raftd_job_overdue_seconds) > 30 unless min by (job, name) (raftd_job_paused) == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.name }} is overdue."
+          runbook_url: docs/runbook.md#raftdjoboverdue
+      - alert: RaftdJobWithoutWorker
+        expr: max by (job, name) (raftd_job_workers and on (job, instance) raftd_ready == 1) == 0 unless min by (job, name) (raftd_job_paused) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} has no worker."
+          runbook_url: docs/runbook.md#raftdjobwithoutworker

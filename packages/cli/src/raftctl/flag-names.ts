@@ -3,9 +3,11 @@ import { RaftdError } from '@raftd/client';
 /** The raftctl flag that corresponds to each option of the client library. */
 const FLAGS: Readonly<Record<string, string>> = {
   candidate: '--id',
+  from: '--from',
   fromRevision: '--from',
   graceMs: '--grace',
   lockDelayMs: '--lock-delay',
+  maxCrashes: '--max-crashes',
   metadata: '--metadata',
   permits: '--permits',
   priority: '--priority',

@@ -11,6 +11,7 @@ import { addLockCommand } from './elect/lock-command.js';
 import { addElectionCommands } from './election-commands.js';
 import { addFenceCommand } from './fence-command.js';
 import { addImportCommand } from './import-command.js';
+import { addJobCommands } from './job-commands.js';
 import { addKvCommands } from './kv-commands.js';
 import { addLeaderCommands } from './leader-commands.js';
 import { addLeaseCommands } from './lease-commands.js';
@@ -60,6 +61,7 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   addElectCommand(command, globals);
   addLockCommand(command, globals);
   addCronCommand(command, globals);
+  addJobCommands(command, globals);
   addFenceCommand(command, globals);
   addMemberCommands(command, globals);
   addLeaderCommands(command, globals);

@@ -82,18 +82,19 @@ function documentedExit(line: string, code: string) {
 
 const LINES = EXAMPLES.map((line) => line.replace('raftctl ', ''));
 
-test.each(
-  LINES.filter((line) => !['version', 'fence sql postgres', 'completion bash'].includes(line)),
-)('%s exits as documented for every error code', async (line) => {
-  const errors = line.startsWith('snapshot restore')
-    ? Object.keys(STORAGE_EXITS).map((code) => new StorageError(code, 'planted'))
-    : Object.keys(ERRORS).map((code) => new RaftdError(code, 'planted'));
-  for (const error of errors) {
-    const { code, stderr } = await raftctl(line, error);
-    expect(stderr).toContain('planted');
-    expect(code, error.code).toBe(documentedExit(line, error.code));
-  }
-});
+test.each(LINES.filter((line) => !/^(version|fence sql|completion|job next)/.test(line)))(
+  '%s exits as documented for every error code',
+  async (line) => {
+    const errors = line.startsWith('snapshot restore')
+      ? Object.keys(STORAGE_EXITS).map((code) => new StorageError(code, 'planted'))
+      : Object.keys(ERRORS).map((code) => new RaftdError(code, 'planted'));
+    for (const error of errors) {
+      const { code, stderr } = await raftctl(line, error);
+      expect(stderr).toContain('planted');
+      expect(code, error.code).toBe(documentedExit(line, error.code));
+    }
+  },
+);
 
 test('a nearly full disk exits with 5', async () => {
   const error = new RaftdError('QUOTA_EXCEEDED', 'disk', { details: { id: 'n1' } });

@@ -5,7 +5,7 @@ import { Activity, RecentActivity } from './activity.js';
 import { Health, Nodes } from './cluster.js';
 import { Election, Elections } from './elections.js';
 import { link } from './format.js';
-import { Jobs } from './jobs.js';
+import { Job, JobProblems, Jobs } from './jobs.js';
 import { Key, Keys } from './keys.js';
 import { useLive } from './live.js';
 
@@ -15,7 +15,7 @@ const VIEWS = { overview: 'Overview', activity: 'Activity', jobs: 'Jobs', keys: 
 export function App({ aside }: { aside?: ComponentChildren }): VNode {
   const hash = useHash();
   const [[view, item] = ['overview', '']] = new URLSearchParams(hash.slice(1));
-  const tab = view in VIEWS ? view : 'overview';
+  const tab = view in VIEWS ? view : view === 'job' ? 'jobs' : 'overview';
   const cluster = useLive<ClusterView>('cluster');
   useEffect(() => {
     addEventListener('keydown', focusSearch);
@@ -55,10 +55,12 @@ function View(props: { view: string; item: string; cluster: ClusterView | undefi
   const { view, item, cluster } = props;
   if (view === 'election' && item !== '') return <Election name={item} />;
   if (view === 'activity') return <Activity />;
-  if (view === 'jobs') return <Jobs />;
+  if (view === 'job' && item !== '') return <Job name={item} />;
+  if (view === 'jobs') return <Jobs problemsOnly={item === 'problems'} />;
   if (view === 'keys') return item === '' ? <Keys /> : <Key id={item} />;
   return (
     <>
+      <JobProblems />
       {cluster && <Nodes nodes={cluster.nodes} />}
       <Elections />
       <RecentActivity />

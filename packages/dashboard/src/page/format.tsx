@@ -18,9 +18,9 @@ const CLOCK = new Intl.DateTimeFormat('en', { timeStyle: 'medium', hourCycle: 'h
 const DAY = new Intl.DateTimeFormat('en', { dateStyle: 'medium' });
 
 /** Local time, with the date unless it is today. */
-export function time(atMs: number): string {
+export function time(atMs: number, today = ''): string {
   const day = DAY.format(atMs);
-  return day === DAY.format() ? CLOCK.format(atMs) : `${day} ${CLOCK.format(atMs)}`;
+  return day === DAY.format() ? today + CLOCK.format(atMs) : `${day} ${CLOCK.format(atMs)}`;
 }
 
 /** The link to a view, or to one item of it. */

@@ -76,7 +76,13 @@ export function Paged<Row>(props: {
 }
 
 export function SearchableTable<Row>(
-  props: TableProps<Row> & { title: string; route: string; hint: string; empty: string },
+  props: TableProps<Row> & {
+    title: string;
+    route: string;
+    parameters?: Readonly<Record<string, string>>;
+    hint: string;
+    empty: string;
+  },
 ): VNode {
   const [search, setSearch] = useState('');
   const input = (
@@ -94,7 +100,7 @@ export function SearchableTable<Row>(
     <Card title={props.title} tools={input}>
       <Paged<Row>
         route={props.route}
-        parameters={{ search }}
+        parameters={{ ...props.parameters, search }}
         empty={search ? 'No matches.' : props.empty}
       >
         {(rows) => <Table rows={rows} columns={props.columns} keyOf={props.keyOf} />}

@@ -37,11 +37,12 @@ export function Token({ value }: { value: string }): VNode {
   );
 }
 
-export function Time({ atMs }: { atMs: number }): VNode {
+/** `today` is put before a time that is shown without a date. */
+export function Time({ atMs, today }: { atMs: number; today?: string }): VNode {
   const iso = new Date(atMs).toISOString();
   return (
     <time dateTime={iso} title={iso}>
-      {time(atMs)}
+      {time(atMs, today)}
     </time>
   );
 }

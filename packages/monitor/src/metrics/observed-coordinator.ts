@@ -10,6 +10,7 @@ import {
 } from '@raftd/coordinator';
 import type { RefusedWrite } from '@raftd/dashboard';
 import type { Counter, Histogram } from 'prom-client';
+import { auditedJobRequest } from '../job-audit.js';
 import type { Instruments } from './instruments.js';
 
 const REFUSED_KEPT = 1_000;
@@ -17,8 +18,8 @@ const END_REASONS = ['user', 'lease-expired', 'lease-revoked'];
 const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 300];
 
 /**
- * A coordinator that also records metrics and keeps a list of refused writes. The recording does
- * not affect its results or state.
+ * A coordinator that also records metrics, keeps a list of refused writes, and adds requests
+ * to jobs to the audit log. The recording does not affect its results or state.
  */
 export class ObservedCoordinator extends Coordinator {
   /** Writes rejected for a stale fencing token, grouped by token and election, oldest first. */
@@ -46,6 +47,8 @@ export class ObservedCoordinator extends Coordinator {
    * the retry gets the same object from the session's reply cache.
    */
   readonly #seenRefusals = new WeakSet<Refusal>();
+  /** The command that is being applied. */
+  #logged: LoggedCommand | undefined;
 
   constructor(options: CoordinatorOptions, metrics: Instruments) {
     const codec = { ...options.codec };
@@ -53,6 +56,7 @@ export class ObservedCoordinator extends Coordinator {
     this.#codec = options.codec;
     codec.decode = (payload) => {
       const logged = options.codec.decode(payload);
+      this.#logged = logged;
       if (logged.stamp === undefined) this.#beforeApply(logged);
       return logged;
     };
@@ -84,7 +88,12 @@ export class ObservedCoordinator extends Coordinator {
       if (isNew) this.#expiries.inc(expired.length);
       this.#expiring.clear();
     }
-    return applied;
+    const logged = this.#logged;
+    this.#logged = undefined;
+    const request = logged?.stamp && changes && auditedJobRequest(logged, changes.events);
+    if (!request) return applied;
+    const atWallMs = this.clusterTimeMs + this.state.wallOffsetMs;
+    return { ...applied, audited: { ...request, user: logged.principal?.user, atWallMs } };
   }
 
   #beforeApply({ command }: LoggedCommand): void {

@@ -7,6 +7,7 @@ import type { Sources } from '../sources.js';
 import { mayObserve, type Viewer } from '../viewer.js';
 import { electionRow } from '../views/elections.js';
 import { Instruments } from './instruments.js';
+import { jobMetrics } from './jobs.js';
 import { failureTolerance } from './raft-observer.js';
 
 /**
@@ -37,7 +38,9 @@ export async function scrape(
     await nextSlice();
     text += await registry.metrics();
   }
-  return text;
+  return sources.server.hasState()
+    ? text + (await jobMetrics(sources.machine.state, viewer))
+    : text;
 }
 
 function addNode(metrics: Instruments, { server, machine, clusterName }: Sources): void {

@@ -36,7 +36,7 @@ export function electionRow(state: State, election: Election, holdersMax = 1): E
   };
 }
 
-export function oldestHolder(election: Election | undefined): string | undefined {
+function oldestHolder(election: Election | undefined): string | undefined {
   return election?.grants.values().next().value?.leader.candidate;
 }
 

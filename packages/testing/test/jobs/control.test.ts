@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withTestCluster } from '../../src/index.js';
-import { DAY, HOUR, historyOf, short, untilAborted, worker } from './worker.js';
+import { DAY, HOUR, historyOf, short, stateOf, untilAborted, worker } from './worker.js';
 
 const DAILY = { cron: '0 2 * * *' };
 const declined = () => Promise.reject(Object.assign(new Error('declined'), { exitCode: 3 }));
@@ -59,6 +59,17 @@ test('a retry has the same idempotency key, and a tick that succeeded cannot be 
     expect(await job.show()).toMatchObject({ state: 'idle', requests: [] });
     expect((await job.runs())[0]).toMatchObject({ cause: 'retry', result: 'succeeded' });
     await expect(job.retry({ tick: calls[0].split(' ')[0] })).rejects.toThrow('has succeeded');
+  }));
+
+test('a tick that an older worker continued after a failure cannot be retried', () =>
+  withTestCluster({}, async (cluster) => {
+    const { client, stop } = await worker(cluster, declined, { ...DAILY, retries: 1 });
+    await cluster.jump(3 * HOUR);
+    await stop();
+    const record = { ...(await stateOf(client)), attempt: 0, completed: 1 };
+    await client.put('schedule/job', JSON.stringify(record));
+    expect(await client.job('job').show()).toMatchObject({ lastResult: 'succeeded' });
+    await expect(client.job('job').retry()).rejects.toThrow('may have succeeded');
   }));
 
 test('a trigger waits for a resume, survives a crash and leaves the schedule alone', () =>

@@ -146,6 +146,18 @@ test('a tick that is retried forever shows as failing and overdue', () =>
     expect(logged('job_overdue')[0]).toMatch(/overdue: attempt \d .* failed: declined: no funds$/);
   }));
 
+test.each([
+  ['is paused', (election) => election.pause(), 'the job is paused'],
+  ['another program leads', (election) => election.campaign({ candidate: 'x' }), 'the leader x'],
+])('a worker says why a job that %s has never run', (_, block, reason) =>
+  withTestCluster({}, async (cluster) => {
+    await block((await cluster.connect()).election('job'));
+    const { logged } = await worker(cluster, never);
+    await cluster.advance(40_000);
+    expect(logged('job_overdue')).toEqual([expect.stringContaining(`overdue: ${reason}`)]);
+  }),
+);
+
 test('the leader and a candidate say that they lost the cluster, and that it is back', () =>
   withTestCluster({}, async (cluster) => {
     const start = () => worker(cluster, () => undefined, DAILY);

@@ -7,6 +7,7 @@ import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { type GlobalOptions, withSession } from '../session.js';
 import { diagnose } from './checks.js';
+import { jobFindings } from './jobs.js';
 
 const PROBE_TIMEOUT_MS = 5_000;
 
@@ -19,7 +20,7 @@ export function addDoctorCommand(program: Command, globals: () => GlobalOptions)
 
 function doctor(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
-    const { nodes } = await client.status();
+    const { nodes, leader } = await client.status();
     const { probe } = await import('./probe.js');
     // `addCredentialFlags` has copied the credential flags into environment variables.
     const auth = authFrom(process.env);
@@ -33,7 +34,10 @@ function doctor(globals: GlobalOptions): Promise<void> {
     if (examined.some((it) => it.probe.type === 'denied')) {
       throw new ExitError(EXIT.notPermitted, 'doctor needs the monitor permission');
     }
-    const checks = diagnose(examined, Date.now(), loaded && certificateExpiryMs(loaded));
+    const checks = [
+      ...diagnose(examined, Date.now(), loaded && certificateExpiryMs(loaded)),
+      ...(leader === undefined ? [] : await jobFindings(client)),
+    ];
     const problems = checks.filter(({ result }) => result !== 'ok');
     const failed = problems.filter(({ result }) => result === 'failed').length;
     const results = {

@@ -11,7 +11,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     .command('cron <NAME> <EXPR> <CMD...>')
     .description('run a job on a schedule; only one instance runs it at each scheduled time')
     .usage("NAME 'EXPR' [OPTIONS] -- CMD…")
-    .option('--timezone <ZONE>', 'IANA time zone of EXPR', 'UTC')
+    .option('--timezone <ZONE>', 'IANA time zone of EXPR (default: UTC)')
     .addOption(
       choiceOption(
         '--missed <POLICY>',
@@ -24,7 +24,22 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
       'with --missed skip, how late a run may still start (default: 30s)',
       durationMs,
     )
-    .option('--retries <N>', 'how many times to retry a failed run, or Infinity', retries, 0)
+    .option(
+      '--retries <N>',
+      'how many times to retry a failed run, or Infinity',
+      countOrInfinity,
+      0,
+    )
+    .option(
+      '--run-timeout <DURATION>',
+      'stop CMD after this long; the run counts as failed',
+      durationMs,
+    )
+    .option(
+      '--max-crashes <N>',
+      'fail a run after N worker deaths in a row (default: 10, unlimited with --retries Infinity)',
+      countOrInfinity,
+    )
     .addOption(ttlOption('time to live of the lease'))
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
     .addOption(passCredentialsOption())
@@ -35,7 +50,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     });
 }
 
-function retries(text: string): number {
+function countOrInfinity(text: string): number {
   return /^inf(inity)?$/i.test(text) ? Number.POSITIVE_INFINITY : countFromZero(text);
 }
 
@@ -43,8 +58,9 @@ const MISSED: readonly string[] = ['skip', 'latest', 'all'];
 
 const HELP = `
 Quote EXPR. It has five fields, or six with seconds first, or is a name such as
-@daily. A completed run is never repeated. If CMD is interrupted, the next
-leader runs it again for the same scheduled time.
+@daily or '@every 90s'; "raftctl job next" explains it. A completed run is never
+repeated. If CMD is interrupted, the next leader runs it again for the same
+scheduled time. "raftctl job" shows and controls the runs.
 
 CMD runs in the same way as with "raftctl elect", and also gets
 RAFTD_SCHEDULED_AT, RAFTD_ATTEMPT and RAFTD_IDEMPOTENCY_KEY. A stop signal ends

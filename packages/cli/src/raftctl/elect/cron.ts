@@ -1,4 +1,4 @@
-import type { Client, MissedPolicy, Tick } from '@raftd/client';
+import type { Client, JobNotice, MissedPolicy, Tick } from '@raftd/client';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
@@ -11,10 +11,12 @@ import { whyNotRunnable } from './runnable.js';
 import { Watchdog } from './watchdog.js';
 
 export interface CronOptions {
-  readonly timezone: string;
+  readonly timezone?: string;
   readonly missed: MissedPolicy;
   readonly late?: number;
   readonly retries: number;
+  readonly runTimeout?: number;
+  readonly maxCrashes?: number;
   readonly ttl: number;
   readonly id?: string;
   readonly passCredentials?: boolean;
@@ -62,27 +64,45 @@ async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): P
       RAFTD_ATTEMPT: String(tick.attempt),
       RAFTD_IDEMPOTENCY_KEY: tick.idempotencyKey,
     };
-    const options = { watchdog, stop, environment, graceMs: undefined, onLost: 'term' } as const;
-    const { code, lost } = await runWhileHeld(tick.leadership, task.command, options).finally(
-      () => {
+    const { leadership, signal } = tick;
+    // A timeout or a skip ends CMD as a stop signal does. A lost leadership allows less time.
+    const cut = new AbortController();
+    const onCut = (): void => (leadership.held ? cut.abort() : undefined);
+    for (const source of [stop, signal]) source.addEventListener('abort', onCut);
+    if (stop.aborted) cut.abort();
+    const options = { watchdog, environment, graceMs: undefined, onLost: 'term' } as const;
+    const { code, lost } = await runWhileHeld(leadership, task.command, {
+      ...options,
+      stop: cut.signal,
+    })
+      // The history would show the `exitCode` of raftctl's own error as that of CMD.
+      .catch((error: Error) => Promise.reject(new Error(error.message)))
+      .finally(() => {
+        for (const source of [stop, signal]) source.removeEventListener('abort', onCut);
         isRunning = false;
         endIfStopped();
-      },
-    );
-    if (lost) await tick.leadership.resign();
-    if (tick.signal.aborted) report(tick, 'interrupted; the next leader repeats this run');
-    tick.signal.throwIfAborted();
-    if (code !== 0) throw new Error(`CMD exited with code ${code}`);
+      });
+    if (lost) await leadership.resign();
+    if (!leadership.held) report(tick, 'interrupted; the next leader repeats this run');
+    signal.throwIfAborted();
+    if (code !== 0)
+      throw Object.assign(new Error(`CMD exited with code ${code}`), { exitCode: code });
   };
   const { name, expression, timezone, missed, late: lateMs, retries, ttl: ttlMs } = task;
   const onError = (error: unknown, tick: Tick): void => report(tick, (error as Error).message);
   const timing = { cron: expression, timezone, missed, lateMs, retries, ttlMs };
-  const candidate = candidateName(task.id);
-  await client.schedule(name, { ...timing, candidate, onError, signal: end.signal }, job);
+  const limits = { runTimeoutMs: task.runTimeout, maxCrashes: task.maxCrashes };
+  const onNotice = ({ level, message }: JobNotice): void =>
+    print(level === 'warn' ? `warning: ${message}` : message);
+  const worker = { candidate: candidateName(task.id), onError, onNotice, signal: end.signal };
+  await client.schedule(name, { ...timing, ...limits, ...worker }, job);
   return EXIT.ok;
 }
 
 function report({ idempotencyKey, attempt }: Tick, text: string): void {
-  const line = printable(`${idempotencyKey}, attempt ${attempt}: ${text}`);
-  process.stderr.write(`raftctl: ${line}\n`);
+  print(`${idempotencyKey}, attempt ${attempt}: ${text}`);
+}
+
+function print(text: string): void {
+  process.stderr.write(`raftctl: ${printable(text)}\n`);
 }

@@ -1,7 +1,7 @@
 import type { CallOptions } from '../../calls/call.js';
 import { checkCall, checkLimit } from '../../calls/check-call.js';
 import type { Intervened, InterventionOptions } from '../../elections/interventions.js';
-import { invalidArgument, limitExceeded } from '../../errors.js';
+import { invalidArgument, limitExceeded, RaftdError } from '../../errors.js';
 import { checkName, checkObject, checkText } from '../../keys/keys.js';
 import { checkOptions, type Shape } from '../../options/check-options.js';
 import * as shapes from '../../options/shapes.js';
@@ -27,7 +27,7 @@ import {
   toTimeMs,
   triggerTick,
 } from './requests.js';
-import { isLedByOlder, type JobStatus, jobStatus, withOpenRun } from './status.js';
+import { isLedByOlder, type JobStatus, jobStatus, fullHistory } from './status.js';
 
 export interface JobDetail extends JobStatus {
   /** The requests that are waiting or in progress, oldest first, with their remaining ticks. */
@@ -91,7 +91,7 @@ export class JobHandle {
     const record = await readRecord(this.#host, this.name, call);
     const election = await readElection(this.#host, this.name, call);
     const history = await readHistory(this.#host, this.name, call);
-    return record && withOpenRun(history, record, election).slice(0, limit);
+    return record && fullHistory(history, record, election).slice(0, limit);
   }
 
   /** Requests an extra run. Its tick is the current time, so it has a new idempotency key. */
@@ -183,7 +183,8 @@ export class JobHandle {
   }
 
   #notFound(): never {
-    throw invalidArgument('job', `'${this.name}' does not exist`);
+    const details = { field: 'job', missing: true };
+    throw new RaftdError('INVALID_ARGUMENT', `job '${this.name}' does not exist`, { details });
   }
 
   async #read(call: CallOptions): Promise<Omit<JobView, 'history'> | undefined> {
@@ -212,7 +213,7 @@ export class JobHandle {
     const history = await readHistory(this.#host, this.name, call);
     if (view.requests.length >= REQUESTS_MAX)
       throw limitExceeded('job', REQUESTS_MAX, 'waiting requests');
-    const ticksMs = choose({ ...view, history });
+    const ticksMs = choose({ ...view, history: fullHistory(history, view.record, view.election) });
     const { user } = await client.auth.status(call);
     const request = { action, ticksMs, user, reason: reason || undefined };
     const key = `${requestPrefix(this.name)}${ports.randomId()}`;

@@ -211,7 +211,11 @@ export class JobLeader {
     const changes = finished(this.#store.record, tick);
     await this.#store.save(changes, [{ ...run, result: 'skipped' }], [skip.key]);
     this.#retry = undefined;
-    this.#plan.notify('info', 'job_skipped', `an operator skipped ${iso(tick.scheduledAtMs)}`);
+    this.#onSkipped(tick);
+  }
+
+  #onSkipped({ scheduledAtMs }: Unfinished): void {
+    this.#plan.notify('info', 'job_skipped', `an operator skipped ${iso(scheduledAtMs)}`);
   }
 
   /** Records the attempt before it starts, so that the next leader can detect an interruption. */
@@ -248,6 +252,7 @@ export class JobLeader {
       if (end.abandoned !== undefined) await this.#abandon(end.tick.idempotencyKey, end.abandoned);
     }
     if (isReported && mayBeDeposed) this.#plan.onError(end.error, end.tick);
+    if (end.type === 'skipped') this.#onSkipped(tick);
     if (end.type === 'stopped') throw end.error;
   }
 
@@ -286,6 +291,8 @@ export class JobLeader {
       details = { user, reason };
     } else if (isFailure && open.failures > this.#plan.retries) {
       changes = finished(record, tick, 'failed');
+    } else if (isFailure) {
+      details = { ...details, willRetry: true };
     } else if (end.type === 'stopped' && isStopping(this.#leadership)) {
       details = { error: 'the worker was stopped' };
     }

@@ -81,29 +81,41 @@ export async function readElection(
   }
 }
 
-export async function readStatus(
-  host: RecipeHost,
-  name: string,
-  nowMs: number,
-  options: CallOptions,
-): Promise<JobStatus | undefined> {
-  const [record, election] = await Promise.all([
-    readRecord(host, name, options),
-    readElection(host, name, options),
-  ]);
-  return record && jobStatus(name, record, election, nowMs);
-}
-
 const NAME_CHARS_MAX = 256;
 
+/** Lists the jobs that the user may read. Rejects with PERMISSION_DENIED if it may read none. */
 export async function listJobs(
+  host: RecipeHost,
+  prefix: string,
+  options: CallOptions,
+): Promise<readonly JobStatus[]> {
+  try {
+    return await jobsUnder(host, recordKey(prefix), options);
+  } catch (error) {
+    if (!(error instanceof RaftdError) || error.code !== 'PERMISSION_DENIED') throw error;
+    const { roles } = await host.client.auth.status(options);
+    const granted = roles
+      .flatMap(({ permissions }) => permissions)
+      .flatMap((it) =>
+        it.access === 'read' && it.prefix?.startsWith(recordKey(prefix)) ? [it.prefix] : [],
+      );
+    const widest = [...new Set(granted)].filter(
+      (it) => !granted.some((other) => other !== it && it.startsWith(other)),
+    );
+    if (widest.length === 0) throw error;
+    widest.sort((one, other) => (one < other ? -1 : 1));
+    return (await Promise.all(widest.map((it) => jobsUnder(host, it, options)))).flat();
+  }
+}
+
+async function jobsUnder(
   host: RecipeHost,
   prefix: string,
   options: CallOptions,
 ): Promise<readonly JobStatus[]> {
   const nowMs = await readClusterTime(host, options);
   const jobs: JobStatus[] = [];
-  for await (const page of host.client.range({ prefix: recordKey(prefix) }, options)) {
+  for await (const page of host.client.range({ prefix }, options)) {
     const reading = page.records.flatMap(({ keyText, value }) => {
       const name = keyText.slice(JOB_PREFIX.length);
       const isName = name !== '' && name.length <= NAME_CHARS_MAX && !/#history\/\d\d$/.test(name);

@@ -63,6 +63,8 @@ export interface JobRun extends RunStart {
   readonly endedAtMs?: number | undefined;
   readonly error?: string | undefined;
   readonly exitCode?: number | undefined;
+  /** Set if the attempt failed but the tick had retries left. */
+  readonly willRetry?: boolean | undefined;
   /** If several ticks were skipped together, the first one. `scheduledAtMs` is the last. */
   readonly skippedFromMs?: number | undefined;
 }
@@ -174,6 +176,7 @@ const isRun = having({
   endedAtMs: isTime,
   error: optional(isText),
   exitCode: optional(Number.isSafeInteger),
+  willRetry: optional(oneOf(true)),
   skippedFromMs: optional(isTime),
 });
 const isNote = having({

@@ -4,9 +4,9 @@ import { readClusterTime } from '../cluster-clock.js';
 import { ambiguities, describe } from '../cron-expression.js';
 import type { RecipeHost } from '../host.js';
 import type { Plan } from './plan.js';
-import { readStatus } from './read.js';
-import { iso } from './records.js';
-import { type JobStatus, OVERDUE_AFTER_MS } from './status.js';
+import { readElection, readRecord } from './read.js';
+import { iso, NO_COUNTS } from './records.js';
+import { type JobStatus, jobStatus, OVERDUE_AFTER_MS } from './status.js';
 
 const TIMEOUT_MS = 3_000;
 /** The delay after the start or an outage, in which a leader can start the ticks that are due. */
@@ -23,7 +23,8 @@ export class JobReporter {
   readonly #plan: Plan;
   readonly #end = new AbortController();
   #wake = new AbortController();
-  #hasAnnounced = false;
+  /** The cluster's time at the first check. */
+  #startedAtMs: number | undefined;
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
 
   constructor(host: RecipeHost, plan: Plan) {
@@ -66,20 +67,25 @@ export class JobReporter {
     const { name, calendar } = this.#plan;
     const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
     const nowMs = await readClusterTime(this.#host, options);
-    if (!this.#hasAnnounced) {
-      this.#hasAnnounced = true;
+    if (this.#startedAtMs === undefined) {
+      this.#startedAtMs = nowMs;
       const nextMs = calendar.after(nowMs);
       const next = nextMs === undefined ? 'no future run' : `next run at ${iso(nextMs)}`;
       this.#plan.notify('info', 'job_scheduled', `${describe(calendar)}; ${next}`);
       return SETTLE_MS;
     }
-    const status = await readStatus(this.#host, name, nowMs, options);
+    const stored = await readRecord(this.#host, name, options);
+    const election = await readElection(this.#host, name, options);
     if (this.#reported?.problem === 'unreachable') {
       this.#reported = undefined;
       this.#plan.notify('info', 'job_cluster_reachable', 'the cluster answers again');
       return SETTLE_MS;
     }
-    return status === undefined ? OVERDUE_AFTER_MS : this.#onStatus(status, nowMs);
+    // Until a current worker has led the job, the record lacks the next tick or does not exist.
+    const record = stored ?? { tick: iso(this.#startedAtMs), ...NO_COUNTS };
+    const doneMs = Date.parse(record.tick);
+    const nextMs = (record.nextMs ?? 0) > doneMs ? record.nextMs : calendar.after(doneMs);
+    return this.#onStatus(jobStatus(name, { ...record, nextMs }, election, nowMs), nowMs);
   }
 
   #onStatus({ state, problem, overdueMs, nextRunAtMs }: JobStatus, nowMs: number): number {

@@ -76,9 +76,10 @@ export function retryTick(view: JobView, given: number | undefined): number {
   const isKnown = runs.some(({ scheduledAtMs }) => scheduledAtMs === tickMs);
   if (!isKnown && !(runs.length > 0 && timelineOf(view).has(tickMs)))
     throw refuse('is not in the history; use a backfill for older ticks');
-  // An older worker may have repeated an interrupted attempt, and left no entry.
-  if (runs[0]?.result === 'interrupted' && runs[0].cause === 'schedule')
-    throw refuse('was continued by an older worker, so its result is unknown; use a backfill');
+  // An older worker may have made the next attempt, and left no entry.
+  const [last] = runs;
+  if (last?.cause === 'schedule' && (last.result === 'interrupted' || last.willRetry === true))
+    throw refuse('has no recorded result and may have succeeded; a backfill runs it anyway');
   return tickMs;
 }
 

@@ -150,15 +150,19 @@ function openRun(record: JobRecord, election: JobElection | undefined): JobRun |
   return { ...run, result: 'interrupted', error };
 }
 
-/** The stored entries and the attempt whose end is not recorded, newest first. */
-export function withOpenRun(
+/**
+ * Adds to the stored entries the attempt whose end is not recorded, and the last run if the quota
+ * left no room for its entry. Returns them newest first.
+ */
+export function fullHistory(
   entries: readonly JobHistoryEntry[],
   record: JobRecord,
   election: JobElection | undefined,
 ): readonly JobHistoryEntry[] {
-  const open = openRun(record, election);
-  const isListed = open === undefined || entries.some(({ id }) => id === open.id);
-  return (isListed ? entries : [...entries, open]).toSorted((one, other) => other.id - one.id);
+  const missing = [record.last, openRun(record, election)].flatMap((run) =>
+    run === undefined || entries.some(({ id }) => id === run.id) ? [] : [run],
+  );
+  return [...entries, ...missing].sort((one, other) => other.id - one.id);
 }
 
 function lastOutcome(

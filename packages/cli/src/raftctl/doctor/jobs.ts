@@ -1,0 +1,29 @@
+import { type Client, type JobStatus, RaftdError } from '@raftd/client';
+
+import type { Finding } from './checks.js';
+
+const REMEDY = 'Run raftctl job runs NAME, and see the job alerts in docs/runbook.md.';
+const UNREAD_REMEDY = 'To check jobs, the user needs --read schedule/ and a cluster that answers.';
+
+/** Problems of jobs are warnings, because the exit code of `doctor` is about the cluster. */
+export async function jobFindings(client: Client): Promise<readonly Finding[]> {
+  const warning = { node: null, result: 'warning' } as const;
+  let jobs: readonly JobStatus[];
+  try {
+    ({ jobs } = await client.listJobs());
+  } catch (error) {
+    if (!(error instanceof RaftdError)) throw error;
+    const detail = `not checked: ${error.message}`;
+    return [{ check: 'jobs', ...warning, detail, remedy: UNREAD_REMEDY }];
+  }
+  const problems = jobs.flatMap(({ name, problem, lastRun }) => {
+    const isSkipped = lastRun?.result === 'skipped';
+    const text = problem ?? (isSkipped ? 'the last tick was skipped' : undefined);
+    return text === undefined ? [] : [`${name}: ${text}`];
+  });
+  if (problems.length > 0)
+    return problems.map((detail) => ({ check: 'job', ...warning, detail, remedy: REMEDY }));
+  if (jobs.length === 0) return [];
+  const detail = `${jobs.length} checked, none failing or overdue`;
+  return [{ check: 'jobs', node: null, result: 'ok', detail, remedy: null }];
+}

@@ -1,0 +1,95 @@
+import type { JobDetail, JobHistoryEntry, JobRequest, JobRun, JobStatus } from '@raftd/client';
+
+import type { Cell, Table } from './table.js';
+
+export function isoTime(timeMs: number): string {
+  return new Date(timeMs).toISOString().replace('.000Z', 'Z');
+}
+
+const optionalTime = (timeMs: number | undefined): Cell => timeMs && isoTime(timeMs);
+
+const TIME_FIELD = /^(at|ticks|\w+At|\w+From)Ms$/;
+
+/** Turns `NAMEMs` points in time into ISO 8601 text under `NAME`, and undefined into null. */
+export function jsonOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(jsonOf);
+  if (typeof value !== 'object' || value === null) return value ?? null;
+  const text = (time: unknown): unknown =>
+    Array.isArray(time) ? time.map(text) : typeof time === 'number' ? new Date(time) : null;
+  const fields = Object.entries(value).map(([name, field]) => {
+    const time = TIME_FIELD.exec(name)?.[1];
+    return time === undefined ? [name, jsonOf(field)] : [time, text(field)];
+  });
+  return Object.fromEntries(fields);
+}
+
+export function jobsTable(jobs: readonly JobStatus[]): Table {
+  return {
+    headings: ['JOB', 'STATE', 'SCHEDULE', 'LAST RESULT', 'LAST TICK', 'NEXT RUN', 'WORKER'],
+    rows: jobs.map((job) => [
+      job.name,
+      job.state,
+      job.cron && `${job.cron} (${job.timezone})`,
+      job.lastResult,
+      optionalTime(job.lastRun?.scheduledAtMs),
+      optionalTime(job.nextRunAtMs),
+      job.worker ?? undefined,
+    ]),
+  };
+}
+
+export function jobTables(job: JobDetail): readonly Table[] {
+  const summary = (run: JobRun | undefined): Cell =>
+    run && `${isoTime(run.scheduledAtMs)}, attempt ${run.attempt} on ${run.worker}`;
+  const facts = {
+    state: job.state,
+    problem: job.problem,
+    schedule: job.cron && `${job.description}: ${job.cron}`,
+    'next run': optionalTime(job.nextRunAtMs),
+    leader: job.worker ?? undefined,
+    workers: job.workers?.toString(),
+    running: summary(job.running),
+    'last run': summary(job.lastRun),
+    'last result': job.lastResult,
+    'last success': optionalTime(job.lastSuccessAtMs),
+    ticks: `${job.completed} completed, ${job.failed} failed`,
+  };
+  const overview = { headings: ['JOB', job.name], rows: Object.entries(facts) };
+  const requests = {
+    headings: ['REQUEST', 'ACTION', 'USER', 'REASON'],
+    rows: job.requests.map((it) => [it.id, describeRequest(it), it.user, it.reason]),
+  };
+  return job.requests.length === 0 ? [overview] : [overview, requests];
+}
+
+export function describeRequest({ action, ticksMs }: JobRequest): string {
+  const times = ticksMs.map(isoTime);
+  if (times.length === 1) return `${action} ${times[0]}`;
+  return `${action} ${times.length} ticks, ${times[0]} to ${times.at(-1)}`;
+}
+
+export function historyTable(entries: readonly JobHistoryEntry[]): Table {
+  return {
+    headings: ['TICK', 'ATTEMPT', 'RESULT', 'STARTED', 'TOOK', 'WORKER', 'TOKEN', 'DETAIL'],
+    rows: entries.map((entry) => {
+      const { worker } = entry;
+      if (entry.type !== 'run')
+        return ['-', undefined, entry.type, isoTime(entry.atMs), '-', worker, '-', entry.text];
+      const { scheduledAtMs, attempt, result, startedAtMs, endedAtMs, token } = entry;
+      const took = endedAtMs && `${((endedAtMs - startedAtMs) / 1_000).toFixed(1)}s`;
+      const [tick, started] = [isoTime(scheduledAtMs), isoTime(startedAtMs)];
+      return [tick, attempt, result, started, took, worker, token, detailOf(entry)];
+    }),
+  };
+}
+
+function detailOf({ cause, user, reason, error, skippedFromMs }: JobRun): Cell {
+  const parts = [
+    cause === 'schedule' ? undefined : cause,
+    user && `by ${user}`,
+    skippedFromMs && `all ticks from ${isoTime(skippedFromMs)}`,
+    reason,
+    error,
+  ];
+  return parts.filter(Boolean).join('; ') || undefined;
+}

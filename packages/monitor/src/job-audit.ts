@@ -1,0 +1,45 @@
+import { JOB_PREFIX, parseRequest } from '@raftd/client/job-records';
+import type { Audited, ChangeEvent, LoggedCommand } from '@raftd/coordinator';
+import { VALUE_BYTES_MAX } from './jobs.js';
+
+const REQUEST = '#request/';
+const HISTORY = '#history/';
+
+/**
+ * Describes an operator's request to a job for the audit log. Requests are ordinary keys, so the
+ * state machine does not know them. Returns undefined for any other command.
+ */
+export function auditedJobRequest(
+  { command }: LoggedCommand,
+  events: readonly ChangeEvent[],
+): Audited | undefined {
+  const [first] = events;
+  if (first?.type !== 'put' && first?.type !== 'delete') return undefined;
+  for (const event of events) {
+    if (event.type !== 'put' || !isRequestKey(event.record.key)) continue;
+    const { key, value, createRevision } = event.record;
+    const request = value.length <= VALUE_BYTES_MAX && parseRequest(value, createRevision);
+    if (!request) continue;
+    const { id, action, ticksMs, reason } = request;
+    const ticks = { ticks: ticksMs.length, firstTickMs: ticksMs[0], lastTickMs: ticksMs.at(-1) };
+    return { action: `job-${action}`, job: jobOf(key, REQUEST), request: id, ...ticks, reason };
+  }
+  // The leader deletes finished requests with its token.
+  if (command.type !== 'txn' || command.guards.length > 0) return undefined;
+  for (const operation of command.success) {
+    if (operation.type === 'delete' && isRequestKey(operation.key))
+      return { action: 'job-cancel', job: jobOf(operation.key, REQUEST) };
+    if (operation.type !== 'delete-range' || !operation.start.startsWith(JOB_PREFIX)) continue;
+    if (operation.start.endsWith(HISTORY))
+      return { action: 'job-remove', job: jobOf(operation.start, HISTORY) };
+  }
+  return undefined;
+}
+
+function isRequestKey(key: string): boolean {
+  return key.startsWith(JOB_PREFIX) && key.includes(REQUEST);
+}
+
+function jobOf(key: string, suffix: string): string {
+  return Buffer.from(key.slice(JOB_PREFIX.length, key.lastIndexOf(suffix)), 'latin1').toString();
+}
