@@ -1,4 +1,4 @@
-// Compares this checkout with the first release, which is built from the git history.
+// Compares this checkout with each release, which is built from the git history.
 
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,24 +9,18 @@ import type * as ClientModule from '@raftd/client';
 import type * as FenceModule from '@raftd/fencing/level';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
 import type * as LevelModule from 'level';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 
 import { Checkout } from '../src/checkout.js';
-import { PATIENT, requireProgram, snapshotFiles, untilVoters } from '../src/index.js';
+import { PATIENT, snapshotFiles, untilVoters } from '../src/index.js';
+import { BUILD_MS, buildRelease, FIRST_RELEASE, LAST_RELEASE } from '../src/releases.js';
 
-const RELEASED_COMMIT = '5080b92fccb4be5b7e4477ea701c144062d2e375';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const EVENTUALLY = { timeout: 60_000 };
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-released-'));
 const current = new Checkout(ROOT);
-let building: Promise<Checkout> | undefined;
-let released: Checkout;
 
-beforeEach(async (context) => {
-  requireProgram(context, 'git', ['-C', ROOT, 'cat-file', '-t', RELEASED_COMMIT]);
-  released = await (building ??= current.buildCommit(RELEASED_COMMIT, scratch));
-}, 1_200_000);
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 async function connect(version: Checkout, cluster: LocalCluster) {
@@ -59,192 +53,202 @@ async function fill(client: ClientModule.Client) {
   return keys;
 }
 
-test.each([
-  ['keys in the log', ['--snapshot-log', '64MiB'], false],
-  ['keys in a snapshot', ['--snapshot-log', '1MiB'], true],
-])('released data directories with %s open whole after kill -9', async (_, flags, hasSnapshot) => {
-  let version = released;
-  const bin = () => version.bin('raftd');
-  await using cluster = await startCluster({ nodes: 3, flags: [...PATIENT, ...flags], bin });
-  await using before = await connect(released, cluster);
-  const held = await before.election('billing').campaign({ candidate: 'a', ttlMs: 600_000 });
-  const lease = await before.lease({ ttlMs: 600_000 });
-  await before.put('leased', 'value', { lease: lease.id });
-  const keys = await fill(before);
-  const snapshots = () => snapshotFiles(cluster.dataDirectory('n1')).finished;
-  await expect.poll(() => snapshots().length > 0, EVENTUALLY).toBe(hasSnapshot);
-  await cluster.killAll();
+describe.each([FIRST_RELEASE, LAST_RELEASE])('%s', (commit) => {
+  let released: Checkout;
+  beforeEach(async (context) => {
+    released = await buildRelease(context, commit);
+  }, BUILD_MS);
 
-  version = current;
-  await cluster.start();
-  await using after = await connect(current, cluster);
-  expect(await allKeys(after)).toEqual(keys);
-  expect((await after.election('billing').show())?.leader?.token).toBe(held.token);
-  expect((await after.get('leased'))?.lease).toBe(lease.id);
-  await lease.revoke();
-  expect(await after.get('leased')).toBeUndefined();
-  await raftctl(current, cluster, 'check');
-});
+  test.each([
+    ['keys in the log', ['--snapshot-log', '64MiB'], false],
+    ['keys in a snapshot', ['--snapshot-log', '1MiB'], true],
+  ])(
+    'released data directories with %s open whole after kill -9',
+    async (_, flags, hasSnapshot) => {
+      let version = released;
+      const bin = () => version.bin('raftd');
+      await using cluster = await startCluster({ nodes: 3, flags: [...PATIENT, ...flags], bin });
+      await using before = await connect(released, cluster);
+      const held = await before.election('billing').campaign({ candidate: 'a', ttlMs: 600_000 });
+      const lease = await before.lease({ ttlMs: 600_000 });
+      await before.put('leased', 'value', { lease: lease.id });
+      const keys = await fill(before);
+      const snapshots = () => snapshotFiles(cluster.dataDirectory('n1')).finished;
+      await expect.poll(() => snapshots().length > 0, EVENTUALLY).toBe(hasSnapshot);
+      await cluster.killAll();
 
-test('a released backup is restored whole, and tokens continue above its own', async () => {
-  let version = released;
-  await using cluster = await startCluster({ nodes: 1, bin: () => version.bin('raftd') });
-  const before = await connect(released, cluster);
-  const keys = await fill(before);
-  const { token } = await before.election('billing').campaign({ candidate: 'a' });
-  await before.close();
-  const backup = join(cluster.directory, 'backup');
-  await raftctl(released, cluster, 'snapshot', 'save', backup);
-  await cluster.killAll();
-  rmSync(cluster.dataDirectory('n1'), { recursive: true });
-
-  version = current;
-  const node = ['--id', 'n1', '--data-dir', cluster.dataDirectory('n1')];
-  await current.run(
-    'raftctl',
-    'snapshot',
-    'restore',
-    backup,
-    ...node,
-    '--peers',
-    `n1=${cluster.address('n1')}`,
-  );
-  await cluster.start();
-  await using after = await connect(current, cluster);
-  expect(await allKeys(after)).toEqual(keys);
-  const next = await after.election('billing').campaign({ candidate: 'b' });
-  expect(next.token).toBeGreaterThan(token);
-});
-
-test('a released LevelDB fence keeps its data, its highest token and its holder', async () => {
-  const open = async (version: Checkout) => {
-    const { Level } = await version.load<typeof LevelModule>('level');
-    const { createFence } = await version.load<typeof FenceModule>('@raftd/fencing/level');
-    const db = new Level(join(scratch, 'ledger'));
-    return { db, fence: createFence(db) };
-  };
-  const grant = { lock: 'billing', token: 2n ** 52n + 1n, holder: 'a' };
-  const before = await open(released);
-  await before.fence.write(grant, [{ type: 'put', key: 'paid', value: '5.00' }]);
-  await before.db.close();
-
-  const { db, fence } = await open(current);
-  await expect(fence.raise({ ...grant, token: 2n ** 52n })).rejects.toMatchObject({
-    code: 'FENCED',
-  });
-  expect(await fence.maximum('billing')).toMatchObject({ token: grant.token, holder: 'a' });
-  await fence.write(grant, [{ type: 'put', key: 'next', value: '1.00' }]);
-  expect(await db.getMany(['paid', 'next'])).toEqual(['5.00', '1.00']);
-  await db.close();
-});
-
-test.each([
-  ['released', 'current'],
-  ['current', 'released'],
-] as const)('the %s client and raftctl work against %s nodes', async (user, nodes) => {
-  const versions = { released, current };
-  const bin = () => versions[nodes].bin('raftd');
-  await using cluster = await startCluster({ nodes: 3, flags: PATIENT, bin });
-  await using client = await connect(versions[user], cluster);
-  await fill(client);
-  const election = client.election('billing');
-  const first = await election.campaign({ candidate: 'a' });
-  const waiting = election.campaign({ candidate: 'b' });
-  const { revision } = await first.guard.put('cursor', '1');
-  await using watch = client.watch({ key: 'cursor' }, { fromRevision: revision + 1 });
-  await first.resign();
-  const second = await waiting;
-  const stale = { guard: { election: 'billing', token: first.token } };
-  await expect(client.put('cursor', 'stale', stale)).rejects.toMatchObject({ code: 'FENCED' });
-  await second.guard.put('cursor', '2');
-  expect((await watch.next()).value).toMatchObject({ record: { valueText: '2' } });
-  await (await vi.waitFor(() => client.lease({ graceMs: 2_000 }), EVENTUALLY)).revoke();
-
-  const ask = (...args: string[]) => raftctl(versions[user], cluster, ...args);
-  expect(await ask('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
-  expect((await ask('status')).match(/\b(leader|follower)\b/g)).toHaveLength(3);
-  const [backup, plain] = ['backup', 'plain'].map((name) => join(cluster.directory, name));
-  await ask('snapshot', 'save', backup);
-  writeFileSync(plain, '');
-  expect(statSync(backup).mode).toBe(statSync(plain).mode);
-  for (const command of [
-    ['get', 'cursor'],
-    ['range', '--prefix', 'cursor'],
-  ]) {
-    const json = async (version: Checkout) =>
-      JSON.parse(await raftctl(version, cluster, '-o', 'json', ...command));
-    expect(await json(current)).toMatchObject(await json(released));
-  }
-});
-
-test('a rolling upgrade keeps a grant, whichever version leads in between', async () => {
-  const upgraded = new Set<string>();
-  const bin = (id: string) => (upgraded.has(id) ? current : released).bin('raftd');
-  const flags = [...PATIENT, '--snapshot-log', '1MiB'];
-  await using cluster = await startCluster({ nodes: 3, flags, bin });
-  await using worker = await connect(released, cluster);
-  await using rival = await connect(current, cluster);
-  const held = await worker.election('billing').campaign({ candidate: 'a', ttlMs: 20_000 });
-  const waiting = rival.election('billing').campaign({ candidate: 'b', ttlMs: 20_000 });
-  const guard = { election: 'billing', token: held.token };
-  for (const id of cluster.ids) {
-    await cluster.kill(id, 'SIGTERM');
-    await fill(worker);
-    upgraded.add(id);
-    await cluster.startNode(id);
-    await untilVoters(rival, cluster.ids);
-    for (const leader of [id, 'n3']) {
-      const transfer = () => raftctl(current, cluster, 'leader', 'transfer', '--to', leader);
-      await expect.poll(transfer, EVENTUALLY).toContain(leader);
-      await worker.put('cursor', id, { guard });
-      // Fails if the states of the nodes differ.
+      version = current;
+      await cluster.start();
+      await using after = await connect(current, cluster);
+      expect(await allKeys(after)).toEqual(keys);
+      expect((await after.election('billing').show())?.leader?.token).toBe(held.token);
+      expect((await after.get('leased'))?.lease).toBe(lease.id);
+      await lease.revoke();
+      expect(await after.get('leased')).toBeUndefined();
       await raftctl(current, cluster, 'check');
+    },
+  );
+
+  test('a released backup is restored whole, and tokens continue above its own', async () => {
+    let version = released;
+    await using cluster = await startCluster({ nodes: 1, bin: () => version.bin('raftd') });
+    const before = await connect(released, cluster);
+    const keys = await fill(before);
+    const { token } = await before.election('billing').campaign({ candidate: 'a' });
+    await before.close();
+    const backup = join(cluster.directory, 'backup');
+    await raftctl(released, cluster, 'snapshot', 'save', backup);
+    await cluster.killAll();
+    rmSync(cluster.dataDirectory('n1'), { recursive: true });
+
+    version = current;
+    const node = ['--id', 'n1', '--data-dir', cluster.dataDirectory('n1')];
+    await current.run(
+      'raftctl',
+      'snapshot',
+      'restore',
+      backup,
+      ...node,
+      '--peers',
+      `n1=${cluster.address('n1')}`,
+    );
+    await cluster.start();
+    await using after = await connect(current, cluster);
+    expect(await allKeys(after)).toEqual(keys);
+    const next = await after.election('billing').campaign({ candidate: 'b' });
+    expect(next.token).toBeGreaterThan(token);
+  });
+
+  test('a released LevelDB fence keeps its data, its highest token and its holder', async () => {
+    const open = async (version: Checkout) => {
+      const { Level } = await version.load<typeof LevelModule>('level');
+      const { createFence } = await version.load<typeof FenceModule>('@raftd/fencing/level');
+      const db = new Level(join(scratch, commit));
+      return { db, fence: createFence(db) };
+    };
+    const grant = { lock: 'billing', token: 2n ** 52n + 1n, holder: 'a' };
+    const before = await open(released);
+    await before.fence.write(grant, [{ type: 'put', key: 'paid', value: '5.00' }]);
+    await before.db.close();
+
+    const { db, fence } = await open(current);
+    await expect(fence.raise({ ...grant, token: 2n ** 52n })).rejects.toMatchObject({
+      code: 'FENCED',
+    });
+    expect(await fence.maximum('billing')).toMatchObject({ token: grant.token, holder: 'a' });
+    await fence.write(grant, [{ type: 'put', key: 'next', value: '1.00' }]);
+    expect(await db.getMany(['paid', 'next'])).toEqual(['5.00', '1.00']);
+    await db.close();
+  });
+
+  test.each([
+    ['released', 'current'],
+    ['current', 'released'],
+  ] as const)('the %s client and raftctl work against %s nodes', async (user, nodes) => {
+    const versions = { released, current };
+    const bin = () => versions[nodes].bin('raftd');
+    await using cluster = await startCluster({ nodes: 3, flags: PATIENT, bin });
+    await using client = await connect(versions[user], cluster);
+    await fill(client);
+    const election = client.election('billing');
+    const first = await election.campaign({ candidate: 'a' });
+    const waiting = election.campaign({ candidate: 'b' });
+    const { revision } = await first.guard.put('cursor', '1');
+    await using watch = client.watch({ key: 'cursor' }, { fromRevision: revision + 1 });
+    await first.resign();
+    const second = await waiting;
+    const stale = { guard: { election: 'billing', token: first.token } };
+    await expect(client.put('cursor', 'stale', stale)).rejects.toMatchObject({ code: 'FENCED' });
+    await second.guard.put('cursor', '2');
+    expect((await watch.next()).value).toMatchObject({ record: { valueText: '2' } });
+    await (await vi.waitFor(() => client.lease({ graceMs: 2_000 }), EVENTUALLY)).revoke();
+
+    const ask = (...args: string[]) => raftctl(versions[user], cluster, ...args);
+    expect(await ask('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
+    expect((await ask('status')).match(/\b(leader|follower)\b/g)).toHaveLength(3);
+    const [backup, plain] = ['backup', 'plain'].map((name) => join(cluster.directory, name));
+    await ask('snapshot', 'save', backup);
+    writeFileSync(plain, '');
+    expect(statSync(backup).mode).toBe(statSync(plain).mode);
+    for (const command of [
+      ['get', 'cursor'],
+      ['range', '--prefix', 'cursor'],
+    ]) {
+      const json = async (version: Checkout) =>
+        JSON.parse(await raftctl(version, cluster, '-o', 'json', ...command));
+      expect(await json(current)).toMatchObject(await json(released));
     }
-  }
-  await held.untilHeld();
-  expect((await rival.get('cursor'))?.version).toBe(6);
-  await held.resign();
-  expect((await waiting).token).toBeGreaterThan(held.token);
-});
+  });
 
-test('every released export and class member still exists', async () => {
-  const before = await released.exportedNames();
-  expect(before).toContain('@raftd/client exports connect');
-  expect(before).toContain('@raftd/client declares ConnectOptions');
-  expect(before).toContain('@raftd/client declares Client.election');
-  const now = new Set(await current.exportedNames());
-  expect(before.filter((name) => !now.has(name))).toEqual([]);
-});
+  test('a rolling upgrade keeps a grant, whichever version leads in between', async () => {
+    const upgraded = new Set<string>();
+    const bin = (id: string) => (upgraded.has(id) ? current : released).bin('raftd');
+    const flags = [...PATIENT, '--snapshot-log', '1MiB'];
+    await using cluster = await startCluster({ nodes: 3, flags, bin });
+    await using worker = await connect(released, cluster);
+    await using rival = await connect(current, cluster);
+    const held = await worker.election('billing').campaign({ candidate: 'a', ttlMs: 20_000 });
+    const waiting = rival.election('billing').campaign({ candidate: 'b', ttlMs: 20_000 });
+    const guard = { election: 'billing', token: held.token };
+    for (const id of cluster.ids) {
+      await cluster.kill(id, 'SIGTERM');
+      await fill(worker);
+      upgraded.add(id);
+      await cluster.startNode(id);
+      await untilVoters(rival, cluster.ids);
+      for (const leader of [id, 'n3']) {
+        const transfer = () => raftctl(current, cluster, 'leader', 'transfer', '--to', leader);
+        await expect.poll(transfer, EVENTUALLY).toContain(leader);
+        await worker.put('cursor', id, { guard });
+        // Fails if the states of the nodes differ.
+        await raftctl(current, cluster, 'check');
+      }
+    }
+    await held.untilHeld();
+    expect((await rival.get('cursor'))?.version).toBe(6);
+    await held.resign();
+    expect((await waiting).token).toBeGreaterThan(held.token);
+  });
 
-test("the simulator's JSON report keeps its released keys", async () => {
-  const keysOf = async (version: Checkout) => {
-    const output = await version.simulate('storm', '--seed', '1', '--seeds', '1', '--json');
-    const report = JSON.parse(output.trim().split('\n').at(-1));
-    return [report, report.faultsByKind, report.sometimes].flatMap(Object.keys);
-  };
-  const before = await keysOf(released);
-  expect(before).toContain('split vote');
-  expect(await keysOf(current)).toEqual(expect.arrayContaining(before));
-});
+  test('every released export and class member still exists', async () => {
+    const before = await released.exportedNames();
+    expect(before).toContain('@raftd/client exports connect');
+    expect(before).toContain('@raftd/client declares ConnectOptions');
+    expect(before).toContain('@raftd/client declares Client.election');
+    const now = new Set(await current.exportedNames());
+    expect(before.filter((name) => !now.has(name))).toEqual([]);
+  });
 
-test.each([
-  ['raftd', '--force-new-cluster'],
-  ['raftctl', 'snapshot restore --data-dir'],
-] as const)('every released command and flag of %s still exists', async (program, example) => {
-  const flagsIn = (help: string) =>
-    (help.match(/(?<=^ {2})-[\w-]+(, -[\w-]+)*/gm) ?? []).flatMap((it) => it.split(', '));
-  const checked: string[] = [];
-  const commands: string[][] = [[]];
-  for (const command of commands) {
-    const before = await released.run(program, ...command, '--help');
-    const now = await current.run(program, ...command, '--help');
-    // For an unknown command, --help describes its parent.
-    expect(now.split('\n')[0]?.split(/[ |]/)).toEqual(expect.arrayContaining(command));
-    expect(flagsIn(now), command.join(' ')).toEqual(expect.arrayContaining(flagsIn(before)));
-    checked.push(...flagsIn(before).map((flag) => [...command, flag].join(' ')));
-    const list = before.split('Commands:\n')[1]?.split('\n\n')[0] ?? '';
-    const names = (list.match(/(?<=^ {2})[a-z|-]+/gm) ?? []).flatMap((it) => it.split('|'));
-    commands.push(...names.filter((name) => name !== 'help').map((name) => [...command, name]));
-  }
-  expect(checked).toContain(example);
+  test("the simulator's JSON report keeps its released keys", async () => {
+    const keysOf = async (version: Checkout) => {
+      const output = await version.simulate('storm', '--seed', '1', '--seeds', '1', '--json');
+      const report = JSON.parse(output.trim().split('\n').at(-1));
+      return [report, report.faultsByKind, report.sometimes].flatMap(Object.keys);
+    };
+    const before = await keysOf(released);
+    expect(before).toContain('split vote');
+    expect(await keysOf(current)).toEqual(expect.arrayContaining(before));
+  });
+
+  test.each([
+    ['raftd', '--force-new-cluster'],
+    ['raftctl', 'snapshot restore --data-dir'],
+  ] as const)('every released command and flag of %s still exists', async (program, example) => {
+    const flagsIn = (help: string) =>
+      (help.match(/(?<=^ {2})-[\w-]+(, -[\w-]+)*/gm) ?? []).flatMap((it) => it.split(', '));
+    const checked: string[] = [];
+    const commands: string[][] = [[]];
+    for (const command of commands) {
+      const before = await released.run(program, ...command, '--help');
+      const now = await current.run(program, ...command, '--help');
+      // For an unknown command, --help describes its parent.
+      expect(now.split('\n')[0]?.split(/[ |]/)).toEqual(expect.arrayContaining(command));
+      expect(flagsIn(now), command.join(' ')).toEqual(expect.arrayContaining(flagsIn(before)));
+      checked.push(...flagsIn(before).map((flag) => [...command, flag].join(' ')));
+      const list = before.split('Commands:\n')[1]?.split('\n\n')[0] ?? '';
+      const names = (list.match(/(?<=^ {2})[a-z|-]+/gm) ?? []).flatMap((it) => it.split('|'));
+      commands.push(...names.filter((name) => name !== 'help').map((name) => [...command, name]));
+    }
+    expect(checked).toContain(example);
+  });
 });

@@ -1,0 +1,37 @@
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { Checkout } from './checkout.js';
+import { requireProgram } from './require-program.js';
+
+export const FIRST_RELEASE = '5080b92fccb4be5b7e4477ea701c144062d2e375';
+export const LAST_RELEASE = '079fe8ab4804e160ed388ad74e09b7c88dcb1e45';
+/** A time limit for a hook or test that may have to build a release. */
+export const BUILD_MS = 1_200_000;
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+
+/**
+ * Returns a built copy of a released commit, and skips the test without the git history. The copy
+ * stays in the temporary directory, so that all test files and later runs share it.
+ */
+export async function buildRelease(
+  context: { skip(reason: string): never },
+  commit: string = LAST_RELEASE,
+): Promise<Checkout> {
+  requireProgram(context, 'git', ['-C', ROOT, 'cat-file', '-t', commit]);
+  const name = `raftd-${commit.slice(0, 8)}-${process.version}-${process.getuid?.() ?? ''}`;
+  const directory = join(tmpdir(), name);
+  if (existsSync(directory)) return new Checkout(directory);
+  const scratch = mkdtempSync(`${directory}-`);
+  try {
+    await new Checkout(ROOT).buildCommit(commit, scratch);
+    // Another test file may have finished the same build in the meantime.
+    if (!existsSync(directory)) renameSync(scratch, directory);
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+  return new Checkout(directory);
+}
